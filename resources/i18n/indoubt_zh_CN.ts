@@ -13682,6 +13682,112 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::watch::DayPage</name>
+    <message>
+        <source>Previous day</source>
+        <translation>前一天</translation>
+    </message>
+    <message>
+        <source>Day of the report</source>
+        <translation>报告日期</translation>
+    </message>
+    <message>
+        <source>Next day</source>
+        <translation>后一天</translation>
+    </message>
+    <message>
+        <source>What the charts show</source>
+        <translation>图表显示的指标</translation>
+    </message>
+    <message>
+        <source>Number of payments</source>
+        <translation>支付笔数</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>刷新</translation>
+    </message>
+    <message>
+        <source>Save as PDF</source>
+        <translation>存为 PDF</translation>
+    </message>
+    <message>
+        <source>PDF document</source>
+        <translation>PDF 文档</translation>
+    </message>
+    <message>
+        <source>Save as HTML</source>
+        <translation>存为 HTML</translation>
+    </message>
+    <message>
+        <source>HTML page</source>
+        <translation>HTML 网页</translation>
+    </message>
+    <message>
+        <source>Save as CSV</source>
+        <translation>存为 CSV</translation>
+    </message>
+    <message>
+        <source>CSV file</source>
+        <translation>CSV 文件</translation>
+    </message>
+    <message>
+        <source>Preparing the report...</source>
+        <translation>正在生成报告……</translation>
+    </message>
+    <message>
+        <source>report</source>
+        <translation>报告</translation>
+    </message>
+    <message>
+        <source>Cannot create the report. %1</source>
+        <translation>无法生成报告。%1</translation>
+    </message>
+    <message>
+        <source>Amount in %1</source>
+        <translation>金额（%1）</translation>
+    </message>
+    <message>
+        <source>Save the report</source>
+        <translation>保存报告</translation>
+    </message>
+    <message>
+        <source>Daily report %1</source>
+        <translation>日报 %1</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已保存 %1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::DayTile</name>
+    <message>
+        <source>Payments: %1</source>
+        <translation>支付：%1</translation>
+    </message>
+    <message>
+        <source>Last week: %1</source>
+        <translation>上周：%1</translation>
+    </message>
+    <message>
+        <source>The marks show last week. Click a bar to list its payments.</source>
+        <translation>刻线表示上周。点击柱条可列出对应的支付。</translation>
+    </message>
+    <message>
+        <source>No rule matched a payment.</source>
+        <translation>没有支付命中规则。</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>ongoing</source>
+        <translation>持续中</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::watch::FiringAlerts</name>
     <message>
         <source>Alerts</source>
@@ -13709,10 +13815,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>1 h</source>
         <translation>1 小时</translation>
-    </message>
-    <message>
-        <source>Day</source>
-        <translation>1 天</translation>
     </message>
     <message>
         <source>Time shown by the charts</source>
@@ -13815,6 +13917,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>per s</source>
         <translation>每秒</translation>
+    </message>
+    <message>
+        <source>24 h</source>
+        <translation>24 小时</translation>
     </message>
 </context>
 <context>
@@ -14696,6 +14802,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 other causes</source>
         <translation>%1 个原因</translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>日报</translation>
+    </message>
+    <message>
+        <source>Daily report</source>
+        <translation>日报</translation>
+    </message>
+    <message>
+        <source>Watch, Day</source>
+        <translation>监控，日报</translation>
     </message>
 </context>
 <context>
