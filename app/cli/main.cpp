@@ -25,6 +25,7 @@
 #include "cli/feed/feed_commands.h"
 #include "cli/hosts/cluster_commands.h"
 #include "cli/participant/participant_commands.h"
+#include "cli/payments/risk_commands.h"
 #include "cli/xa/branches.h"
 
 namespace {
@@ -81,6 +82,7 @@ int main(int argc, char** argv) {
     add_review_commands(app, context);
     add_loan_commands(app, context);
     add_transaction_commands(app, context);
+    add_risk_commands(app, context);
     add_node_commands(app, context);
     add_cluster_commands(app, context);
     add_participant_commands(app, context);

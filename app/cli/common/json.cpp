@@ -111,6 +111,7 @@ Json to_json(const view::Transaction& tx, std::int64_t now_hlc, const view::Brok
     json["iso_status"] = view::iso_text(tx);
     json["remark"] = payment.remark;
     if (!payment.by.empty()) json["by"] = payment.by;
+    if (tx.label != events::FraudLabel::none) json["label"] = events::word(tx.label);
     if (tx.request) {
         const view::ForceRequest& request = *tx.request;
         using RequestEnd = view::ForceRequest::End;

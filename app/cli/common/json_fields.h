@@ -102,6 +102,12 @@ struct JsonFields : events::ByType<JsonFields> {
         if (all && x.bank.empty()) leg["bank"] = nullptr;
         return leg;
     }
+    Json json_of(const events::Assessment& x) const {
+        Json assessment = fields_of(x, true);
+        assessment["verdict"] = events::word(x.verdict);
+        assessment["shadow_verdict"] = events::word(x.shadow_verdict);
+        return assessment;
+    }
     // "COMMIT" says more than "DECISION".
     Json json_of(const events::Record& x) const {
         Json record = fields_of(x, all);

@@ -409,10 +409,14 @@ void traffic(Context& context, client::OperatorClient& client, workload::Traffic
                               {"failed", counts.failed},
                               {"in_flight", counts.in_flight},
                               {"held_up", counts.held_up},
+                              {"in_review", counts.in_review},
+                              {"fraud", {{"planted", counts.planted}, {"marked", counts.marked}}},
                               {"now", {{"committed", now.committed}, {"aborted", now.aborted}, {"open", now.open}, {"complete", now.exact}}},
                               {"reference", run_reference}});
     say("{} sent: {} committed, {} aborted, {} without a reply{}\n", counted(counts.sent, "payment"), counts.committed, counts.aborted,
                unanswered, (counts.problem.empty() ? "" : "; " + counts.problem) + held_up_text(counts));
+    if (counts.in_review > 0) say("{} held for review. To list them: indoubtctl review list\n", counted(counts.in_review, "payment"));
+    if (options.fraud) say("{} planted, {} committed and labelled\n", counted(counts.planted, "fraud"), counts.marked);
     if (unanswered == 0) return;
     const char* rest = now.indexing ? "still being indexed" : now.exact ? "unknown to the reachable nodes" : "not counted (these counts are lower bounds)";
     say("Current state: {} committed, {} aborted, {} open{}{}\n", now.committed, now.aborted, now.open,
@@ -429,6 +433,7 @@ void add_traffic(CLI::App& app, Context& context) {
     command->add_option("--seconds", *seconds, "stop after this many seconds (default: run until Ctrl+C)");
     command->add_option("--count", options->payments_max, "stop after this many payments");
     command->add_option("--seed", options->seed, "the random seed; the same seed generates the same payments")->capture_default_str();
+    command->add_flag("--fraud", options->fraud, "plant about 2 % fraud and label it, to practise with risk rules");
     command->callback([&context, options, seconds] { context.connected(traffic, *options, *seconds); });
 }
 

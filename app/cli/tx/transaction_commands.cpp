@@ -6,6 +6,7 @@
 #include "base/duration_text.h"
 #include "cli/common/completeness.h"
 #include "cli/common/server_names.h"
+#include "cli/payments/risk_commands.h"
 #include "cli/tx/show_xa.h"
 #include "client/api/payment_lists.h"
 #include "view/advice/if_forced.h"
@@ -144,6 +145,8 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
         if (!value.empty()) say("  {:<22} {}\n", name, value);
     };
     for (const events::ReferenceKind& kind : events::reference_kinds) line(kind.title, payment.refs.*kind.text);
+    if (payment.assessment) line("risk", risk_summary(*payment.assessment));
+    if (tx.label != events::FraudLabel::none) line("label", std::string(word(tx.label)));
     line("key", payment.idempotency_key);
     line("submitted by", payment.by);
     if (payment.expires_at_ns != 0) line("expires", local_time(payment.expires_at_ns));

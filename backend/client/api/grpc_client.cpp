@@ -11,6 +11,7 @@
 #include "client/api/past.h"
 #include "client/api/payment_lists.h"
 #include "client/api/feed_calls.h"
+#include "client/api/risk_calls.h"
 #include "client/api/rule_calls.h"
 #include "client/api/settlement_calls.h"
 #include "client/api/sources.h"
@@ -187,6 +188,7 @@ class GrpcClient final : public OperatorClient {
         return reply ? Result<>(base::Ok{}) : reply.error();
     }
     FeedCalls& feed() override { return *m_feed; }
+    RiskCalls& risk() override { return *m_risk; }
     RuleCalls& rules() override { return *m_rules; }
     SettlementCalls& settlement() override { return *m_settlement; }
     Result<view::Users> people() override {
@@ -240,6 +242,7 @@ class GrpcClient final : public OperatorClient {
 
     std::shared_ptr<Target> m_target;
     const std::unique_ptr<FeedCalls> m_feed = make_feed_calls(m_target);
+    const std::unique_ptr<RiskCalls> m_risk = make_risk_calls(m_target);
     const std::unique_ptr<RuleCalls> m_rules;
     const std::unique_ptr<SettlementCalls> m_settlement;
     std::atomic<bool> m_reminds = false;  // it was asked, and does

@@ -245,6 +245,7 @@ class SubmitSession {  // many payments in flight over one stream
 };
 
 class FeedCalls;  // client/api/feed_calls.h
+class RiskCalls;        // client/api/risk_calls.h
 class RuleCalls;        // client/api/rule_calls.h
 class SettlementCalls;  // client/api/settlement_calls.h
 
@@ -319,6 +320,7 @@ class OperatorClient {
     // that it can tell at once.
     virtual Result<AccountHistory> older_bookings(NodeId node, const std::string& account, std::int64_t before_hlc) = 0;
     virtual FeedCalls& feed();
+    virtual RiskCalls& risk();
     virtual RuleCalls& rules();  // alerts that reach people; a source that has none says so at every call
     virtual SettlementCalls& settlement();  // likewise
     // Keep this XID's trace, everywhere.

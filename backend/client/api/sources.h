@@ -21,6 +21,7 @@ std::unique_ptr<OperatorClient> make_grpc_client(Connection connection);
 std::unique_ptr<SubmitSession> make_session(std::shared_ptr<Target> target);
 Result<std::vector<EnqueueResult>> enqueue_messages(Target& target, const std::vector<QueueMessage>& messages, const std::stop_token& stop);
 std::unique_ptr<FeedCalls> make_feed_calls(std::shared_ptr<Target> target);
+std::unique_ptr<RiskCalls> make_risk_calls(std::shared_ptr<Target> target);
 std::unique_ptr<RuleCalls> make_rule_calls(std::shared_ptr<Target> target);
 std::unique_ptr<SettlementCalls> make_settlement_calls(std::shared_ptr<Target> target);
 std::unique_ptr<TypeCalls> make_type_calls(std::shared_ptr<Target> target);

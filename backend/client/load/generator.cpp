@@ -47,6 +47,9 @@ constexpr std::size_t kArriving = 512;              // so many credits may still
 constexpr std::uint32_t kRefused = 20;              // of a thousand payments
 constexpr std::uint32_t kFromFees = 25;             // of a thousand, while there is enough of them
 constexpr std::int64_t kFeesToSpend = 100'000;
+constexpr std::uint32_t kWithMule = 25;             // of a thousand payments
+constexpr std::uint64_t kMuleInUse = 400;           // payments, before the fraudsters move to the next account
+constexpr std::array kMules{"Nordlicht Trading", "Brightway Services", "Vela Imports", "Quickline Media", "Orbis Consulting", "Lumen Outlet"};
 
 std::string digits(std::uint64_t value, std::size_t size) {
     std::string text = std::to_string(value);
@@ -180,6 +183,26 @@ std::optional<MorningTraffic::Plan> MorningTraffic::plan_refused() {
     return Plan{"INV", *payer, *payee, least + m_prng.between(500, 40'000)};
 }
 
+void MorningTraffic::plant_fraud() {
+    for (std::size_t i = 0; i < kMules.size(); ++i) add_actor(i % m_members.size(), kMules[i], "EUR", 0, Part::mule);
+}
+
+// A victim pays the current mule, often far more than usual. Now and then a mule spends the money, so that it keeps circulating.
+std::optional<MorningTraffic::Plan> MorningTraffic::plan_with_mule() {
+    if (m_actors.back().part != Part::mule || !m_prng.chance(kWithMule)) return std::nullopt;
+    const auto spendable = [](const Actor& actor) { return actor.has_minor - actor.arriving_minor; };
+    if (m_prng.chance(200))
+        if (const auto mule = choose([&](const Actor& actor) { return actor.part == Part::mule && spendable(actor) >= 1000; }))
+            if (const auto shop = payee_of(*mule, Part::shop)) return Plan{"INV", *mule, *shop, spendable(m_actors[*mule])};
+    const std::size_t mule = m_actors.size() - 1 - m_count / kMuleInUse % kMules.size();
+    const std::int64_t minor = m_prng.chance(600) ? m_prng.between(80'000, 300'000) : m_prng.between(2000, 15'000);
+    const auto victim = choose([&](const Actor& actor) {
+        return actor.part == Part::customer && actor.currency == m_actors[mule].currency && actor.limit_minor < 0 && !actor.short_of_money &&
+               spendable(actor) >= minor;
+    });
+    return victim ? std::optional(Plan{"INV", *victim, mule, minor}) : std::nullopt;
+}
+
 // Whoever else has moved the money of these accounts: it goes on with what is left.
 MorningTraffic::Plan MorningTraffic::plan_of_the_richest() {
     const Currency euro = Currency::of("EUR");
@@ -216,9 +239,11 @@ Payment MorningTraffic::next(std::int64_t now_ns) {
     const std::uint64_t foreign = m_prng.below(100);
     const Currency currency = Currency::of(foreign < 4 ? "JPY" : foreign < 7 ? "KWD" : "EUR");
     const auto refused = m_prng.chance(kRefused) ? plan_refused() : std::nullopt;
-    auto plan = refused ? refused : plan_in_means(currency);
+    auto plan = refused ? refused : plan_with_mule();
+    if (!plan) plan = plan_in_means(currency);
     if (!plan) plan = plan_of_the_richest();
     const Actor &payer = m_actors[plan->payer], &payee = m_actors[plan->payee];
+    m_last_was_fraud = payee.part == Part::mule;
 
     Payment payment;
     payment.amount = {plan->minor, payer.currency};

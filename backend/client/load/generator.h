@@ -31,9 +31,12 @@ class MorningTraffic {
     // what this run has moved since.
     void found(base::NodeId node, const std::string& account, std::int64_t available_minor);
     events::Payment next(std::int64_t now_ns);  // now: for due times only
+    // Adds mule accounts, to which about two payments in a hundred then go by fraud. Call it before accounts().
+    void plant_fraud();
+    bool last_was_fraud() const { return m_last_was_fraud; }
 
   private:
-    enum class Part : std::uint8_t { customer, shop, fee_taker };
+    enum class Part : std::uint8_t { customer, shop, fee_taker, mule };
     struct Actor {
         base::NodeId node;
         std::string name, account, bic;
@@ -60,16 +63,18 @@ class MorningTraffic {
     std::optional<std::size_t> payee_of(std::size_t payer, Part part);
     std::optional<Plan> plan_in_means(events::Currency currency);
     std::optional<Plan> plan_refused();
+    std::optional<Plan> plan_with_mule();
     Plan plan_of_the_richest();
     void move(std::size_t actor, std::int64_t minor);
     std::string uetr();
 
     std::vector<events::ClusterShape::Member> m_members;  // participants
-    std::vector<Actor> m_actors;  // the last of them take fees, one per participant
+    std::vector<Actor> m_actors;  // customers, shops, a fee taker per participant, and then any mules
     std::deque<Arriving> m_arriving;
     base::Prng m_prng;
     std::string m_run, m_mark;  // the mark stands for the run in references
     std::uint64_t m_count = 0;
+    bool m_last_was_fraud = false;
 };
 
 // Uniform random transfers for measuring: each takes from one account and gives to one account at every other participant (with one

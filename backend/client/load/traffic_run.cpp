@@ -6,12 +6,14 @@
 
 #include <chrono>
 #include <condition_variable>
+#include <deque>
 #include <mutex>
 #include <thread>
 #include <utility>
 
 #include "client/load/generator.h"
 #include "client/api/retrying_session.h"
+#include "client/api/risk_calls.h"
 
 namespace indoubt::workload {
 
@@ -23,6 +25,8 @@ constexpr std::uint64_t look_every = 5000;
 constexpr auto settle_most = std::chrono::seconds(1);
 // No payment that ends takes its place for so long, at any rate.
 constexpr auto held_up_after = std::chrono::seconds(2);
+// A fraud is labelled after so many further payments.
+constexpr std::uint64_t label_after = 100;
 
 struct TrafficRun::Shared {
     client::OperatorClient* client = nullptr;
@@ -35,19 +39,40 @@ struct TrafficRun::Shared {
     std::uint64_t unsettled = 0;  // sent, and not booked everywhere yet: their money is on its way
     bool stop = false, finished = false, enough = false;
     Clock::time_point room = Clock::now();  // when there was a place for one more payment the last time
+    std::deque<std::pair<std::uint64_t, base::Xid>> frauds;  // committed and not yet labelled, with counts.sent at that time
 
     struct Sent {
-        bool answered = false, settled = false;
+        bool answered = false, settled = false, fraud = false;
     };
 
     // First what was decided, then that it is booked.
     void reported(Sent& sent, const base::Result<client::SubmitReply>& reply) {
         const std::lock_guard lock(mutex);
         if (!std::exchange(sent.answered, true)) answered(reply);
+        if (reply && reply->outcome == events::Outcome::commit && std::exchange(sent.fraud, false)) frauds.emplace_back(counts.sent, reply->xid);
         const bool books = reply && reply->outcome == events::Outcome::commit && !reply->applied;
         if (!books && !std::exchange(sent.settled, true)) --unsettled;
         if (!full()) room = Clock::now();
         changed.notify_all();
+    }
+
+    std::shared_ptr<Sent> sending(bool fraud) {
+        const std::lock_guard lock(mutex);
+        counts.planted += fraud ? 1 : 0;
+        return std::make_shared<Sent>(Sent{.fraud = fraud});
+    }
+
+    // Labels the frauds that at least `delay` payments have followed.
+    void label_frauds(std::uint64_t delay) {
+        std::unique_lock lock(mutex);
+        for (; !stop && !frauds.empty() && frauds.front().first + delay <= counts.sent; frauds.pop_front()) {
+            const base::Xid xid = frauds.front().second;
+            lock.unlock();
+            const auto marked = client->risk().mark(xid, events::FraudLabel::fraud, {"morning traffic", "planted for practice", {}});
+            lock.lock();
+            if (marked) ++counts.marked;
+            else counts.problem = marked.error().message;
+        }
     }
 
     bool full() const { return counts.in_flight >= options.in_flight_max || unsettled >= options.in_flight_max; }  // mutex
@@ -68,6 +93,7 @@ struct TrafficRun::Shared {
             counts.problem.clear();
             ++(reply->outcome == events::Outcome::commit  ? counts.committed
                : reply->outcome == events::Outcome::abort ? counts.aborted
+               : !reply->parked_until.empty()             ? counts.in_review
                                                           : counts.failed);
         }
     }
@@ -81,6 +107,7 @@ struct TrafficRun::Shared {
         if (std::ranges::none_of(info->shape.members, [&](const auto& member) { return info->shape.participates(member.node); }))
             return base::failed_precondition(msg("generated traffic needs the built-in ledger, but every participant has external accounts"));
         MorningTraffic traffic(info->shape, options.seed, run);
+        if (options.fraud) traffic.plant_fraud();
         for (const auto& [node, lines] : traffic.accounts())
             if (auto opened = client->open_accounts(node, lines, "morning traffic"); !opened) return opened.error();
         look_at_accounts(traffic);
@@ -140,11 +167,15 @@ TrafficRun::TrafficRun(client::OperatorClient& client, Options options) : m_shar
                 ++made;
                 const std::int64_t now_ns =
                     std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
-                session->submit(traffic->next(now_ns), client::Wait::applied,
-                                [shared, sent = std::make_shared<Shared::Sent>()](const auto& reply) { shared->reported(*sent, reply); });
+                const events::Payment payment = traffic->next(now_ns);
+                session->submit(payment, client::Wait::applied,
+                                [shared, sent = shared->sending(traffic->last_was_fraud())](const auto& reply) { shared->reported(*sent, reply); });
+                shared->label_frauds(label_after);
             }
             std::unique_lock lock(shared->mutex);
             shared->changed.wait(lock, [&] { return shared->stop || shared->counts.in_flight == 0; });
+            lock.unlock();
+            shared->label_frauds(0);
         }
         const std::lock_guard lock(shared->mutex);
         if (!traffic) shared->counts.problem = traffic.error().message;

@@ -15,6 +15,8 @@ struct TrafficCounts {
     std::uint64_t sent = 0, committed = 0, aborted = 0, failed = 0, in_flight = 0;
     Text problem;  // the last error, in words; empty while all is well
     Text held_up;  // why it sends less than it should: payments that wait have taken all its places
+    std::uint64_t in_review = 0;            // held by the risk rules
+    std::uint64_t planted = 0, marked = 0;  // frauds that were sent, and those that committed and were labelled
 };
 
 class TrafficRun {
@@ -25,6 +27,7 @@ class TrafficRun {
         std::uint64_t in_flight_max = 256;  // beyond it the run waits: a stopped cluster is not buried in payments
         std::uint64_t payments_max = 0;     // 0: until stopped
         std::string run;                    // empty: from the time of the start
+        bool fraud = false;                 // plant frauds, and label each a little later, as its victim would
     };
     // `client` must outlive the run.
     TrafficRun(client::OperatorClient& client, Options options);

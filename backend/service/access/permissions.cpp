@@ -39,6 +39,7 @@ unsigned right_for(const Attempt& attempt) {
         case Operation::unknown:
         case Operation::change_users:
         case Operation::load_types:
+        case Operation::load_risk_rules:
         case Operation::download_backup:
             return Right::administer;
         case Operation::control_node:
@@ -88,6 +89,10 @@ Text audit_name(const Attempt& attempt) {
             return msg("settlement");
         case Operation::load_types:
             return msg("load types");
+        case Operation::load_risk_rules:
+            return msg("load risk rules");
+        case Operation::mark_payment:
+            return msg("mark payment");
         case Operation::download_backup:
             return msg("download backup");
         case Operation::use_subscription:

@@ -29,6 +29,8 @@ enum class Operation : std::uint8_t {
     settle,
     change_users,
     load_types,
+    load_risk_rules,
+    mark_payment,
     download_backup,
     use_subscription,
     set_subscription,

@@ -9,6 +9,7 @@
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/people.pb.h"
 #include "indoubt/v1/queue.pb.h"
+#include "indoubt/v1/risk.pb.h"
 #include "indoubt/v1/rules.pb.h"
 #include "indoubt/v1/settlement.pb.h"
 #include "indoubt/v1/summary.pb.h"
@@ -49,6 +50,9 @@ OperationTable make_operation_table() {
     map_requests<v1::SettleRequest>(table, Operation::settle);
     map_requests<v1::ChangePeopleRequest>(table, Operation::change_users);
     map_requests<v1::LoadTypesRequest>(table, Operation::load_types);
+    map_requests<v1::GetRiskRulesRequest, v1::TryRiskRulesRequest>(table, Operation::read);
+    map_requests<v1::LoadRiskRulesRequest>(table, Operation::load_risk_rules);
+    map_requests<v1::MarkPaymentRequest>(table, Operation::mark_payment);
     map_requests<v1::DownloadBackupRequest>(table, Operation::download_backup);
     map_requests<v1::ReadFeedRequest, v1::ListSubscriptionsRequest>(table, Operation::read);
     map_requests<v1::AckFeedRequest>(table, Operation::use_subscription);

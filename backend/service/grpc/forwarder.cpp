@@ -9,6 +9,7 @@
 
 #include "base/reason_code.h"
 #include "indoubt/v1/feed.pb.h"
+#include "indoubt/v1/risk.pb.h"
 #include "indoubt/v1/rules.pb.h"
 #include "indoubt/v1/types.pb.h"
 #include "net/security/token.h"
@@ -115,10 +116,10 @@ const google::protobuf::ServiceDescriptor& operator_service_descriptor() {
 
 bool needs_primary(const google::protobuf::MethodDescriptor& method) {
     const auto* request = method.input_type();
-    // These read the state of the alert evaluator, the type registry and the subscriptions, which a standby does not run.
+    // These read the state of the alert evaluator, payment admission and the subscriptions, which a standby does not run.
     if (request == v1::ListRulesRequest::descriptor() || request == v1::ListTypesRequest::descriptor() ||
         request == v1::GetFollowUpsRequest::descriptor() || request == v1::ReadFeedRequest::descriptor() ||
-        request == v1::ListSubscriptionsRequest::descriptor())
+        request == v1::ListSubscriptionsRequest::descriptor() || request == v1::GetRiskRulesRequest::descriptor())
         return true;
     return attempt_of(*google::protobuf::MessageFactory::generated_factory()->GetPrototype(request)).operation != Operation::read;
 }

@@ -23,6 +23,7 @@
 #include "service/actions/once.h"
 #include "service/grpc/queries.h"
 #include "service/grpc/reactors.h"
+#include "service/grpc/risk_calls.h"
 #include "service/grpc/subscription_calls.h"
 #include "service/host/barrier.h"
 #include "service/host/worker.h"
@@ -324,6 +325,20 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     ServerUnaryReactor* SetSubscription(CallbackServerContext* context, const v1::SetSubscriptionRequest* request, v1::SetSubscriptionReply* reply) override {
         return once(m_subscription_calls, "subscription", context, request, reply,
                     [this](Host&, const auto& asked, auto& answer) { return set_subscription(m_subscriptions, *m_lag, asked, answer); });
+    }
+
+    // ---- risk control ----
+    ServerUnaryReactor* GetRiskRules(CallbackServerContext* context, const v1::GetRiskRulesRequest* request, v1::RiskRules* reply) override {
+        return on(m_queries, context, request, [this, reply] { return get_risk_rules(m_admission->risk(), *reply); });
+    }
+    ServerUnaryReactor* LoadRiskRules(CallbackServerContext* context, const v1::LoadRiskRulesRequest* request, v1::RiskRules* reply) override {
+        return once(m_orders, "risk", context, request, reply, [this](Host&, const auto& asked, auto& answer) { return load_risk_rules(m_admission->risk(), asked, answer); });
+    }
+    ServerUnaryReactor* TryRiskRules(CallbackServerContext* context, const v1::TryRiskRulesRequest* request, v1::TryRiskRulesReply* reply) override {
+        return on(m_trials, context, request, [this, context, request, reply] { return try_risk_rules(m_host, *request, *reply, [context] { return context->IsCancelled(); }); });
+    }
+    ServerUnaryReactor* MarkPayment(CallbackServerContext* context, const v1::MarkPaymentRequest* request, v1::MarkPaymentReply* reply) override {
+        return once(m_orders, "mark", context, request, reply, [this](Host& host, const auto& asked, auto&) { return mark_payment(host, m_admission->risk(), asked); });
     }
 
     // ---- people ----

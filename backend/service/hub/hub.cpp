@@ -258,6 +258,7 @@ void Hub::fold(const events::Event& event) {
         if (const auto payment = m_view.find(event.xid); !payment || !payment->faulted) m_node_events.push_back(event);
     auto unsynced = event.kind == events::EventKind::restart ? m_view.unsynced(event.node) : std::vector<events::Event>();
     m_view.fold(event);
+    if (m_record_observer && event.record()) m_record_observer(m_view, event);
     for (auto& abort : presumed_aborts(m_view, event, std::move(unsynced)))
         if (m_lost_records.size() < node_events_max) m_lost_records.push_back(std::move(abort));
     if (is_termination(event) && m_lost_records.size() < node_events_max) m_lost_records.push_back(event);
@@ -343,6 +344,11 @@ void Hub::turn_away(view::TransactionPtr payment) {
 std::vector<view::TransactionPtr> Hub::take_payments_rejected() {
     std::lock_guard lock(m_door_mutex);
     return std::exchange(m_at_the_door, {});
+}
+
+void Hub::set_record_observer(RecordObserver observer) {
+    const std::lock_guard lock(m_view_mutex);
+    m_record_observer = std::move(observer);
 }
 
 std::vector<view::TransactionPtr> Hub::take_changed_payments() {

@@ -99,6 +99,10 @@ class Hub {
     // Payments that something has happened to since the last call, as they stand now; the first time, all that the view has. One reader.
     std::vector<view::TransactionPtr> take_changed_payments();
 
+    // `observer` sees each log record after its fold, on the hub's thread. It must be quick and must not call the hub. There is one at most.
+    using RecordObserver = std::function<void(const view::View&, const events::Event&)>;
+    void set_record_observer(RecordObserver observer);
+
     struct Slice {
         std::string encoded;            // an EventBatch, at most `batch_events_max` events and a megabyte, or one batch
         std::uint64_t next = 0;         // cursor after it
@@ -164,6 +168,7 @@ class Hub {
     std::vector<events::Event> m_node_events;           // m_view_mutex; taken by one reader, else its beginning stays
     std::vector<events::Event> m_rejections;           // m_view_mutex
     std::vector<events::Event> m_lost_records;          // m_view_mutex
+    RecordObserver m_record_observer;                   // m_view_mutex
     std::mutex m_door_mutex;
     std::vector<view::TransactionPtr> m_at_the_door;    // m_door_mutex
     mutable std::mutex m_history_mutex;

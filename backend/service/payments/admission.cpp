@@ -105,6 +105,7 @@ void PaymentAdmission::stop() {
     m_duplicates.stop();
     m_types.stop();
     m_worker.stop();
+    m_risk.stop();
 }
 
 Result<> PaymentAdmission::Session::submit(PaymentRequest&& request, ProgressCallback progress) {
@@ -197,7 +198,7 @@ Result<> PaymentAdmission::submit(events::PaymentPtr payment, std::optional<even
             return base::Ok{};
         }
     }
-    return m_host.submit(std::move(payment), std::move(protocol), std::move(progress));
+    return m_risk.submit(std::move(payment), std::move(protocol), std::move(progress));
 }
 
 }  // namespace indoubt::operators

@@ -8,7 +8,8 @@
 //   4. Resolve the accounts that the legs name (account_resolver.h).
 //   5. Apply the policy for the banks' own accounts (service/accounts/client_legs.h).
 //   6. Add the clearing legs (service/accounts/clearing_currencies.h).
-//   7. Check the accounts of a payment with a future execution date, then submit it. The coordinator schedules or starts it.
+//   7. Check the accounts of a payment with a future execution date.
+//   8. Assess its risk (risk_control.h), then submit it. The coordinator starts, schedules, holds or rejects it.
 //
 // A payment with legs runs through all steps on the caller's thread. Steps that read a log continue on a worker: the comparison of file
 // rows, type expansion, and the first payment that names an account's bank. Thread-safe.
@@ -22,6 +23,7 @@
 #include "service/host/host.h"
 #include "service/host/worker.h"
 #include "service/payments/duplicate_detector.h"
+#include "service/payments/risk_control.h"
 #include "service/payments/type_registry.h"
 
 namespace indoubt::operators {
@@ -47,6 +49,7 @@ class PaymentAdmission {
 
     TypeRegistry& types() { return m_types; }
     Cleared& cleared() { return m_cleared; }
+    RiskControl& risk() { return m_risk; }
 
   private:
     enum class LegsBy : std::uint8_t { client, service };
@@ -56,11 +59,12 @@ class PaymentAdmission {
     NextStep from_step_4(LegsBy by);
     // Steps 4 and 5.
     Result<> resolve(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);
-    // Steps 6 and 7.
+    // Steps 6 to 8.
     Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
 
     Host& m_host;
     Cleared m_cleared;
+    RiskControl m_risk{m_host};
     Worker m_worker{"operator-bank"};
     TypeRegistry m_types;
     DuplicateDetector m_duplicates;

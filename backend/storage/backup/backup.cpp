@@ -104,7 +104,7 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
     for (const auto& [name, sum] :
          {std::pair(std::string_view(storage::users_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
           std::pair(std::string_view(storage::types_file), &manifest.types),
-          std::pair(subscriptions::file_name, &manifest.subscriptions)}) {
+          std::pair(std::string_view(storage::risk_file), &manifest.risk), std::pair(subscriptions::file_name, &manifest.subscriptions)}) {
         const auto copied = copy_beside(name, source.data_directory, directory);
         if (!copied) return copied.error();
         *sum = *copied;
@@ -142,6 +142,8 @@ base::Result<> put_service_files(const Manifest& manifest, const std::filesystem
     if (auto put = put_journal(manifest, directory, data); !put) return put;
     if (manifest.people)
         if (auto copied = copy_beside(storage::users_file, directory, data); !copied) return copied.error();
+    if (manifest.risk)
+        if (auto copied = copy_beside(storage::risk_file, directory, data); !copied) return copied.error();
     if (manifest.types)
         if (auto copied = copy_beside(storage::types_file, directory, data); !copied) return copied.error();
     if (auto copied = copy_disabled(rules::book_file, rules::with_channels_off, directory, data); !copied) return copied;
@@ -206,7 +208,8 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
     }
     for (const auto& [name, written] :
          {std::pair(std::string_view(storage::users_file), manifest->people), std::pair(rules::book_file, manifest->rules),
-          std::pair(std::string_view(storage::types_file), manifest->types), std::pair(subscriptions::file_name, manifest->subscriptions),
+          std::pair(std::string_view(storage::types_file), manifest->types),
+          std::pair(std::string_view(storage::risk_file), manifest->risk), std::pair(subscriptions::file_name, manifest->subscriptions),
           std::pair(std::string_view(storage::journal_file), manifest->journal)}) {
         if (!written) continue;
         const auto file = directory / name;

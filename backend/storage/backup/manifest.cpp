@@ -58,7 +58,7 @@ std::string text(const Manifest& manifest) {
     }
     for (const auto& [name, sum] :
          {std::pair("people ", manifest.people), std::pair("rules ", manifest.rules), std::pair("types ", manifest.types),
-          std::pair("journal ", manifest.journal), std::pair("subscriptions ", manifest.subscriptions)})
+          std::pair("journal ", manifest.journal), std::pair("subscriptions ", manifest.subscriptions), std::pair("risk ", manifest.risk)})
         if (sum) out << name << sum->bytes << " " << hex(sum->checksum, 8) << "\n";
     if (!manifest.journal_damage.empty()) out << "journal-damaged " << on_one_line(manifest.journal_damage) << "\n";
     const std::string lines = out.str();
@@ -93,8 +93,8 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
         else if (word == "people" || word == "rules" || word == "types") {
             FileSum& sum = (word == "people" ? manifest.people : word == "rules" ? manifest.rules : manifest.types).emplace();
             words >> sum.bytes >> std::hex >> sum.checksum;
-        } else if (word == "journal" || word == "subscriptions") {
-            FileSum& sum = (word == "journal" ? manifest.journal : manifest.subscriptions).emplace();
+        } else if (word == "journal" || word == "subscriptions" || word == "risk") {
+            FileSum& sum = (word == "journal" ? manifest.journal : word == "risk" ? manifest.risk : manifest.subscriptions).emplace();
             words >> sum.bytes >> std::hex >> sum.checksum;
         } else if (word == "journal-damaged") {
             std::getline(words >> std::ws, manifest.journal_damage);

@@ -95,12 +95,13 @@ class StandbyTest : public QObject {
         const auto local = QString(
                                "GetInfo Watch GetClock ListParked ListTransactions ExportTransactions ResolveReference GetTransaction "
                                "GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults "
-                               "TryRule ListAccounts GetAccountHistory KeepTrace ListPeople GetPositions")
+                               "TryRiskRules TryRule ListAccounts GetAccountHistory KeepTrace ListPeople GetPositions")
                                .split(' ');
         const auto forwarded =
             QString(
                 "Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked DecideReview OpenAccounts SetAccount DownloadBackup "
                 "ReadFeed AckFeed ListSubscriptions SetSubscription "
+                "GetRiskRules LoadRiskRules MarkPayment "
                 "Order ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople Settle")
                 .split(' ');
         GatewayPair pair;

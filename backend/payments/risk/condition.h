@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The condition of a risk rule: an expression of the filter language over a payment and its history, evaluated with three truth values.
+#pragma once
+#include <array>
+#include <functional>
+#include <optional>
+#include <string_view>
+#include <unordered_set>
+
+#include "payments/risk/history.h"
+
+namespace indoubt::risk {
+
+// In this order, "and" is the minimum and "or" is the maximum.
+enum class Truth : std::uint8_t { no, unknown, yes };
+
+// One payment under assessment. Each feature is computed once, when a condition first asks for it.
+class Subject {
+  public:
+    Subject(const Observation& payment, const History& history) : m_payment(payment), m_history(history) {}
+    const Observation& payment() const { return m_payment; }
+    const Measure& measure(Feature feature);
+
+  private:
+    const Observation& m_payment;
+    const History& m_history;
+    std::array<std::optional<Measure>, feature_count> m_measures;
+};
+
+using Condition = std::function<Truth(Subject&)>;
+base::Result<Condition> parse_condition(std::string_view text);
+
+using Names = std::unordered_set<std::uint64_t>;
+// Rejects what would silently match no account, such as an IBAN with a typing error.
+base::Result<> add_account(Names& accounts, std::string_view written);
+Condition uses_account(Names accounts);
+
+}  // namespace indoubt::risk

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The recent payments and labels of each account, and the features that rules ask for. Payments may be added in any order and more than
+// once. Not thread-safe.
+#pragma once
+#include <cstdint>
+#include <limits>
+#include <unordered_map>
+#include <vector>
+
+#include "base/wide_sum.h"
+#include "payments/risk/observation.h"
+
+namespace indoubt::risk {
+
+inline constexpr std::int64_t history_ns = 90 * day_ns;
+inline constexpr std::size_t history_payments_max = 1'000'000;
+inline constexpr std::size_t account_payments_max = 1000;  // as the payer, and as many as the payee
+inline constexpr std::size_t account_labels_max = 100;
+inline constexpr std::size_t median_payments_min = 5, median_payments_max = 200;
+inline constexpr std::int64_t before_all_ns = std::numeric_limits<std::int64_t>::min();
+inline constexpr std::int64_t after_all_ns = std::numeric_limits<std::int64_t>::max();
+
+// reference/risk-rules.md defines them.
+enum class Feature : std::uint8_t {
+    attempts_1h,
+    attempts_24h,
+    payments_90d,
+    times_median,
+    idle,
+    pass_through,
+    payer_frauds,
+    paid_before,
+    payers_7d,
+    payee_frauds,
+};
+inline constexpr std::size_t feature_count = 10;
+
+struct Measure {
+    enum class Kind : std::uint8_t {
+        exact,
+        at_least,  // a part of the history is missing
+        unknown,
+        undefined,  // the history is known and gives no value, such as the median of a new customer
+    };
+    Kind kind = Kind::undefined;
+    base::WideSum value = 0, divisor = 1;
+};
+
+class History {
+  public:
+    explicit History(std::size_t payments_max = history_payments_max) : m_entries_max(2 * payments_max) {}
+
+    // Every payment after this time has been added. With after_all_ns, labels may be missing too.
+    void set_complete_after(std::int64_t at_ns) { m_complete_after_ns = at_ns; }
+    // The same, allowing for the payments that were dropped to bound the memory.
+    std::int64_t complete_after() const { return std::max(m_complete_after_ns, m_dropped_ns); }
+
+    // Adds the payment, with its outcome and its label if these were known at `known_ns`.
+    void add(const Observation& payment, std::int64_t known_ns = after_all_ns);
+    // Earlier attempts at the same payment do not count.
+    Measure measure(Feature feature, const Observation& payment) const;
+
+  private:
+    struct Entry {
+        std::int64_t at_ns;
+        std::uint64_t key, other;
+        std::int64_t minor;
+        base::Currency currency;
+        bool committed;
+    };
+    struct Label {
+        std::int64_t at_ns;
+        std::uint64_t key;
+        std::int64_t labelled_ns;
+        bool fraud;
+    };
+    // An account in one role. Both lists are in the order of the payments' times.
+    struct Side {
+        std::vector<Entry> entries;
+        std::vector<Label> labels;
+        std::int64_t dropped_ns = before_all_ns;
+    };
+    using Sides = std::unordered_map<std::uint64_t, Side>;
+
+    static const Side& side_of(const Sides& sides, const Account& account);
+    void add_entry(Side& side, Entry entry);
+    static void add_label(Side& side, const Observation& payment);
+    void drop_oldest();
+    // Visits the side's other payments within the window, newest first, until `visit` returns false. Returns false if some may be missing.
+    template <class Visit>
+    bool scan(const Side& side, const Observation& payment, std::int64_t window_ns, const Visit& visit) const;
+    template <class Counts>
+    Measure count(const Side& side, const Observation& payment, std::int64_t window_ns, const Counts& counts) const;
+    Measure times_median(const Side& sent, const Observation& payment) const;
+    Measure idle(const Side& sent, const Observation& payment) const;
+    Measure pass_through(const Side& sent, const Observation& payment) const;
+    Measure distinct_payers(const Side& received, const Observation& payment) const;
+    Measure latest_frauds(const Side& side, const Observation& payment) const;
+
+    Sides m_sent, m_received;
+    std::size_t m_entries = 0, m_entries_max;
+    std::int64_t m_complete_after_ns = before_all_ns, m_dropped_ns = before_all_ns;
+};
+
+}  // namespace indoubt::risk

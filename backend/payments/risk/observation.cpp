@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/risk/observation.h"
+
+#include <tuple>
+#include <utility>
+
+#include "payments/types/bank_books.h"
+#include "view/fold/text_match.h"
+
+namespace indoubt::risk {
+namespace {
+
+using events::FraudLabel;
+using events::Leg;
+
+Account account_of(const Leg& leg) {
+    const std::uint64_t number = name_hash(leg.account);
+    return {base::Hasher().add(leg.node.packed()).add(leg.account).add(leg.bank).value(), number,
+            leg.bank.empty() ? number : name_hash(leg.name())};
+}
+
+// The payer and the payee come from the legs, because a client can name any party. A card authorisation only checks its payee.
+std::optional<Observation> from_legs(const events::Payment& payment, std::string_view key, std::int64_t at_ns) {
+    const auto each_leg = [&](const auto& visit) {
+        for (const auto* legs : {&payment.legs, &payment.elsewhere})
+            for (const Leg& leg : *legs)
+                if (types::purpose_of(leg.node, leg.account).empty()) visit(leg);
+    };
+    const auto rank = [](const Leg& leg) { return std::tuple(leg.moves_money(), leg.amount.minor, std::string_view(leg.account)); };
+    const Leg *payer = nullptr, *payee = nullptr;
+    each_leg([&](const Leg& leg) {
+        const Leg*& chosen = events::takes(leg.kind) ? payer : payee;
+        if (!chosen || rank(leg) > rank(*chosen)) chosen = &leg;
+    });
+    if (!payer && !payee) return std::nullopt;
+    Observation seen{.key = base::Hasher().add(key).value(),
+                     .amount = payment.amount,
+                     .type = name_hash(payment.type.empty() ? std::string_view("transfer") : payment.type),
+                     .at_ns = at_ns};
+    each_leg([&](const Leg& leg) {
+        (&leg == payer ? seen.payer : &leg == payee ? seen.payee : seen.others.emplace_back()) = account_of(leg);
+    });
+    return seen;
+}
+
+std::optional<Observation> returned_for_fraud(const events::Payment& payment, std::int64_t at_ns) {
+    auto seen = from_legs(payment, payment.follows, at_ns);
+    if (!seen) return seen;
+    std::swap(seen->payer, seen->payee);
+    seen->label = FraudLabel::fraud;
+    seen->labelled_ns = at_ns;
+    seen->label_only = true;
+    return seen;
+}
+
+}  // namespace
+
+std::uint64_t name_hash(std::string_view name) {
+    std::string plain = view::lower(name);
+    std::erase(plain, ' ');
+    return base::Hasher().add(plain).value();
+}
+
+std::optional<Observation> observe(const events::Payment& payment, std::int64_t at_ns) {
+    if (!payment.follows.empty() || (payment.recurrence && payment.recurrence->is_loan())) return std::nullopt;
+    return from_legs(payment, payment.idempotency_key, at_ns);
+}
+
+std::optional<Observation> observe(const view::Transaction& transaction, bool committed) {
+    if (!transaction.payment) return std::nullopt;
+    const events::Payment& payment = *transaction.payment;
+    committed = committed || transaction.state == view::PaymentState::committing || transaction.state == view::PaymentState::committed;
+    const std::int64_t decided_ns = std::max(transaction.decided_hlc, transaction.begun_hlc);
+    if (committed && !payment.follows.empty() && payment.reason_code == "FRAD") return returned_for_fraud(payment, decided_ns);
+    const events::Assessment* assessment = payment.assessment.get();
+    auto seen = observe(payment, assessment && payment.execution_date.empty() ? assessment->at_ns : transaction.begun_hlc);
+    if (!seen) return seen;
+    if (committed) seen->committed_ns = decided_ns;
+    seen->label = transaction.label;
+    seen->labelled_ns = transaction.labelled_hlc;
+    const bool repeats = payment.recurrence && payment.recurrence->number > 1;
+    if (committed && !repeats && seen->label == FraudLabel::none && assessment &&
+        assessment->verdict == events::RiskVerdict::review) {  // It was released.
+        seen->label = FraudLabel::good;
+        seen->labelled_ns = transaction.begun_hlc;
+    }
+    return seen;
+}
+
+std::optional<Observation> observe(const view::ScheduledRow& row) {
+    const events::Assessment* assessment = row.payment()->assessment.get();
+    if (!assessment || assessment->verdict == events::RiskVerdict::accept || !row.xid().empty()) return std::nullopt;
+    auto seen = observe(*row.payment(), assessment->at_ns);
+    if (seen && row.end() == events::ParkedEnd::refused && row.over->order) {  // A reviewer rejected it.
+        seen->label = FraudLabel::fraud;
+        seen->labelled_ns = row.over_hlc;
+    }
+    return seen;
+}
+
+}  // namespace indoubt::risk

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What risk control knows about one payment. Names are hashed, so that a million payments fit in memory.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "view/fold/view.h"
+
+namespace indoubt::risk {
+
+inline constexpr std::int64_t hour_ns = 3'600'000'000'000, day_ns = 24 * hour_ns;
+
+// The hash of an account number or a payment type. Case and spaces do not count.
+std::uint64_t name_hash(std::string_view name);
+
+// All members are zero for a bank's own account, which has no history.
+struct Account {
+    std::uint64_t id = 0;
+    std::uint64_t number = 0, number_at_bank = 0;  // the two names that a rule can use
+};
+
+struct Observation {
+    std::uint64_t key = 0;
+    Account payer = {}, payee = {};
+    std::vector<Account> others = {};  // the customers' accounts in its remaining legs
+    base::Amount amount = {};
+    std::uint64_t type = 0;
+    std::int64_t at_ns = 0;
+    std::optional<std::int64_t> committed_ns = {};
+    events::FraudLabel label = events::FraudLabel::none;
+    std::int64_t labelled_ns = 0;  // when the label became known
+    bool label_only = false;       // it is a return for fraud, and describes the payment that was returned
+    bool counted = true;           // false: a backtest uses it only as history
+};
+
+// Returns nothing if rules do not apply: to follow-ups, loans, and payments between the banks' own accounts.
+std::optional<Observation> observe(const events::Payment& payment, std::int64_t at_ns);
+// `committed`: the caller knows that it has committed, although its state may not show that yet.
+std::optional<Observation> observe(const view::Transaction& transaction, bool committed);
+// A payment that was held or rejected by the rules, and has not started.
+std::optional<Observation> observe(const view::ScheduledRow& row);
+
+}  // namespace indoubt::risk

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The history that live risk rules use. It is held in memory, filled from the read model at the start, and then follows the hub.
+// Thread-safe.
+#pragma once
+#include <array>
+#include <condition_variable>
+#include <mutex>
+
+#include "base/periodic_task.h"
+#include "payments/risk/backtest.h"
+#include "service/history/payment_history.h"
+#include "service/host/host.h"
+
+namespace indoubt::operators {
+
+class RiskHistory {
+  public:
+    explicit RiskHistory(Host& host);
+    ~RiskHistory() { stop(); }
+    RiskHistory(const RiskHistory&) = delete;
+    RiskHistory& operator=(const RiskHistory&) = delete;
+    void stop();
+
+    // Assesses the payment and adds it, in one step, so that concurrent payments count each other.
+    events::Assessment assess(const risk::RuleSet& rules, const risk::Observation& payment);
+    void add(const std::optional<risk::Observation>& payment);
+    // Waits until the past payments have been read, for a few seconds at most.
+    void await_loaded();
+    Text incomplete();  // empty: nothing is missing
+
+  private:
+    void load();
+    void follow(const view::View& view, const events::Event& event);
+
+    Host& m_host;
+    std::array<Xid, 1024> m_followed;  // used by the hub's thread, to add a payment for only one of its branches
+    std::mutex m_mutex;                // the hub's thread takes it while it holds the view
+    std::condition_variable m_changed;
+    risk::History m_history;
+    Text m_problem;
+    bool m_loaded = false, m_stopped = false;
+    base::PeriodicTask m_loader;
+};
+
+// Runs the rules on the cluster's past payments.
+Result<risk::Backtest> backtest_history(Host& host, const risk::RuleSet& rules, std::int64_t from_ns,
+                                        const read_model::Cancelled& cancelled);
+
+}  // namespace indoubt::operators
