@@ -30,6 +30,8 @@ indoubt_library(payments/types    ARROWS events base)
 indoubt_library(payments/clearing ARROWS view events base)
 indoubt_library(payments/risk     RUN_FAST ARROWS types view events base)
 indoubt_library(payments/files    COMPILE_SOON ARROWS events base LIBRARIES pugixml::pugixml fmt::fmt)
+indoubt_library(payments/statements ARROWS events base)
+indoubt_library(payments/camt     ARROWS statements files view)
 
 indoubt_library(alerts/rules    ARROWS view wire events base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(alerts/channels COMPILE_SOON ARROWS rules security events base
@@ -57,12 +59,12 @@ indoubt_library(xa/takeover COMPILE_SOON ARROWS recovery storage view)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc
-                ARROWS outbox subscriptions clearing risk types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection)
+                ARROWS outbox subscriptions clearing risk statements types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection)
 indoubt_library(cluster LAYERS config node repair history control xa ARROWS factory recovery databases service transport storage runtime)
 indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster hosts etcd)
 
 # What the console and the command line share.
-indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS outbox types risk rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport)
+indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS outbox types risk statements rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport)
 indoubt_library(client/batch  COMPILE_SOON ARROWS client advice view events base)
 indoubt_library(client/import COMPILE_SOON ARROWS client files)
 indoubt_library(client/load   COMPILE_SOON ARROWS client files)

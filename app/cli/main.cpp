@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "base/utf8.h"
+#include "cli/accounts/statement_commands.h"
 #include "cli/common/context.h"
 #include "cli/payments/business_commands.h"
 #include "client/api/running.h"
@@ -98,6 +99,8 @@ int main(int argc, char** argv) {
     add_backup_commands(app, context);
     add_consume_command(app, context);
     add_account_commands(app, context);
+    add_reconcile_command(app, context);
+    add_difference_commands(app, context);
     add_settle_commands(app, context);
     add_simulate_command(app, context);
     add_lesson_commands(app, context);

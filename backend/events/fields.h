@@ -17,6 +17,7 @@
 #include "base/limits.h"
 #include "events/event.h"
 #include "events/legacy_notes.h"
+#include "events/reconciliation.h"
 
 namespace indoubt::base {
 
@@ -312,6 +313,48 @@ constexpr void visit_fields(V& v, In<V, Alert>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, StatementEntry>& x) {
+    v.name(1, "day", x.day);
+    v.zigzag(2, "minor", x.minor);
+    v.part(3, "xid", x.xid);
+    v.fixed(4, "hlc", x.hlc);
+    v.name(5, "uetr", x.uetr);
+    v.name(6, "end_to_end_id", x.end_to_end_id);
+    v.text(7, "reference", x.reference);
+    v.name(8, "batch", x.batch);
+    v.text(9, "party", x.party);
+    v.name(10, "party_account", x.party_account);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Difference>& x) {
+    v.name(1, "id", x.id);
+    v.word(2, "kind", x.kind, 3);
+    v.part(3, "entry", x.entry);
+    v.zigzag(4, "statement_minor", x.statement_minor);
+    v.zigzag(5, "ledger_minor", x.ledger_minor);
+    v.fixed(6, "entry_key", x.entry_key);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, ClosedDifference>& x) {
+    v.name(1, "id", x.id);
+    v.word(2, "state", x.state, 3);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Reconciliation>& x) {
+    v.node(1, "node", x.node);
+    v.text(2, "account", x.account);
+    v.currency(3, "currency", x.currency);
+    v.name(4, "statement", x.statement);
+    v.name(5, "last_day", x.last_day);
+    v.zigzag(6, "closing_minor", x.closing_minor);
+    v.list(7, "opened", x.opened, entries_most);
+    v.list(8, "closed", x.closed, entries_most);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, ManagerLog>& x) {
     v.word(1, "decision", x.decision, 2);
     v.text(2, "place", x.place);
@@ -336,6 +379,7 @@ constexpr void visit_fields(V& v, In<V, NoteFacts>& x) {
     v.node(15, "unconfirmed_at", x.unconfirmed_at);
     v.ids(16, "informed_ids", x.informed);
     v.word(17, "label", x.label, fraud_labels);
+    v.shared(20, "reconciliation", x.reconciliation);
 }
 
 template <class V>

@@ -2,6 +2,7 @@
 // The typed content of an operator note. Programs read these fields; the sentences beside them are rendered by events/notes.h.
 #pragma once
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -93,6 +94,8 @@ struct ManagerLog {
     friend bool operator==(const ManagerLog&, const ManagerLog&) = default;
 };
 
+struct Reconciliation;  // events/reconciliation.h
+
 struct NoteFacts {
     NoteKind kind = NoteKind::none;
     Text comment = {};                           // the reason in the operator's own words; of a rejection, the error message
@@ -109,6 +112,7 @@ struct NoteFacts {
     base::NodeId target = {};             // action, rejection: the node that is started, stopped or paused, or that a fault rule crashes
     base::NodeId unconfirmed_at = {};     // action: this XA server does not remember the outcome, so the actor has stated it
     FraudLabel label = FraudLabel::none;  // label
+    std::shared_ptr<const Reconciliation> reconciliation = nullptr;  // action
 
     // The facts were read from the sentences of an older note (events/legacy_notes.h). They are never encoded, so that the note keeps its
     // bytes. Equality is that of the encoded form: inferred facts are equal to absent ones.

@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "events/legacy_notes.h"
+#include "events/reconciliation.h"
 
 namespace indoubt::events {
 
@@ -91,6 +92,7 @@ void render_sentences(const NoteFacts& facts, OperatorNote& note) {
 
 OperatorNote with_facts(OperatorNote note, NoteFacts facts) {
     if (!facts.evidence.empty()) note.evidence = text(facts.evidence);
+    if (facts.reconciliation) note.evidence = base::verbatim(digest_of(*facts.reconciliation));
     render_sentences(facts, note);
     note.facts = std::move(facts);
     note.facts.inferred = note.facts.restored_ids = false;

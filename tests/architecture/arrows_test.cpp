@@ -66,7 +66,7 @@ const Fence kFences[] = {
     {"^sqlite3\\.h$", "^(backend/storage/|tests/)", "only storage speaks SQLite"},
     {"^zstd\\.h$", "^backend/storage/", "only storage packs what it keeps"},
     {"^utf8proc", "^backend/base/spelling\\.cpp$", "when two texts are the same is said in one place"},
-    {"^pugixml", "^(backend/(payments/files|client/import)/|tests/)", "XML is read and written only for payment files"},
+    {"^pugixml", "^(backend/(payments/(files|camt)|client/import)/|tests/)", "XML is read and written only for payment files and statements"},
     {"^absl/", "^(backend/(net/transport/|engine/runtime/keys\\.h$)|packaging/cmake/.*_precompiled\\.h$)", "absl is what gRPC brings: it stays in transport, and in the one table of runtime whose speed rests on it"},
     {"^openssl/", "^(backend/(net/security/|brokers/amqp_connection\\.cpp$|engine/runtime/digest\\.cpp$|xa/databases/xa_id\\.cpp$)|tests/)", "secrets are made and compared in security, a payment's digest in one file of runtime, and ids of databases are read in one of theirs"},
     {"^CLI/|^spdlog/", "^app/(cli|daemon)/", "options and log lines belong to the programs"},

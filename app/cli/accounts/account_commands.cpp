@@ -10,6 +10,7 @@
 
 #include "cli/accounts/account_bookings.h"
 #include "cli/accounts/accounts.h"
+#include "cli/accounts/statement_commands.h"
 #include "cli/common/csv_lists.h"
 #include "cli/common/json.h"
 #include "base/account_number.h"
@@ -334,6 +335,7 @@ void add_account_commands(CLI::App& app, Context& context) {
     past->callback([&context, options] { history(context, *options, false); });
 
     add_account_locks(*account, context);
+    add_account_statement(*account, context);
     add_open_account(*account, context);
     add_account_changes(*account, context);
 

@@ -15,6 +15,7 @@
 #include "client/api/rule_calls.h"
 #include "client/api/settlement_calls.h"
 #include "client/api/sources.h"
+#include "client/api/statement_calls.h"
 #include "client/api/watch.h"
 #include "events/notes.h"
 #include "view/fold/account_line.h"
@@ -191,6 +192,7 @@ class GrpcClient final : public OperatorClient {
     RiskCalls& risk() override { return *m_risk; }
     RuleCalls& rules() override { return *m_rules; }
     SettlementCalls& settlement() override { return *m_settlement; }
+    StatementCalls statement_calls() override { return StatementCalls(m_target); }
     Result<view::Users> people() override {
         const auto reply = m_target->ask(&Stub::ListPeople, v1::ListPeopleRequest(), question_most);
         if (!reply) return reply.error();

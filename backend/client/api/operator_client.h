@@ -248,6 +248,7 @@ class FeedCalls;  // client/api/feed_calls.h
 class RiskCalls;        // client/api/risk_calls.h
 class RuleCalls;        // client/api/rule_calls.h
 class SettlementCalls;  // client/api/settlement_calls.h
+class StatementCalls;   // client/api/statement_calls.h
 
 class OperatorClient {
   public:
@@ -316,6 +317,7 @@ class OperatorClient {
     virtual Result<AccountList> accounts(const std::string& filter, std::size_t limit, std::int64_t at_hlc = 0) = 0;  // at_hlc: fills at_minor
     virtual Result<AccountList> accounts_of(const std::vector<std::string>& numbers) = 0;  // of whatever bank; base/account_number.h
     virtual Result<AccountHistory> history(const std::string& account) = 0;
+    virtual StatementCalls statement_calls();
     // A page of it from its participant's log, back to the first booking: the last ones before this time. An older service answers with all
     // that it can tell at once.
     virtual Result<AccountHistory> older_bookings(NodeId node, const std::string& account, std::int64_t before_hlc) = 0;

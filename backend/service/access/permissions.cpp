@@ -99,6 +99,10 @@ Text audit_name(const Attempt& attempt) {
             return msg("read subscription");
         case Operation::set_subscription:
             return msg("change subscription");
+        case Operation::reconcile:
+            return msg("reconcile");
+        case Operation::resolve_differences:
+            return msg("resolve differences");
         case Operation::set_account:
             return object.empty() ? msg("set account") : msg("set account: %1", object);
         case Operation::withdraw_scheduled:

@@ -27,6 +27,8 @@ enum class Operation : std::uint8_t {
     remove_rule,
     test_channel,
     settle,
+    reconcile,
+    resolve_differences,
     change_users,
     load_types,
     load_risk_rules,

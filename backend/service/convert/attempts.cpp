@@ -12,6 +12,7 @@
 #include "indoubt/v1/risk.pb.h"
 #include "indoubt/v1/rules.pb.h"
 #include "indoubt/v1/settlement.pb.h"
+#include "indoubt/v1/statement.pb.h"
 #include "indoubt/v1/summary.pb.h"
 #include "indoubt/v1/types.pb.h"
 #include "service/convert/convert.h"
@@ -48,6 +49,9 @@ OperationTable make_operation_table() {
     map_requests<v1::RemoveRuleRequest>(table, Operation::remove_rule);
     map_requests<v1::TestWayRequest>(table, Operation::test_channel);
     map_requests<v1::SettleRequest>(table, Operation::settle);
+    map_requests<v1::GetStatementRequest, v1::ListDifferencesRequest>(table, Operation::read);
+    map_requests<v1::RecordReconciliationRequest>(table, Operation::reconcile);
+    map_requests<v1::ResolveDifferencesRequest>(table, Operation::resolve_differences);
     map_requests<v1::ChangePeopleRequest>(table, Operation::change_users);
     map_requests<v1::LoadTypesRequest>(table, Operation::load_types);
     map_requests<v1::GetRiskRulesRequest, v1::TryRiskRulesRequest>(table, Operation::read);

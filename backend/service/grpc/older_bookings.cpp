@@ -9,6 +9,7 @@
 #include "service/convert/convert.h"
 #include "service/grpc/handlers.h"
 #include "service/history/log_cursor.h"
+#include "service/history/past.h"
 
 namespace indoubt::operators {
 namespace {
@@ -16,40 +17,9 @@ namespace {
 constexpr std::size_t payments_of_a_page = 500;  // a megabyte at most
 constexpr std::size_t payments_per_batch = 10'000;
 
-// Its opening is in the log's first records; without the account the fold would pass over what was booked on it.
-events::Event open(const view::AccountRow& row) {
-    events::Record record;
-    record.kind = events::RecordKind::account;
-    record.accounts.push_back({.account = row.account, .holder = row.holder, .currency = row.currency});
-    events::Event event;
-    event.node = row.node;
-    event.kind = events::EventKind::balance;
-    event.payload = std::make_shared<const events::Record>(std::move(record));
-    return event;
-}
-
 // One that cannot be read has no place, and must not be taken for one that ends here.
 bool reads(const LogPlaces& places, NodeId node) {
     return std::ranges::any_of(places, [node](const LogPlace& place) { return place.node == node; });
-}
-
-// Its opening may be lost. Or it was written anew, behind bookings that the node took again from other logs.
-bool booked_before_its_opening(const view::AccountRow& row, const Host::Past& past) {
-    for (const auto& event : past.events) {
-        if (!event.xid.empty()) return true;
-        const auto* record = event.record();
-        if (record && record->kind == events::RecordKind::account &&
-            std::ranges::any_of(record->accounts, [&](const auto& line) { return line.account == row.account; }))
-            return false;
-    }
-    return true;
-}
-
-view::View fold(const view::AccountRow& row, const Host::Past& past) {
-    view::View alone;
-    if (past.older_hlc != 0 || booked_before_its_opening(row, past)) alone.fold(open(row));
-    for (const auto& event : past.events) alone.fold(event);
-    return alone;
 }
 
 bool earlier(const view::Posting& a, const view::Posting& b) { return a.hlc != b.hlc ? a.hlc < b.hlc : a.xid < b.xid; }
@@ -66,7 +36,7 @@ grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_
     if (!past.missing.empty())
         return to_status(base::unavailable(
             msg("the log of node %1 cannot be searched now; if it is still being indexed, try again in a few seconds", row.node.name())));
-    const view::View alone = fold(row, past);
+    const view::View alone = fold_account(row, past);
     std::unordered_set<Xid, base::IdHash> listed;
     for (const auto& posting : alone.postings(row.node, row.account)) {
         if (posting.hlc < past.older_hlc || posting.hlc >= before_hlc) continue;  // of another page
@@ -87,7 +57,7 @@ void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posti
     // Between what the index knows and what the view has seen there may be others: then nobody knows what was before the view.
     const bool joined = past.indexed_hlc == 0 || (row.known_hlc != 0 && past.indexed_hlc >= row.known_hlc);
     if (!past.missing.empty() || !joined) return;
-    const view::View alone = fold(row, past);
+    const view::View alone = fold_account(row, past);
     const auto known = alone.account(row.node, row.account);
     auto listed = alone.postings(row.node, row.account);
     // The view has heard of later ones than the log had on disk, or of earlier ones than are read at once; the log may be ahead of it, too.

@@ -24,6 +24,7 @@
 #include "service/grpc/queries.h"
 #include "service/grpc/reactors.h"
 #include "service/grpc/risk_calls.h"
+#include "service/grpc/statement_calls.h"
 #include "service/grpc/subscription_calls.h"
 #include "service/host/barrier.h"
 #include "service/host/worker.h"
@@ -102,7 +103,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         m_queued.stop();
         if (m_admission) m_admission->stop();
         for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_exports, &m_records, &m_past, &m_causes, &m_trials, &m_subscription_calls,
-                               &m_reports, &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control, &m_backups})
+                               &m_reports, &m_rule_calls, &m_settling, &m_audit, &m_differences, &m_accounts, &m_orders, &m_control, &m_backups})
             worker->stop();
         m_refusals.stop();  // those have told it what they refused
         m_feed.stop();
@@ -341,6 +342,20 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return once(m_orders, "mark", context, request, reply, [this](Host& host, const auto& asked, auto&) { return mark_payment(host, m_admission->risk(), asked); });
     }
 
+    // ---- statements ----
+    ServerUnaryReactor* GetStatement(CallbackServerContext* context, const v1::GetStatementRequest* request, v1::GetStatementReply* reply) override {
+        return on(m_reports, context, request, [this, request, reply] { return get_statement(m_host, *request, *reply); });
+    }
+    ServerUnaryReactor* ListDifferences(CallbackServerContext* context, const v1::ListDifferencesRequest* request, v1::ListDifferencesReply* reply) override {
+        return on(m_differences, context, request, [this, request, reply] { return list_differences(m_host, *request, *reply); });
+    }
+    ServerUnaryReactor* RecordReconciliation(CallbackServerContext* context, const v1::RecordReconciliationRequest* request, v1::RecordReconciliationReply* reply) override {
+        return once(m_differences, "reconcile", context, request, reply, record_reconciliation);
+    }
+    ServerUnaryReactor* ResolveDifferences(CallbackServerContext* context, const v1::ResolveDifferencesRequest* request, v1::ResolveDifferencesReply* reply) override {
+        return once(m_differences, "differences", context, request, reply, close_differences);
+    }
+
     // ---- people ----
     ServerUnaryReactor* ListPeople(CallbackServerContext* context, const v1::ListPeopleRequest* request, v1::ListPeopleReply* reply) override {
         return on(m_queries, context, request, [this, reply](const Caller& caller) {
@@ -440,6 +455,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     Worker m_subscription_calls{"operator-ack", 4};    // waits for the settings file or etcd, and searches the logs
     Worker m_settling{"operator-settle"};              // waits for payments to be decided
     Worker m_audit{"operator-audit"};                  // waits for the index of operator actions
+    Worker m_differences{"operator-diff"};             // likewise; one job at a time orders the changes
     Worker m_accounts{"operator-open"};                // waits for a node to open a whole file of accounts
     Worker m_orders{"operator-order", order_threads};  // waits for the answers of nodes
     Worker m_control{"operator-node"};                 // restarts the nodes that the others may be waiting for

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/history/past.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace indoubt::operators {
@@ -28,6 +29,37 @@ Text whose_log_is_missing(const Host& host) {
 
 base::Error not_all_asked(const Host& host) {
     return base::unavailable(msg("the payment is not in memory, and %1; try again in a few seconds", whose_log_is_missing(host)));
+}
+
+// Its opening is in the log's first records; without the account the fold would pass over what was booked on it.
+static events::Event assumed_opening(const view::AccountRow& row) {
+    events::Record record;
+    record.kind = events::RecordKind::account;
+    record.accounts.push_back({.account = row.account, .holder = row.holder, .currency = row.currency});
+    events::Event event;
+    event.node = row.node;
+    event.kind = events::EventKind::balance;
+    event.payload = std::make_shared<const events::Record>(std::move(record));
+    return event;
+}
+
+// Its opening may be lost. Or it was written anew, behind bookings that the node took again from other logs.
+static bool booked_before_its_opening(const view::AccountRow& row, const Host::Past& past) {
+    for (const auto& event : past.events) {
+        if (!event.xid.empty()) return true;
+        const auto* record = event.record();
+        if (record && record->kind == events::RecordKind::account &&
+            std::ranges::any_of(record->accounts, [&](const auto& line) { return line.account == row.account; }))
+            return false;
+    }
+    return true;
+}
+
+view::View fold_account(const view::AccountRow& row, const Host::Past& past) {
+    view::View alone;
+    if (past.older_hlc != 0 || booked_before_its_opening(row, past)) alone.fold(assumed_opening(row));
+    for (const auto& event : past.events) alone.fold(event);
+    return alone;
 }
 
 PastTransaction past_transaction(Host& host, const Xid& xid, bool wait) {

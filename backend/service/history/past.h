@@ -21,6 +21,8 @@ struct PastTransaction {
 PastTransaction past_transaction(Host& host, const Xid& xid, bool wait = true);
 // The whole payment, even if the hub has only its latest events, such as a note. The logs are read only if the read model cannot tell.
 PastTransaction find_payment(Host& host, const Xid& xid);
+// A view with the postings and payments of one page of Host::past_account().
+view::View fold_account(const view::AccountRow& row, const Host::Past& past);
 Text names_of(const std::vector<NodeId>& nodes);  // "A, B and C"
 // Why a search is not complete: each node that is not up by its name.
 Text whose_log_is_missing(const Host& host);

@@ -18,6 +18,7 @@ constexpr std::int64_t submission_topic = -1;  // in neither partial index, beca
 ActionTopic action_topic(const events::Record& record) {
     if (record.kind != events::RecordKind::order || !record.order) return ActionTopic::any;
     if (record.order->facts.action_kind == events::ActionKind::pay_file) return ActionTopic::file_import;
+    if (record.order->facts.reconciliation) return ActionTopic::reconciliation;
     return events::alert_of(*record.order) ? ActionTopic::alert : ActionTopic::any;
 }
 

@@ -8,6 +8,7 @@
 #include "events/display_text.h"
 #include "events/notes.h"
 #include "events/order_record.h"
+#include "events/reconciliation.h"
 #include "view/filter/filter_node.h"
 #include "view/fold/account_line.h"
 
@@ -129,6 +130,8 @@ std::optional<GivenOrder> given_order(const events::Event& event) {
     order.press = press_of(note, event.xid);
     order.facts = note.facts;
     order.facts.inferred = false;  // a row is sent with its facts, because it lacks some of the strings that they were inferred from
+    if (note.facts.reconciliation) order.outcome = base::verbatim(note.facts.reconciliation->account);
+    order.facts.reconciliation = nullptr;  // it can be large, and ListDifferences has it
     switch (record->kind) {
         case events::RecordKind::account:
             order.facts.action_kind = events::ActionKind::open_accounts;

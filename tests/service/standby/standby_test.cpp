@@ -94,6 +94,7 @@ class StandbyTest : public QObject {
     void every_method_is_local_or_forwarded() {
         const auto local = QString(
                                "GetInfo Watch GetClock ListParked ListTransactions ExportTransactions ResolveReference GetTransaction "
+                               "GetStatement ListDifferences "
                                "GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults "
                                "TryRiskRules TryRule ListAccounts GetAccountHistory KeepTrace ListPeople GetPositions")
                                .split(' ');
@@ -102,6 +103,7 @@ class StandbyTest : public QObject {
                 "Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked DecideReview OpenAccounts SetAccount DownloadBackup "
                 "ReadFeed AckFeed ListSubscriptions SetSubscription "
                 "GetRiskRules LoadRiskRules MarkPayment "
+                "RecordReconciliation ResolveDifferences "
                 "Order ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople Settle")
                 .split(' ');
         GatewayPair pair;

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Reads camt.053 in any version. reference/statement-files.md lists the variants that it accepts.
+#pragma once
+#include <functional>
+#include <string_view>
+
+#include "payments/statements/statement.h"
+
+namespace indoubt::camt {
+
+struct BankStatement {
+    statements::Statement statement;
+    std::size_t unbooked = 0;  // entries that were left out, because they are pending or only for information
+};
+
+// Joins the file's statements in that currency whose account is `wanted`. They must add up, and follow each other without a gap.
+// NOT_FOUND names the accounts that the file has instead. Other errors name the line.
+base::Result<BankStatement> read_statement(std::string_view bytes, base::Currency currency,
+                                           const std::function<bool(const std::string&)>& wanted);
+
+}  // namespace indoubt::camt

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Statements and differences as plain values. statement.proto describes the fields.
+#pragma once
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/text.h"
+#include "events/reconciliation.h"
+
+namespace indoubt::statements {
+
+using events::Difference;
+using events::DifferenceKind;
+using events::DifferenceState;
+using Entry = events::StatementEntry;
+
+inline constexpr std::size_t entries_max = 250'000;
+inline constexpr std::size_t file_bytes_max = std::size_t{256} << 20;
+inline constexpr std::size_t differences_max = 5'000;  // of one reconciliation, so that they fit into one request
+
+struct Statement {
+    std::string id = {}, account = {}, holder = {}, bank = {};
+    base::Currency currency = {};
+    std::string first_day = {}, last_day = {};
+    std::int64_t opening_minor = 0, closing_minor = 0;
+    std::vector<Entry> entries = {};
+};
+
+// The statement of an account in this cluster, or one page of it.
+struct LedgerStatement : Statement {
+    base::NodeId node = {};
+    bool mirror = false;
+    std::string today = {}, opened_on = {}, next_page_token = {};
+};
+
+struct StatementQuery {
+    std::string account, node, first_day, last_day, page_token = {};
+};
+
+struct Findings {
+    events::Reconciliation result = {};
+    std::string first_day = {};
+    std::int64_t statement_opening_minor = 0, ledger_opening_minor = 0;
+};
+
+struct Recorded {
+    std::uint64_t opened = 0, closed = 0;
+    std::string gap_after = {};
+};
+
+struct DifferenceRow {
+    Difference difference = {};
+    base::NodeId node = {};
+    std::string account = {};
+    base::Currency currency = {};
+    std::string statement = {};
+    std::int64_t opened_hlc = 0;
+    std::string opened_by = {};
+    DifferenceState state = DifferenceState::open;
+    std::int64_t closed_hlc = 0;
+    std::string closed_by = {}, reason = {};
+    friend bool operator==(const DifferenceRow&, const DifferenceRow&) = default;
+};
+
+struct DifferenceQuery {
+    std::string account = {}, node = {};
+    bool closed = false;
+    std::string after = {};
+};
+
+struct DifferenceList {
+    std::vector<DifferenceRow> rows;
+    bool more = false;
+    Text incomplete;
+};
+
+// For base::term().
+constexpr std::string_view kind_name(DifferenceKind kind) {
+    switch (kind) {
+        case DifferenceKind::only_in_statement:
+            return translatable("only in statement");
+        case DifferenceKind::only_in_ledger:
+            return translatable("only in ledger");
+        case DifferenceKind::amount:
+            return translatable("different amount");
+        case DifferenceKind::balance:
+            return translatable("opening balance");
+    }
+    return {};
+}
+
+inline const std::string& shown_reference(const Entry& entry) { return entry.reference.empty() ? entry.end_to_end_id : entry.reference; }
+
+}  // namespace indoubt::statements

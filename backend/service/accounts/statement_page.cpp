@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/accounts/statement_page.h"
+
+#include <algorithm>
+
+#include "base/utf8.h"
+#include "service/accounts/account_settings.h"
+#include "service/history/past.h"
+#include "service/host/barrier.h"
+#include "service/host/page_token.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr std::size_t statement_page_payments = 2000, statement_reference_bytes = 560;  // a page stays below page_bytes_max
+
+struct StatementCursor {
+    std::int64_t before_hlc = 0, balance_minor = 0;  // the balance includes exactly the postings before that time
+    std::uint64_t below_lsn = 0;
+};
+
+Result<StatementCursor> statement_cursor(Host& host, const view::AccountRow& row, const std::string& page_token) {
+    if (!page_token.empty()) {
+        PageToken token(page_token);
+        const auto hlc = token.number<std::int64_t>(), balance = token.number<std::int64_t>();
+        const auto lsn = token.number<std::uint64_t>();
+        if (!hlc || !balance || !lsn) return bad_page_token();
+        return StatementCursor{*hlc, *balance, *lsn};
+    }
+    if (auto reachable = require_reachable(host, row.node); !reachable) return reachable.error();
+    if (const auto up = host.records(row.node, 1, 0); !up) return up.error();
+    if (row.unopened)
+        return base::failed_precondition(msg("the opening balance of account %1 was lost; open the account again first", row.account));
+    const StatementCursor cursor = host.hub().with_view([&](const view::View& view) {
+        return StatementCursor{view.last_hlc() + 1, view.account(row.node, row.account).value_or(row).posted_minor};
+    });
+    // The view also has records that are not on disk yet.
+    if (const auto flushed = host.cut_logs(); !flushed) return flushed.error();
+    return cursor;
+}
+
+statements::Entry statement_entry(const view::Posting& posting, std::string day, const view::TransactionPtr& transaction,
+                                  const std::string& account) {
+    statements::Entry entry{std::move(day), posting.amount_minor, posting.xid, posting.hlc};
+    if (!transaction || !transaction->payment) return entry;
+    const events::Payment& payment = *transaction->payment;
+    // The sign does not tell, because a compensation reverses it.
+    const bool pays =
+        std::ranges::any_of(payment.legs, [&](const events::Leg& leg) { return events::takes(leg.kind) && leg.name() == account; });
+    const events::Party& other = pays ? payment.creditor : payment.debtor;
+    entry.uetr = payment.refs.uetr;
+    entry.end_to_end_id = payment.refs.end_to_end_id;
+    entry.reference = base::beginning(payment.refs.reference, statement_reference_bytes);
+    entry.batch = payment.refs.payment_information_id;
+    entry.party = other.name;
+    entry.party_account = other.account;
+    return entry;
+}
+
+statements::LedgerStatement statement_head(const Host& host, const view::AccountRow& row) {
+    statements::LedgerStatement head{{.account = row.account, .holder = row.holder, .bank = row.bank, .currency = row.currency}, row.node};
+    head.mirror = row.kind == events::AccountKind::mirror || row.kind == events::AccountKind::outside;
+    head.today = events::date_text(host.today());
+    for (const auto& member : host.facts().shape.members)
+        if (head.bank.empty() && member.node == row.node) head.bank = member.bic;
+    return head;
+}
+
+// Adds the postings of the requested days, and moves the balance back. The legs of one payment make one entry.
+Result<> add_statement_entries(statements::LedgerStatement& page, const view::View& folded, const statements::StatementQuery& query,
+                               std::int64_t from_hlc, std::int64_t before_hlc) {
+    auto postings = folded.postings(page.node, page.account);
+    std::ranges::reverse(postings);
+    auto& entries = page.entries;
+    for (const view::Posting& posting : postings) {
+        if (posting.hlc < from_hlc || posting.hlc >= before_hlc) continue;
+        std::string day = events::date_text(events::day_of_ns(posting.hlc));
+        if (day < query.first_day) continue;
+        if (!base::add_minor(page.opening_minor, -posting.amount_minor)) return bad_page_token();
+        if (day > query.last_day) continue;
+        if (!entries.empty() && entries.back().xid == posting.xid && entries.back().hlc == posting.hlc)
+            entries.back().minor += posting.amount_minor;
+        else
+            entries.push_back(statement_entry(posting, std::move(day), folded.find(posting.xid), page.account));
+    }
+    return base::Ok{};
+}
+
+}  // namespace
+
+Result<statements::LedgerStatement> statement_page(Host& host, const statements::StatementQuery& query) {
+    const auto first = events::day_of(query.first_day), last = events::day_of(query.last_day);
+    if (!first || !last || *first > *last)
+        return base::invalid_argument(msg("the days must have the form YYYY-MM-DD, and the first must not be after the last"));
+    if (query.page_token.empty() && !host.hub().catch_up())
+        return base::unavailable(msg("the service is behind in processing events; try again"));
+    const auto row = host.hub().with_view([&](const view::View& view) { return account_named(view, query.account, query.node); });
+    if (!row) return row.error();
+    const auto cursor = statement_cursor(host, *row, query.page_token);
+    if (!cursor) return cursor.error();
+    const auto past = host.past_account(row->node, row->account, statement_page_payments, cursor->below_lsn);
+    if (!past.missing.empty() || past.indexed_hlc != 0)
+        return base::unavailable(
+            msg("the log of node %1 cannot be searched now; if it is still being indexed, try again in a few seconds", row->node.name()));
+
+    const view::View folded = fold_account(*row, past);
+    statements::LedgerStatement page = statement_head(host, *row);
+    page.opening_minor = cursor->balance_minor;
+    if (auto added = add_statement_entries(page, folded, query, past.older_hlc, cursor->before_hlc); !added) return added.error();
+    if (const auto oldest = std::ranges::find(past.events, past.older_hlc, &events::Event::hlc);
+        oldest != past.events.end() && events::day_of_ns(past.older_hlc) >= *first)
+        page.next_page_token = std::to_string(std::min(past.older_hlc, cursor->before_hlc)) + " " + std::to_string(page.opening_minor) +
+                               " " + std::to_string(oldest->lsn);
+    if (const auto known = folded.account(row->node, row->account); known && known->opened) {
+        page.opened_on = events::date_text(events::day_of_ns(known->known_hlc));
+        if (page.opened_on >= query.first_day && known->opening_minor != page.opening_minor)
+            return base::data_loss(
+                msg("the postings in the log of node %1 do not add up to the balance of account %2", row->node.name(), row->account));
+    }
+    return page;
+}
+
+}  // namespace indoubt::operators
