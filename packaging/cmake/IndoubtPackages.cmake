@@ -19,7 +19,7 @@ pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET libpq)
 pkg_check_modules(MARIADB REQUIRED IMPORTED_TARGET libmariadb)
 pkg_check_modules(RDKAFKA REQUIRED IMPORTED_TARGET rdkafka)
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
-pkg_check_modules(HIREDIS REQUIRED IMPORTED_TARGET hiredis)
+pkg_check_modules(HIREDIS REQUIRED hiredis)  # Linked by its path, because its flags invalidate the precompiled headers.
 pkg_check_modules(UTF8PROC REQUIRED libutf8proc)  # linked by its path: its flags would reach every file
 # The programs' allocator: events are made on one thread and freed on another, which glibc's arenas serve badly (measured: a fifth more
 # payments per second). Sanitizers bring an allocator of their own.
