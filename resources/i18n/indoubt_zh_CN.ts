@@ -6002,6 +6002,157 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::desk::DifferenceList</name>
+    <message>
+        <source>The statement has an entry of %1 that the ledger lacks.</source>
+        <translation>对账单中有一笔 %1 的记录，账本中没有。</translation>
+    </message>
+    <message>
+        <source>The ledger has a posting of %1 that the statement lacks.</source>
+        <translation>账本中有一笔 %1 的记账，对账单中没有。</translation>
+    </message>
+    <message>
+        <source>The statement has %1, but the ledger has %2.</source>
+        <translation>对账单金额为 %1，账本金额为 %2。</translation>
+    </message>
+    <message>
+        <source>The statement opens with %1, but the ledger and earlier differences add up to %2.</source>
+        <translation>对账单期初余额为 %1，但账本余额加上此前的差异为 %2。</translation>
+    </message>
+    <message>
+        <source>statement differences</source>
+        <translation>对账差异</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>Statement differences</source>
+        <translation>对账差异</translation>
+    </message>
+    <message>
+        <source>Show payment</source>
+        <translation>查看支付</translation>
+    </message>
+    <message>
+        <source>Resolve statement...</source>
+        <translation>处理整份对账单...</translation>
+    </message>
+    <message>
+        <source>Resolve...</source>
+        <translation>处理...</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>日期</translation>
+    </message>
+    <message>
+        <source>account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>difference</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>statement</source>
+        <translation>对账单</translation>
+    </message>
+    <message>
+        <source>ledger</source>
+        <translation>账本</translation>
+    </message>
+    <message>
+        <source>The list may be incomplete: %1</source>
+        <translation>列表可能不完整：%1</translation>
+    </message>
+    <message>
+        <source>the oldest %1 of %2</source>
+        <translation>最早的 %1 项，共 %2 项</translation>
+    </message>
+    <message>
+        <source>open now</source>
+        <translation>当前未处理</translation>
+    </message>
+    <message>
+        <source>Select a difference.</source>
+        <translation>请选择一项差异。</translation>
+    </message>
+    <message>
+        <source>Resolve all differences that were found in the same statement.</source>
+        <translation>处理同一份对账单中发现的所有差异。</translation>
+    </message>
+    <message>
+        <source>This difference does not name a payment.</source>
+        <translation>此差异未关联任何支付。</translation>
+    </message>
+    <message>
+        <source>No open differences.</source>
+        <translation>没有未处理的差异。</translation>
+    </message>
+    <message>
+        <source>To compare a bank&apos;s statement with an account, run %1.</source>
+        <translation>要核对银行对账单与账户，请运行 %1。</translation>
+    </message>
+    <message>
+        <source>A branch of this payment was forced against the decision. Reconcile again after it has been compensated.</source>
+        <translation>此支付的一个分支被强制执行了与决定相反的结果。请在补偿后重新对账。</translation>
+    </message>
+    <message>
+        <source>Reference: %1</source>
+        <translation>参考号：%1</translation>
+    </message>
+    <message>
+        <source>End-to-end id: %1</source>
+        <translation>端到端标识：%1</translation>
+    </message>
+    <message>
+        <source>Difference %1 of account %2, found in statement %3 by %4 (%5).</source>
+        <translation>账户 %2 的差异 %1，由 %4 在对账单 %3 中发现（%5）。</translation>
+    </message>
+    <message>
+        <source>Resolve difference</source>
+        <translation>处理差异</translation>
+    </message>
+    <message>
+        <source>Resolve %1 differences</source>
+        <translation>处理 %1 项差异</translation>
+    </message>
+    <message>
+        <source>They were found in statement %1 of account %2.</source>
+        <translation>这些差异发现于账户 %2 的对账单 %1。</translation>
+    </message>
+    <message>
+        <source>Resolving moves no money and cannot be undone. Your reason is recorded in the audit log.</source>
+        <translation>处理差异不会转移资金，且无法撤销。理由将记入审计日志。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Keep open</source>
+        <translation>暂不处理</translation>
+    </message>
+    <message>
+        <source>resolve differences</source>
+        <translation>处理差异</translation>
+    </message>
+    <message>
+        <source>The resolution was recorded.</source>
+        <translation>处理结果已记录。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::desk::ReviewList</name>
     <message>
         <source>shadow mode</source>

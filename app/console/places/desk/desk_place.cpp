@@ -14,6 +14,7 @@
 
 #include "places/desk/advice_pane.h"
 #include "places/desk/case_pane.h"
+#include "places/desk/difference_list.h"
 #include "places/desk/many_pane.h"
 #include "places/desk/queues_pane.h"
 #include "places/desk/review_list.h"
@@ -159,6 +160,7 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
         if (list) list->setFocus(Qt::OtherFocusReason);
     });
     addList(new ReviewList(context, this));
+    addList(new DifferenceList(context, this));
 }
 
 void DeskPlace::addList(WorkList* list) {
