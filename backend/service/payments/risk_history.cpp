@@ -63,18 +63,29 @@ void RiskHistory::stop() {
     m_loader.stop();
 }
 
+// After a failover, a coordinator's log may be unavailable for long. The known payments and labels are used in the meantime, but nothing
+// is concluded from the absence of a payment.
+Result<> RiskHistory::read_past() {
+    auto reading = m_host.history().read(PaymentHistory::Needs::actions, [this] { return m_loader.stopping(); });
+    if (!reading) return reading.error();
+    const bool complete = reading->has_every_payment();
+    if (complete || (reading->caught_up() && !m_usable)) {
+        const auto after_ns =
+            scan_for_risk(*reading, m_host.now_ns() - risk::history_ns, [this](risk::Observation seen) { add(std::move(seen)); });
+        if (!after_ns) return after_ns.error();
+        const std::lock_guard lock(m_mutex);
+        m_history.set_complete_after(complete ? *after_ns : reading->now_hlc());
+        m_usable = true;
+    }
+    return complete ? Result<>(base::Ok{}) : base::unavailable(view::cause_text(reading->complete_until()));
+}
+
 void RiskHistory::load() {
-    const auto read = [this]() -> Result<std::int64_t> {
-        auto reading = m_host.history().read(PaymentHistory::Needs::actions, [this] { return m_loader.stopping(); });
-        if (!reading) return reading.error();
-        if (!reading->has_every_payment()) return base::unavailable(view::cause_text(reading->complete_until()));
-        return scan_for_risk(*reading, m_host.now_ns() - risk::history_ns, [this](risk::Observation seen) { add(std::move(seen)); });
-    }();
+    const Result<> read = read_past();
     if (!read) m_loader.wake(risk_load_retry);
     const std::lock_guard lock(m_mutex);
-    m_loaded = read.ok();
     if (read)
-        m_history.set_complete_after(*read);
+        m_problem.clear();
     else if (!read.error().message.empty())
         m_problem = read.error().message;
     m_changed.notify_all();
@@ -110,13 +121,13 @@ void RiskHistory::add(const std::optional<risk::Observation>& payment) {
 
 void RiskHistory::await_loaded() {
     std::unique_lock lock(m_mutex);
-    m_changed.wait_for(lock, risk_load_wait, [this] { return m_loaded || m_stopped; });
+    m_changed.wait_for(lock, risk_load_wait, [this] { return m_usable || m_stopped; });
 }
 
 Text RiskHistory::incomplete() {
     const std::int64_t needed_ns = m_host.now_ns() - risk::history_ns;
     const std::lock_guard lock(m_mutex);
-    if (!m_loaded) return m_problem;
+    if (!m_problem.empty()) return m_problem;
     return m_history.complete_after() > needed_ns ? risk_limit_text(m_history.complete_after()) : Text();
 }
 

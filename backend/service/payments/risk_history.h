@@ -29,6 +29,7 @@ class RiskHistory {
     Text incomplete();  // empty: nothing is missing
 
   private:
+    Result<> read_past();
     void load();
     void follow(const view::View& view, const events::Event& event);
 
@@ -38,7 +39,7 @@ class RiskHistory {
     std::condition_variable m_changed;
     risk::History m_history;
     Text m_problem;
-    bool m_loaded = false, m_stopped = false;
+    bool m_usable = false, m_stopped = false;
     base::PeriodicTask m_loader;
 };
 
