@@ -9032,6 +9032,18 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::money::MoneyPlace</name>
     <message>
+        <source>Risk</source>
+        <translation>风控</translation>
+    </message>
+    <message>
+        <source>Risk rules and backtests</source>
+        <translation>风控规则与回测</translation>
+    </message>
+    <message>
+        <source>Money, Risk</source>
+        <translation>资金，风控</translation>
+    </message>
+    <message>
         <source>Accounts</source>
         <translation>账户</translation>
     </message>
@@ -9682,6 +9694,196 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::RiskPage</name>
+    <message>
+        <source>Select a CSV file of labelled payments</source>
+        <translation>选择带标签的支付 CSV 文件</translation>
+    </message>
+    <message>
+        <source>Risk rules</source>
+        <translation>风控规则</translation>
+    </message>
+    <message>
+        <source>Load rules...</source>
+        <translation>加载规则...</translation>
+    </message>
+    <message>
+        <source>Alerts a day</source>
+        <translation>日均告警</translation>
+    </message>
+    <message>
+        <source>Payments that would be reviewed or rejected. A shorter period counts as one day.</source>
+        <translation>将被审核或拒绝的支付。不足一天按一天计。</translation>
+    </message>
+    <message>
+        <source>Precision</source>
+        <translation>精确率</translation>
+    </message>
+    <message>
+        <source>The share of the alerts that are labelled as fraud.</source>
+        <translation>告警中被标记为欺诈的比例。</translation>
+    </message>
+    <message>
+        <source>Recall</source>
+        <translation>召回率</translation>
+    </message>
+    <message>
+        <source>The share of the known frauds that raise an alert.</source>
+        <translation>已知欺诈中触发告警的比例。</translation>
+    </message>
+    <message>
+        <source>Recall by amount</source>
+        <translation>金额召回率</translation>
+    </message>
+    <message>
+        <source>The share of the fraudulent money that raises an alert.</source>
+        <translation>欺诈金额中触发告警的比例。</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Points</source>
+        <translation>分值</translation>
+    </message>
+    <message>
+        <source>Hits</source>
+        <translation>命中</translation>
+    </message>
+    <message>
+        <source>Fraud</source>
+        <translation>欺诈</translation>
+    </message>
+    <message>
+        <source>Results by rule</source>
+        <translation>各规则的结果</translation>
+    </message>
+    <message>
+        <source>Backtest</source>
+        <translation>回测</translation>
+    </message>
+    <message>
+        <source>Test on history</source>
+        <translation>用历史回测</translation>
+    </message>
+    <message>
+        <source>Test on a file...</source>
+        <translation>用文件回测...</translation>
+    </message>
+    <message>
+        <source>The history is incomplete: %1.</source>
+        <translation>历史记录不完整：%1。</translation>
+    </message>
+    <message>
+        <source>Each rule has a name, points and a filter. Changes take effect only when you load them.</source>
+        <translation>每条规则包含名称、分值和筛选条件。修改在加载后才会生效。</translation>
+    </message>
+    <message>
+        <source>draft; none in force</source>
+        <translation>草稿；尚无生效规则</translation>
+    </message>
+    <message>
+        <source>in force</source>
+        <translation>已生效</translation>
+    </message>
+    <message>
+        <source>draft</source>
+        <translation>草稿</translation>
+    </message>
+    <message>
+        <source>Each label becomes known %1 days after its payment.</source>
+        <translation>每个标签在支付 %1 天后才视为已知。</translation>
+    </message>
+    <message>
+        <source>Testing the rules...</source>
+        <translation>正在回测规则...</translation>
+    </message>
+    <message>
+        <source>shadow mode</source>
+        <translation>影子模式</translation>
+    </message>
+    <message>
+        <source>%1 unknown</source>
+        <translation>%1 笔未知</translation>
+    </message>
+    <message>
+        <source>The rules have changed. Test them again.</source>
+        <translation>规则已修改，请重新回测。</translation>
+    </message>
+    <message>
+        <source>There are no payments to test the rules on.</source>
+        <translation>没有可用于回测的支付。</translation>
+    </message>
+    <message>
+        <source>Payments: %1. Labelled as fraud: %2. To review: %3. Rejected: %4. Drag a threshold to compare.</source>
+        <translation>支付 %1 笔，标记为欺诈 %2 笔，需审核 %3 笔，被拒绝 %4 笔。拖动阈值即可比较。</translation>
+    </message>
+    <message>
+        <source>Load the risk rules</source>
+        <translation>加载风控规则</translation>
+    </message>
+    <message>
+        <source>No rule will be enforced, so no payment will be held for review or rejected.</source>
+        <translation>没有规则会被执行，因此不会有支付被转入审核或被拒绝。</translation>
+    </message>
+    <message>
+        <source>These rules replace those in force. New payments will be held for review from %1 points and rejected from %2.</source>
+        <translation>这些规则将替换现行规则。新支付达到 %1 分时转入审核，达到 %2 分时被拒绝。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Load rules</source>
+        <translation>加载规则</translation>
+    </message>
+    <message>
+        <source>The risk rules are in force.</source>
+        <translation>风控规则已生效。</translation>
+    </message>
+    <message>
+        <source>load the risk rules</source>
+        <translation>加载风控规则</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::ScoreHistogram</name>
+    <message>
+        <source>Payments by risk score</source>
+        <translation>按风险评分统计的支付</translation>
+    </message>
+    <message>
+        <source>Review %1</source>
+        <translation>审核 %1</translation>
+    </message>
+    <message>
+        <source>Reject %1</source>
+        <translation>拒绝 %1</translation>
+    </message>
+    <message>
+        <source>Payments by score, logarithmic</source>
+        <translation>各评分的支付笔数（对数刻度）</translation>
+    </message>
+    <message>
+        <source>Good or unlabelled</source>
+        <translation>正常或未标记</translation>
+    </message>
+    <message>
+        <source>Fraud</source>
+        <translation>欺诈</translation>
+    </message>
+    <message>
+        <source>Score %1: %2 fraud, %3 good, %4 unlabelled</source>
+        <translation>评分 %1：欺诈 %2 笔，正常 %3 笔，未标记 %4 笔</translation>
     </message>
 </context>
 <context>

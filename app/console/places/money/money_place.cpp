@@ -23,6 +23,7 @@
 #include "places/money/accounts_model.h"
 #include "places/money/bookings.h"
 #include "places/money/list_model.h"
+#include "places/money/risk_page.h"
 #include "places/money/scheduled_page.h"
 #include "places/money/open_account_dialog.h"
 #include "places/money/positions_page.h"
@@ -85,7 +86,7 @@ MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent) : Place(co
 
 void MoneyPlace::makePages(QWidget* accounts) {
     auto* head = new widgets::PaneHead(tr("Money"), this);
-    m_pages = new widgets::SegmentedControl({tr("Accounts"), tr("Scheduled"), tr("Positions")}, head);
+    m_pages = new widgets::SegmentedControl({tr("Accounts"), tr("Scheduled"), tr("Positions"), tr("Risk")}, head);
     m_pages->setObjectName(QStringLiteral("moneyPages"));
     m_pages->setAccessibleName(tr("Money tabs"));
     head->addLeft(m_pages);
@@ -95,6 +96,8 @@ void MoneyPlace::makePages(QWidget* accounts) {
     m_stack->addWidget(m_scheduled);
     m_positions = new PositionsPage(context(), this);
     m_stack->addWidget(m_positions);
+    m_risk = new RiskPage(context(), this);
+    m_stack->addWidget(m_risk);
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(head);
     outer->addWidget(m_stack, 1);
@@ -112,6 +115,7 @@ void MoneyPlace::makePages(QWidget* accounts) {
     };
     context().commands->add(this, {QStringLiteral("money.parked"), tr("Scheduled payments"), tr("Money, Scheduled"), {}, theme::Glyph::Clock, opener(Scheduled), {}});
     context().commands->add(this, {QStringLiteral("money.positions"), tr("Interbank positions and settlement"), tr("Money, Positions"), {}, theme::Glyph::Clock, opener(Positions), {}});
+    context().commands->add(this, {QStringLiteral("money.risk"), tr("Risk rules and backtests"), tr("Money, Risk"), {}, theme::Glyph::Lab, opener(Risk), {}});
     context().commands->add(this, {QStringLiteral("money.waits"), tr("Lock waits"), tr("Money, Accounts"), {}, theme::Glyph::Lock, opener(Accounts), {}});
 }
 
@@ -315,6 +319,7 @@ void MoneyPlace::refresh() {
     m_scheduled->refresh();
     if (m_pages->currentIndex() == Scheduled) return;
     if (m_pages->currentIndex() == Positions) return m_positions->refresh();
+    if (m_pages->currentIndex() == Risk) return m_risk->refresh();
     m_accounts->refresh();
     if (!m_dirty && feed().isPast()) return;
     m_dirty = false;
@@ -420,6 +425,7 @@ void MoneyPlace::showSums() {
 
 bool MoneyPlace::focusFilter() {
     if (m_pages->currentIndex() == Positions) return m_positions->focusFilter();
+    if (m_pages->currentIndex() == Risk) return false;
     if (m_pages->currentIndex() == Scheduled) {
         m_scheduled->focusFilter();
         return true;
@@ -438,6 +444,7 @@ void MoneyPlace::setFilter(const QString& filter) {
 QList<QWidget*> MoneyPlace::regions() const {
     if (m_pages->currentIndex() == Scheduled) return QList<QWidget*>{m_pages} + m_scheduled->regions();
     if (m_pages->currentIndex() == Positions) return QList<QWidget*>{m_pages} + m_positions->regions();
+    if (m_pages->currentIndex() == Risk) return QList<QWidget*>{m_pages} + m_risk->regions();
     return {m_pages, m_accountsTable, m_sumsTable, m_locks, m_locks->currentIndex() == Waits ? m_waits->table() : m_holdsTable, m_historyTable};
 }
 

@@ -17,6 +17,7 @@ class AccountChanges;
 class AccountsModel;
 class Bookings;
 class ListModel;
+class RiskPage;
 class ScheduledPage;
 class PositionsPage;
 class WaitsPane;
@@ -32,7 +33,7 @@ class MoneyPlace : public feed::Place {
     void setFilter(const QString& filter) override;
     QList<QWidget*> regions() const override;
 
-    enum Page { Accounts, Scheduled, Positions };
+    enum Page { Accounts, Scheduled, Positions, Risk };
     enum Locks { Holds, Waits };  // beside the accounts
     void openPage(Page page);
 
@@ -58,6 +59,7 @@ class MoneyPlace : public feed::Place {
     widgets::SegmentedControl *m_pages = nullptr, *m_locks = nullptr;
     QStackedWidget* m_stack = nullptr;
     ScheduledPage* m_scheduled = nullptr;
+    RiskPage* m_risk = nullptr;
     PositionsPage* m_positions = nullptr;
     WaitsPane* m_waits = nullptr;
     std::size_t m_held = 0;

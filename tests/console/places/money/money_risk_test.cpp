@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// The risk page: a draft is tested, a threshold is dragged, and the result is loaded into the cluster.
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+
+#include "client/api/risk_calls.h"
+#include "console/support/story_support.h"
+#include "places/money/score_histogram.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+#include "ui/widgets/dialog_frame.h"
+
+using namespace indoubt;
+
+class MoneyRiskTest : public QObject {
+    Q_OBJECT
+
+  private slots:
+    void a_dragged_threshold_changes_the_figures_and_is_loaded() {
+        constexpr int patience_ms = 30'000;
+        tests::ConsoleUnderTest ui(false);
+        QVERIFY(ui.untilLive());
+        const client::By ana{"ana", "a test", {}};
+        QVERIFY(ui.client().submit(tests::story_payment("R-1", 1000), std::nullopt, client::Wait::applied).ok());
+        const auto large = ui.client().submit(tests::story_payment("R-2", 5000), std::nullopt, client::Wait::applied);
+        QVERIFY(large.ok() && ui.client().risk().mark(large->xid, events::FraudLabel::fraud, ana).ok());
+        const std::string rules = "rule any 30 *\nrule large 30 amount>20\n";
+        QVERIFY(ui.client().risk().load(rules, ana, std::nullopt).ok());
+        ui.context().navigator->run(QStringLiteral("money.risk"));
+        QTRY_COMPARE_WITH_TIMEOUT(ui.text(QStringLiteral("risk.precision")), QStringLiteral("100.0 %"), patience_ms);
+
+        auto* histogram = ui.find<console::money::ScoreHistogram>(QStringLiteral("risk.histogram"));
+        const auto at = [&](int score) { return QPoint(qRound(histogram->xOf(score)), histogram->height() / 2); };
+        QTest::mousePress(histogram, Qt::LeftButton, {}, at(50));
+        QTest::mouseMove(histogram, at(30));
+        QTest::mouseRelease(histogram, Qt::LeftButton, {}, at(30));
+        QCOMPARE(ui.text(QStringLiteral("risk.precision")), QStringLiteral("≥ 50.0 %"));
+        QCOMPARE(ui.client().risk().rules()->text, rules);
+
+        QVERIFY(ui.press(QStringLiteral("risk.load")));
+        console::widgets::DialogFrame* dialog = nullptr;
+        QTRY_VERIFY((dialog = ui.find<console::widgets::DialogFrame>(QStringLiteral("riskLoadDialog"))));
+        QTest::keyClicks(dialog->findChild<QLineEdit*>(), QStringLiteral("more reviews"));
+        dialog->actButton()->click();
+        QTRY_COMPARE_WITH_TIMEOUT(ui.client().risk().rules()->text, "review 30\nreject 100\n" + rules, patience_ms);
+        QVERIFY(!ui.client().risk().load({}, ana, rules).ok());  // This change rests on the earlier text.
+
+        ui.find<QPlainTextEdit>(QStringLiteral("risk.editor"))->insertPlainText(QStringLiteral("rule broken"));
+        QVERIFY(ui.text(QStringLiteral("risk.hint")).contains(QStringLiteral("points from 0 to")));
+        QVERIFY(!ui.find<QPushButton>(QStringLiteral("risk.load"))->isEnabled());
+        QCOMPARE(ui.text(QStringLiteral("risk.precision")), QStringLiteral("-"));
+    }
+};
+
+INDOUBT_TEST(MoneyRiskTest);
+#include "money_risk_test.moc"
