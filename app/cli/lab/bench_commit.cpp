@@ -15,6 +15,7 @@
 #include "engine/commit/cost.h"
 #include "cli/lab/own_cluster.h"
 #include "cli/common/render.h"
+#include "client/api/risk_calls.h"
 
 namespace indoubt::cli {
 
@@ -27,6 +28,7 @@ struct BenchOptions {
     std::string protocol = "2pc-pa", trace = "sampled", directory;
     std::uint64_t seed = 1;
     std::vector<std::string> external;  // NODE=URI
+    bool risk = false;
 };
 
 // The one subscriber that a console would be.
@@ -144,6 +146,7 @@ void report(Context& context, const BenchOptions& options, LoadResult& load, con
              {"seconds", load.seconds},
              {"accounts_each", options.accounts},
              {"payers", options.payers},
+             {"risk", options.risk},
              {"committed", load.committed},
              {"aborted", load.aborted},
              {"failed", load.failed},
@@ -207,6 +210,8 @@ void measure_commits(Context& context, client::OperatorClient& client, const Ben
     std::erase_if(ledgers, [&](base::NodeId node) { return info->shape.has_external_accounts(node); });
     auto opened = open_accounts(client, accounts, ledgers);
     if (!context.take(opened)) return;
+    const std::string rules = "shadow\n" + std::string(risk::default_rules());
+    if (options.risk && !context.take(client.risk().load(rules, {"bench", "benchmark", {}}, std::nullopt))) return;
     const std::uint64_t count = std::uint64_t{options.accounts} * participants.size();
     base::Result<AccountTotals> expected = AccountTotals{count, static_cast<std::int64_t>(count) * accounts.opening_minor()};
     if (!info->hosts.empty()) expected = account_totals(client, participants);  // The accounts may have existed, with other balances.
@@ -243,7 +248,7 @@ void bench_own_cluster(Context& context, const BenchOptions& options) {
 }
 
 void bench_running_cluster(Context& context, client::OperatorClient& client, const CLI::App& command, BenchOptions options) {
-    for (const std::string name : {"--participants", "--protocol", "--faults", "--trace", "--dir", "--external"})
+    for (const std::string name : {"--participants", "--protocol", "--faults", "--trace", "--dir", "--external", "--risk"})
         if (command.count(name) > 0)
             return context.fail(base::invalid_argument(name + " cannot be used with --cluster: a running cluster has its own settings"));
     const auto info = client.info();
@@ -285,6 +290,7 @@ void add_bench_commit(CLI::App& bench, Context& context) {
     command->add_option("--payers", options->payers, "debit only this many accounts; 1 models a payroll (default: all accounts)")
         ->type_name("N")
         ->check(CLI::Range(1, 999'999));
+    command->add_flag("--risk", options->risk, "assess every payment with the default risk rules, in shadow mode");
     command->add_option("--warm-up", options->warm_up, "the warm-up time in seconds")->capture_default_str()->check(CLI::Range(0.0, 3600.0));
     command
         ->add_option("--dir", options->directory, "the directory for the databases, on the file system to measure (default: the "

@@ -38,11 +38,16 @@ class LabelledRows {
 
     base::Result<std::vector<risk::Observation>> read(std::string_view text) {
         std::vector<risk::Observation> payments;
+        // Titles above the header are skipped.
+        const std::string top = view::lower(text.substr(0, 4096));
+        const std::size_t named = top.find(names.at(payer)), header = named == std::string::npos ? 0 : top.find_last_of("\r\n", named) + 1;
+        const auto skipped = static_cast<std::size_t>(std::ranges::count(text.substr(0, header), '\n'));
+        text.remove_prefix(header);
         const std::size_t separator = text.find_first_of(",;\t|");
-        for (CsvRows rows(text, separator == std::string_view::npos ? ',' : text[separator]); !rows.done();) {
+        for (CsvRows rows(text, separator == std::string_view::npos ? ',' : text[separator], skipped + 1); !rows.done();) {
             auto row = rows.next();
             if (!row) return row.error();
-            if (is_empty(*row) || (m_width == 0 && row->fields.front() == "sep=")) continue;
+            if (is_empty(*row)) continue;
             if (payments.size() == risk::history_payments_max)
                 return base::invalid_argument(msg("a backtest takes at most %1 payments", risk::history_payments_max));
             m_row = std::move(row).value();

@@ -1,0 +1,46 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules, history and labels on three hosts: a standby forwards the calls, and has all three after a failover."""
+import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2] / "hosts"))
+from harness import Cluster, argument_parser
+from process import equal, eventually
+from workload import DAEMON_OPTIONS
+
+RULES = "rule known 1 payee.paid-before>0\nrule new 2 payee.paid-before:0\nrule mule 4 payee.latest-frauds:1\n"
+
+
+def main():
+    with Cluster(argument_parser(__doc__).parse_args().bin, daemon_options=DAEMON_OPTIONS) as cluster:
+        def ctl(*arguments):
+            return cluster.retry(*arguments, via=standby.name).json
+
+        def score(key):
+            eventually(lambda: equal(ctl("risk", "list")["incomplete"], None))
+            xid = ctl("submit", "--from", "A-000001", "--to", "B-000001", "--amount", "1", "--key", key, "--wait", "applied")["xid"]
+            return ctl("tx", "show", xid)["assessment"]["score"]
+
+        cluster.start()
+        primary, standby = cluster.primary(), cluster.standby()
+        (cluster.directory / "rules").write_text(RULES)
+        ctl("risk", "load", "rules", "--reason", "a test")
+        equal(score("one"), 2)
+        ctl("tx", "mark", "one", "fraud")
+        equal(score("two"), 5)
+        eventually(lambda: equal([row["score"] for row in ctl("risk", "try")["scores"]], [2, 5]))
+        primary.kill()
+        equal(cluster.primary(), standby)
+        eventually(lambda: "unreachable" in ctl("risk", "list")["incomplete"])
+        payer, payee = (f"{next(node for node in 'ABC' if standby.client.nodes()[node].state == 'up')}-00000{number}" for number in (2, 3))
+        xid = ctl("submit", "--from", payer, "--to", payee, "--amount", "1", "--key", "during")["xid"]
+        equal([rule["rule"] for rule in ctl("tx", "show", xid)["assessment"]["unknown"]], ["known", "new"])
+        primary.start()
+        cluster.wait_until_healthy()
+        equal(score("three"), 5)
+        ctl("backup", "saved")
+        equal((cluster.directory / "saved/risk.txt").read_text(), RULES)
+
+
+if __name__ == "__main__":
+    main()

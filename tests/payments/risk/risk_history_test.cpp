@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The states of the history that the end-to-end tests cannot reach: while it is being read, and beyond its size limit.
+#include "payments/risk/rule_set.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class RiskHistoryTest : public QObject {
+    Q_OBJECT
+
+    static risk::Observation paid(std::uint64_t hour, std::uint64_t payer, std::uint64_t payee) {
+        const auto at_ns = static_cast<std::int64_t>(hour) * risk::hour_ns;
+        return {.key = hour,
+                .payer = {payer},
+                .payee = {payee},
+                .amount = {100, base::Currency::of("EUR")},
+                .at_ns = at_ns,
+                .committed_ns = at_ns};
+    }
+    static risk::Truth holds(const char* condition, const risk::Observation& payment, const risk::History& history) {
+        risk::Subject subject(payment, history);
+        return risk::parse_condition(condition).value()(subject);
+    }
+
+  private slots:
+    void a_history_that_is_being_read_gives_no_points() {
+        risk::History history;
+        history.set_complete_after(risk::after_all_ns);
+        const risk::RuleSet rules = risk::read_rules(risk::default_rules()).value();
+        const events::Assessment assessment = rules.assess(paid(1, 1, 2), history);
+        QVERIFY(assessment.hits.empty());
+        QCOMPARE(assessment.unknown.size(), rules.rules.size());
+    }
+
+    void the_size_limit_makes_old_payments_unknown_and_keeps_their_labels() {
+        risk::History history(40);
+        risk::Observation first = paid(1, 1, 2);
+        first.label = events::FraudLabel::fraud;
+        history.add(first);
+        QVERIFY(holds("payee.paid-before:0", paid(2, 1, 2), history) == risk::Truth::no);
+        for (std::uint64_t hour = 2; hour < 100; ++hour) history.add(paid(hour, 3, 100 + hour));
+        QVERIFY(holds("payee.paid-before:0", paid(100, 1, 2), history) == risk::Truth::unknown);
+        QVERIFY(holds("payee.latest-frauds:1", paid(100, 1, 2), history) == risk::Truth::yes);
+        QVERIFY(holds("payer.attempts-24h:23", paid(100, 3, 2), history) == risk::Truth::yes);
+        QVERIFY(holds("payee.paid-before:0", paid(3000, 1, 2), history) == risk::Truth::yes);
+    }
+
+    void a_retry_counts_once_and_not_against_itself() {
+        risk::History history;
+        for (const std::int64_t known_ns : {risk::before_all_ns, risk::after_all_ns, risk::before_all_ns})
+            history.add(paid(1, 1, 2), known_ns);
+        QVERIFY(holds("payer.attempts-24h:0", paid(1, 1, 2), history) == risk::Truth::yes);
+        QVERIFY(holds("payer.attempts-24h:1 payee.paid-before:1", paid(2, 1, 2), history) == risk::Truth::yes);
+    }
+
+    void new_thresholds_keep_the_rest_of_the_file() {
+        QCOMPARE(risk::with_thresholds("# review 1\r\n Review 5 # low\r\nrule a 1 *", {7, 9}),
+                 std::string("reject 9\n# review 1\nreview 7  # low\nrule a 1 *\n"));
+    }
+};
+
+INDOUBT_TEST(RiskHistoryTest);
+#include "risk_history_test.moc"
