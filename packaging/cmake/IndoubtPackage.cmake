@@ -24,7 +24,7 @@ endfunction()
 install(TARGETS indoubtctl indoubtd RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT server)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/scenarios ${PROJECT_SOURCE_DIR}/resources/lessons
         DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt COMPONENT server)
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/proto/indoubt DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt/proto COMPONENT server FILES_MATCHING PATTERN "*.proto")
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/proto/indoubt DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt/proto COMPONENT server FILES_MATCHING PATTERN "*.proto" PATTERN "*.schema.json")
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/examples DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt COMPONENT server
         FILES_MATCHING REGEX "/(service\\.(py|js)|package\\.json)$" REGEX "/(node_modules|__pycache__)$" EXCLUDE)
 # The manual links to ../screenshots.
