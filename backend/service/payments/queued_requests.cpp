@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "engine/runtime/digest.h"
 #include "events/likeness.h"
+#include "events/series.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
 #include "service/payments/admission_step.h"
@@ -122,6 +123,8 @@ std::vector<Result<StoredRequest>> store_queued(Host& host, PaymentAdmission& ad
         const Progress& answer = answers.emplace_back(result_by(pending[i], deadline));
         pending[i] = {};
         if (!requests[i] || !rejected_by_admission(answer)) continue;
+        // A rejection that is stored under the key of a standing order's next payment would end that order.
+        if (const std::string& key = requests[i]->request.payment.idempotency_key; events::series_key(key) != key) continue;
         pending[i] = first_result([&](const ProgressCallback& progress) -> Result<> {
             if (answer.code == base::ErrorCode::not_found && !accounts_known) return accounts_known.error();
             return host.submit(with_rejection(*requests[i], answer), std::nullopt, progress);
