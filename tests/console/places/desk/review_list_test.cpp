@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// The review queue shows why a payment is held, and only another user can decide on it.
+#include <QAbstractButton>
+#include <QDialog>
+#include <QLineEdit>
+#include <QTableView>
+
+#include "client/api/risk_calls.h"
+#include "console/support/story_support.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class ReviewListTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void payments_of_others_are_released_or_rejected() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().risk().load("rule large-amount 60 amount>=10\n", {"chen"}, std::nullopt).ok());
+        for (const std::string reference : {"GOOD", "BAD", "MINE"}) {
+            auto payment = tests::story_payment(reference, 1200);
+            payment.by = reference == "MINE" ? console.context().session->actor() : "another clerk";
+            const auto reply = console.client().submit(payment, std::nullopt, client::Wait::none);
+            QVERIFY(reply.ok() && reply->held);
+        }
+        console.context().navigator->run(QStringLiteral("desk.review"));
+        QTRY_COMPARE(console.rows("reviewTable").size(), 3);
+        QTRY_VERIFY(console.rows("reviewRules").join(u'|').contains("large-amount"));
+        const auto matching = [&](const char* filter) { return console.client().scheduled(filter, 10).value().payments.size(); };
+        for (const auto& [button, left] : {std::pair("review.release", 2), std::pair("review.reject", 1)}) {
+            QVERIFY(console.press(button));
+            QDialog* dialog = nullptr;
+            QTRY_VERIFY((dialog = console.find<QDialog>("reviewDialog")));
+            QVERIFY(!console.find<QAbstractButton>("dialog.act")->isEnabled());
+            QTest::keyClicks(dialog->findChildren<QLineEdit*>().first(), "checked by phone");
+            QVERIFY(console.press("dialog.act"));
+            QTRY_COMPARE(console.rows("reviewTable").size(), left);
+        }
+        QTRY_COMPARE(matching("state:started ref:GOOD"), std::size_t{1});
+        QCOMPARE(matching("state:rejected ref:BAD"), std::size_t{1});
+        const auto* release = console.find<QAbstractButton>("review.release");
+        QVERIFY(!release->isEnabled() && release->toolTip().contains("You submitted"));
+    }
+};
+
+INDOUBT_TEST(ReviewListTest);
+#include "review_list_test.moc"
