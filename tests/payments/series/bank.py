@@ -72,7 +72,7 @@ class Bank:
 
     def load_rules(self, text):
         (self.directory / "rules").write_text(text)
-        self("risk", "load", "rules")
+        self("risk", "load", "rules", "--reason", "test")
 
     def expect_balances(self, expected):
         eventually(lambda: equal({row["account"]: row["posted_minor"] for row in self("account", "list")["accounts"] if row["account"] in expected}, expected))

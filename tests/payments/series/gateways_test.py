@@ -18,7 +18,7 @@ def main():
         ctl("account", "open", "PAYER", "--node", "A", "--holder", "Payer")
         ctl("account", "open", "PAYEE", "--node", "B", "--holder", "Payee")
         (cluster.directory / "rules").write_text(RULES)
-        ctl("risk", "load", "rules")
+        ctl("risk", "load", "rules", "--reason", "test")
         ctl("loan", "open", "CAR", "--account", "PAYER", "--amount", "5000", "--rate", "5", "--months", "12")
         keys = [f"rent-{number}" for number in range(6)]  # They are spread over the coordinators.
         for key in keys:
