@@ -4,6 +4,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/wide_sum.h"
 #include "payments/types/bank_books.h"
 #include "view/fold/text_match.h"
 
@@ -19,16 +20,18 @@ Account account_of(const Leg& leg) {
             leg.bank.empty() ? number : name_hash(leg.name())};
 }
 
+bool is_own(const Leg& leg) { return !types::purpose_of(leg.node, leg.account).empty(); }
+
 // The payer and the payee come from the legs, because a client can name any party. A card authorisation only checks its payee.
 std::optional<Observation> from_legs(const events::Payment& payment, std::string_view key, std::int64_t at_ns) {
     const auto each_leg = [&](const auto& visit) {
         for (const auto* legs : {&payment.legs, &payment.elsewhere})
-            for (const Leg& leg : *legs)
-                if (types::purpose_of(leg.node, leg.account).empty()) visit(leg);
+            for (const Leg& leg : *legs) visit(leg);
     };
     const auto rank = [](const Leg& leg) { return std::tuple(leg.moves_money(), leg.amount.minor, std::string_view(leg.account)); };
     const Leg *payer = nullptr, *payee = nullptr;
     each_leg([&](const Leg& leg) {
+        if (is_own(leg)) return;
         const Leg*& chosen = events::takes(leg.kind) ? payer : payee;
         if (!chosen || rank(leg) > rank(*chosen)) chosen = &leg;
     });
@@ -40,6 +43,12 @@ std::optional<Observation> from_legs(const events::Payment& payment, std::string
     each_leg([&](const Leg& leg) {
         (&leg == payer ? seen.payer : &leg == payee ? seen.payee : seen.others.emplace_back()) = account_of(leg);
     });
+    if (!payer) return seen;
+    base::WideSum taken = 0;  // The stated amount omits own-out legs and other currencies.
+    each_leg([&](const Leg& leg) {
+        if (events::takes(leg.kind) && !is_own(leg) && leg.amount.currency == payer->amount.currency) taken += leg.amount.minor;
+    });
+    seen.amount = {base::saturated(taken), payer->amount.currency};
     return seen;
 }
 

@@ -15,7 +15,6 @@ inline constexpr std::int64_t hour_ns = 3'600'000'000'000, day_ns = 24 * hour_ns
 // The hash of an account number or a payment type. Case and spaces do not count.
 std::uint64_t name_hash(std::string_view name);
 
-// All members are zero for a bank's own account, which has no history.
 struct Account {
     std::uint64_t id = 0;
     std::uint64_t number = 0, number_at_bank = 0;  // the two names that a rule can use
@@ -23,8 +22,8 @@ struct Account {
 
 struct Observation {
     std::uint64_t key = 0;
-    Account payer = {}, payee = {};
-    std::vector<Account> others = {};  // the customers' accounts in its remaining legs
+    Account payer = {}, payee = {};    // zero if it is a bank's own account, which has no history
+    std::vector<Account> others = {};  // the accounts in its remaining legs
     base::Amount amount = {};
     std::uint64_t type = 0;
     std::int64_t at_ns = 0;

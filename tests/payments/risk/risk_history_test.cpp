@@ -53,6 +53,21 @@ class RiskHistoryTest : public QObject {
         QVERIFY(holds("payer.attempts-24h:1 payee.paid-before:1", paid(2, 1, 2), history) == risk::Truth::yes);
     }
 
+    void the_legs_count_and_not_what_the_client_states() {
+        const auto bank = base::NodeId::of("A");
+        const auto euros = [](std::int64_t whole) { return base::Amount{100 * whole, base::Currency::of("EUR")}; };
+        events::Payment payment;
+        payment.creditor.account = "SHOP";
+        payment.amount = euros(1);
+        payment.legs = {{bank, events::LegKind::debit, "ANA", euros(1)},
+                        {bank, events::LegKind::own_out, "ANA", euros(900)},
+                        {bank, events::LegKind::check, "SHOP", euros(999)},
+                        {bank, events::LegKind::fee, "A/fees", euros(1)},
+                        {bank, events::LegKind::own_in, "MULE", euros(900)}};
+        QVERIFY(holds("amount:901 payer:ANA payee:MULE account:A/fees", risk::observe(payment, 0).value(), risk::History()) ==
+                risk::Truth::yes);
+    }
+
     void new_thresholds_keep_the_rest_of_the_file() {
         QCOMPARE(risk::with_thresholds("# review 1\r\n Review 5 # low\r\nrule a 1 *", {7, 9}),
                  std::string("reject 9\n# review 1\nreview 7  # low\nrule a 1 *\n"));
