@@ -78,6 +78,14 @@
 <context>
     <name>Causes</name>
     <message>
+        <source>Next step: check the subscription and its publisher.</source>
+        <translation>下一步：检查该订阅及其发布程序。</translation>
+    </message>
+    <message>
+        <source>Open subscriptions</source>
+        <translation>打开订阅</translation>
+    </message>
+    <message>
         <source>1 payment</source>
         <translation>1 笔支付</translation>
     </message>
@@ -15044,6 +15052,73 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::watch::SubscriptionsPage</name>
+    <message>
+        <source>Subscriptions</source>
+        <translation>订阅</translation>
+    </message>
+    <message>
+        <source>Subscription</source>
+        <translation>订阅</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Records behind</source>
+        <translation>积压记录数</translation>
+    </message>
+    <message>
+        <source>Event types</source>
+        <translation>事件类型</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>Last error</source>
+        <translation>最近错误</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>full</source>
+        <translation>完整</translation>
+    </message>
+    <message>
+        <source>masked</source>
+        <translation>已脱敏</translation>
+    </message>
+    <message>
+        <source>current state</source>
+        <translation>当前状态</translation>
+    </message>
+    <message>
+        <source>No subscriptions.</source>
+        <translation>没有订阅。</translation>
+    </message>
+    <message>
+        <source>To publish events to other systems, add one with %1.</source>
+        <translation>如需向其他系统发布事件，请用 %1 添加订阅。</translation>
+    </message>
+    <message>
+        <source>last known state; cannot refresh</source>
+        <translation>最后已知状态，无法刷新</translation>
+    </message>
+    <message>
+        <source>Cannot list the subscriptions.</source>
+        <translation>无法列出订阅。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::watch::SuggestedRules</name>
     <message>
         <source>Suggested rules:</source>
@@ -15056,6 +15131,14 @@ All views will show that point in time. The history starts at %1.</source>
 </context>
 <context>
     <name>indoubt::console::watch::WatchPlace</name>
+    <message>
+        <source>Subscriptions</source>
+        <translation>订阅</translation>
+    </message>
+    <message>
+        <source>Subscriptions and their lag</source>
+        <translation>订阅及其延迟</translation>
+    </message>
     <message>
         <source>Watch page</source>
         <translation>监控页面</translation>

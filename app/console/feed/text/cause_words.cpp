@@ -414,6 +414,10 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             words.best = Causes::tr("Next step: review the matching payments.");
             words.setRemark({});
             words.steps = {SafeStep{Causes::tr("List payments"), {}}, SafeStep{Causes::tr("Open rule"), QStringLiteral("watch.rules")}};
+            if (events::is_subscription_alert(cause.rule)) {
+                words.best = Causes::tr("Next step: check the subscription and its publisher.");
+                words.steps = {SafeStep{Causes::tr("Open subscriptions"), QStringLiteral("watch.subscriptions")}};
+            }
             break;
     }
     const auto fault = view::fault_behind(view, cause);

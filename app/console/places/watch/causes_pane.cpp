@@ -13,6 +13,7 @@
 #include "feed/filter/cause_filter.h"
 #include "feed/actions/cause_steps.h"
 #include "places/watch/firing_alerts.h"
+#include "places/watch/subscriptions_page.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
 #include "ui/theme/theme.h"
@@ -80,7 +81,9 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
 
     m_alerts = new FiringAlerts(context, this);
     outer->addWidget(m_alerts);
-    connect(m_alerts, &FiringAlerts::chosen, this, [this](const QString& key) { emit filterWanted(feed::filterOf(m_context, key)); });
+    connect(m_alerts, &FiringAlerts::chosen, this, [this](const QString& key) {
+        if (!openSubscriptionsFor(m_context, m_context.feed->causes(), key)) emit filterWanted(feed::filterOf(m_context, key));
+    });
     connect(context.feed, &feed::Feed::secondPassed, this, &CausesPane::refresh);
     connect(context.feed, &feed::Feed::counted, this, &CausesPane::refresh);
     connect(context.feed, &feed::Feed::timeChanged, this, &CausesPane::refresh);

@@ -25,6 +25,7 @@
 #include "places/watch/payments_pane.h"
 #include "places/watch/rule_words.h"
 #include "places/watch/rules_page.h"
+#include "places/watch/subscriptions_page.h"
 #include "ui/widgets/alert_bar.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/pane_head.h"
@@ -63,7 +64,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
     row->addWidget(new widgets::Rule(Qt::Vertical, false, top));
     row->addWidget(m_cluster, 1);
     auto* outer = theme::tight<QVBoxLayout>(this);
-    m_pages = new widgets::SegmentedControl({tr("Payments"), tr("Rules"), QString(), tr("Day")}, m_alert);
+    m_pages = new widgets::SegmentedControl({tr("Payments"), tr("Rules"), QString(), tr("Day"), QString()}, m_alert);
     m_pages->setObjectName(QStringLiteral("watchPages"));
     m_pages->setAccessibleName(tr("Watch page"));
     m_alert->addRight(m_pages);
@@ -87,6 +88,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
     }
     addRules();
     addDayCommand();
+    addSubscriptions();
     connect(m_pages, &widgets::SegmentedControl::currentChanged, this, [this](int page) {
         m_stack->setCurrentWidget(widgetOf(static_cast<Page>(page)));
         setProperty("leastWidth", page == Payments ? half_least : 0);
@@ -108,6 +110,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
         feed().countAnew();
     });
     connect(m_alert, &widgets::AlertBar::opened, this, [this] {
+        if (openSubscriptionsFor(this->context(), feed().newestCauses(), m_alerted)) return;
         // It tells of now, and so do the payments that it opens.
         const auto then = feed::paymentsOf(this->context(), m_alerted);
         if (feed().isPast() && then.empty()) feed().setLive();
@@ -122,6 +125,7 @@ void WatchPlace::openPage(Page page) { m_pages->setCurrentIndex(page); }
 WatchPlace::Page WatchPlace::page() const { return static_cast<Page>(m_pages->currentIndex()); }
 
 QWidget* WatchPlace::widgetOf(Page page) {
+    if (page == Subscriptions) return m_subscriptions;
     if (page != Day) return m_stack->widget(page);
     if (!m_day) {
         m_day = new DayPage(context(), this);
@@ -157,6 +161,23 @@ void WatchPlace::addRules() {
         for (const auto& one : feed().newestCauses())
             if (feed::keyOf(one) == cause) m_rules->choose(one.rule);
     });
+}
+
+// The tab appears only while there is a subscription or its page is open.
+void WatchPlace::addSubscriptions() {
+    m_subscriptions = new SubscriptionsPage(context(), this);
+    m_stack->addWidget(m_subscriptions);
+    const auto showTab = [this] { m_pages->setLabel(Subscriptions, m_subscriptions->isEmpty() && page() != Subscriptions ? QString() : tr("Subscriptions")); };
+    connect(m_subscriptions, &SubscriptionsPage::refreshed, this, showTab);
+    connect(m_pages, &widgets::SegmentedControl::currentChanged, this, showTab);
+    connect(context().feed, &feed::Feed::secondPassed, this, [this] {
+        if (isVisible()) m_subscriptions->refresh();
+    });
+    const auto open = [this] {
+        this->context().navigator->open(id());
+        openPage(Subscriptions);
+    };
+    context().commands->add(this, {QStringLiteral("watch.subscriptions"), tr("Subscriptions and their lag"), tr("Watch"), {}, theme::Glyph::Send, open, {}});
 }
 
 void WatchPlace::showPages() {
@@ -276,6 +297,7 @@ void WatchPlace::activate() {
     if (page() == File) return;
     if (page() == Day) return m_day->refresh();
     if (page() == Rules) return m_rules->refresh();
+    if (page() == Subscriptions) return m_subscriptions->refresh();
     m_causes->refresh();
     m_flow->refresh();
     m_cluster->refresh();
@@ -297,6 +319,7 @@ QList<QWidget*> WatchPlace::regions() const {
     if (page() == File) return QList<QWidget*>{m_pages} + m_filePage->regions();
     if (page() == Day) return QList<QWidget*>{m_pages} + m_day->regions();
     if (page() == Rules) return QList<QWidget*>{m_pages} + m_rules->regions();
+    if (page() == Subscriptions) return QList<QWidget*>{m_pages} + m_subscriptions->regions();
     return {m_causes, m_flow, m_cluster->map(), m_payments->table()};
 }
 

@@ -22,6 +22,7 @@ class FlowPane;
 class LastIncident;
 class PaymentsPane;
 class RulesPage;
+class SubscriptionsPage;
 
 class WatchPlace : public feed::Place {
     Q_OBJECT
@@ -43,7 +44,7 @@ class WatchPlace : public feed::Place {
     const LastIncident& lastIncident() const;
     void goOnWith(const LastIncident& last);
 
-    enum Page { Payments, Rules, File, Day };
+    enum Page { Payments, Rules, File, Day, Subscriptions };
     void openPage(Page page);
     Page page() const;
 
@@ -58,6 +59,7 @@ class WatchPlace : public feed::Place {
     void fitCauses();
     void addRules();
     void addDayCommand();
+    void addSubscriptions();
     QWidget* widgetOf(Page page);
     widgets::AlertBar* m_alert;
     widgets::SegmentedControl* m_pages;
@@ -69,6 +71,7 @@ class WatchPlace : public feed::Place {
     ClusterPane* m_cluster;
     PaymentsPane* m_payments;
     RulesPage* m_rules;
+    SubscriptionsPage* m_subscriptions = nullptr;
     DayPage* m_day = nullptr;  // created when it is first opened
     Acknowledged m_acknowledged;
     QString m_alerted;

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/subscriptions_page.h"
+
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "client/api/feed_calls.h"
+#include "events/alert_names.h"
+#include "feed/text/cause_words.h"
+#include "feed/text/localized.h"
+#include "feed/text/wording.h"
+#include "outbox/subscription_text.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/pane_head.h"
+
+namespace indoubt::console::watch {
+namespace {
+
+theme::Glyph subscriptionGlyph(outbox::SubscriptionState state) {
+    switch (state) {
+        case outbox::SubscriptionState::connected:
+            return theme::Glyph::Check;
+        case outbox::SubscriptionState::disconnected:
+            return theme::Glyph::Partition;
+        case outbox::SubscriptionState::failing:
+            return theme::Glyph::Crash;
+        case outbox::SubscriptionState::paused:
+            return theme::Glyph::Suspended;
+        case outbox::SubscriptionState::blocked:
+            return theme::Glyph::Blocked;
+        case outbox::SubscriptionState::unknown:
+            break;
+    }
+    return theme::Glyph::Undetermined;
+}
+
+bool needsAttention(const outbox::Subscription& subscription) {
+    return subscription.state == outbox::SubscriptionState::blocked ||
+           (subscription.state != outbox::SubscriptionState::paused && subscription.lag_ns > outbox::lag_alert_ns);
+}
+
+}  // namespace
+
+SubscriptionsPage::SubscriptionsPage(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
+    setObjectName(QStringLiteral("subscriptionsPage"));
+    m_head = new widgets::PaneHead(tr("Subscriptions"), this);
+    m_rows = new widgets::CellsModel({{"name", tr("Subscription"), 160},
+                                      {"state", tr("State"), 140},
+                                      {"lag", tr("Lag"), 110, Qt::AlignRight},
+                                      {"behind", tr("Records behind"), 130, Qt::AlignRight},
+                                      {"types", tr("Event types"), 170},
+                                      {"data", tr("Data"), 90},
+                                      {"error", tr("Last error"), -1}},
+                                     this);
+    m_table = new widgets::DataTable("subscriptionsTable", tr("Subscriptions"), m_rows, this);
+    m_table->setStretchMinimum(220);
+    m_table->setGivingWay({m_table->columnOf("data"), m_table->columnOf("types")});
+    m_table->sortByHead();
+    m_empty = new widgets::EmptyState(m_table->viewport());
+    m_empty->setObjectName(QStringLiteral("subscriptions.empty"));
+    m_empty->followParent(8, 130);
+    m_empty->hide();
+    auto* column = theme::tight<QVBoxLayout>(this);
+    column->addWidget(m_head);
+    column->addWidget(m_table, 1);
+    connect(context.session, &feed::Session::clusterChanged, this, [this] {
+        m_list.clear();
+        m_rows->setRows({});
+        emit refreshed();
+    });
+}
+
+QList<QWidget*> SubscriptionsPage::regions() const { return {m_table}; }
+
+void SubscriptionsPage::refresh() {
+    if (m_requesting) return;
+    m_requesting = true;
+    m_context.executor->run(
+        this, {}, [](client::OperatorClient& client) { return client.feed().subscriptions(); },
+        [this](const base::Result<std::vector<outbox::Subscription>>& list) {
+            m_requesting = false;
+            m_problem = list ? QString() : feed::errorText(list.error());
+            if (list) m_list = *list;
+            showList();
+            emit refreshed();
+        });
+}
+
+void SubscriptionsPage::showList() {
+    QList<widgets::CellRow> rows;
+    for (const outbox::Subscription& one : m_list) {
+        QStringList types;
+        for (const std::string& type : one.types) types << feed::qs(type);
+        rows << widgets::CellRow{
+            {{feed::qs(one.name), widgets::Tone::Strong},
+             {.text = feed::localized(base::term(outbox::state_name(one.state))), .glyph = subscriptionGlyph(one.state)},
+             {.text = feed::localized(outbox::lag_text(one)), .number = one.lag_ns},
+             {.text = outbox::lag_unknown(one) ? QString() : feed::countText(one.records_behind),
+              .number = static_cast<qint64>(one.records_behind)},
+             {types.isEmpty() ? tr("all") : feed::listed(types), widgets::Tone::Muted},
+             {one.full ? tr("full") : tr("masked"), widgets::Tone::Muted},
+             {feed::localized(one.last_error)}},
+            needsAttention(one) ? widgets::RowTint::Blocked : widgets::RowTint::None,
+            feed::qs(one.name)};
+    }
+    m_rows->setRows(rows);
+    m_empty->setVisible(rows.isEmpty());
+    if (m_problem.isEmpty()) {
+        m_head->setRemark(tr("current state"));
+        m_empty->setText(tr("No subscriptions."),
+                         tr("To publish events to other systems, add one with %1.").arg(QStringLiteral("indoubtctl subscription add")));
+    } else {
+        m_head->setRemark(rows.isEmpty() ? QString() : tr("last known state; cannot refresh"));
+        m_empty->setText(tr("Cannot list the subscriptions."), m_problem);
+    }
+}
+
+bool openSubscriptionsFor(const feed::Context& context, const std::vector<view::Cause>& causes, const QString& key) {
+    const auto matches = [&](const view::Cause& cause) { return events::is_subscription_alert(cause.rule) && feed::keyOf(cause) == key; };
+    if (std::ranges::none_of(causes, matches)) return false;
+    context.navigator->run(QStringLiteral("watch.subscriptions"));
+    return true;
+}
+
+}  // namespace indoubt::console::watch

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The page of Watch that lists the subscriptions with their state and lag.
+#pragma once
+#include <QWidget>
+#include <vector>
+
+#include "feed/stream/place.h"
+#include "outbox/subscription.h"
+#include "ui/widgets/fwd.h"
+
+namespace indoubt::console::watch {
+
+class SubscriptionsPage : public QWidget {
+    Q_OBJECT
+  public:
+    SubscriptionsPage(const feed::Context& context, QWidget* parent);
+    void refresh();
+    bool isEmpty() const { return m_list.empty(); }
+    QList<QWidget*> regions() const;
+
+  signals:
+    void refreshed();
+
+  private:
+    void showList();
+    feed::Context m_context;
+    widgets::PaneHead* m_head;
+    widgets::CellsModel* m_rows;
+    widgets::DataTable* m_table;
+    widgets::EmptyState* m_empty;
+    std::vector<outbox::Subscription> m_list;
+    QString m_problem;
+    bool m_requesting = false;
+};
+
+// Opens the page if this cause is the alert of a subscription, which has no payments to list. Returns whether it did.
+bool openSubscriptionsFor(const feed::Context& context, const std::vector<view::Cause>& causes, const QString& key);
+
+}  // namespace indoubt::console::watch
