@@ -24,7 +24,7 @@ indoubt_library(view/summary ARROWS view events base)
 
 # Business events for other systems, derived from the logs.
 indoubt_library(outbox RUN_FAST ARROWS events base PRIVATE_LIBRARIES fmt::fmt)
-indoubt_library(outbox/subscriptions COMPILE_SOON ARROWS outbox PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
+indoubt_library(subscriptions COMPILE_SOON ARROWS outbox PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 
 indoubt_library(payments/types    ARROWS events base)
 indoubt_library(payments/clearing ARROWS view events base)

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "outbox/subscription.h"
-#include "outbox/subscriptions/file.h"
 #include "service/feed/feed_reader.h"
+#include "subscriptions/file.h"
 
 namespace indoubt::operators {
 

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "net/transport/channel.h"
-#include "outbox/subscriptions/file.h"
 #include "service/grpc/service.h"
 #include "storage/disk/directory_files.h"
+#include "subscriptions/file.h"
 
 namespace indoubt::operators {
 namespace {

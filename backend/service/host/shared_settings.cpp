@@ -7,8 +7,8 @@
 #include "alerts/rules/book.h"
 #include "alerts/rules/notified_channels.h"
 #include "net/security/files.h"
-#include "outbox/subscriptions/file.h"
 #include "storage/disk/directory_files.h"
+#include "subscriptions/file.h"
 
 namespace indoubt::operators {
 namespace {

@@ -11,10 +11,10 @@
 #include "base/text.h"
 #include "net/security/files.h"
 #include "net/security/token.h"
-#include "outbox/subscriptions/file.h"
 #include "storage/disk/directory_files.h"
 #include "storage/history/journal_file.h"
 #include "storage/log/log_copy.h"
+#include "subscriptions/file.h"
 
 namespace indoubt::backup {
 

@@ -2,7 +2,7 @@
 #include "client/api/feed_calls.h"
 #include "console/support/story_support.h"
 #include "net/security/files.h"
-#include "outbox/subscriptions/file.h"
+#include "subscriptions/file.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/widgets/alert_bar.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "outbox/subscriptions/file.h"
+#include "subscriptions/file.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
