@@ -75,7 +75,7 @@ class Run:
 
     def load(self, kind, text):
         (self.cluster.directory / "loaded.txt").write_text(text)
-        self.cluster.do(f"{kind} load loaded.txt")
+        self.cluster.do(f"{kind} load loaded.txt --reason test")
 
     def exact(self, command):
         def attempt():

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// The page Day of Watch over a live cluster.
+#include <QFile>
+#include <QTemporaryDir>
+
+#include "console/support/story_support.h"
+#include "places/watch/day_page.h"
+#include "places/watch/payments_model.h"
+#include "places/watch/payments_pane.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+#include "ui/widgets/bar_chart.h"
+
+using namespace indoubt;
+
+class WatchDayTest : public QObject {
+    Q_OBJECT
+    using Chart = console::widgets::BarChart;
+
+    static Chart* openChart(tests::ConsoleUnderTest& console, const char* name) {
+        console.context().navigator->run(QStringLiteral("report.day"));
+        Chart* chart = nullptr;
+        return QTest::qWaitFor([&] { return (chart = console.find<Chart>(QLatin1String(name))) != nullptr; }, 30000) ? chart : nullptr;
+    }
+    static bool lists(tests::ConsoleUnderTest& console, const char* term, std::uint64_t payments) {
+        const auto* pane = console.window().findChild<console::watch::PaymentsPane*>();
+        return QTest::qWaitFor(
+            [&] { return pane->isVisible() && pane->filter().contains(QLatin1String(term)) && pane->model()->total() == payments; }, 30000);
+    }
+
+  private slots:
+    void bars_lead_to_their_payments_and_the_report_is_saved() {
+        if (QTime::currentTime() > QTime(23, 57)) QSKIP("The payments could fall on two days.");
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        for (int i = 0; i < 5; ++i) {
+            const auto payment = tests::story_payment("DAY-" + std::to_string(i), i < 2 ? 900'000'000'000 : 1000);
+            QVERIFY(console.client().submit(payment, std::nullopt, client::Wait::applied).ok());
+        }
+        QTRY_COMPARE_WITH_TIMEOUT(console.client().list("is:finished", 10)->transactions.size(), std::size_t{5}, 30000);
+
+        Chart* failures = openChart(console, "day.failures");
+        QVERIFY(failures);
+        QCOMPARE(failures->bars().at(0).text, QStringLiteral("2"));
+        QTest::mouseClick(failures, Qt::LeftButton, {}, failures->cell(0).center());
+        QVERIFY(lists(console, "refusal:", 2));
+
+        Chart* banks = openChart(console, "day.payer_banks");
+        QVERIFY(banks);
+        QVERIFY(console.choose(QStringLiteral("dayMeasure"), QStringLiteral("EUR")));
+        QCOMPARE(banks->bars().at(0).text, QStringLiteral("30.00 EUR"));
+        QTest::keyClick(banks, Qt::Key_Return);
+        QVERIFY(lists(console, "payer-node:A currency:EUR", 3));
+
+        const Chart* outcomes = openChart(console, "day.outcomes");
+        QVERIFY(outcomes);
+        const QTemporaryDir directory;
+        for (const auto& [name, expected] :
+             {std::pair{"day.pdf", "%PDF"}, {"day.html", "<svg"}, {"day.csv", "types,transfer,EUR,3,30.00,"}}) {
+            QFile file(directory.filePath(QLatin1String(name)));
+            console.find<console::watch::DayPage>(QStringLiteral("dayPage"))->saveAs(file.fileName());
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            QVERIFY2(file.readAll().contains(expected), name);
+        }
+
+        QVERIFY(console.press(QStringLiteral("dayPrevious")));
+        QTRY_VERIFY_WITH_TIMEOUT(outcomes->isVisible(), 30000);
+        QCOMPARE(outcomes->bars().at(0).text, QStringLiteral("0"));
+        QVERIFY(!outcomes->bars().at(0).opens);
+    }
+};
+
+INDOUBT_TEST(WatchDayTest);
+#include "watch_day_test.moc"
