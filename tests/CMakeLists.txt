@@ -193,8 +193,9 @@ set(history_oracle /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/model/history
 add_test(NAME model.history_oracle_test COMMAND ${history_oracle})
 add_test(NAME model.history_oracle_long_test COMMAND ${history_oracle} --seed 2 --rounds 5)
 add_test(NAME model.day_report_test COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/model/day_report_test.py --bin ${PROJECT_BINARY_DIR}/bin)
+add_test(NAME model.day_report_raft_test COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/model/day_report_test.py --bin ${PROJECT_BINARY_DIR}/bin --protocol raft-2pc)
 set_tests_properties(model.history_oracle_test model.day_report_test PROPERTIES LABELS model TIMEOUT 900 COST 600)
-set_tests_properties(model.history_oracle_long_test PROPERTIES LABELS "model;nightly" TIMEOUT 3600)
+set_tests_properties(model.history_oracle_long_test model.day_report_raft_test PROPERTIES LABELS "model;nightly" TIMEOUT 3600)
 if(INDOUBT_CONSOLE)
   indoubt_tests(console GUI LINK console_shell console_imports console_watch console_desk console_timeline console_log console_money console_lab console_lessons console_feed
                 console_widgets console_plots console_theme cluster simulation import load PkgConfig::HTTPLIB)

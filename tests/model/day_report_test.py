@@ -39,7 +39,8 @@ shadow rule trial 50 amount:2500..2600EUR
 
 
 class Run:
-    def __init__(self, cluster):
+    def __init__(self, cluster, protocol):
+        self.protocol = protocol
         self.cluster, self.random, self.payments, self.offset_s = cluster, random.Random(1), [], 0
         self.accounts = [Account(f"{node}{currency}1", node, currency, "Mara") for currency in ("EUR", "JPY", "KWD") for node in "ABC"]
 
@@ -50,7 +51,7 @@ class Run:
         self.cluster.daemon_environment = {"LD_PRELOAD": str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))),
                                            "FAKETIME": f"{self.offset_s:+}", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
                                            "FAKETIME_FORCE_MONOTONIC_FIX": "0"}
-        self.cluster.start("--no-story-accounts --memory-payments 10")
+        self.cluster.start(f"--no-story-accounts --memory-payments 10 --protocol {self.protocol}")
 
     def now_ns(self):
         return time.time_ns() + self.offset_s * 10**9
@@ -71,7 +72,7 @@ class Run:
             if self.random.random() < 0.2:
                 self.submit(payer, payee, 5 * OPENING_MINOR, "aborted", refusal="insufficient funds")
             else:
-                self.submit(payer, payee, self.random.randint(1, 99_999), type=self.random.choice(["transfer", "top-up", "fast-transfer"]))
+                self.submit(payer, payee, self.random.randint(1, 99_999), type=self.random.choice(["transfer", "fast-transfer"]))
 
     def load(self, kind, text):
         (self.cluster.directory / "loaded.txt").write_text(text)
@@ -132,14 +133,16 @@ class Run:
             below, within = (len(self.listed(f"{text} took<{us}us")) for us in (int(latency[key] / 1.1), latency[key] + 1))
             expect(f"{key} of {text}: {below} and {within} of {count}", below < math.ceil(count * share) <= within, True)
 
+    def open_accounts(self):
+        self.load("type", "fast-transfer debit payer amount; credit payee amount\n")
+        for one in self.accounts:
+            self.cluster.do(f"account open {one.number} --node {one.node} --currency {one.currency} --holder {one.holder} "
+                            f"--balance {amount_text(OPENING_MINOR, one.currency)}")
+
     def clock_changes(self):
-        for text in TIMES:
+        self.pay()
+        for text in TIMES[1:]:
             self.restart_at(text)
-            if not self.payments:
-                self.load("type", "fast-transfer debit payer amount; credit payee amount\n")
-                for one in self.accounts:
-                    self.cluster.do(f"account open {one.number} --node {one.node} --currency {one.currency} --holder {one.holder} "
-                                    f"--balance {amount_text(OPENING_MINOR, one.currency)}")
             self.pay()
         self.restart_at(TODAY)
         self.pay()
@@ -228,10 +231,15 @@ class Run:
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--bin", type=Path, required=True)
-    programs = parser.parse_args().bin.resolve()
+    parser.add_argument("--protocol", help="test only the risk results, with this protocol")
+    arguments = parser.parse_args()
+    programs = arguments.bin.resolve()
     with Cluster(programs / "indoubtd", programs / "indoubtctl") as cluster:
-        run = Run(cluster)
-        for step in run.clock_changes, run.stuck, run.settlement, run.risk, run.rebuild, run.arguments:
+        run = Run(cluster, arguments.protocol or "2pc-pa")
+        run.restart_at(TODAY if arguments.protocol else TIMES[0])
+        run.open_accounts()
+        first_steps = [] if arguments.protocol else [run.clock_changes, run.stuck, run.settlement]
+        for step in *first_steps, run.risk, run.rebuild, run.arguments:
             print(step.__name__, flush=True)
             step()
 

@@ -135,7 +135,7 @@ std::vector<Text> day_headlines(const DayReport& report) {
     for (const CalendarDay& day : {report.day, before})
         if (day.has_clock_change())
             sentences.push_back(msg("%1 lasts %2 because of a clock change.", day.date(),
-                                    base::duration_text(day.start(CalendarDay::hours) - day.start(0))));
+                                    base::exact_duration_text(day.start(CalendarDay::hours) - day.start(0))));
     return sentences;
 }
 
