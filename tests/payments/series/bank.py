@@ -51,7 +51,7 @@ class Bank:
             self.daemon.kill()
         if date:
             self.environment["FAKETIME"] = f"{datetime.datetime.fromisoformat(date + 'T06:00+00:00').timestamp() - time.time():+.0f}"
-        command = [self.programs / "indoubtd", "--data", self.directory / "data", "--json", "--no-story-accounts", *self.options]
+        command = [self.programs / "indoubtd", "--data", self.directory / "data", "--json", "--no-story-accounts", "--environment", "test", *self.options]
         self.daemon = Process(command, self.directory / "daemon.log", env=self.environment)
         self.daemon.wait_for_line("{")
 

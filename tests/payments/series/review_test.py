@@ -26,6 +26,7 @@ def a_review_decides_once(bank):
 
     bank.load_rules("rule harmless 1 amount>0\n")  # Milder rules must not let a retry pass.
     assert eventually(lambda: bank.pay("good", 101))["held"]
+    assert bank.pay("good", 101, "--protocol", "2pc-pa")["held"]
     matches("different payment", bank.pay("good", 1, codes=(2,))["error"]["message"])
     for verb, name in ("release", "ana"), ("release", "ANA"), ("reject", "ana"):
         matches("submitter", bank.error("--as", name, "review", verb, "good", "--reason", "mine"))
@@ -36,11 +37,16 @@ def a_review_decides_once(bank):
     bank.expect_balances({"PAYEE": 10100 + 2 * 11600})
     bank.expect_scheduled("held", [("late", TODAY)])
     equal(bank.pay("bad", 102, codes=(1,))["outcome"], "aborted")
+    equal(bank.pay("bad", 102, "--protocol", "2pc-pa", codes=(1,))["outcome"], "aborted")
     matches("already ended", decide(bank, "release", "bad", (1,)))
     matches("already released", decide(bank, "reject", "dated", (1,)))
     bank.load_rules("rule everything 100 amount>0\n")
     eventually(lambda: equal(bank.pay("good", 101)["outcome"], "committed"))
 
+    bank("backup", "copy")
+    bank.daemon.kill()
+    (bank.directory / "data").rename(bank.directory / "original")
+    bank("restore", "copy", "--data", "data")
     bank.restart("2028-02-02")
     bank.expect_scheduled("expired", [("late", TODAY)])
     matches("not released in time", decide(bank, "release", "late", (1,)))

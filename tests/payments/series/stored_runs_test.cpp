@@ -19,6 +19,7 @@ namespace {
 struct StoredRun {
     static constexpr std::int64_t midnight_ns = 40'000 * ms, opened = 100'000;
     World world;
+    bool from_queue = false;
 
     static WorldSetup setup(const QString& protocol, int faults) {
         WorldSetup setup;
@@ -39,6 +40,7 @@ struct StoredRun {
     void submit(const std::string& key, std::int64_t minor, RiskVerdict verdict, bool daily = false) {
         auto payment = tests::transfer(key, "A", "A-EUR-1", "B", "B-EUR-1", minor);
         payment->assessment = std::make_shared<const events::Assessment>(events::Assessment{60, verdict});
+        if (from_queue && !daily) payment->queued = std::make_shared<const events::QueuedRequest>(events::QueuedRequest{key});
         if (daily) {
             payment->execution_date = events::date_text(NodeClock::first_day);
             payment->recurrence =
@@ -91,6 +93,7 @@ class StoredRunsTest : public QObject {
         QFETCH(bool, all);
         QFETCH(int, after_ms);
         StoredRun run(protocol, faults);
+        run.from_queue = after_ms % 3 == 2;
         run.submit("released", 1, RiskVerdict::review);
         run.submit("daily", 10, RiskVerdict::review, true);
         run.submit("rejected", 100, RiskVerdict::review);
