@@ -73,7 +73,7 @@ Plot volume_plot(const DayReport& report, base::Currency currency) {
     };
     const double unit = currency.empty() ? 1 : std::pow(10, currency.minor_digits());
     Plot plot = hourly_plot(currency.empty() ? msg("Committed payments per hour") : msg("Committed %1 per hour", currency.code()));
-    plot.series = {{verbatim(report.day.date()), Series::Look::full, {}}, {msg("Last week"), Series::Look::dashed, {}}};
+    plot.series = {{verbatim(report.day.date()), Series::Look::full, {}}, {msg("Last week"), Series::Look::line, {}}};
     const std::vector<DayRow>& rows = report.section("hours").rows;
     for (std::size_t hour = 0; hour < rows.size(); ++hour) {
         const bool begun = report.day.start(hour) <= report.reader.now_hlc;

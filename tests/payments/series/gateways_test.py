@@ -35,6 +35,8 @@ def main():
             ctl("scheduled", "cancel", key, "--reason", "moved out")
         eventually(lambda: equal(waiting(), [("loan/CAR", 1)]))
         eventually(lambda: equal([row["posted_minor"] for row in ctl("account", "list", "--filter", "PAYEE")["accounts"]], [60000]))
+        eventually(lambda: equal(sum(row["payments"] for day in ("yesterday", "today") for row in ctl("report", "day", "--day", day)["risk"]
+                                     if row["key"] == "released"), len(keys)))
         equal(ctl("loan", "show", "CAR")["state"], "active")
         assert ctl("log", "verify")["whole"]
 

@@ -156,7 +156,7 @@ void DayPage::take(const base::Result<report::DayReport>& day) {
     std::vector<Text> sentences = report::day_headlines(*m_day);
     sentences.push_back(
         msg("As of %1.", feed::timeText(m_day->reader.now_hlc, m_context.session->zone(), feed::Precision::Seconds).toStdString()));
-    m_headline->setText(daySentences(sentences));
+    m_headline->setText(daySentences(sentences, u' '));
 
     std::set<std::string> codes;
     for (const report::DaySection& section : m_day->sections)

@@ -22,10 +22,10 @@ QString dayFigureText(const summary::Figure& figure) {
 
 }  // namespace
 
-QString daySentences(const std::vector<Text>& sentences) {
+QString daySentences(const std::vector<Text>& sentences, QChar separator) {
     QStringList all;
     for (const Text& sentence : sentences) all << feed::localized(sentence);
-    return feed::withSentenceSpacing(all.join(u' '));
+    return feed::withSentenceSpacing(all.join(separator));
 }
 
 DayTile::DayTile(const feed::Context& context, std::string id, QWidget* parent)

@@ -40,6 +40,6 @@ class DayTile : public widgets::Pane {
     std::vector<Target> m_targets;  // of each bar
 };
 
-QString daySentences(const std::vector<Text>& sentences);
+QString daySentences(const std::vector<Text>& sentences, QChar separator = u'\n');
 
 }  // namespace indoubt::console::watch
