@@ -121,7 +121,8 @@ base::Result<std::string> read_password(const std::string& path) {
     auto password = base::read_file(path, password_bytes_max);
     if (!password) return password;
     if (password->starts_with("\xEF\xBB\xBF")) password->erase(0, 3);
-    password->erase(password->find_last_not_of("\r\n") + 1);
+    const auto line_end = password->find_first_of("\r\n");
+    if (line_end != absent && password->find_first_not_of(" \t\r\n", line_end) == absent) password->erase(line_end);
     if (password->empty() || has_control_characters(*password))
         return base::invalid_argument(msg("%1 must contain only the password, as one line of UTF-8", path));
     return password;

@@ -93,7 +93,7 @@ def measure_rate(source, title, destination, seconds):
 def main():
     parser = argument_parser(__doc__)
     parser.add_argument("--rate", type=int, default=1000, help="payments per second")
-    parser.add_argument("--seconds", type=float, default=45, help="the duration of the steady load")
+    parser.add_argument("--seconds", type=float, default=30, help="the duration of the steady load")
     parser.add_argument("--events", type=int, default=1_000_000, help="the size of the backlog")
     arguments = parser.parse_args()
     with ExitStack() as stack:
@@ -102,6 +102,7 @@ def main():
         with Redis(directory / "redis") as redis:
             source.ctl("subscription", "add", "redis", "--from", "now")
             publisher = source.publish(Stream(redis, "redis"))
+            eventually(lambda: len(redis.client.client_list()) > 1)
             steady_load(source, redis, publisher, arguments.rate, arguments.seconds)
             redis.client.delete("redis")
             redis.kill()

@@ -122,6 +122,23 @@ def rewound_and_removed(source, server, name):
     equal(publisher.wait(), 2)
 
 
+def slow_broker(source, server, name):
+    """The small batches that arrive while the broker is busy are sent together."""
+    stream = Stream(server, name)
+    proxy = stream.insert_proxy()
+    publisher = source.publish(stream)
+    wait_until_published(source.client, name)
+    proxy.hold_after(0)
+    server.client.config_resetstat()
+    for _ in range(12):
+        source.pay(1)
+        time.sleep(0.2)
+    proxy.release()
+    source.verify(stream, publisher, duplicates_max=BATCH)
+    transactions = server.client.info("commandstats")["cmdstat_exec"]["calls"]
+    assert transactions < 9, f"{transactions} transactions"
+
+
 def redis_full(source, server, name):
     stream = Stream(server, name)
     server.client.config_set("maxmemory", server.client.info()["used_memory"] + sum(map(len, read_feed(source.client))) // 2)
@@ -139,7 +156,7 @@ def redis_credentials(source, server, name):
     matches("WRONGPASS", source.ctl("publish", name, "--to", stream.address, *wrong_password(source), exit_code=2).stderr)
     source.wait_for_error(name, "WRONGPASS")
     server.client.execute_command("ACL", "SETUSER", "a@b", "on", f">{PASSWORD}", f"~{name}", "+xadd", "+multi", "+exec", "+ping", "+select")
-    (source.directory / "notepad").write_text(PASSWORD + "\r\n", encoding="utf-8-sig")
+    (source.directory / "notepad").write_text(PASSWORD + "\r\n  \r\n", encoding="utf-8-sig")
     done = source.once(name, stream.address.replace("//", "//a%40b@") + "?db=3", "--password-file", source.directory / "notepad", "--json")
     matches("cannot read the Redis configuration", done.stderr)
     count = len(read_feed(source.client))
@@ -286,7 +303,7 @@ def kafka_full(source, server, name):
 # For each broker: its server, the quick cases and the slow ones.
 SUITES = {
     "redis": (Redis, [json_lines, bad_input, redis_credentials, redis_settings, redis_full, rewound_and_removed, broker_down_at_start,
-                      killed_publisher, killed_broker, killed_daemon, restored_backup], [stopped_in_mid_batch]),
+                      killed_publisher, killed_broker, killed_daemon, restored_backup], [stopped_in_mid_batch, slow_broker]),
     "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_unroutable, rabbitmq_full, killed_publisher],
                  [killed_broker, killed_daemon, stopped_in_mid_batch, rabbitmq_memory_alarm, rabbitmq_idle, restored_backup]),
     "kafka": (Kafka, [kafka_rejection, killed_publisher, killed_broker],

@@ -4,7 +4,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <condition_variable>
+#include <mutex>
 #include <thread>
+#include <utility>
 
 #include "base/reason_code.h"
 
@@ -21,12 +24,47 @@ bool feed_may_recover(const base::Error& error) {
            code == already_exists || code == failed_precondition;
 }
 
+// Like FeedCalls::read, but merges the batches that arrive while `take` runs. Each batch costs a confirmation and a stored position, so a
+// slow broker would otherwise fall ever further behind a feed of small batches.
+base::Result<> read_merged(client::FeedCalls& feed, const client::FeedRequest& request, const client::FeedCalls::Take& take) {
+    std::mutex mutex;
+    std::condition_variable_any changed;
+    std::optional<client::FeedBatch> pending;
+    std::optional<base::Result<>> ended;
+    const std::jthread reader([&](const std::stop_token& stop) {
+        const auto merge = [&](client::FeedBatch batch) -> base::Result<> {
+            std::unique_lock lock(mutex);
+            const auto fits = [&] { return !pending || pending->events.size() + batch.events.size() <= outbox::batch_events_max; };
+            if (!changed.wait(lock, stop, fits)) return base::unavailable({});
+            if (pending)
+                batch.events.insert(batch.events.begin(), std::move_iterator(pending->events.begin()),
+                                    std::move_iterator(pending->events.end()));
+            pending = std::move(batch);
+            changed.notify_all();
+            return base::Ok{};
+        };
+        auto result = feed.read(request, merge, stop);
+        const std::lock_guard lock(mutex);
+        ended = std::move(result);
+        changed.notify_all();
+    });
+    for (;;) {
+        std::unique_lock lock(mutex);
+        changed.wait(lock, [&] { return pending || ended; });
+        if (!pending) return *ended;
+        const auto batch = std::exchange(pending, std::nullopt);
+        lock.unlock();
+        changed.notify_all();
+        if (auto taken = take(*batch); !taken) return taken;
+    }
+}
+
 }  // namespace
 
 base::Result<> Publisher::run() {
     const client::FeedRequest request{.subscription = m_options.subscription, .follow = !m_options.once};
     while (m_stop_signal == 0) {
-        auto read = m_feed.read(request, [this](const client::FeedBatch& batch) { return publish(batch); }, {});
+        auto read = read_merged(m_feed, request, [this](const client::FeedBatch& batch) { return publish(batch); });
         if (m_stop_signal != 0) break;
         if (read && m_options.once && !m_unread_nodes.empty())
             return base::failed_precondition(msg("some events may be missing, because these logs cannot be read to the end now: %1",
