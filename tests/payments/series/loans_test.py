@@ -32,6 +32,7 @@ def schedules_equal_the_model(bank):
         equal([row["date"] for row in rows], [months_after("2028-01-31", month + 1) for month in range(case[2])])
     for typed in "4,25", " 4.25 %", "04.2500":
         equal(bank(*terms("Q", "EUR", 1000, typed, 1), "--check")["rate_ppm"], 42500)
+    equal(bank(*terms("Q", "EUR", 1000, 1, "012"), "--check")["months"], 12)
     for typed in "-1", "1e1", "4.12345", "%", "100.01":
         matches("0 to 100", bank.error(*terms("Q", "EUR", 1000, typed, 1)))
     matches("name of a loan", bank.error(*terms("a b", "EUR", 1000, 1, 1)))
