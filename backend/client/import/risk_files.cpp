@@ -103,8 +103,8 @@ class LabelledRows {
     base::Result<std::optional<bool>> read_flag(Column column) const {
         const std::string text = view::lower(cell(column));
         if (text.empty()) return std::optional<bool>();
-        if (text == "1" || text == "yes" || text == "true" || text == "fraud") return std::optional(true);
-        if (text == "0" || text == "no" || text == "false" || text == "good") return std::optional(false);
+        if (text == "1" || text == "1.0" || text == "yes" || text == "true" || text == "fraud") return std::optional(true);
+        if (text == "0" || text == "0.0" || text == "no" || text == "false" || text == "good") return std::optional(false);
         return invalid(column, msg("1, 0 or an empty cell"));
     }
 

@@ -52,6 +52,14 @@ std::optional<Observation> from_legs(const events::Payment& payment, std::string
     return seen;
 }
 
+// Live rules learn of a commit from the first branch. Unlike the time of the decision, that time is the same after a restart.
+std::int64_t first_booked_ns(const view::Transaction& transaction) {
+    std::int64_t first = 0;
+    for (const view::Branch& branch : transaction.branches)
+        if (branch.phase == view::BranchPhase::committed && (first == 0 || branch.decided_hlc < first)) first = branch.decided_hlc;
+    return std::max(first != 0 ? first : transaction.decided_hlc, transaction.begun_hlc);
+}
+
 std::optional<Observation> returned_for_fraud(const events::Payment& payment, std::int64_t at_ns) {
     auto seen = from_legs(payment, payment.follows, at_ns);
     if (!seen) return seen;
@@ -79,7 +87,7 @@ std::optional<Observation> observe(const view::Transaction& transaction, bool co
     if (!transaction.payment) return std::nullopt;
     const events::Payment& payment = *transaction.payment;
     committed = committed || transaction.state == view::PaymentState::committing || transaction.state == view::PaymentState::committed;
-    const std::int64_t decided_ns = std::max(transaction.decided_hlc, transaction.begun_hlc);
+    const std::int64_t decided_ns = first_booked_ns(transaction);
     if (committed && !payment.follows.empty() && payment.reason_code == "FRAD") return returned_for_fraud(payment, decided_ns);
     const events::Assessment* assessment = payment.assessment.get();
     auto seen = observe(payment, assessment && payment.execution_date.empty() ? assessment->at_ns : transaction.begun_hlc);

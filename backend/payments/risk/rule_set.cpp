@@ -170,13 +170,13 @@ std::string_view default_rules() {
     return R"(review 50
 reject 100
 
-rule unusual-amount   30  payer.times-median>3
-rule extreme-amount   20  payer.times-median>10
-rule new-payee        20  payer.times-median>3 payee.paid-before:0
-rule burst            10  payer.attempts-1h>=10 payee.paid-before:0
+rule unusual-amount   20  payer.times-median>3
+rule extreme-amount   10  payer.times-median>10
+rule new-payee        30  payer.times-median>3 payee.paid-before:0
+rule burst             5  payer.attempts-1h>=10 payee.paid-before:0
 rule dormant          20  payer.idle>60d
-rule pass-through     10  payer.pass-through:90..100
-rule payer-defrauded  20  payer.latest-frauds>=1
+rule pass-through      5  payer.pass-through:90..100
+rule payer-defrauded   5  payer.latest-frauds>=1
 rule payee-fraud      50  payee.latest-frauds>=1
 rule payee-repeated   30  payee.latest-frauds>=2
 )";

@@ -134,7 +134,7 @@ class Parser {
     }
 
     FilterNodePtr field_term(const FilterToken& token, const std::shared_ptr<FilterNode>& node) {
-        if (const auto dot = token.name.find('.'); dot != std::string_view::npos && (!token.field || token.field->field == FilterField::branch_vote)) {
+        if (const auto dot = token.name.find('.'); dot != std::string_view::npos && (token.field ? token.field->field == FilterField::branch_vote : m_own.empty())) {
             const auto branch = NodeId::parse(token.name.substr(0, dot));
             if (!branch) return fail(token.from, token.from + dot, branch.error().message);
             if (!token.field) return fail(token.from + dot + 1, token.op_at, msg("the only field of a branch is vote, as in %1", branch->name() + ".vote:no"));

@@ -115,8 +115,12 @@ def block_lists_hold_across_backups_and_damage(bank):
 def the_default_rules_find_planted_fraud(bank):
     sent = bank("traffic", "--fraud", "--count", 1200, "--rate", 1000)
     eventually(lambda: equal(bank("risk", "try", "--default")["all"]["fraud"], sent["fraud"]["marked"]))
+    eventually(lambda: equal(bank("tx", "list", "--filter", "is:open")["transactions"], []))
     result = bank("risk", "try", "--default")
     assert sent["fraud"]["marked"] >= 10 and result["precision"] > 2 * sent["fraud"]["marked"] / 1200, (sent, result)
+    bank.daemon.stop()
+    restart(bank)
+    eventually(lambda: equal(bank("risk", "try", "--default"), result))
     load(bank, "rule all 50 *")
     equal(bank("traffic", "--count", 5)["in_review"], 5)
 

@@ -56,7 +56,7 @@ QWidget* RiskPage::makeEditor() {
     m_editor = new QPlainTextEdit(body);
     m_editor->setObjectName(QStringLiteral("risk.editor"));
     m_editor->setAccessibleName(tr("Risk rules"));
-    m_editor->setFont(theme::font(theme::TextRole::Mono));
+    m_editor->setFont(theme::copyable(theme::font(theme::TextRole::Mono)));  // A ligature would hide how ">=" is typed.
     m_editor->setFrameShape(QFrame::NoFrame);
     m_editor->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_editor->setTabChangesFocus(true);
