@@ -32,8 +32,8 @@ def main():
         primary.kill()
         equal(cluster.primary(), standby)
         eventually(lambda: "unreachable" in ctl("risk", "list")["incomplete"])
-        payer, payee = (f"{next(node for node in 'ABC' if standby.client.nodes()[node].state == 'up')}-00000{number}" for number in (2, 3))
-        xid = ctl("submit", "--from", payer, "--to", payee, "--amount", "1", "--key", "during")["xid"]
+        bank = next(row["node"] for row in ctl("node", "list")["nodes"] if row["node"] in "ABC" and row["state"] == "up")
+        xid = ctl("submit", "--from", f"{bank}-000002", "--to", f"{bank}-000003", "--amount", "1", "--key", "during")["xid"]
         equal([rule["rule"] for rule in ctl("tx", "show", xid)["assessment"]["unknown"]], ["known", "new"])
         primary.start()
         cluster.wait_until_healthy()
