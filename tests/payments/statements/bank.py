@@ -1,0 +1,140 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A bank that writes camt.053, and a daemon whose date the tests control. They share no code with the product."""
+import datetime
+import json
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+from xml.sax.saxutils import escape
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "hosts"))
+from api import SERVICE, Client, events, grpc, operator
+from process import PATH, PATIENCE_S, Process, equal
+
+ACCOUNT = "DE89370400440532013000"
+OPENING = 100_000_000
+
+
+def day(number):
+    return str(datetime.date(2031, 3, 10) + datetime.timedelta(number))
+
+
+def amount(minor):
+    return f'<Amt Ccy="EUR">{abs(minor) // 100}.{abs(minor) % 100:02}</Amt><CdtDbtInd>{"DBIT" if minor < 0 else "CRDT"}</CdtDbtInd>'
+
+
+def line(minor, end_to_end_id="", reference="", **more):
+    return {"minor": minor, "end_to_end_id": end_to_end_id, "reference": reference} | more
+
+
+def details(row):
+    uetr = f"<UETR>{row['uetr']}</UETR>" if "uetr" in row else ""
+    return (f"<TxDtls><Refs><EndToEndId>{row['end_to_end_id'] or 'NOTPROVIDED'}</EndToEndId>{uetr}</Refs>{amount(row['minor'])}"
+            f"<RmtInf><Ustrd>{escape(row['reference'])}</Ustrd></RmtInf></TxDtls>")
+
+
+def entry(row, date):
+    batch = f"<Btch><PmtInfId>{row['batch']}</PmtInfId></Btch>" if "batch" in row else ""
+    return (f"<Ntry>{amount(row['minor'])}<Sts><Cd>BOOK</Cd></Sts><BookgDt><Dt>{date}</Dt></BookgDt><BkTxCd/>"
+            f"<NtryDtls>{batch}{''.join(map(details, row.get('parts', [row])))}</NtryDtls></Ntry>\n")
+
+
+def total(rows):
+    return sum(row["minor"] for row in rows)
+
+
+def statement(rows, date=day(0), opening=OPENING, account=ACCOUNT):
+    balances = "".join(f"<Bal><Tp><CdOrPrtry><Cd>{code}</Cd></CdOrPrtry></Tp>{amount(minor)}<Dt><Dt>{date}</Dt></Dt></Bal>\n"
+                       for code, minor in (("OPBD", opening), ("CLBD", opening + total(rows))))
+    return f"<Stmt><Id>S-{date}</Id><Acct><Id><IBAN>{account}</IBAN></Id></Acct>\n{balances}{''.join(entry(row, date) for row in rows)}</Stmt>\n"
+
+
+def document(*statements):
+    return ('<Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>\n'
+            f"<GrpHdr><MsgId>M</MsgId><CreDtTm>{day(0)}T23:00:00</CreDtTm></GrpHdr>\n{''.join(statements)}</BkToCstmrStmt></Document>\n")
+
+
+class Daemon:
+    """With `dated`, it runs at 09:00 in a zone where that is still the previous day in UTC."""
+
+    def __init__(self, programs, *options, dated=True):
+        self.programs, self.options, self.dated, self.process, self.sent, self.offsets = programs, options, dated, None, 0, {}
+        self.temporary = tempfile.TemporaryDirectory(prefix="indoubt-")
+        self.directory = Path(self.temporary.name)
+        self.environment = {"PATH": PATH, "HOME": self.temporary.name, "XDG_RUNTIME_DIR": self.temporary.name, "INDOUBT_ACTOR": "Mara"}
+
+    def __enter__(self):
+        try:
+            self.start(0)
+            self.open(ACCOUNT, "A")
+            self.open("OTHER", "B")
+        except BaseException:
+            self.__exit__()
+            raise
+        return self
+
+    def __exit__(self, *_):
+        self.process.kill()
+        self.temporary.cleanup()
+
+    def start(self, number, data="data"):
+        """Kills the daemon, and starts it on that day."""
+        if self.process:
+            self.process.kill()
+        offset = self.offsets.setdefault(number, datetime.datetime.fromisoformat(f"{day(number)}T09:00+13:00").timestamp() - time.time())
+        clock = {"LD_PRELOAD": str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))), "FAKETIME": f"{offset:+.0f}", "TZ": "XXX-13",
+                 "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0"} if self.dated else {}
+        self.process = Process([self.programs / "indoubtd", "--data", data, "--json", *self.options], self.directory / "log",
+                               cwd=self.directory, env=self.environment | clock)
+        ready = json.loads(self.process.wait_for_line("{"))
+        channel = grpc.insecure_channel(ready["uri"], [("grpc.enable_http_proxy", 0), ("grpc.use_local_subchannel_pool", 1)])
+        self.client = Client(channel, (self.directory / ready["token_file"]).read_text().strip())
+
+    def ctl(self, *arguments, codes=(0,)):
+        done = subprocess.run([self.programs / "indoubtctl", *arguments], capture_output=True, timeout=PATIENCE_S, check=False,
+                              cwd=self.directory, env=self.environment)
+        assert done.returncode in codes, (arguments, done.returncode, done.stdout[:3000], done.stderr)
+        return done.stdout.decode()
+
+    def json(self, *arguments, **options):
+        return json.loads(self.ctl("--json", *arguments, **options))
+
+    def error(self, *arguments):
+        return self.json(*arguments, codes=(1, 2))["error"]["message"]
+
+    def open(self, account, node, *options):
+        self.ctl("account", "open", account, "--node", node, "--balance", "1000000", *options)
+
+    def payment(self, row, account, other, currency):
+        self.sent += 1
+        money = {"minor": abs(row["minor"]), "currency": currency}
+        kinds = (events.LEG_KIND_DEBIT, events.LEG_KIND_CREDIT)[::1 if row["minor"] < 0 else -1]
+        return {"idempotency_key": f"k{self.sent}", "amount": money, "creditor" if row["minor"] < 0 else "debtor": {"name": "Müller & <Söhne>", "account": other},
+                "legs": [{"node": node, "account": name, "kind": kind, "amount": money} for node, name, kind in zip("AB", (account, other), kinds)],
+                "refs": {key: value for key, value in row.items() if key != "minor"}}
+
+    def post(self, rows, account=ACCOUNT, other="OTHER", currency="EUR"):
+        """Commits one payment for each row, and repeats those that time out."""
+        waiting = {index: self.payment(row, account, other, currency) for index, row in enumerate(rows, 1)}
+        pay = self.client.channel.stream_stream(f"/{SERVICE.full_name}/Pay", operator.PayRequest.SerializeToString, operator.PayReply.FromString)
+        deadline = time.monotonic() + PATIENCE_S
+        while waiting:
+            items = [{"id": index, "payment": waiting[index], "wait": operator.WAIT_APPLIED} for index, _ in zip(waiting, range(500))]
+            replies = pay(iter([operator.PayRequest(items=items)]), PATIENCE_S, self.client.metadata, wait_for_ready=True)
+            for result in (result for reply in replies for result in reply.results):
+                assert result.code in (0, grpc.StatusCode.UNAVAILABLE.value[0]) and time.monotonic() < deadline, result
+                if result.reply.outcome == events.OUTCOME_COMMIT and waiting.pop(result.id, None):
+                    deadline = time.monotonic() + PATIENCE_S
+
+    def reconcile(self, content, *options, account=ACCOUNT, code=1):
+        (self.directory / "bank.xml").write_bytes(content if isinstance(content, bytes) else content.encode())
+        result = self.json("reconcile", "bank.xml", "--account", account, *options, codes=(code,))
+        assert ("error" in result) == (code == 2), result
+        return result
+
+    def differences(self, *options):
+        listed = self.json("difference", "list", *options)
+        equal(listed["complete"], True)
+        return listed["differences"]

@@ -1,0 +1,33 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Prints how long it takes to export and to reconcile the statement of a busy account."""
+import resource
+import time
+
+from bank import ACCOUNT, Daemon, document, line, statement
+from harness import argument_parser
+from process import equal, eventually
+
+
+def main():
+    parser = argument_parser(__doc__)
+    parser.add_argument("--lines", type=int, default=100_000)
+    arguments = parser.parse_args()
+    rows = [line((1 + i % 997) * (-1) ** i, f"E2E-{i}", f"Invoice {i}") for i in range(arguments.lines)]
+    with Daemon(arguments.bin, dated=False) as daemon:
+        def timed(title, *command, code=0):
+            began, before = time.monotonic(), resource.getrusage(resource.RUSAGE_CHILDREN)
+            result = daemon.json(*command, codes=(code,))
+            after = resource.getrusage(resource.RUSAGE_CHILDREN)
+            print(f"{title}, {len(rows):,} lines: {time.monotonic() - began:.2f} s (indoubtctl: {sum(after[:2]) - sum(before[:2]):.2f} s of CPU)", flush=True)
+            return result
+
+        daemon.post(rows)
+        eventually(lambda: daemon.differences() == [] and daemon.ctl("account", "statement", "DE37900000010000471108"))  # the indexes have caught up
+        today = timed("export", "account", "statement", ACCOUNT, "--output", "own.xml")["day"]
+        equal(timed("reconcile the export", "reconcile", "own.xml", "--account", ACCOUNT)["matched"], len(rows))
+        (daemon.directory / "bank.xml").write_text(document(statement([row for i, row in enumerate(rows) if i % 100], today)))
+        equal(timed("reconcile a bank's file that lacks 1 %", "reconcile", "bank.xml", "--account", ACCOUNT, code=1)["opened"], len(rows[::100]))
+
+
+if __name__ == "__main__":
+    main()
