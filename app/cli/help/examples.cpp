@@ -25,7 +25,7 @@ const std::map<std::string, std::string>& examples() {
         {"reconcile", "reconcile statement.xml --account DE37900000010000471108"},
         {"difference", "difference list"},
         {"difference list", "difference list --account DE37900000010000471108 --all"},
-        {"difference resolve", "difference resolve 7k2m9x4qtb0e --reason 'the bank refunds its fee'"},
+        {"difference resolve", "difference resolve 7c2e9a41db0e53 --reason 'the bank refunds its fee'"},
         {"alert-rule", "alert-rule list"},
         {"alert-rule add", "alert-rule add 'High abort rate' --when 'refused>20%' --within 5m --filter account:471108 --notify mail"},
         {"alert-rule list", "alert-rule list --json"},

@@ -196,7 +196,9 @@ class StatementReader {
         else if (!statement.first_day.ends_with("-01") || day_after(statement.first_day) == statement.last_day || !balance({"OPBD"}, {}))
             statement.first_day = day_after(statement.first_day);
         statement.first_day = std::min(statement.first_day, statement.last_day);
-        for (const Entry& entry : statement.entries) {
+        for (Entry& entry : statement.entries) {
+            // Extending a stated period would turn the ledger's other postings of that day into differences.
+            if (!from.empty()) entry.day = std::max(entry.day, statement.first_day);
             statement.first_day = std::min(statement.first_day, entry.day);
             statement.last_day = std::max(statement.last_day, entry.day);
         }

@@ -38,7 +38,7 @@ Entry stored_form(Entry entry) {
 }  // namespace
 
 std::string difference_id(const events::Reconciliation& of, const Difference& difference) {
-    constexpr std::string_view digits = "0123456789abcdefghjkmnpqrstvwxyz";
+    constexpr std::string_view digits = "0123456789abcdef";
     base::Hasher hasher;
     hasher.add(of.node.name())
         .add(of.account)
@@ -47,7 +47,7 @@ std::string difference_id(const events::Reconciliation& of, const Difference& di
         .add(difference.entry.day);
     hasher.add(static_cast<std::uint64_t>(difference.statement_minor)).add(static_cast<std::uint64_t>(difference.ledger_minor));
     std::string id;
-    for (std::uint64_t bits = hasher.value(); id.size() < 12; bits /= digits.size()) id += digits[bits % digits.size()];
+    for (std::uint64_t bits = hasher.value(); id.size() < 14; bits /= digits.size()) id += digits[bits % digits.size()];
     return id;
 }
 
