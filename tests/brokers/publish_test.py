@@ -302,10 +302,11 @@ def kafka_full(source, server, name):
 
 # For each broker: its server, the quick cases and the slow ones.
 SUITES = {
-    "redis": (Redis, [json_lines, bad_input, redis_credentials, redis_settings, redis_full, rewound_and_removed, broker_down_at_start,
-                      killed_publisher, killed_broker, killed_daemon, restored_backup], [stopped_in_mid_batch, slow_broker]),
-    "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_unroutable, rabbitmq_full, killed_publisher],
-                 [killed_broker, killed_daemon, stopped_in_mid_batch, rabbitmq_memory_alarm, rabbitmq_idle, restored_backup]),
+    "redis": (Redis, [json_lines, bad_input, redis_credentials, redis_settings, redis_full,
+                      killed_publisher, killed_broker, killed_daemon, restored_backup],
+              [rewound_and_removed, broker_down_at_start, stopped_in_mid_batch, slow_broker]),
+    "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_unroutable, rabbitmq_full],
+                 [killed_publisher, killed_broker, killed_daemon, stopped_in_mid_batch, rabbitmq_memory_alarm, rabbitmq_idle, restored_backup]),
     "kafka": (Kafka, [kafka_rejection, killed_publisher, killed_broker],
               [kafka_tls, kafka_full, broker_down_at_start, killed_daemon, stopped_in_mid_batch, restored_backup])}
 
