@@ -2,6 +2,7 @@
 #include "service/accounts/statement_page.h"
 
 #include <algorithm>
+#include <set>
 
 #include "base/utf8.h"
 #include "service/accounts/account_settings.h"
@@ -15,28 +16,43 @@ namespace {
 constexpr std::size_t statement_page_payments = 2000, statement_reference_bytes = 560;  // a page stays below page_bytes_max
 
 struct StatementCursor {
-    std::int64_t before_hlc = 0, balance_minor = 0;  // the balance includes exactly the postings before that time
-    std::uint64_t below_lsn = 0;
+    std::int64_t before_hlc = 0, balance_minor = 0;  // the balance includes the postings before that time, except those of unsynced_total()
+    std::uint64_t below_lsn = 0, synced_lsn = 0;
 };
 
 Result<StatementCursor> statement_cursor(Host& host, const view::AccountRow& row, const std::string& page_token) {
     if (!page_token.empty()) {
         PageToken token(page_token);
         const auto hlc = token.number<std::int64_t>(), balance = token.number<std::int64_t>();
-        const auto lsn = token.number<std::uint64_t>();
-        if (!hlc || !balance || !lsn) return bad_page_token();
-        return StatementCursor{*hlc, *balance, *lsn};
+        const auto lsn = token.number<std::uint64_t>(), synced = token.number<std::uint64_t>();
+        if (!hlc || !balance || !lsn || !synced) return bad_page_token();
+        return StatementCursor{*hlc, *balance, *lsn, *synced};
     }
     if (auto reachable = require_reachable(host, row.node); !reachable) return reachable.error();
     if (const auto up = host.records(row.node, 1, 0); !up) return up.error();
     if (row.unopened)
         return base::failed_precondition(msg("the opening balance of account %1 was lost; open the account again first", row.account));
     const StatementCursor cursor = host.hub().with_view([&](const view::View& view) {
-        return StatementCursor{view.last_hlc() + 1, view.account(row.node, row.account).value_or(row).posted_minor};
+        const view::NodeRow* node = view.node(row.node);
+        return StatementCursor{view.last_hlc() + 1, view.account(row.node, row.account).value_or(row).posted_minor, 0,
+                               node ? node->synced_lsn : 0};
     });
     // The view also has records that are not on disk yet.
     if (const auto flushed = host.cut_logs(); !flushed) return flushed.error();
     return cursor;
+}
+
+// The view applies a forced record only when it is on disk. This is what such records of one page had not yet added to the cursor's
+// balance.
+std::int64_t unsynced_total(const StatementCursor& cursor, const Host::Past& past, const std::vector<view::Posting>& postings) {
+    std::set<std::pair<std::int64_t, Xid>> unsynced;
+    for (const events::Event& event : past.events)
+        if (event.lsn > cursor.synced_lsn && event.hlc >= past.older_hlc && event.hlc < cursor.before_hlc && event.record()->forced)
+            unsynced.emplace(event.hlc, event.xid);
+    std::int64_t total = 0;
+    for (const view::Posting& posting : postings)
+        if (unsynced.contains({posting.hlc, posting.xid})) total += posting.amount_minor;
+    return total;
 }
 
 statements::Entry statement_entry(const view::Posting& posting, std::string day, const view::TransactionPtr& transaction,
@@ -106,11 +122,13 @@ Result<statements::LedgerStatement> statement_page(Host& host, const statements:
     const view::View folded = fold_account(*row, past);
     statements::LedgerStatement page = statement_head(host, *row);
     page.opening_minor = cursor->balance_minor;
+    if (!base::add_minor(page.opening_minor, unsynced_total(*cursor, past, folded.postings(row->node, row->account))))
+        return bad_page_token();
     if (auto added = add_statement_entries(page, folded, query, past.older_hlc, cursor->before_hlc); !added) return added.error();
     if (const auto oldest = std::ranges::find(past.events, past.older_hlc, &events::Event::hlc);
         oldest != past.events.end() && events::day_of_ns(past.older_hlc) >= *first)
         page.next_page_token = std::to_string(std::min(past.older_hlc, cursor->before_hlc)) + " " + std::to_string(page.opening_minor) +
-                               " " + std::to_string(oldest->lsn);
+                               " " + std::to_string(oldest->lsn) + " " + std::to_string(cursor->synced_lsn);
     if (const auto known = folded.account(row->node, row->account); known && known->opened) {
         page.opened_on = events::date_text(events::day_of_ns(known->known_hlc));
         if (page.opened_on >= query.first_day && known->opening_minor != page.opening_minor)

@@ -4,14 +4,15 @@ import csv
 import io
 import random
 import re
-import threading
 import uuid
+from concurrent.futures import ThreadPoolExecutor
 from decimal import Decimal
 
-from bank import ACCOUNT, OPENING, Daemon, amount, day, document, entry, line, statement, total
+from bank import ACCOUNT, OPENING, SERVICE, Daemon, amount, day, document, entry, grpc, line, statement, total
 from camt_rules import VERSIONS, validated
 from harness import Cluster, argument_parser, report
-from process import equal, eventually, matches
+from indoubt.v1 import statement_pb2 as messages
+from process import PATIENCE_S, equal, eventually, matches
 from workload import DAEMON_OPTIONS, pay
 
 UETR = "7a562c67-ca16-48ba-b074-65581be6f011"
@@ -203,12 +204,23 @@ def variants_read_the_same_or_name_the_cause(daemon):
 
 
 def statements_add_up_while_payments_run(daemon):
-    rows = [line(1 + i % 50, f"E{i}") for i in range(4500)]
-    load = threading.Thread(target=daemon.post, args=(rows,))
-    load.start()
-    while load.is_alive():
-        result = daemon.json("account", "statement", ACCOUNT, codes=(0, 2))
-        assert result.get("opening_minor") == OPENING or "try again" in result["error"]["message"], result
+    rows = [line(1 + i % 50, f"E{i}") for i in range(2500)]
+    get = daemon.client.channel.unary_unary(f"/{SERVICE.full_name}/GetStatement", messages.GetStatementRequest.SerializeToString, messages.GetStatementReply.FromString)
+
+    def read_until(load):
+        request = messages.GetStatementRequest(account=ACCOUNT, first_day=day(0), last_day=day(0))
+        while not load.done():
+            try:
+                page = get(request, PATIENCE_S, daemon.client.metadata)
+                request.page_token = page.next_page_token
+                assert page.next_page_token or page.opening_minor == OPENING, page.opening_minor
+            except grpc.RpcError as error:
+                assert error.code() == grpc.StatusCode.UNAVAILABLE, error.details()
+        load.result()
+
+    with ThreadPoolExecutor() as pool:
+        posting = pool.submit(lambda: [daemon.post(rows[start:start + 25]) for start in range(0, len(rows), 25)])
+        list(pool.map(read_until, [posting] * 2))
     eventually(lambda: equal(daemon.json("account", "statement", ACCOUNT)["entries"], len(rows)))
     equal(brief(daemon.reconcile(document(statement(rows[1:])))["differences"]), [("only-in-ledger", 0, 1)])
     daemon.start(0)
@@ -233,7 +245,7 @@ def differences_survive_a_failover(cluster):
 
 
 def main():
-    protocols = [("2pc-pc",), ("3pc",), ("paxos-commit", "--faults", "1"), ("raft-2pc", "--faults", "1")]
+    protocols = [("2pc-pa",), ("2pc-pc",), ("3pc",), ("paxos-commit", "--faults", "1"), ("raft-2pc", "--faults", "1")]
     cases = {"files": [(exports_are_valid_and_each_day_continues_the_last,), (variants_read_the_same_or_name_the_cause,)],
              "differences": [(planted_differences_stay_until_they_are_resolved,), (later_statements_close_only_what_they_explain,)],
              "forced": [(a_branch_forced_against_the_decision_shows_up,)],
