@@ -91,8 +91,11 @@ void DayTile::showLatency(const report::DayReport& day) {
 
 void DayTile::showCauses(const report::DayReport& day) {
     constexpr std::size_t shown = 6;
+    std::vector<summary::CauseTotal> causes = day.range.causes;
+    const auto isAlert = [](const summary::CauseTotal& cause) { return cause.kind == view::word(view::Cause::Kind::rule); };
+    const std::uint64_t count = day.range.cause_count - std::erase_if(causes, isAlert);
     Bars bars;
-    for (const summary::CauseTotal& cause : summary::weightiest(day.range.causes, shown)) {
+    for (const summary::CauseTotal& cause : summary::weightiest(std::move(causes), shown)) {
         const auto time = [&](std::int64_t hlc) { return feed::momentText(hlc, day.reader.now_hlc, m_context.session->zone()); };
         const QString period = tr("%1 to %2").arg(time(cause.since_hlc), cause.until_hlc == 0 ? tr("ongoing") : time(cause.until_hlc));
         // The slow payments that were open during it.
@@ -108,7 +111,7 @@ void DayTile::showCauses(const report::DayReport& day) {
     }
     std::vector<Text> remarks;
     if (bars.isEmpty()) remarks.push_back(msg("The logs show no problem that lasted more than two seconds."));
-    if (day.range.cause_count > shown) remarks.push_back(msg("And %1 more.", report::count_text(day.range.cause_count - shown)));
+    if (count > shown) remarks.push_back(msg("And %1 more.", report::count_text(count - shown)));
     setContent(msg("Outages and delays"), bars, remarks);
 }
 

@@ -131,7 +131,7 @@ void BarChart::paintEvent(QPaintEvent*) {
 }
 
 void BarChart::paintRow(QPainter& painter, int index) const {
-    constexpr int gap = 8, thickness = 6;
+    constexpr int gap = 8, thickness = 6, tailWidth = 52;
     const theme::Tokens& tokens = theme::tokensOf(this);
     const Bar& bar = m_bars.at(index);
     const QRect box = cell(index).adjusted(bar_inset, 2, -bar_inset, 0);
@@ -145,6 +145,8 @@ void BarChart::paintRow(QPainter& painter, int index) const {
         line.setRight(line.right() - painter.fontMetrics().horizontalAdvance(text) - gap);
     };
     write(bar.tail, theme::TextRole::Small, tokens.muted, Qt::AlignRight);
+    if (std::any_of(m_bars.begin(), m_bars.end(), [](const Bar& one) { return !one.tail.isEmpty(); }))
+        line.setRight(std::min(line.right(), box.right() - tailWidth));
     write(bar.text, theme::TextRole::Reference, tokens.text, Qt::AlignRight);
     write(bar.label, theme::TextRole::Body, tokens.text, Qt::AlignLeft);
     const int top = line.bottom() + 2;
