@@ -51,7 +51,7 @@ class Bank:
             self.daemon.kill()
         if date:
             self.environment["FAKETIME"] = f"{datetime.datetime.fromisoformat(date + 'T06:00+00:00').timestamp() - time.time():+.0f}"
-        command = [self.programs / "indoubtd", "--data", self.directory / "data", "--json", "--no-story-accounts", "--environment", "test", *self.options]
+        command = [self.programs / "indoubtd", "--data", self.directory / "data", "--json", "--no-story-accounts", *self.options]
         self.daemon = Process(command, self.directory / "daemon.log", env=self.environment)
         self.daemon.wait_for_line("{")
 
@@ -84,14 +84,14 @@ class Bank:
         eventually(lambda: equal(listed(), sorted(expected)))
 
 
-def run(description, cases):
+def run(description, cases, *daemon_options):
     """Runs each case on a new cluster, starting on 2028-01-31. Unknown options go to the daemon."""
     require("faketime")
     arguments, options = argument_parser(description).parse_known_args()
     for case in cases:
         print(case.__name__, flush=True)
         with tempfile.TemporaryDirectory() as directory:
-            bank = Bank(arguments.bin, Path(directory), options)
+            bank = Bank(arguments.bin, Path(directory), [*daemon_options, *options])
             bank.restart("2028-01-31")
             try:
                 bank.open("PAYER", "A", "10000")

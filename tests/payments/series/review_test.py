@@ -96,4 +96,5 @@ def an_import_reports_held_rows(bank):
 
 
 if __name__ == "__main__":
-    run(__doc__, [a_review_decides_once, reviewers_need_their_own_token_and_the_permission, an_import_reports_held_rows])
+    run(__doc__, [a_review_decides_once, reviewers_need_their_own_token_and_the_permission, an_import_reports_held_rows],
+        "--environment", "test")  # In a sandbox, the owner may review under another name.
