@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads the files of a backtest from disk (reference/risk-rules.md). Errors name the file and the line.
+// Reads the files of a backtest from disk (resources/docs/reference/risk-rules.md). Errors name the file and the line.
 #pragma once
 #include <string>
 #include <vector>

@@ -20,7 +20,7 @@ inline constexpr std::size_t median_payments_min = 5, median_payments_max = 200;
 inline constexpr std::int64_t before_all_ns = std::numeric_limits<std::int64_t>::min();
 inline constexpr std::int64_t after_all_ns = std::numeric_limits<std::int64_t>::max();
 
-// reference/risk-rules.md defines them.
+// resources/docs/reference/risk-rules.md defines them.
 enum class Feature : std::uint8_t {
     attempts_1h,
     attempts_24h,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A file of risk rules (reference/risk-rules.md), and the one evaluator of live payments and backtests.
+// A file of risk rules (resources/docs/reference/risk-rules.md), and the one evaluator of live payments and backtests.
 #pragma once
 #include <string>
 #include <string_view>
