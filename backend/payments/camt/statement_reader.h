@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads camt.053 in any version. reference/statement-files.md lists the variants that it accepts.
+// Reads camt.053 in any version. resources/docs/reference/statement-files.md lists the variants that it accepts.
 #pragma once
 #include <functional>
 #include <string_view>

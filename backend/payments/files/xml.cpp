@@ -160,16 +160,24 @@ std::string Xml::letters(const pugi::xml_node& element) {
     return all;
 }
 
+static bool is_child_named(const pugi::xml_node& parent, const pugi::xml_node& node, std::string_view name) {
+    const std::string_view own = node.name();
+    if (!own.ends_with(name) || node.type() != pugi::node_element || Xml::local_name(node) != name) return false;
+    // An element with its parent's prefix and without declarations has its parent's namespace, which saves two walks to the root.
+    const auto prefix = [](std::string_view full) { return full.substr(0, full.find(':') + 1); };
+    return (!node.first_attribute() && prefix(own) == prefix(parent.name())) || Xml::namespace_of(node) == Xml::namespace_of(parent);
+}
+
 pugi::xml_node Xml::child(const pugi::xml_node& parent, std::string_view name) {
     for (const pugi::xml_node& node : parent.children())
-        if (node.type() == pugi::node_element && local_name(node) == name && namespace_of(node) == namespace_of(parent)) return node;
+        if (is_child_named(parent, node, name)) return node;
     return {};
 }
 
 std::vector<pugi::xml_node> Xml::children(const pugi::xml_node& parent, std::string_view name) {
     std::vector<pugi::xml_node> found;
     for (const pugi::xml_node& node : parent.children())
-        if (node.type() == pugi::node_element && local_name(node) == name && namespace_of(node) == namespace_of(parent))
+        if (is_child_named(parent, node, name))
             found.push_back(node);
     return found;
 }

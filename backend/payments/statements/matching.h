@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Pairs the entries of a bank's statement with those of the ledger. Each entry is used once. The rules are in reference/statement-files.md.
+// Pairs the entries of a bank's statement with those of the ledger. Each entry is used once. The rules are in
+// resources/docs/reference/statement-files.md.
 #pragma once
 #include <span>
 #include <utility>

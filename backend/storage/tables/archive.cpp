@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -204,7 +205,14 @@ base::Result<FoundRecords> records_of_account(Connection& connection, std::strin
     for (const auto& event : naming)
         if (!event.xid.empty())
             if (auto placed = places.of(event.xid, all); !placed.ok()) return placed.error();
-    if (auto read = places.read(all, records.events); !read.ok()) return read.error();
+    // Records that were read above are not decoded again.
+    records.events.reserve(all.size());
+    std::map<std::uint64_t, events::Event*> decoded;
+    for (auto& event : naming) decoded.emplace(event.lsn, &event);
+    for (const std::uint64_t lsn : all) {
+        if (const auto found = decoded.find(lsn); found != decoded.end()) records.events.push_back(std::move(*found->second));
+        else if (auto read = places.read(lsn, records.events); !read.ok()) return read.error();
+    }
     return records;
 }
 

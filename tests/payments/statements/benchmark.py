@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Prints how long it takes to export and to reconcile the statement of a busy account."""
-import resource
+import os
 import time
+from pathlib import Path
 
 from bank import ACCOUNT, Daemon, document, line, statement
 from harness import argument_parser
@@ -14,11 +15,15 @@ def main():
     arguments = parser.parse_args()
     rows = [line((1 + i % 997) * (-1) ** i, f"E2E-{i}", f"Invoice {i}") for i in range(arguments.lines)]
     with Daemon(arguments.bin, dated=False) as daemon:
+        def cpu_seconds():
+            ticks = Path(f"/proc/{daemon.process.child.pid}/stat").read_text().split()[13:15]
+            return sum(os.times()[2:4]), sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK")
+
         def timed(title, *command, code=0):
-            began, before = time.monotonic(), resource.getrusage(resource.RUSAGE_CHILDREN)
+            began, before = time.monotonic(), cpu_seconds()
             result = daemon.json(*command, codes=(code,))
-            after = resource.getrusage(resource.RUSAGE_CHILDREN)
-            print(f"{title}, {len(rows):,} lines: {time.monotonic() - began:.2f} s (indoubtctl: {sum(after[:2]) - sum(before[:2]):.2f} s of CPU)", flush=True)
+            client, service = (now - then for now, then in zip(cpu_seconds(), before))
+            print(f"{title}, {len(rows):,} lines: {time.monotonic() - began:.2f} s (CPU: indoubtctl {client:.2f} s, indoubtd {service:.2f} s)", flush=True)
             return result
 
         daemon.post(rows)
