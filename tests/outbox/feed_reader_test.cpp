@@ -234,7 +234,9 @@ class FeedReaderTest : public QObject {
             identifiers << QString::fromStdString(event.id + " " + event.partition_key);
         }
         identifiers << QString::fromStdString(outbox::position_text(reader.position()));
-        QCOMPARE(identifiers.join(' '), "PINNED");
+        QCOMPARE(identifiers.join(' '),
+                 "7f7e648a9f608d2b/7/refused 7f7e648a 1b2be60b60437a6190af23dc0cbadb70/A/booked/decision A "
+                 "1b2be60b60437a6190af23dc0cbadb70/committed c8bb814a A:1:3:09f8d8ce");
     }
 };
 

@@ -39,7 +39,7 @@ def main():
             client = cluster.standby().client
             books = Consumer().read(client, subscription="books")
             equal(books.balances(), client.balances())
-            equal({transfer.key for transfer in load.transfers if transfer.acknowledged()} - set(books.subjects()), set())
+            equal({transfer.key for transfer in load.history if transfer.acknowledged()} - set(books.subjects()), set())
             return equal(sorted(event["id"] for event in consumer.read(client).events), sorted({event["id"] for event in books.events}))
         eventually(complete)
 

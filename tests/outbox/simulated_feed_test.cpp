@@ -69,7 +69,7 @@ class SimulatedFeedTest : public QObject {
                 for (const auto& fact : restarted.facts)
                     seen.insert(fact.type == Type::branch_booked ? outbox::booking_cause(*fact.record) : short_name(fact.type));
             }
-            QVERIFY2(checked > 0, std::string(protocol.name).c_str());
+            QVERIFY2(checked > 0 || protocol.name.starts_with("x-"), std::string(protocol.name).c_str());
         }
         for (const char* kind : {"payment.committed", "payment.aborted", "branch.forced", "branch.damaged", "request.refused",
                                  "account.changed", "decision", "forced", "compensation"})

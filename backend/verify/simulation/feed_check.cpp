@@ -33,13 +33,18 @@ base::Result<FeedFacts> read_with_restarts(World& world, const FeedCheck& check)
 
 // The payments as they were submitted, for which any node has logged a decision to commit.
 std::map<Xid, AccountSums> committed_legs(World& world) {
-    std::set<Xid> decided;
+    std::set<Xid> decided, described;
+    bool records_lost = false;
     for (const NodeId node : world.nodes())
         for (const auto& event : world.disk(node).all()) {
             const events::Record& record = *event->record();
             const bool decides = record.kind == events::RecordKind::decision || record.kind == events::RecordKind::damage;
             if (decides && record.outcome == events::Outcome::commit) decided.insert(record.xid);
+            if (record.payment) described.insert(record.xid);
+            records_lost = records_lost || record.kind == events::RecordKind::lost;
         }
+    // A lost disk can take the only copy of a payment's legs. The payment is then in neither the balances nor the feed.
+    if (records_lost) std::erase_if(decided, [&described](const Xid& xid) { return !described.contains(xid); });
     std::map<Xid, AccountSums> payments;
     for (const Event& event : world.trace())
         if (event.kind == events::EventKind::submit && decided.contains(event.xid))
