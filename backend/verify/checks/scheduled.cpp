@@ -54,10 +54,20 @@ bool committed(const Trace& trace, const Xid& xid) {
     return committed_at(*story) != never || commit_announced(trace, *story) || commit_may_be_missing(*story);
 }
 
-bool lacked_funds(const Trace& trace, const Story& attempt) {
+bool aborted_for(const Trace& trace, const Story& attempt, events::Refusal refusal) {
     return std::any_of(attempt.events.begin(), attempt.events.end(), [&](Index i) {
         const events::Note* note = trace[i].kind == EventKind::answer ? trace[i].note() : nullptr;
-        return note && note->refusal == events::Refusal::insufficient_funds;
+        return note && note->refusal == refusal;
+    });
+}
+
+// A payment that quorum 3PC blocks permanently keeps its locks, so a queued request for the same account is retried until it expires.
+bool waits_behind_tie(const Trace& trace, const Story& attempt) {
+    if (!attempt.payment || !attempt.payment->queued || !aborted_for(trace, attempt, events::Refusal::lock_timeout)) return false;
+    const auto same_account = [](const events::Leg& a, const events::Leg& b) { return a.node == b.node && a.account == b.account; };
+    return std::ranges::any_of(trace.stories(), [&](const Story& other) {
+        return other.payment && tied(trace, other) &&
+               std::ranges::find_first_of(other.payment->legs, attempt.payment->legs, same_account) != other.payment->legs.end();
     });
 }
 
@@ -138,7 +148,9 @@ void check_scheduled(const Trace& trace, const CheckContext& context, Finding& f
             if (trace.gone().contains(one.scheduled)) continue;  // the disk had lied
             const Story* begun = trace.story(one.begun);
             if (begun && tied(trace, *begun)) continue;  // it began, and its protocol leaves it blocked
-            if (begun && (one.due == last_day || one.instalment) && lacked_funds(trace, *begun)) continue;
+            if (begun && waits_behind_tie(trace, *begun)) continue;
+            if (begun && (one.due == last_day || one.instalment) && aborted_for(trace, *begun, events::Refusal::insufficient_funds))
+                continue;
             finding.exercised();
             if (number == waitings.rbegin()->first)
                 finding.broken(one.scheduled,

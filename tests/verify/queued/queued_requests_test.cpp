@@ -206,7 +206,7 @@ class QueuedRequestsTest : public QObject {
         std::set<std::int64_t> results;
         for (std::int64_t crash_ns = 0; crash_ns < 30 * ms; crash_ns += ms / 4) {
             QueueCluster cluster;
-            const auto payment = queued(invoice(), 2000 * ms);
+            const auto payment = queued(invoice(), cluster.world.now_ns() + 30 * ms);
             cluster.world.submit(payment, std::nullopt, nullptr);
             cluster.run(crash_ns);
             cluster.world.crash(T, "power failure");
