@@ -33,7 +33,7 @@ def measure_delay(source):
 def measure_catch_up(source):
     source.daemon.stop()
     source.data, source.options = source.directory / "history", ()
-    subprocess.run([source.programs / "history_generator", source.data, "300000"], check=True, stdout=subprocess.DEVNULL)
+    subprocess.run([source.programs / "history_generator", source.data, "235000"], check=True, stdout=subprocess.DEVNULL)
     source.start()
     used = -1
     while processor_seconds(source.daemon) - used > 0.1:  # The daemon indexes the new logs first.
