@@ -4,6 +4,16 @@
 #include "base/utf8.h"
 
 namespace indoubt::wire {
+namespace {
+
+// The first bytes of a value, and the rest of the character that they end in. An error message quotes them, so it must stay valid UTF-8.
+std::string_view whole_characters(std::string_view text, std::size_t bytes) {
+    const std::size_t most = bytes + 3;
+    while (bytes < most && bytes < text.size() && (text[bytes] & 0xc0) == 0x80) ++bytes;
+    return text.substr(0, bytes);
+}
+
+}  // namespace
 
 void Decoder::fail(const char* name, Text what) {
     if (m_field != failed) {
@@ -102,7 +112,7 @@ void Decoder::take_node(const char* name, base::NodeId& value) {
     if (m_own) {
         value = base::NodeId::of(view);
     } else {
-        auto parsed = base::NodeId::parse(view.substr(0, 9));
+        auto parsed = base::NodeId::parse(whole_characters(view, 9));
         if (!parsed.ok()) return fail(name, base::valid_utf8(view) ? parsed.error().message : msg("is not a node name"));
         value = *parsed;
     }
@@ -115,7 +125,7 @@ void Decoder::take_currency(const char* name, base::Currency& value) {
     if (m_own) {
         value = base::Currency::of(view);
     } else {
-        const base::Result<base::Currency> parsed = base::Currency::parse_any(view.substr(0, 4));
+        const base::Result<base::Currency> parsed = base::Currency::parse_any(whole_characters(view, 4));
         if (!parsed.ok()) return fail(name, base::valid_utf8(view) ? parsed.error().message : msg("is not a currency code"));
         value = *parsed;
     }

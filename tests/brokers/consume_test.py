@@ -63,11 +63,14 @@ def answers_and_dead_letters(source, server, name):
     unreadable = [b"", b"pay me", b"\xff\xfe{}", b"[]", b"[" * 30_000, json.dumps(request(key)).encode() + b" " * 1_000_000, request(""),
                   request("k" * 141), request(key, minor=1.5), request(key, minor=2**63), request(key, ammount=1),
                   request(key) | {"expires_at": "tomorrow"},
+                  request(key, amount={"minor": 1, "currency": "ＥＵＲ"}), request(key, legs=[{"node": "ÄÄÄÄÄ"}]),
+                  *(json.dumps(request(key)).replace('"100"', minor).encode() for minor in ("10.00", '1, "minor": 2', "'1'")),
                   *(request(used["payment"]["idempotency_key"], minor=101) for used in (paid, rejected))]
     sender.send([*unreadable, json.dumps(sender.expect("paid"), indent=1).encode("utf-8-sig")])
     sender.verify(source.client, consumer, len(unreadable))
     matches(f"stored: {len(sender.sent)}, duplicates: {len(sender.sent) - 1}, dead letters: {len(unreadable)}", consumer.output())
     eventually(lambda: matches("message-5.*larger than", source.ctl("audit", "--json").stdout))
+    matches("not an ISO 4217 currency code", consumer.output())
     source.ctl("scheduled", "list")
     assert "Scheduled payments failed" not in source.ctl("alerts").stdout
 

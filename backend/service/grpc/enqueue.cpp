@@ -5,6 +5,8 @@
 #include <google/protobuf/util/time_util.h>
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
+#include <set>
 
 #include "base/limits.h"
 #include "base/utf8.h"
@@ -30,6 +32,26 @@ std::string parser_message(const std::string& full) {
     return base::valid_utf8(first) ? std::string(first) : std::string();
 }
 
+// Protobuf's parser reads the amount 10.00 as 10 minor units, and takes the last of two fields with the same name.
+Result<> check_unambiguous(std::string_view json) {
+    using Event = nlohmann::json::parse_event_t;
+    std::vector<std::set<std::string>> names;  // of each open object
+    Result<> result = base::Ok{};
+    const auto inspect = [&](int, Event event, const nlohmann::json& value) {
+        if (event == Event::object_start) names.emplace_back();
+        if (event == Event::object_end) names.pop_back();
+        if (event == Event::key && !names.back().insert(value.get<std::string>()).second)
+            result = base::invalid_argument(msg("the message repeats the field \"%1\"", value.get<std::string>()));
+        if (event == Event::value && value.is_number_float())
+            result =
+                base::invalid_argument(msg("the message has a decimal number; write amounts in minor units, such as 1000 for 10.00 EUR"));
+        return true;
+    };
+    if (nlohmann::json::parse(json, inspect, /*allow_exceptions=*/false).is_discarded())
+        return base::invalid_argument(msg("the message is not standard JSON; check its quotes and commas"));
+    return result;
+}
+
 Result<QueuedPayment> parse_queue_message(std::string_view json, const Caller& caller) {
     if (json.size() > base::limits::queue_message_bytes_max)
         return base::invalid_argument(msg("the message is larger than %1 bytes", base::limits::queue_message_bytes_max));
@@ -40,6 +62,7 @@ Result<QueuedPayment> parse_queue_message(std::string_view json, const Caller& c
     if (const auto parsed = google::protobuf::util::JsonStringToMessage(std::string(json), &body); !parsed.ok())
         return base::invalid_argument(
             msg("the message is not a payment request in JSON: %1", parser_message(std::string(parsed.message()))));
+    if (auto clear = check_unambiguous(json); !clear) return clear.error();
     if (body.payment().idempotency_key().empty()) return base::invalid_argument(msg("the message has no payment.idempotency_key"));
     auto payment = wire::decode_payment(body.payment().SerializeAsString());
     if (!payment) return base::invalid_argument(payment.error().message);
@@ -74,6 +97,8 @@ grpc::Status enqueue(Host& host, PaymentAdmission& admission, Refusals& refusals
             continue;
         }
         Text reason = stored.error().message;
+        // Invalid UTF-8 would make the whole reply unreadable, and this message would then block the queue.
+        if (!base::valid_utf8(reason.english())) reason = msg("the request is invalid");
         if (is_permanent(stored.error())) {
             result.set_disposition(v1::DISPOSITION_DEAD_LETTER);
             reason = dead_letter_text(id, reason);

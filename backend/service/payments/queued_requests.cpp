@@ -7,6 +7,7 @@
 #include <future>
 
 #include "base/limits.h"
+#include "base/utf8.h"
 #include "engine/runtime/digest.h"
 #include "events/likeness.h"
 #include "events/series.h"
@@ -78,7 +79,8 @@ bool rejected_by_admission(const Progress& answer) {
 events::PaymentPtr with_rejection(const QueuedPayment& queued, const Progress& answer) {
     events::QueuedRequest marker = marker_of(queued);
     marker.refusal = answer.code == base::ErrorCode::not_found ? events::Refusal::unknown_account : answer.refusal;
-    marker.rejection = answer.text.empty() ? base::term(events::word(marker.refusal)) : cut_to(answer.text, base::limits::reason_bytes_max);
+    const bool unusable = answer.text.empty() || !base::valid_utf8(answer.text.english());
+    marker.rejection = unusable ? msg("the request is invalid") : cut_to(answer.text, base::limits::reason_bytes_max);
     auto payment = std::make_shared<events::Payment>(queued.request.payment);
     payment->by = queued.request.user.value_or(payment->by);
     payment->recurrence.reset();
