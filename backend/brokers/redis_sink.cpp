@@ -105,8 +105,10 @@ class RedisSink final : public Sink {
     base::Error server_error(const redisReply& reply) const {
         const std::string_view text(reply.str, reply.len), code = text.substr(0, text.find(' '));
         const bool denied = code == "WRONGPASS" || code == "NOAUTH" || code == "NOPERM" || code == "DENIED";
+        // The error for an unknown command quotes its arguments, which can be the password.
+        const std::string_view without_arguments = text.substr(0, text.find(", with args"));
         return {denied ? base::ErrorCode::permission_denied : base::ErrorCode::unavailable,
-                msg("Redis at %1 reports: %2", m_address.hosts_text(), text)};
+                msg("Redis at %1 reports: %2", m_address.hosts_text(), without_arguments)};
     }
 
     Address m_address;

@@ -164,6 +164,13 @@ def redis_credentials(source, server, name):
     equal(redis.Redis("127.0.0.1", server.port, 3, PASSWORD).xlen(name), count)
 
 
+def redis_without_auth(source, _, name):
+    """Redis quotes the arguments of an unknown command. Source.ctl() fails if the password is printed."""
+    with Redis(source.directory / name, "--rename-command", "AUTH", "", password="") as server:
+        matches("unknown command", source.once(name, server.address(name), *server.options, exit_code=1).stderr)
+    matches("unknown command", source.ctl("subscription", "list", "--json").stdout)
+
+
 def redis_settings(source, server, name):
     stream = Stream(server, name)
     server.client.set(name, "not a stream")
@@ -302,7 +309,7 @@ def kafka_full(source, server, name):
 
 # For each broker: its server, the quick cases and the slow ones.
 SUITES = {
-    "redis": (Redis, [json_lines, bad_input, redis_credentials, redis_settings, redis_full,
+    "redis": (Redis, [json_lines, bad_input, redis_credentials, redis_without_auth, redis_settings, redis_full,
                       killed_publisher, killed_broker, killed_daemon, restored_backup],
               [rewound_and_removed, broker_down_at_start, stopped_in_mid_batch, slow_broker]),
     "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_unroutable, rabbitmq_full],

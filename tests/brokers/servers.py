@@ -67,11 +67,15 @@ class Server:
 
 
 class Redis(Server):
+    def __init__(self, directory, *settings, password=PASSWORD):
+        super().__init__(directory)
+        self.settings, self.password = settings, password
+
     def start(self):
         self.process = Process(["redis-server", "--bind", "127.0.0.1", "--port", self.port, "--dir", self.directory, "--save", "",
                                 "--appendonly", "yes", "--appendfsync", "always", "--auto-aof-rewrite-percentage", "0",
-                                "--requirepass", PASSWORD], self.directory / "log")
-        self.client = redis.Redis("127.0.0.1", self.port, password=PASSWORD)
+                                "--requirepass", self.password, *self.settings], self.directory / "log")
+        self.client = redis.Redis("127.0.0.1", self.port, password=self.password)
         self.wait_until_ready(self.client.dbsize, redis.ConnectionError)
 
     def address(self, stream):
