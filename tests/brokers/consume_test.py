@@ -63,6 +63,7 @@ def answers_and_dead_letters(source, server, name):
     unreadable = [b"", b"pay me", b"\xff\xfe{}", b"[]", b"[" * 30_000, json.dumps(request(key)).encode() + b" " * 1_000_000, request(""),
                   request("k" * 141), request(key, minor=1.5), request(key, minor=2**63), request(key, ammount=1),
                   request(key) | {"expires_at": "tomorrow"},
+                  *(request(f"{name}/from-2030-01-01/no-2", **fields) for fields in ({}, {"refs": {"file": "a.csv"}})),
                   request(key, amount={"minor": 1, "currency": "ＥＵＲ"}), request(key, legs=[{"node": "ÄÄÄÄÄ"}]),
                   *(json.dumps(request(key)).replace('"100"', minor).encode() for minor in ("10.00", '1, "minor": 2', "'1'")),
                   *(request(used["payment"]["idempotency_key"], minor=101) for used in (paid, rejected))]

@@ -12,6 +12,7 @@
 #include "base/utf8.h"
 #include "service/convert/convert.h"
 #include "service/payments/queued_requests.h"
+#include "view/fold/xa.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -84,6 +85,9 @@ Text dead_letter_text(const std::string& id, const Text& why) {
 
 grpc::Status enqueue(Host& host, PaymentAdmission& admission, Refusals& refusals, const Caller& caller, const v1::EnqueueRequest& request,
                      v1::EnqueueReply& reply) {
+    // The whole call fails, because an error for each message would turn the entire queue into dead letters.
+    if (view::has_databases(host.facts().shape))
+        return to_status(base::failed_precondition(msg("payments cannot be submitted to attached databases")));
     if (static_cast<std::size_t>(request.messages_size()) > base::limits::queue_batch_messages_max)
         return to_status(base::invalid_argument(msg("messages: send at most %1 in one call", base::limits::queue_batch_messages_max)));
     std::vector<Result<QueuedPayment>> requests;

@@ -47,6 +47,8 @@ events::QueuedRequest marker_of(const QueuedPayment& queued) {
 // The service tracks follow-ups, expiring authorisations and rows of files from their admission, so they cannot wait at the coordinator.
 Text why_not_queueable(const QueuedPayment& queued) {
     const events::Payment& payment = queued.request.payment;
+    // No rejection can be stored under a reserved key. Admission returns an error for it, which makes the request a dead letter.
+    if (events::series_key(payment.idempotency_key) != payment.idempotency_key) return {};
     if (!payment.follows.empty()) return msg("payment.follows: a follow-up cannot be queued; submit it directly");
     if (payment.expires_at_ns != 0)
         return msg("payment.expires_at_ns: an authorisation with an expiry cannot be queued; submit it directly");

@@ -73,6 +73,10 @@ def finish_transfers(channel: Any, database: sqlite3.Connection) -> None:
 
 
 def pay(channel: Any, transfer: tuple[str, str, str, int]) -> None:
+    # An unreadable request gets no answer, so the payer could be debited and never refunded.
+    transfer_id, payer, payee, _ = transfer
+    if any(len(text.encode()) > 140 for text in (f"{transfer_id}/credit", payer, payee)):
+        sys.exit("an id can have at most 133 bytes, and an account at most 140")
     database = sqlite3.connect("transfers.db", isolation_level=None)
     database.row_factory = sqlite3.Row
     database.execute("CREATE TABLE IF NOT EXISTS transfers(id TEXT PRIMARY KEY, payer TEXT, payee TEXT, cents INTEGER, step TEXT)")
