@@ -31,9 +31,9 @@ std::future<Progress> first_result(const std::function<Result<>(const ProgressCa
     return future;
 }
 
-Progress result_by(std::future<Progress>& future, std::chrono::steady_clock::time_point deadline) {
+Progress result_by(std::future<Progress>& future, base::Clock::Duration timeout) {
     try {
-        if (future.wait_until(deadline) == std::future_status::ready) return future.get();
+        if (future.wait_for(timeout) == std::future_status::ready) return future.get();
     } catch (const std::future_error&) {  // The callback was dropped.
         return failed_with(cluster_stopping());
     }
@@ -122,9 +122,9 @@ std::vector<Result<StoredRequest>> store_queued(Host& host, PaymentAdmission& ad
             [&](const ProgressCallback& progress) { return queued ? admit_queued(admission, *queued, progress) : queued.error(); }));
 
     std::vector<Progress> answers;
-    auto deadline = std::chrono::steady_clock::now() + store_timeout;
+    auto deadline = host.clock().now() + store_timeout;
     for (std::size_t i = 0; i < requests.size(); ++i) {
-        const Progress& answer = answers.emplace_back(result_by(pending[i], deadline));
+        const Progress& answer = answers.emplace_back(result_by(pending[i], deadline - host.clock().now()));
         pending[i] = {};
         if (!requests[i] || !rejected_by_admission(answer)) continue;
         // A rejection that is stored under the key of a standing order's next payment would end that order.
@@ -136,9 +136,9 @@ std::vector<Result<StoredRequest>> store_queued(Host& host, PaymentAdmission& ad
     }
 
     std::vector<Result<StoredRequest>> results;
-    deadline = std::chrono::steady_clock::now() + store_timeout;
+    deadline = host.clock().now() + store_timeout;
     for (std::size_t i = 0; i < requests.size(); ++i) {
-        const Progress answer = pending[i].valid() ? result_by(pending[i], deadline) : answers[i];
+        const Progress answer = pending[i].valid() ? result_by(pending[i], deadline - host.clock().now()) : answers[i];
         results.push_back(answer.stage == Progress::Stage::failed ? Result<StoredRequest>(answer.error())
                                                                   : StoredRequest{answer.duplicate});
     }
