@@ -20,10 +20,15 @@ Account account_of(const Leg& leg) {
             leg.bank.empty() ? number : name_hash(leg.name())};
 }
 
-bool is_own(const Leg& leg) { return !types::purpose_of(leg.node, leg.account).empty(); }
+// Only the standard names count, because a customer's account may also have a name such as A/1234.
+bool is_own(const Leg& leg) {
+    const std::string_view purpose = types::purpose_of(leg.node, leg.account);
+    return !purpose.empty() && (types::is_usual_purpose(purpose) || purpose.starts_with("interest") || purpose.starts_with("loan-"));
+}
 
 // The payer and the payee come from the legs, because a client can name any party. A card authorisation only checks its payee.
 std::optional<Observation> from_legs(const events::Payment& payment, std::string_view key, std::int64_t at_ns) {
+    if (payment.legs.empty() || types::is_settlement_type(payment.type)) return std::nullopt;
     const auto each_leg = [&](const auto& visit) {
         for (const auto* legs : {&payment.legs, &payment.elsewhere})
             for (const Leg& leg : *legs) visit(leg);
@@ -35,7 +40,6 @@ std::optional<Observation> from_legs(const events::Payment& payment, std::string
         const Leg*& chosen = events::takes(leg.kind) ? payer : payee;
         if (!chosen || rank(leg) > rank(*chosen)) chosen = &leg;
     });
-    if (!payer && !payee) return std::nullopt;
     Observation seen{.key = base::Hasher().add(key).value(),
                      .amount = payment.amount,
                      .type = name_hash(payment.type.empty() ? std::string_view("transfer") : payment.type),

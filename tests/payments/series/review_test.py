@@ -75,6 +75,22 @@ def reviewers_need_their_own_token_and_the_permission(bank):
     bank.expect_balances({"PAYEE": 20000})
 
 
+def a_cancelled_payment_cannot_be_replaced_under_its_key(bank):
+    bank.load_rules(RULES)
+    assert bank.pay("seen", 100)["held"]
+    bank("scheduled", "cancel", "seen", "--reason", "mistake")
+    for amount in 900, 100:
+        matches("another key", bank.pay("seen", amount, codes=(1,))["reason"])
+    matches("already ended", decide(bank, "release", "seen", (1,)))
+
+
+def customer_accounts_named_like_internal_ones_are_assessed(bank):
+    bank.load_rules("rule savings 60 payer:A/savings amount>=100\n")
+    bank.open("A/savings", "A", "500")
+    bank.open("B/shop", "B", "0")
+    assert bank.pay("named", 100, payer="A/savings", payee="B/shop")["held"]
+
+
 def an_import_reports_held_rows(bank):
     bank.load_rules(RULES)
     rows = "".join(f"PAYER,PAYEE,{amount}.00,EUR,ROW-{amount}\n" for amount in (1, 100, 200, 1000))
@@ -96,5 +112,6 @@ def an_import_reports_held_rows(bank):
 
 
 if __name__ == "__main__":
-    run(__doc__, [a_review_decides_once, reviewers_need_their_own_token_and_the_permission, an_import_reports_held_rows],
+    run(__doc__, [a_review_decides_once, reviewers_need_their_own_token_and_the_permission, an_import_reports_held_rows,
+                  a_cancelled_payment_cannot_be_replaced_under_its_key, customer_accounts_named_like_internal_ones_are_assessed],
         "--environment", "test")  # In a sandbox, the owner may review under another name.
