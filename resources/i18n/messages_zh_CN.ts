@@ -8,6 +8,42 @@
         <translation>外部账户不可用</translation>
     </message>
     <message>
+        <source>--from must name a RabbitMQ queue, such as amqp://app@host?queue=requests</source>
+        <translation>--from 必须指定 RabbitMQ 队列，例如 amqp://app@host?queue=requests</translation>
+    </message>
+    <message>
+        <source>cannot write to standard output: %1</source>
+        <translation>无法写入标准输出：%1</translation>
+    </message>
+    <message>
+        <source>the name of a subscription is required</source>
+        <translation>必须指定订阅名称</translation>
+    </message>
+    <message>
+        <source>the broker address needs either ?exchange=NAME or ?queue=NAME</source>
+        <translation>消息代理地址需要 ?exchange=NAME 或 ?queue=NAME 二者之一</translation>
+    </message>
+    <message>
+        <source>some events may be missing, because these logs cannot be read to the end now: %1</source>
+        <translation>以下日志目前无法读到末尾，可能缺少部分事件：%1</translation>
+    </message>
+    <message>
+        <source>publishing has resumed</source>
+        <translation>发布已恢复</translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation>警告：%1</translation>
+    </message>
+    <message>
+        <source>the broker has not confirmed the last events</source>
+        <translation>消息代理尚未确认最近的事件</translation>
+    </message>
+    <message>
+        <source>%1 (retrying)</source>
+        <translation>%1（正在重试）</translation>
+    </message>
+    <message>
         <source>not connected to a cluster</source>
         <translation>未连接到集群</translation>
     </message>
@@ -50,6 +86,30 @@
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>As of %1.</source>
+        <translation>截至 %1。</translation>
+    </message>
+    <message>
+        <source>Commit latency by hour</source>
+        <translation>每小时提交延迟</translation>
+    </message>
+    <message>
+        <source>p99</source>
+        <translation>p99</translation>
+    </message>
+    <message>
+        <source>The logs show no problem that lasted more than two seconds.</source>
+        <translation>日志中没有持续超过两秒的问题。</translation>
+    </message>
+    <message>
+        <source>And %1 more.</source>
+        <translation>另有 %1 项。</translation>
+    </message>
+    <message>
+        <source>Outages and delays</source>
+        <translation>中断与延迟</translation>
     </message>
     <message>
         <source>select both accounts</source>
@@ -680,6 +740,158 @@
         <translation>%1 有歧义：请写 %2 或 %3</translation>
     </message>
     <message>
+        <source>a percent sign in a broker address must be followed by two hexadecimal digits</source>
+        <translation>消息代理地址中的百分号后必须跟两位十六进制数字</translation>
+    </message>
+    <message>
+        <source>a name in a broker address must be at most %1 bytes of UTF-8 without control characters</source>
+        <translation>消息代理地址中的名称必须是不超过 %1 字节且不含控制字符的 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>the broker address repeats the parameter '%1'</source>
+        <translation>消息代理地址中的参数“%1”重复</translation>
+    </message>
+    <message>
+        <source>'%1' is not a Redis database number</source>
+        <translation>“%1”不是 Redis 数据库编号</translation>
+    </message>
+    <message>
+        <source>unknown SASL mechanism '%1'; use plain, scram-sha-256 or scram-sha-512</source>
+        <translation>未知的 SASL 机制“%1”；请使用 plain、scram-sha-256 或 scram-sha-512</translation>
+    </message>
+    <message>
+        <source>the broker address needs a user name, as in USER@HOST</source>
+        <translation>消息代理地址需要用户名，格式为 USER@HOST</translation>
+    </message>
+    <message>
+        <source>unknown parameter '%1' in the broker address; supported: %2</source>
+        <translation>消息代理地址中有未知参数“%1”；支持的参数：%2</translation>
+    </message>
+    <message>
+        <source>the broker address has no host</source>
+        <translation>消息代理地址缺少主机</translation>
+    </message>
+    <message>
+        <source>only a Kafka address can list several hosts</source>
+        <translation>只有 Kafka 地址可以列出多个主机</translation>
+    </message>
+    <message>
+        <source>expected kafka://HOST/TOPIC, with a topic of letters, digits, '.', '_' and '-'</source>
+        <translation>格式应为 kafka://HOST/TOPIC，主题由字母、数字、“.”、“_”和“-”组成</translation>
+    </message>
+    <message>
+        <source>expected redis://HOST/STREAM; to select a database, add ?db=NUMBER</source>
+        <translation>格式应为 redis://HOST/STREAM；如需选择数据库，请添加 ?db=NUMBER</translation>
+    </message>
+    <message>
+        <source>%1 must contain only the password, as one line of UTF-8</source>
+        <translation>%1 只能包含密码，且为一行 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>a broker address has at most %1 bytes</source>
+        <translation>消息代理地址最多 %1 字节</translation>
+    </message>
+    <message>
+        <source>TLS is not supported for Redis; use redis:// with a local TLS proxy, such as stunnel</source>
+        <translation>不支持通过 TLS 连接 Redis；请使用 redis:// 和本地 TLS 代理，例如 stunnel</translation>
+    </message>
+    <message>
+        <source>a broker address starts with kafka://, kafkas://, amqp://, amqps:// or redis://</source>
+        <translation>消息代理地址应以 kafka://、kafkas://、amqp://、amqps:// 或 redis:// 开头</translation>
+    </message>
+    <message>
+        <source>a broker address must not contain a password; use --password-file, and write '@' in a name as %1</source>
+        <translation>消息代理地址不能包含密码；请使用 --password-file，并将名称中的“@”写作 %1</translation>
+    </message>
+    <message>
+        <source>certificate files apply only to amqps:// and kafkas:// addresses</source>
+        <translation>证书文件仅适用于 amqps:// 和 kafkas:// 地址</translation>
+    </message>
+    <message>
+        <source>--cert-file and --key-file must be given together</source>
+        <translation>--cert-file 和 --key-file 必须同时指定</translation>
+    </message>
+    <message>
+        <source>the user %1 needs a password; use --password-file</source>
+        <translation>用户 %1 需要密码；请使用 --password-file</translation>
+    </message>
+    <message>
+        <source>--password-file needs a user name in the broker address, as in USER@HOST</source>
+        <translation>使用 --password-file 时，消息代理地址需要用户名，格式为 USER@HOST</translation>
+    </message>
+    <message>
+        <source>%1 is not a CA certificate in PEM format</source>
+        <translation>%1 不是 PEM 格式的 CA 证书</translation>
+    </message>
+    <message>
+        <source>%1 and %2 must be a certificate and its unencrypted key in PEM format</source>
+        <translation>%1 和 %2 必须是 PEM 格式的证书及其未加密的私钥</translation>
+    </message>
+    <message>
+        <source>cannot verify the certificate of %1: %2; check the host name and --ca-file</source>
+        <translation>无法验证 %1 的证书：%2；请检查主机名和 --ca-file</translation>
+    </message>
+    <message>
+        <source>cannot connect to RabbitMQ at %1; check that it is running and reachable</source>
+        <translation>无法连接 %1 上的 RabbitMQ；请检查它是否正在运行且可以访问</translation>
+    </message>
+    <message>
+        <source>the handshake with RabbitMQ at %1 failed: %2; check whether this port requires TLS or a client certificate</source>
+        <translation>与 %1 上的 RabbitMQ 握手失败：%2；请检查该端口是否要求 TLS 或客户端证书</translation>
+    </message>
+    <message>
+        <source>the connection to RabbitMQ at %1 failed: %2</source>
+        <translation>与 %1 上的 RabbitMQ 的连接失败：%2</translation>
+    </message>
+    <message>
+        <source>RabbitMQ at %1 reports: %2</source>
+        <translation>%1 上的 RabbitMQ 报告：%2</translation>
+    </message>
+    <message>
+        <source>RabbitMQ has cancelled the consumer; the queue was deleted or is unavailable</source>
+        <translation>RabbitMQ 已取消该消费者；队列已被删除或不可用</translation>
+    </message>
+    <message>
+        <source>RabbitMQ at %1 rejected an event; a queue is full or unavailable</source>
+        <translation>%1 上的 RabbitMQ 拒绝了一个事件；某个队列已满或不可用</translation>
+    </message>
+    <message>
+        <source>RabbitMQ at %1 blocks publishers: %2</source>
+        <translation>%1 上的 RabbitMQ 阻塞了发布者：%2</translation>
+    </message>
+    <message>
+        <source>RabbitMQ at %1 has no queue for the routing key %2; bind one to the exchange</source>
+        <translation>%1 上的 RabbitMQ 没有与路由键 %2 对应的队列；请将队列绑定到交换机</translation>
+    </message>
+    <message>
+        <source>cannot configure the Kafka client: %1</source>
+        <translation>无法配置 Kafka 客户端：%1</translation>
+    </message>
+    <message>
+        <source>cannot publish to Kafka at %1: %2</source>
+        <translation>无法发布到 %1 上的 Kafka：%2</translation>
+    </message>
+    <message>
+        <source>cannot read the Redis configuration, so it is unknown whether Redis keeps confirmed events</source>
+        <translation>无法读取 Redis 配置，因此不能确定 Redis 是否会保留已确认的事件</translation>
+    </message>
+    <message>
+        <source>Redis can lose confirmed events because %1 is '%2'; set it to '%3'</source>
+        <translation>%1 为“%2”，Redis 可能丢失已确认的事件；请将其设为“%3”</translation>
+    </message>
+    <message>
+        <source>Redis at %1 did not respond within %2 seconds</source>
+        <translation>%1 上的 Redis 在 %2 秒内无响应</translation>
+    </message>
+    <message>
+        <source>the connection to Redis at %1 failed: %2</source>
+        <translation>与 %1 上的 Redis 的连接失败：%2</translation>
+    </message>
+    <message>
+        <source>Redis at %1 reports: %2</source>
+        <translation>%1 上的 Redis 报告：%2</translation>
+    </message>
+    <message>
         <source>the request was interrupted and may have taken effect; its retry failed: %1</source>
         <translation>请求被中断，可能已生效；重试失败：%1</translation>
     </message>
@@ -816,12 +1028,24 @@
         <translation>无法连接到网关：%1</translation>
     </message>
     <message>
+        <source>the daemon is too old to take payment requests from a queue; upgrade it</source>
+        <translation>守护进程版本过旧，无法从队列接收支付请求；请升级</translation>
+    </message>
+    <message>
+        <source>the daemon returned %1 results for %2 messages</source>
+        <translation>守护进程对 %2 条消息返回了 %1 个结果</translation>
+    </message>
+    <message>
         <source>the outcome is unknown because the payment was interrupted, and its last attempt failed: %1</source>
         <translation>支付被中断，且最后一次尝试失败，因此结果未知：%1</translation>
     </message>
     <message>
         <source>the session is being closed</source>
         <translation>会话正在关闭</translation>
+    </message>
+    <message>
+        <source>the event feed requires a connection to one running cluster</source>
+        <translation>事件流需要连接到单个正在运行的集群</translation>
     </message>
     <message>
         <source>cannot read the whole log of %1: %2</source>
@@ -924,6 +1148,14 @@
         <translation>%1；%2</translation>
     </message>
     <message>
+        <source>this source cannot review payments</source>
+        <translation>此数据源无法审核支付</translation>
+    </message>
+    <message>
+        <source>this source cannot take payment requests from a queue</source>
+        <translation>此数据源无法从队列接收支付请求</translation>
+    </message>
+    <message>
         <source>this source cannot look up payments</source>
         <translation>此数据源不支持查找支付</translation>
     </message>
@@ -968,6 +1200,10 @@
         <translation>%1（已尝试 %2 次）</translation>
     </message>
     <message>
+        <source>risk control requires a connection to one running cluster</source>
+        <translation>风控需要连接到一个正在运行的集群</translation>
+    </message>
+    <message>
         <source>alert rules require a running cluster</source>
         <translation>告警规则需要运行中的集群</translation>
     </message>
@@ -990,6 +1226,14 @@
     <message>
         <source>settlement requires a running cluster</source>
         <translation>结算需要运行中的集群</translation>
+    </message>
+    <message>
+        <source>statements require a connection to one running cluster</source>
+        <translation>对账单功能需要连接到一个运行中的集群</translation>
+    </message>
+    <message>
+        <source>the account has more than %1 postings on these days, which is the limit of a statement</source>
+        <translation>该账户在这些日期的记账超过 %1 笔，超出了对账单的上限</translation>
     </message>
     <message>
         <source>the daemon is too old for incident and shift reports; upgrade it</source>
@@ -1232,6 +1476,46 @@
         <translation>“%1”不是有效的 BIC（8 或 11 个字符）</translation>
     </message>
     <message>
+        <source>a backtest takes at most %1 payments</source>
+        <translation>一次回测最多处理 %1 笔支付</translation>
+    </message>
+    <message>
+        <source>line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>the file contains no payments</source>
+        <translation>文件中没有支付</translation>
+    </message>
+    <message>
+        <source>the header must have one column "%1"; the required columns are time, payer, payee, amount and fraud</source>
+        <translation>表头必须恰有一列“%1”；必需的列为 time、payer、payee、amount 和 fraud</translation>
+    </message>
+    <message>
+        <source>%1: expected %2, but found "%3"</source>
+        <translation>%1：应为%2，实际为“%3”</translation>
+    </message>
+    <message>
+        <source>1, 0 or an empty cell</source>
+        <translation>1、0 或空单元格</translation>
+    </message>
+    <message>
+        <source>a currency code such as EUR</source>
+        <translation>货币代码（如 EUR）</translation>
+    </message>
+    <message>
+        <source>the row has %1 columns, but the header has %2</source>
+        <translation>该行有 %1 列，而表头有 %2 列</translation>
+    </message>
+    <message>
+        <source>a time such as 2026-11-20T09:15:30Z, or seconds since 1970</source>
+        <translation>时间（如 2026-11-20T09:15:30Z）或自 1970 年起的秒数</translation>
+    </message>
+    <message>
+        <source>a complete account number</source>
+        <translation>完整的账号</translation>
+    </message>
+    <message>
         <source>paused: %1 payments are undecided; traffic resumes when one of them is decided</source>
         <translation>已暂停：%1 笔支付尚未决定；其中一笔得到决定后即恢复发送</translation>
     </message>
@@ -1242,6 +1526,18 @@
     <message>
         <source>generated traffic needs the built-in ledger, but every participant has external accounts</source>
         <translation>生成流量需要内置账本，但所有参与者都使用外部账户</translation>
+    </message>
+    <message>
+        <source>"%1" is not a day; use today, yesterday or a date such as %2</source>
+        <translation>“%1”不是日期；请使用 today、yesterday 或 %2 这样的日期</translation>
+    </message>
+    <message>
+        <source>%1 has not begun; today is %2</source>
+        <translation>%1 尚未开始；今天是 %2</translation>
+    </message>
+    <message>
+        <source>%1 is before the year 2000</source>
+        <translation>%1 早于 2000 年</translation>
     </message>
     <message>
         <source>created by</source>
@@ -1380,10 +1676,6 @@
         <translation>耗时</translation>
     </message>
     <message>
-        <source>And %1 more.</source>
-        <translation>另有 %1 项。</translation>
-    </message>
-    <message>
         <source>No transactions are stuck now.</source>
         <translation>当前没有滞留的事务。</translation>
     </message>
@@ -1412,6 +1704,314 @@
         <translation>无法检查服务器 %1，那里可能还有滞留的事务。</translation>
     </message>
     <message>
+        <source>a daemon for XA databases has no payments and no daily report; use the shift report</source>
+        <translation>用于 XA 数据库的守护进程没有支付，也没有日报；请使用班次报告</translation>
+    </message>
+    <message>
+        <source>the daemon is too old for the daily report; upgrade it</source>
+        <translation>守护进程版本过旧，不支持日报；请升级</translation>
+    </message>
+    <message>
+        <source>Payments</source>
+        <translation>支付数</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>Last week</source>
+        <translation>上周</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>变化</translation>
+    </message>
+    <message>
+        <source>Hour</source>
+        <translation>小时</translation>
+    </message>
+    <message>
+        <source>Median</source>
+        <translation>中位数</translation>
+    </message>
+    <message>
+        <source>Longest</source>
+        <translation>最长</translation>
+    </message>
+    <message>
+        <source>Over 2 s</source>
+        <translation>超过 2 秒</translation>
+    </message>
+    <message>
+        <source>Committed payments per hour</source>
+        <translation>每小时已提交的支付</translation>
+    </message>
+    <message>
+        <source>Committed %1 per hour</source>
+        <translation>每小时已提交的金额（%1）</translation>
+    </message>
+    <message>
+        <source>The peak was %1, in the hour from %2.</source>
+        <translation>峰值为 %1，出现在 %2 起的一小时内。</translation>
+    </message>
+    <message>
+        <source>Commit latency</source>
+        <translation>提交延迟</translation>
+    </message>
+    <message>
+        <source>median</source>
+        <translation>中位数</translation>
+    </message>
+    <message>
+        <source>Payments: %1 committed, %2 aborted, %3 in progress.</source>
+        <translation>支付：已提交 %1 笔，已中止 %2 笔，进行中 %3 笔。</translation>
+    </message>
+    <message>
+        <source>The day is not over.</source>
+        <translation>当天尚未结束。</translation>
+    </message>
+    <message>
+        <source>There are no payments from a week earlier to compare with.</source>
+        <translation>上周同期没有可供比较的支付。</translation>
+    </message>
+    <message>
+        <source>Last week is %1, up to the same time of day.</source>
+        <translation>上周指 %1，统计到同一时刻。</translation>
+    </message>
+    <message>
+        <source>Last week is %1.</source>
+        <translation>上周指 %1。</translation>
+    </message>
+    <message>
+        <source>%1 lasts %2 because of a clock change.</source>
+        <translation>因时钟调整，%1 的时长为 %2。</translation>
+    </message>
+    <message>
+        <source>No payment was committed.</source>
+        <translation>没有已提交的支付。</translation>
+    </message>
+    <message>
+        <source>Median %1, p99 %2, longest %3; %4 over 2 s.</source>
+        <translation>中位数 %1，p99 %2，最长 %3；%4 笔超过 2 秒。</translation>
+    </message>
+    <message>
+        <source>Last week: median %1, p99 %2.</source>
+        <translation>上周：中位数 %1，p99 %2。</translation>
+    </message>
+    <message>
+        <source>Daily report</source>
+        <translation>日报</translation>
+    </message>
+    <message>
+        <source>aborted</source>
+        <translation>已中止</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>进行中</translation>
+    </message>
+    <message>
+        <source>accepted by the rules</source>
+        <translation>规则通过</translation>
+    </message>
+    <message>
+        <source>rejected by the rules</source>
+        <translation>被规则拒绝</translation>
+    </message>
+    <message>
+        <source>held, awaiting review</source>
+        <translation>待审核</translation>
+    </message>
+    <message>
+        <source>held, then released</source>
+        <translation>审核后放行</translation>
+    </message>
+    <message>
+        <source>held, then rejected</source>
+        <translation>审核后被拒绝</translation>
+    </message>
+    <message>
+        <source>held, then expired</source>
+        <translation>未审核，已过期</translation>
+    </message>
+    <message>
+        <source>held, then cancelled</source>
+        <translation>未审核，已取消</translation>
+    </message>
+    <message>
+        <source>accepted, then marked as fraud</source>
+        <translation>通过后被标记为欺诈</translation>
+    </message>
+    <message>
+        <source>shadow rules would hold</source>
+        <translation>影子规则会转交审核</translation>
+    </message>
+    <message>
+        <source>shadow rules would reject</source>
+        <translation>影子规则会拒绝</translation>
+    </message>
+    <message>
+        <source>history was unavailable</source>
+        <translation>历史数据不可用</translation>
+    </message>
+    <message>
+        <source>Committed, by payer's bank</source>
+        <translation>已提交（按付款方银行）</translation>
+    </message>
+    <message>
+        <source>Bank</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>Committed, by payee's bank</source>
+        <translation>已提交（按收款方银行）</translation>
+    </message>
+    <message>
+        <source>Payments by outcome</source>
+        <translation>按结果统计的支付</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Committed, by currency</source>
+        <translation>已提交（按币种）</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>币种</translation>
+    </message>
+    <message>
+        <source>Committed, by type</source>
+        <translation>已提交（按类型）</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>reason unknown</source>
+        <translation>原因未知</translation>
+    </message>
+    <message>
+        <source>Aborted, by reason</source>
+        <translation>已中止（按原因）</translation>
+    </message>
+    <message>
+        <source>Abort reason</source>
+        <translation>中止原因</translation>
+    </message>
+    <message>
+        <source>No payment was aborted.</source>
+        <translation>没有已中止的支付。</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Stuck now</source>
+        <translation>当前滞留</translation>
+    </message>
+    <message>
+        <source>in doubt</source>
+        <translation>存疑</translation>
+    </message>
+    <message>
+        <source>uncorrected heuristic damage</source>
+        <translation>未纠正的启发式不一致</translation>
+    </message>
+    <message>
+        <source>No payment has been open for more than two seconds.</source>
+        <translation>没有进行中超过两秒的支付。</translation>
+    </message>
+    <message>
+        <source>The oldest began at %1.</source>
+        <translation>最早的一笔开始于 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is on hold.</source>
+        <translation>已冻结 %1。</translation>
+    </message>
+    <message>
+        <source>closing of a window: %1</source>
+        <translation>关闭场次：%1</translation>
+    </message>
+    <message>
+        <source>settlement: %1</source>
+        <translation>结算：%1</translation>
+    </message>
+    <message>
+        <source>Settlement</source>
+        <translation>结算</translation>
+    </message>
+    <message>
+        <source>Payment</source>
+        <translation>支付</translation>
+    </message>
+    <message>
+        <source>No window was closed or settled.</source>
+        <translation>没有关闭或结算任何场次。</translation>
+    </message>
+    <message>
+        <source>The current positions are unknown: %1.</source>
+        <translation>当前头寸未知：%1。</translation>
+    </message>
+    <message>
+        <source>Settlement is not set up.</source>
+        <translation>尚未设置结算。</translation>
+    </message>
+    <message>
+        <source>%1 is fully settled now.</source>
+        <translation>%1 目前已全部结算。</translation>
+    </message>
+    <message>
+        <source>%1 is due now, and %2 is owed in the open window.</source>
+        <translation>目前到期应付 %1，当前场次另有应付 %2。</translation>
+    </message>
+    <message>
+        <source>%1 is short of %2.</source>
+        <translation>%1 缺少 %2。</translation>
+    </message>
+    <message>
+        <source>Risk control</source>
+        <translation>风险控制</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>No payment was assessed by risk rules.</source>
+        <translation>没有经风控规则评估的支付。</translation>
+    </message>
+    <message>
+        <source>Time until a reviewer decided: median %1, longest %2.</source>
+        <translation>审核用时：中位数 %1，最长 %2。</translation>
+    </message>
+    <message>
+        <source>Matches by risk rule</source>
+        <translation>各风控规则的命中</translation>
+    </message>
+    <message>
+        <source>Rule and result</source>
+        <translation>规则与结果</translation>
+    </message>
+    <message>
+        <source>%1 (shadow): %2</source>
+        <translation>%1（影子模式）：%2</translation>
+    </message>
+    <message>
+        <source>A payment is counted for each rule that it matched.</source>
+        <translation>一笔支付会分别计入它命中的每条规则。</translation>
+    </message>
+    <message>
+        <source>Committed, by hour</source>
+        <translation>已提交（按小时）</translation>
+    </message>
+    <message>
         <source>incident</source>
         <translation>事故时段</translation>
     </message>
@@ -1422,14 +2022,6 @@
     <message>
         <source>Each bar covers %1; the last covers %2.</source>
         <translation>每根柱代表 %1，最后一根代表 %2。</translation>
-    </message>
-    <message>
-        <source>Payments by outcome</source>
-        <translation>按结果统计的支付</translation>
-    </message>
-    <message>
-        <source>aborted</source>
-        <translation>已中止</translation>
     </message>
     <message>
         <source>Committed: %1, aborted: %2.</source>
@@ -1446,18 +2038,6 @@
     <message>
         <source>%1 committed payments have not been posted at all participants yet.</source>
         <translation>%1 笔已提交的支付尚未在所有参与者处入账。</translation>
-    </message>
-    <message>
-        <source>Commit latency</source>
-        <translation>提交延迟</translation>
-    </message>
-    <message>
-        <source>median</source>
-        <translation>中位数</translation>
-    </message>
-    <message>
-        <source>p99</source>
-        <translation>p99</translation>
     </message>
     <message>
         <source>Commit latency: median %1, p99 %2.</source>
@@ -1480,14 +2060,6 @@
         <translation>当前状态</translation>
     </message>
     <message>
-        <source>Payments</source>
-        <translation>支付数</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>金额</translation>
-    </message>
-    <message>
         <source>ongoing</source>
         <translation>持续中</translation>
     </message>
@@ -1504,38 +2076,6 @@
         <translation>告警</translation>
     </message>
     <message>
-        <source>Causes</source>
-        <translation>故障原因</translation>
-    </message>
-    <message>
-        <source>Cause</source>
-        <translation>原因</translation>
-    </message>
-    <message>
-        <source>%1 more causes, which affected fewer payments, are not shown.</source>
-        <translation>另有 %1 个影响较小的原因未显示。</translation>
-    </message>
-    <message>
-        <source>1 payment was affected by several causes and is counted for each.</source>
-        <translation>1 笔支付受多个原因影响，已分别计入。</translation>
-    </message>
-    <message>
-        <source>%1 payments were affected by several causes and are counted for each.</source>
-        <translation>%1 笔支付受多个原因影响，已分别计入。</translation>
-    </message>
-    <message>
-        <source>A slow node or an undelivered decision counts only payments that no outage had delayed first.</source>
-        <translation>节点缓慢或决定未送达这两类原因，只统计此前未因中断而延迟的支付。</translation>
-    </message>
-    <message>
-        <source>Some causes extend beyond this time range; only payments within it are counted.</source>
-        <translation>部分原因超出了此时间范围；这里只统计范围内的支付。</translation>
-    </message>
-    <message>
-        <source>The logs show no problem that lasted more than two seconds.</source>
-        <translation>日志中没有持续超过两秒的问题。</translation>
-    </message>
-    <message>
         <source>Payments delayed over 2 s or forced</source>
         <translation>延迟超过 2 秒或被强制处置的支付</translation>
     </message>
@@ -1546,10 +2086,6 @@
     <message>
         <source>Affected payments</source>
         <translation>受影响的支付</translation>
-    </message>
-    <message>
-        <source>Payment</source>
-        <translation>支付</translation>
     </message>
     <message>
         <source>Debtor</source>
@@ -1628,10 +2164,6 @@
         <translation>没有提交决定的最长时段：%1，始于 %2。</translation>
     </message>
     <message>
-        <source>reason unknown</source>
-        <translation>原因未知</translation>
-    </message>
-    <message>
         <source>Payments started in this time range</source>
         <translation>此时间范围内开始的支付</translation>
     </message>
@@ -1640,20 +2172,40 @@
         <translation>已中止：%1</translation>
     </message>
     <message>
-        <source>in progress</source>
-        <translation>进行中</translation>
-    </message>
-    <message>
         <source>These counts and sums are lower bounds.</source>
         <translation>这些笔数和合计是下限。</translation>
     </message>
     <message>
-        <source>%1.</source>
-        <translation>%1。</translation>
-    </message>
-    <message>
         <source>at the end</source>
         <translation>结束时</translation>
+    </message>
+    <message>
+        <source>Causes</source>
+        <translation>故障原因</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>%1 more causes, which affected fewer payments, are not shown.</source>
+        <translation>另有 %1 个影响较小的原因未显示。</translation>
+    </message>
+    <message>
+        <source>1 payment was affected by several causes and is counted for each.</source>
+        <translation>1 笔支付受多个原因影响，已分别计入。</translation>
+    </message>
+    <message>
+        <source>%1 payments were affected by several causes and are counted for each.</source>
+        <translation>%1 笔支付受多个原因影响，已分别计入。</translation>
+    </message>
+    <message>
+        <source>A slow node or an undelivered decision counts only payments that no outage had delayed first.</source>
+        <translation>节点缓慢或决定未送达这两类原因，只统计此前未因中断而延迟的支付。</translation>
+    </message>
+    <message>
+        <source>Some causes extend beyond this time range; only payments within it are counted.</source>
+        <translation>部分原因超出了此时间范围；这里只统计范围内的支付。</translation>
     </message>
     <message>
         <source>Incident</source>
@@ -1848,10 +2400,6 @@
         <translation>账户</translation>
     </message>
     <message>
-        <source>Bank</source>
-        <translation>银行</translation>
-    </message>
-    <message>
         <source>Leg</source>
         <translation>分录</translation>
     </message>
@@ -1950,10 +2498,6 @@
     <message>
         <source>Ticket</source>
         <translation>工单</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>结果</translation>
     </message>
     <message>
         <source>%1, for %2 transactions</source>
@@ -2718,10 +3262,6 @@
     <message>
         <source>%1. Look at its data there, and say how it ended</source>
         <translation>%1。请在该服务器上核对数据，然后记录实际结果</translation>
-    </message>
-    <message>
-        <source>warning: %1</source>
-        <translation>警告：%1</translation>
     </message>
     <message>
         <source>transaction %1 is not in the decision record</source>
@@ -3788,8 +4328,8 @@
         <translation>%1 记录缺少支付或执行日期；数据库已损坏</translation>
     </message>
     <message>
-        <source>scheduled for %1</source>
-        <translation>已预约在 %1 执行</translation>
+        <source>payment.execution_date: a standing order or a loan cannot start in the past</source>
+        <translation>payment.execution_date：定期支付或贷款不能从过去的日期开始</translation>
     </message>
     <message>
         <source>it could not start on its execution date or within the next %1 days; submit it again if it is still required</source>
@@ -3836,8 +4376,68 @@
         <translation>%1 已不再是领导者，无法确定请求是否已写入日志；请使用同一幂等键重试</translation>
     </message>
     <message>
+        <source>the bank does not permit this payment</source>
+        <translation>银行不允许这笔支付</translation>
+    </message>
+    <message>
+        <source>held for review</source>
+        <translation>待审核</translation>
+    </message>
+    <message>
+        <source>scheduled for %1</source>
+        <translation>已预约在 %1 执行</translation>
+    </message>
+    <message>
+        <source>the queued request with this idempotency key was rejected; use a new key to try again</source>
+        <translation>使用此幂等键的队列请求已被拒绝；请使用新的键重试</translation>
+    </message>
+    <message>
+        <source>the first payment of this standing order was not made; `indoubtctl scheduled list` shows whether the order continues</source>
+        <translation>该定期支付的第一笔未执行；`indoubtctl scheduled list` 可显示其是否继续</translation>
+    </message>
+    <message>
+        <source>the idempotency key is in use by %1, which has not finished</source>
+        <translation>该幂等键正被尚未结束的 %1 使用</translation>
+    </message>
+    <message>
+        <source>%1 queued requests are waiting; try again when some have finished</source>
+        <translation>有 %1 个队列请求正在等待；请在部分请求完成后重试</translation>
+    </message>
+    <message>
+        <source>the payment was not released in time</source>
+        <translation>支付未及时放行</translation>
+    </message>
+    <message>
+        <source>the request expired before it could be paid</source>
+        <translation>请求在支付前已过期</translation>
+    </message>
+    <message>
+        <source>this payment is not held for review</source>
+        <translation>这笔支付不在待审核状态</translation>
+    </message>
+    <message>
+        <source>this payment has already ended (%1); no money was moved</source>
+        <translation>这笔支付已结束（%1）；资金未发生变动</translation>
+    </message>
+    <message>
+        <source>%1 has already released this payment</source>
+        <translation>%1 已放行这笔支付</translation>
+    </message>
+    <message>
+        <source>a payment cannot be reviewed by its submitter</source>
+        <translation>支付不能由其提交人审核</translation>
+    </message>
+    <message>
+        <source>another decision on this payment is being logged; try again</source>
+        <translation>这笔支付的另一项决定正在写入日志；请重试</translation>
+    </message>
+    <message>
         <source>idempotency_key: "%1" was already used for a different payment, %2; no money was moved. Use a new key, or resend the original payment unchanged</source>
         <translation>idempotency_key：“%1”已用于另一笔支付 %2，本次未发生资金变动。请使用新的幂等键，或原样重发原支付</translation>
+    </message>
+    <message>
+        <source>idempotency_key: "%1" belongs to an earlier request from a queue; this payment was not accepted. Use a new key</source>
+        <translation>idempotency_key：“%1”属于较早的队列请求；此支付未被受理。请使用新的键</translation>
     </message>
     <message>
         <source>idempotency_key: "%1" belongs to a different payment, scheduled for %2; this payment was not accepted. Use a new key, or resend the original payment unchanged</source>
@@ -4416,6 +5016,22 @@
         <translation>%1 在第 %2 次启动后宕机</translation>
     </message>
     <message>
+        <source>the amount of a loan must be from 1 to %1 minor units</source>
+        <translation>贷款金额须为 1 至 %1 个最小货币单位</translation>
+    </message>
+    <message>
+        <source>the annual rate must be from 0 to 100 percent</source>
+        <translation>年利率须在百分之 0 至 100 之间</translation>
+    </message>
+    <message>
+        <source>the term of a loan must be from 1 to %1 months</source>
+        <translation>贷款期限须为 1 至 %1 个月</translation>
+    </message>
+    <message>
+        <source>after rounding, this amount cannot be spread over %1 instalments at this rate; choose a shorter term</source>
+        <translation>舍入后，该金额无法按此利率分为 %1 期；请缩短期限</translation>
+    </message>
+    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -4454,6 +5070,14 @@
     <message>
         <source>refused: %1</source>
         <translation>已拒绝：%1</translation>
+    </message>
+    <message>
+        <source>mark as fraud</source>
+        <translation>标记为欺诈</translation>
+    </message>
+    <message>
+        <source>mark as good</source>
+        <translation>标记为正常</translation>
     </message>
     <message>
         <source>%1; it counts %2</source>
@@ -5480,6 +6104,10 @@
         <translation>被银行拒绝</translation>
     </message>
     <message>
+        <source>not permitted</source>
+        <translation>不允许</translation>
+    </message>
+    <message>
         <source>refused</source>
         <translation>已拒绝</translation>
     </message>
@@ -5946,10 +6574,6 @@
     <message>
         <source>partition</source>
         <translation>网络分区</translation>
-    </message>
-    <message>
-        <source>in doubt</source>
-        <translation>存疑</translation>
     </message>
     <message>
         <source>Earlier steps are not shown</source>
@@ -6564,6 +7188,150 @@
         <translation>无法在 %1 上监听：%2</translation>
     </message>
     <message>
+        <source>unknown event type "%1"; the types are %2</source>
+        <translation>未知的事件类型“%1”；可用的类型有 %2</translation>
+    </message>
+    <message>
+        <source>the PREPARED record of payment %1 is damaged or missing</source>
+        <translation>支付 %1 的 PREPARED 记录已损坏或缺失</translation>
+    </message>
+    <message>
+        <source>the log of node %1 changed while it was read</source>
+        <translation>节点 %1 的日志在读取期间发生了变化</translation>
+    </message>
+    <message>
+        <source>the position names node %1, which this cluster does not have</source>
+        <translation>位置中的节点 %1 不属于此集群</translation>
+    </message>
+    <message>
+        <source>the logs do not contain %1: the cluster was restored, a node lost records, or the position belongs to another cluster. The last common position is %2</source>
+        <translation>日志中不存在 %1：集群已从备份恢复、某个节点丢失了记录，或该位置属于另一个集群。最后的共同位置是 %2</translation>
+    </message>
+    <message>
+        <source>the log of node %1 cannot be read: %2</source>
+        <translation>无法读取节点 %1 的日志：%2</translation>
+    </message>
+    <message>
+        <source>a position has at most %1 bytes</source>
+        <translation>位置最多 %1 字节</translation>
+    </message>
+    <message>
+        <source>"%1" is not a position; expected NODE:INCARNATION:LSN for each node, such as A:1:812,T:2:1544</source>
+        <translation>“%1”不是有效的位置；每个节点应写作 NODE:INCARNATION:LSN，例如 A:1:812,T:2:1544</translation>
+    </message>
+    <message>
+        <source>the position names node %1 twice</source>
+        <translation>位置中节点 %1 出现了两次</translation>
+    </message>
+    <message>
+        <source>the feed cannot continue after record %1 of node %2: %3</source>
+        <translation>事件流无法从节点 %2 的记录 %1 之后继续：%3</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>failing</source>
+        <translation>出错</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>the statement has no opening balance (OPBD or PRCD)</source>
+        <translation>对账单缺少期初余额（OPBD 或 PRCD）</translation>
+    </message>
+    <message>
+        <source>the statement has no closing balance (CLBD)</source>
+        <translation>对账单缺少期末余额（CLBD）</translation>
+    </message>
+    <message>
+        <source>%1 needs a date such as 2026-11-20, but has "%2"</source>
+        <translation>%1 需要形如 2026-11-20 的日期，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>%1 has no amount (Amt)</source>
+        <translation>%1 缺少金额（Amt）</translation>
+    </message>
+    <message>
+        <source>the amount is in %1, but the account is in %2</source>
+        <translation>金额的币种为 %1，但账户的币种为 %2</translation>
+    </message>
+    <message>
+        <source>CdtDbtInd must be CRDT or DBIT, but is "%1"</source>
+        <translation>CdtDbtInd 必须为 CRDT 或 DBIT，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>the entry has the unknown status "%1"</source>
+        <translation>记录的状态“%1”无法识别</translation>
+    </message>
+    <message>
+        <source>the sum of the entries is too large</source>
+        <translation>记录的金额合计过大</translation>
+    </message>
+    <message>
+        <source>the opening balance and the booked entries add up to %1, but the closing balance is %2</source>
+        <translation>期初余额与已入账记录合计为 %1，但期末余额为 %2</translation>
+    </message>
+    <message>
+        <source>the file is compressed; unpack it first</source>
+        <translation>文件已压缩；请先解压</translation>
+    </message>
+    <message>
+        <source>the file is empty</source>
+        <translation>文件为空</translation>
+    </message>
+    <message>
+        <source>the file is not XML; ask the bank for camt.053 instead of CSV, MT940 or PDF</source>
+        <translation>文件不是 XML；请向银行索取 camt.053，而不是 CSV、MT940 或 PDF</translation>
+    </message>
+    <message>
+        <source>the file is an intraday report (camt.052), not a statement (camt.053)</source>
+        <translation>该文件是日间报告（camt.052），不是对账单（camt.053）</translation>
+    </message>
+    <message>
+        <source>the file is a notification (camt.054), not a statement (camt.053)</source>
+        <translation>该文件是借贷通知（camt.054），不是对账单（camt.053）</translation>
+    </message>
+    <message>
+        <source>the file has no camt.053 statement (Stmt); it contains &lt;%1&gt;</source>
+        <translation>文件中没有 camt.053 对账单（Stmt）；其内容为 &lt;%1&gt;</translation>
+    </message>
+    <message>
+        <source>the file has only some pages of the statement; all pages must be in one file</source>
+        <translation>文件只包含对账单的部分页；所有页必须在同一个文件中</translation>
+    </message>
+    <message>
+        <source>statement %1 opens with %2, but the one before it closes with %3; a statement is missing or repeated</source>
+        <translation>对账单 %1 的期初余额为 %2，但上一份的期末余额为 %3；有对账单缺失或重复</translation>
+    </message>
+    <message>
+        <source>the statement has %1 entries; the limit is %2</source>
+        <translation>对账单有 %1 条记录；上限为 %2</translation>
+    </message>
+    <message>
+        <source>the statement names no account (Acct/Id)</source>
+        <translation>对账单未指明账户（Acct/Id）</translation>
+    </message>
+    <message>
+        <source>the file has statements only for %1</source>
+        <translation>文件中只有 %1 的对账单</translation>
+    </message>
+    <message>
+        <source>an amount has more than the 18 digits that camt.053 allows; use CSV instead</source>
+        <translation>有金额超过 camt.053 允许的 18 位数字；请改用 CSV</translation>
+    </message>
+    <message>
         <source>not valid %1</source>
         <translation>不是有效的 %1</translation>
     </message>
@@ -7000,10 +7768,6 @@
         <translation>%1：文件指定的付款账户是 %2，而非 %3；请去掉 --from 或更正文件</translation>
     </message>
     <message>
-        <source>the file is empty</source>
-        <translation>文件为空</translation>
-    </message>
-    <message>
         <source>the file is %1, not text; export it as CSV and import the CSV file</source>
         <translation>该文件是%1，不是文本；请导出为 CSV 后再导入</translation>
     </message>
@@ -7038,6 +7802,86 @@
     <message>
         <source>malformed XML: unknown entity "&amp;%1"</source>
         <translation>XML 格式错误：未知实体“&amp;%1”</translation>
+    </message>
+    <message>
+        <source>%1 takes a number without a currency, of at most 9 digits and 6 decimals</source>
+        <translation>%1 需要不带货币的数字，最多 9 位数字、6 位小数</translation>
+    </message>
+    <message>
+        <source>%1 takes whole names, without *</source>
+        <translation>%1 需要完整的名称，不能包含 *</translation>
+    </message>
+    <message>
+        <source>hour takes a number from 0 to 23</source>
+        <translation>hour 的取值为 0 到 23</translation>
+    </message>
+    <message>
+        <source>a risk rule cannot use "%1"; compare one of these fields: %2</source>
+        <translation>风控规则不能使用“%1”；请比较以下字段之一：%2</translation>
+    </message>
+    <message>
+        <source>"%1" is not the number of one customer account; separate numbers with commas</source>
+        <translation>“%1”不是单个客户账号；多个账号请用逗号分隔</translation>
+    </message>
+    <message>
+        <source>expected a number of points from 0 to %1, but found "%2"</source>
+        <translation>应为 0 到 %1 的分值，实际为“%2”</translation>
+    </message>
+    <message>
+        <source>unexpected "%1"; a line begins with rule, block, review, reject or shadow</source>
+        <translation>无法识别“%1”；每行应以 rule、block、review、reject 或 shadow 开头</translation>
+    </message>
+    <message>
+        <source>expected a name of at most %1 bytes, such as large-amount, but found "%2"</source>
+        <translation>应为不超过 %1 字节的名称（如 large-amount），实际为“%2”</translation>
+    </message>
+    <message>
+        <source>the name "%1" is already used</source>
+        <translation>名称“%1”已被使用</translation>
+    </message>
+    <message>
+        <source>a file can have at most %1 rules and block lists</source>
+        <translation>一个文件最多包含 %1 条规则和黑名单</translation>
+    </message>
+    <message>
+        <source>the threshold "%1" is already set</source>
+        <translation>阈值“%1”已设置过</translation>
+    </message>
+    <message>
+        <source>the filter is missing; write rule NAME POINTS FILTER</source>
+        <translation>缺少筛选条件；格式为 rule 名称 分值 筛选条件</translation>
+    </message>
+    <message>
+        <source>the name or the accounts are missing; write block NAME ACCOUNT, ACCOUNT</source>
+        <translation>缺少名称或账号；格式为 block 名称 账号, 账号</translation>
+    </message>
+    <message>
+        <source>the thresholds must be from 1 to %1, and review (%2) must not be above reject (%3)</source>
+        <translation>阈值必须在 1 到 %1 之间，且审核阈值（%2）不能高于拒绝阈值（%3）</translation>
+    </message>
+    <message>
+        <source>the rules have %1 bytes; the limit is %2</source>
+        <translation>规则共 %1 字节，上限为 %2</translation>
+    </message>
+    <message>
+        <source>the rules are not valid UTF-8</source>
+        <translation>规则不是有效的 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>only in statement</source>
+        <translation>仅对账单有</translation>
+    </message>
+    <message>
+        <source>only in ledger</source>
+        <translation>仅账本有</translation>
+    </message>
+    <message>
+        <source>different amount</source>
+        <translation>金额不符</translation>
+    </message>
+    <message>
+        <source>opening balance</source>
+        <translation>期初余额</translation>
     </message>
     <message>
         <source>%1@%2 for %3</source>
@@ -7320,8 +8164,32 @@
         <translation>加载支付类型</translation>
     </message>
     <message>
+        <source>load risk rules</source>
+        <translation>加载风控规则</translation>
+    </message>
+    <message>
+        <source>mark payment</source>
+        <translation>标记支付</translation>
+    </message>
+    <message>
         <source>download backup</source>
         <translation>下载备份</translation>
+    </message>
+    <message>
+        <source>read subscription</source>
+        <translation>读取订阅</translation>
+    </message>
+    <message>
+        <source>change subscription</source>
+        <translation>修改订阅</translation>
+    </message>
+    <message>
+        <source>reconcile</source>
+        <translation>对账</translation>
+    </message>
+    <message>
+        <source>resolve differences</source>
+        <translation>处理差异</translation>
     </message>
     <message>
         <source>set account: %1</source>
@@ -7330,6 +8198,10 @@
     <message>
         <source>withdraw parked: %1</source>
         <translation>取消预约支付：%1</translation>
+    </message>
+    <message>
+        <source>review payment: %1</source>
+        <translation>审核支付：%1</translation>
     </message>
     <message>
         <source>add fault</source>
@@ -7548,6 +8420,14 @@
         <translation>该预授权已过期，只能解除</translation>
     </message>
     <message>
+        <source>%1 is repaid by instalments; to repay it early, first cancel the scheduled payment %2</source>
+        <translation>%1 正在分期还款；如需提前还款，请先取消预约支付 %2</translation>
+    </message>
+    <message>
+        <source>%1 is the account of a loan; only an overpayment can be transferred from it</source>
+        <translation>%1 是贷款账户；只能转出多还的款项</translation>
+    </message>
+    <message>
         <source>%1 is an internal account and is reserved for settlement; specify a customer account</source>
         <translation>%1 是银行内部账户，仅供结算使用；请指定客户账户</translation>
     </message>
@@ -7578,6 +8458,26 @@
     <message>
         <source>node %1 has not yet opened its account %1/%2; try again</source>
         <translation>节点 %1 尚未开立账户 %1/%2；请重试</translation>
+    </message>
+    <message>
+        <source>the opening balance of account %1 was lost; open the account again first</source>
+        <translation>账户 %1 的开户余额已丢失；请先重新开户</translation>
+    </message>
+    <message>
+        <source>the days must have the form YYYY-MM-DD, and the first must not be after the last</source>
+        <translation>日期格式必须为 YYYY-MM-DD，且起始日不得晚于结束日</translation>
+    </message>
+    <message>
+        <source>the service is behind in processing events; try again</source>
+        <translation>服务端的事件处理有延迟；请重试</translation>
+    </message>
+    <message>
+        <source>the log of node %1 cannot be searched now; if it is still being indexed, try again in a few seconds</source>
+        <translation>现在无法搜索节点 %1 的日志；如果仍在编制索引，请几秒后重试</translation>
+    </message>
+    <message>
+        <source>the postings in the log of node %1 do not add up to the balance of account %2</source>
+        <translation>节点 %1 日志中的记账合计与账户 %2 的余额不符</translation>
     </message>
     <message>
         <source>account: must be 1 to %1 bytes</source>
@@ -7802,6 +8702,42 @@
     <message>
         <source>reason: required to decline the request from %1</source>
         <translation>reason：驳回 %1 的请求必须填写原因</translation>
+    </message>
+    <message>
+        <source>the differences cannot be read now, because %1</source>
+        <translation>暂时无法读取差异，原因：%1</translation>
+    </message>
+    <message>
+        <source>result.opened: a difference has an invalid day, amount or kind</source>
+        <translation>result.opened：某项差异的日期、金额或类型无效</translation>
+    </message>
+    <message>
+        <source>one request can have at most %1 differences</source>
+        <translation>一个请求最多包含 %1 项差异</translation>
+    </message>
+    <message>
+        <source>difference '%1' not found</source>
+        <translation>未找到差异“%1”</translation>
+    </message>
+    <message>
+        <source>statement %1 of %2: differences opened: %3, closed: %4</source>
+        <translation>%2 的对账单 %1：新增差异 %3 项，关闭 %4 项</translation>
+    </message>
+    <message>
+        <source>a difference and a reason are required</source>
+        <translation>必须指定差异和原因</translation>
+    </message>
+    <message>
+        <source>difference %1 was already closed by %2</source>
+        <translation>差异 %1 已由 %2 关闭</translation>
+    </message>
+    <message>
+        <source>resolve difference %1</source>
+        <translation>处理差异 %1</translation>
+    </message>
+    <message>
+        <source>resolve %1 differences</source>
+        <translation>处理 %1 项差异</translation>
     </message>
     <message>
         <source>node %1 went down while logging this action, which may or may not be recorded; start the node, then try again</source>
@@ -8076,6 +9012,14 @@
         <translation>该预约支付已执行，即 %1；只能通过反向支付退回资金</translation>
     </message>
     <message>
+        <source>the action was accepted but has not completed yet; check the result before retrying</source>
+        <translation>操作已受理但尚未完成；重试前请先查看结果</translation>
+    </message>
+    <message>
+        <source>the owner cannot review a payment that was submitted with the owner's token; ask %1</source>
+        <translation>所有者不能审核用所有者令牌提交的支付；请联系 %1</translation>
+    </message>
+    <message>
         <source>reason: required to cancel a scheduled payment</source>
         <translation>reason：取消预约支付必须填写原因</translation>
     </message>
@@ -8084,8 +9028,16 @@
         <translation>该预约支付正在执行；`indoubtctl tx abort` 或许仍可中止</translation>
     </message>
     <message>
-        <source>the action was accepted but has not completed yet; check the result before retrying</source>
-        <translation>操作已受理但尚未完成；重试前请先查看结果</translation>
+        <source>release held payment</source>
+        <translation>放行待审核支付</translation>
+    </message>
+    <message>
+        <source>reject held payment</source>
+        <translation>拒绝待审核支付</translation>
+    </message>
+    <message>
+        <source>reason: required to release or reject a held payment</source>
+        <translation>reason：放行或拒绝待审核支付时必须填写</translation>
     </message>
     <message>
         <source>add person %1: %2</source>
@@ -8204,6 +9156,38 @@
         <translation>%1 笔支付未能完成，最近一笔是 %2，预约于 %3（%4）</translation>
     </message>
     <message>
+        <source>the lag is %1, and no publisher is connected</source>
+        <translation>延迟为 %1，且没有发布程序连接</translation>
+    </message>
+    <message>
+        <source>the lag is %1, and the publisher has reported an error</source>
+        <translation>延迟为 %1，且发布程序报告了错误</translation>
+    </message>
+    <message>
+        <source>the lag is %1, although a publisher is connected</source>
+        <translation>发布程序已连接，但延迟为 %1</translation>
+    </message>
+    <message>
+        <source>%1 is unreadable, so no events are published</source>
+        <translation>%1 无法读取，因此不会发布任何事件</translation>
+    </message>
+    <message>
+        <source>the file is readable again</source>
+        <translation>该文件已恢复可读</translation>
+    </message>
+    <message>
+        <source>the feed cannot continue from the stored position</source>
+        <translation>事件流无法从已保存的位置继续</translation>
+    </message>
+    <message>
+        <source>the lag has fallen to %1</source>
+        <translation>延迟已降至 %1</translation>
+    </message>
+    <message>
+        <source>the subscription was paused or removed</source>
+        <translation>该订阅已暂停或已移除</translation>
+    </message>
+    <message>
         <source>xid.counter: out of range</source>
         <translation>xid.counter：超出范围</translation>
     </message>
@@ -8230,6 +9214,86 @@
     <message>
         <source>the version is missing</source>
         <translation>缺少版本号</translation>
+    </message>
+    <message>
+        <source>the event feed describes payments, and is not available for XA transactions</source>
+        <translation>事件流仅描述支付，不适用于 XA 事务</translation>
+    </message>
+    <message>
+        <source>subscription "%1" does not exist; `indoubtctl subscription list` shows all subscriptions</source>
+        <translation>订阅“%1”不存在；`indoubtctl subscription list` 可列出所有订阅</translation>
+    </message>
+    <message>
+        <source>subscription "%1" was paused by an operator or by a restore; `indoubtctl subscription resume %1` resumes it</source>
+        <translation>订阅“%1”已被操作员暂停，或因从备份恢复而暂停；`indoubtctl subscription resume %1` 可将其恢复</translation>
+    </message>
+    <message>
+        <source>subscription "%1" was rewound or reopened; read it again from its stored position</source>
+        <translation>订阅“%1”已重置位置或被重新打开；请从已保存的位置重新读取</translation>
+    </message>
+    <message>
+        <source>action: a known action is required</source>
+        <translation>action：必须指定已知的操作</translation>
+    </message>
+    <message>
+        <source>types and full can be set only when a subscription is added</source>
+        <translation>types 和 full 只能在添加订阅时设置</translation>
+    </message>
+    <message>
+        <source>adding and rewinding require either position or from_ns; other actions take neither</source>
+        <translation>添加和重置位置需要 position 或 from_ns 之一；其他操作不接受这两项</translation>
+    </message>
+    <message>
+        <source>rewind subscription "%1" from %2 to %3</source>
+        <translation>将订阅“%1”的位置从 %2 重置为 %3</translation>
+    </message>
+    <message>
+        <source>remove subscription "%1" at %2</source>
+        <translation>移除订阅“%1”，位置 %2</translation>
+    </message>
+    <message>
+        <source>pause subscription "%1"</source>
+        <translation>暂停订阅“%1”</translation>
+    </message>
+    <message>
+        <source>resume subscription "%1"</source>
+        <translation>恢复订阅“%1”</translation>
+    </message>
+    <message>
+        <source>add unmasked subscription "%1" at %2</source>
+        <translation>添加未脱敏的订阅“%1”，位置 %2</translation>
+    </message>
+    <message>
+        <source>add subscription "%1" at %2</source>
+        <translation>添加订阅“%1”，位置 %2</translation>
+    </message>
+    <message>
+        <source>%1. No subscription can be used until %2 is repaired or removed</source>
+        <translation>%1。在修复或移除 %2 之前，所有订阅均无法使用</translation>
+    </message>
+    <message>
+        <source>subscription "%1" already exists</source>
+        <translation>订阅“%1”已存在</translation>
+    </message>
+    <message>
+        <source>the limit of %1 subscriptions is reached; remove one first</source>
+        <translation>已达到 %1 个订阅的上限；请先移除一个</translation>
+    </message>
+    <message>
+        <source>subscription "%1" already has a reader; stop that one, or add another subscription</source>
+        <translation>订阅“%1”已有读取方；请停止该读取方，或另外添加一个订阅</translation>
+    </message>
+    <message>
+        <source>the position of subscription "%1" cannot be stored now: %2</source>
+        <translation>目前无法保存订阅“%1”的位置：%2</translation>
+    </message>
+    <message>
+        <source>read unmasked subscription "%1"</source>
+        <translation>读取未脱敏的订阅“%1”</translation>
+    </message>
+    <message>
+        <source>reader: the value from ReadFeed is required with a position</source>
+        <translation>reader：指定位置时必须提供 ReadFeed 返回的值</translation>
     </message>
     <message>
         <source>the call has no token; send the metadata 'authorization: Bearer TOKEN' with the content of the cluster's token file</source>
@@ -8272,6 +9336,62 @@
         <translation>尚未收到完整的集群状态</translation>
     </message>
     <message>
+        <source>expires_at: must be an RFC 3339 time, such as 2026-12-31T18:00:00Z</source>
+        <translation>expires_at：必须是 RFC 3339 时间，例如 2026-12-31T18:00:00Z</translation>
+    </message>
+    <message>
+        <source>the message repeats the field "%1"</source>
+        <translation>消息中的字段“%1”重复</translation>
+    </message>
+    <message>
+        <source>the message has a decimal number; write amounts in minor units, such as 1000 for 10.00 EUR</source>
+        <translation>消息中含有小数；金额请以最小货币单位表示，例如 10.00 EUR 写作 1000</translation>
+    </message>
+    <message>
+        <source>the message is not standard JSON; check its quotes and commas</source>
+        <translation>消息不是标准 JSON；请检查引号和逗号</translation>
+    </message>
+    <message>
+        <source>the message is larger than %1 bytes</source>
+        <translation>消息超过 %1 字节</translation>
+    </message>
+    <message>
+        <source>the message is not UTF-8 text</source>
+        <translation>消息不是 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>the message is not a payment request in JSON: %1</source>
+        <translation>消息不是 JSON 格式的支付请求：%1</translation>
+    </message>
+    <message>
+        <source>the message has no payment.idempotency_key</source>
+        <translation>消息缺少 payment.idempotency_key</translation>
+    </message>
+    <message>
+        <source>dead letter without a message id: %1</source>
+        <translation>无消息 ID 的死信：%1</translation>
+    </message>
+    <message>
+        <source>dead letter "%1": %2</source>
+        <translation>死信“%1”：%2</translation>
+    </message>
+    <message>
+        <source>messages: send at most %1 in one call</source>
+        <translation>messages：每次调用最多发送 %1 条</translation>
+    </message>
+    <message>
+        <source>the request is invalid</source>
+        <translation>请求无效</translation>
+    </message>
+    <message>
+        <source>a subscription has its own position and types, so the request must not name any</source>
+        <translation>订阅自带位置和事件类型，请求中不能再指定</translation>
+    </message>
+    <message>
+        <source>the feed already has %1 readers, which is the limit</source>
+        <translation>事件流已有 %1 个读取方，已达上限</translation>
+    </message>
+    <message>
         <source>the primary gateway at %1 did not respond, so it is unknown whether the request took effect; repeat the request to get its result</source>
         <translation>位于 %1 的主网关未响应，请求是否生效未知；请重复该请求以获取结果</translation>
     </message>
@@ -8294,10 +9414,6 @@
     <message>
         <source>the log of node %1 cannot be read now</source>
         <translation>现在无法读取节点 %1 的日志</translation>
-    </message>
-    <message>
-        <source>the log of node %1 cannot be searched now; if it is still being indexed, try again in a few seconds</source>
-        <translation>现在无法搜索节点 %1 的日志；如果仍在编制索引，请几秒后重试</translation>
     </message>
     <message>
         <source>order_by: payments cannot be sorted by "%1"</source>
@@ -8340,6 +9456,10 @@
         <translation>text：请指定完整或简写的 XID（7f3a..91c2），或只匹配一笔支付的参考号</translation>
     </message>
     <message>
+        <source>label: must be fraud or good</source>
+        <translation>label：必须为欺诈或正常</translation>
+    </message>
+    <message>
         <source>permission denied: changing the webhook of a cluster on several hosts requires the administer permission</source>
         <translation>权限不足：更改多主机集群的 Webhook 需要管理权限</translation>
     </message>
@@ -8350,6 +9470,10 @@
     <message>
         <source>%1 has lost records: scheduled payments that it accepted since %2 may be missing; resubmit those that were not executed</source>
         <translation>%1 丢失了记录：它自 %2 起受理的预约支付可能缺失；请重新提交其中尚未执行的支付</translation>
+    </message>
+    <message>
+        <source>release: specify true to release the payment, or false to reject it</source>
+        <translation>release：true 表示放行支付，false 表示拒绝，必须指定其一</translation>
     </message>
     <message>
         <source>only a gateway sends backups; run `indoubtctl backup` on this cluster's machine</source>
@@ -8712,6 +9836,110 @@
         <translation>疑似与 %2 支付的 %1 重复（来自 %3）：%4</translation>
     </message>
     <message>
+        <source>the coordinator has not confirmed that the request is stored</source>
+        <translation>协调者尚未确认请求已保存</translation>
+    </message>
+    <message>
+        <source>payment.follows: a follow-up cannot be queued; submit it directly</source>
+        <translation>payment.follows：后续交易不能通过队列提交；请直接提交</translation>
+    </message>
+    <message>
+        <source>payment.expires_at_ns: an authorisation with an expiry cannot be queued; submit it directly</source>
+        <translation>payment.expires_at_ns：带到期时间的预授权不能通过队列提交；请直接提交</translation>
+    </message>
+    <message>
+        <source>payment.refs.file: a row of a payment file cannot be queued; import the file</source>
+        <translation>payment.refs.file：支付文件中的行不能通过队列提交；请导入该文件</translation>
+    </message>
+    <message>
+        <source>payment.legs: a payment that moves no money cannot be queued, because no event would report its outcome</source>
+        <translation>payment.legs：不转移资金的支付不能通过队列提交，因为没有事件会报告其结果</translation>
+    </message>
+    <message>
+        <source>expires_at: the request expires before its execution date</source>
+        <translation>expires_at：请求在执行日期之前过期</translation>
+    </message>
+    <message>
+        <source>an account is unknown, but it may exist at %1, which is not up</source>
+        <translation>账户未知，但它可能存在于未运行的 %1</translation>
+    </message>
+    <message>
+        <source>the risk rules in %1 cannot be read; load a valid file with `indoubtctl risk load`</source>
+        <translation>无法读取 %1 中的风控规则；请用 `indoubtctl risk load` 加载有效的文件</translation>
+    </message>
+    <message>
+        <source>reason: required to change the risk rules</source>
+        <translation>reason：修改风控规则必须填写理由</translation>
+    </message>
+    <message>
+        <source>another operator has changed the risk rules; read them again before you change them</source>
+        <translation>另一位操作员已修改风控规则；请重新查看后再修改</translation>
+    </message>
+    <message>
+        <source>remove the risk rules</source>
+        <translation>移除风控规则</translation>
+    </message>
+    <message>
+        <source>load risk rules (review %1, reject %2): %3</source>
+        <translation>加载风控规则（审核 %1，拒绝 %2）：%3</translation>
+    </message>
+    <message>
+        <source>risk rules do not apply to this payment; instead of a follow-up, mark the original payment</source>
+        <translation>风控规则不适用于这笔支付；如果它是后续支付，请标记原支付</translation>
+    </message>
+    <message>
+        <source>only the latest %1 payments are used, which go back to %2</source>
+        <translation>仅使用最近的 %1 笔支付，最早到 %2</translation>
+    </message>
+    <message>
+        <source>the past payments are still being read</source>
+        <translation>仍在读取历史支付</translation>
+    </message>
+    <message>
+        <source>the name of a loan must have 1 to %1 ASCII letters, digits, hyphens or underscores</source>
+        <translation>贷款名称须由 1 至 %1 个 ASCII 字母、数字、连字符或下划线组成</translation>
+    </message>
+    <message>
+        <source>payment: a loan needs the type loan-pay-out, the key %1, a monthly period, the principal as its amount, and no legs or debtor</source>
+        <translation>payment：贷款须使用类型 loan-pay-out、键 %1 和按月周期，金额须等于本金，且不得包含分录或付款方</translation>
+    </message>
+    <message>
+        <source>no running participant has the account %1 in its built-in ledger, which a loan needs</source>
+        <translation>运行中的参与者的内置账本中都没有账户 %1，而贷款需要此类账户</translation>
+    </message>
+    <message>
+        <source>a loan needs an open current account or wallet, and %1 is not one</source>
+        <translation>贷款需要状态正常的活期账户或钱包，%1 不符合要求</translation>
+    </message>
+    <message>
+        <source>the account %1 is in %2, so the loan must be too</source>
+        <translation>账户 %1 的币种为 %2，贷款须使用相同币种</translation>
+    </message>
+    <message>
+        <source>the account %1 belongs to a different loan; choose another name</source>
+        <translation>账户 %1 属于另一笔贷款；请另选名称</translation>
+    </message>
+    <message>
+        <source>the account of the loan %1</source>
+        <translation>贷款 %1 的账户</translation>
+    </message>
+    <message>
+        <source>payment.idempotency_key: keys that end in /from-DATE/no-NUMBER are reserved for standing orders and loans</source>
+        <translation>payment.idempotency_key：以 /from-DATE/no-NUMBER 结尾的键保留给定期支付和贷款</translation>
+    </message>
+    <message>
+        <source>payment.recurrence: a queued request, a row of a file, a follow-up or an authorisation with an expiry cannot repeat</source>
+        <translation>payment.recurrence：队列请求、文件中的行、后续支付和带有效期的授权不能重复执行</translation>
+    </message>
+    <message>
+        <source>payment.recurrence.every: a period is required</source>
+        <translation>payment.recurrence.every：必须指定周期</translation>
+    </message>
+    <message>
+        <source>payment.execution_date: a standing order or a loan needs a start date, and cannot run past the year 2200</source>
+        <translation>payment.execution_date：定期支付或贷款需要开始日期，且不能超过 2200 年</translation>
+    </message>
+    <message>
         <source>there is no bank %1; the banks are %2</source>
         <translation>没有银行 %1；现有银行：%2</translation>
     </message>
@@ -8812,12 +10040,12 @@
         <translation>此支付的上一笔后续支付仍在等待协调者；请重试</translation>
     </message>
     <message>
-        <source>the service is behind in processing events; try again</source>
-        <translation>服务端的事件处理有延迟；请重试</translation>
-    </message>
-    <message>
         <source>follows: no payment has the idempotency key "%1"</source>
         <translation>follows：没有幂等键为“%1”的支付</translation>
+    </message>
+    <message>
+        <source>a payment of a loan cannot have a follow-up, because the schedule would no longer repay the loan</source>
+        <translation>贷款的支付不能有后续支付，否则还款计划将无法还清贷款</translation>
     </message>
     <message>
         <source>another follow-up of this payment was submitted concurrently; check the remaining amount, then try again</source>
@@ -9300,6 +10528,14 @@
         <translation>内存不足</translation>
     </message>
     <message>
+        <source>a subscription name has 1 to %1 ASCII letters, digits, dots, hyphens or underscores, and begins with a letter or digit</source>
+        <translation>订阅名称由 1 到 %1 个 ASCII 字母、数字、点、连字符或下划线组成，且以字母或数字开头</translation>
+    </message>
+    <message>
+        <source>invalid JSON at byte %1</source>
+        <translation>第 %1 字节处的 JSON 无效</translation>
+    </message>
+    <message>
         <source>the branch of %1 at %2 is blocked but not shown as blocked, %3 ms after the start</source>
         <translation>开始后 %3 ms，%1 在 %2 上的分支已阻塞，但未显示为阻塞</translation>
     </message>
@@ -9772,12 +11008,24 @@
         <translation>%1 不是领导者，却为 %3 发送了 %2</translation>
     </message>
     <message>
+        <source>the queued request %1 is stored again after its rejection</source>
+        <translation>队列请求 %1 在被拒绝后再次被保存</translation>
+    </message>
+    <message>
+        <source>the queued request %1 is both rejected and paid</source>
+        <translation>队列请求 %1 既被拒绝又被支付</translation>
+    </message>
+    <message>
         <source>%1 fails for insufficient funds before the end of its execution date</source>
         <translation>%1 在执行日期结束前就因余额不足而失败</translation>
     </message>
     <message>
         <source>%1 is recorded as executed by %2, which was never committed</source>
         <translation>%1 被记录为已由 %2 执行，但后者从未提交</translation>
+    </message>
+    <message>
+        <source>%1 starts although it has not been released</source>
+        <translation>%1 未经放行即开始执行</translation>
     </message>
     <message>
         <source>%1 starts on %2, before its execution date %3</source>
@@ -11040,6 +12288,34 @@
         <translation>此记录类型的事件</translation>
     </message>
     <message>
+        <source>node of the account that is debited</source>
+        <translation>扣款账户所在的节点</translation>
+    </message>
+    <message>
+        <source>node of the account that is credited</source>
+        <translation>入账账户所在的节点</translation>
+    </message>
+    <message>
+        <source>kind of abort reason, written in full: timeout</source>
+        <translation>中止原因的类别，须写全称：timeout</translation>
+    </message>
+    <message>
+        <source>name of a risk rule that matched; * for any</source>
+        <translation>命中的风控规则名称；* 表示任意</translation>
+    </message>
+    <message>
+        <source>verdict of the risk rules</source>
+        <translation>风控规则的结论</translation>
+    </message>
+    <message>
+        <source>risk score</source>
+        <translation>风险评分</translation>
+    </message>
+    <message>
+        <source>whether it was marked as fraud or as good</source>
+        <translation>被标记为欺诈还是正常</translation>
+    </message>
+    <message>
         <source>commit protocol</source>
         <translation>提交协议</translation>
     </message>
@@ -11176,6 +12452,10 @@
         <translation>受注入的故障影响</translation>
     </message>
     <message>
+        <source>closes or settles a clearing window</source>
+        <translation>用于关闭或结算场次</translation>
+    </message>
+    <message>
         <source>part of a practice exercise</source>
         <translation>属于演练</translation>
     </message>
@@ -11186,6 +12466,26 @@
     <message>
         <source>you acted on it</source>
         <translation>您执行过操作</translation>
+    </message>
+    <message>
+        <source>accepted without a review</source>
+        <translation>无需审核即通过</translation>
+    </message>
+    <message>
+        <source>released after a review</source>
+        <translation>审核后放行</translation>
+    </message>
+    <message>
+        <source>not marked</source>
+        <translation>未标记</translation>
+    </message>
+    <message>
+        <source>marked as fraud</source>
+        <translation>已标记为欺诈</translation>
+    </message>
+    <message>
+        <source>marked as good</source>
+        <translation>已标记为正常</translation>
     </message>
     <message>
         <source>¥ is ambiguous: write JPY or CNY</source>
@@ -11360,8 +12660,20 @@
         <translation>保留至 %1</translation>
     </message>
     <message>
+        <source>rejected by the risk rules</source>
+        <translation>被风控规则拒绝</translation>
+    </message>
+    <message>
         <source>several accounts</source>
         <translation>多个账户</translation>
+    </message>
+    <message>
+        <source>payment released</source>
+        <translation>支付已放行</translation>
+    </message>
+    <message>
+        <source>payment rejected</source>
+        <translation>支付已被拒绝</translation>
     </message>
     <message>
         <source>accounts can be filtered by text and by node, account, party, currency, amount, held, state and kind</source>
@@ -11384,8 +12696,8 @@
         <translation>账户的 kind 只能是 current、wallet、loan、own、outside、settlement 或 mirror</translation>
     </message>
     <message>
-        <source>filter: the state of a scheduled payment is waiting, started, rejected, cancelled or expired</source>
-        <translation>筛选条件：预约支付的 state 只能是 waiting、started、rejected、cancelled 或 expired</translation>
+        <source>filter: the state of a scheduled payment is waiting, started, rejected, cancelled or expired; state:held selects those held for review</source>
+        <translation>filter：预约支付的状态为 waiting、started、rejected、cancelled 或 expired；state:held 筛选待审核的支付</translation>
     </message>
     <message>
         <source>invalid reminder time "%1": write 14:00, 10 min, tomorrow 9:00, 2026-12-22T09:00 or none</source>
@@ -12062,6 +13374,10 @@
     <message>
         <source>heuristic damage of %1</source>
         <translation>启发式不一致 %1</translation>
+    </message>
+    <message>
+        <source>hours: expected at most %1 whole minutes in ascending order, starting with from_hlc</source>
+        <translation>hours：应为最多 %1 个升序排列的整分钟时刻，且从 from_hlc 开始</translation>
     </message>
     <message>
         <source>decisions of %1 were delayed: the node was slow, or votes arrived late</source>
@@ -13110,6 +14426,10 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>filter: the state of a scheduled payment is waiting, started, rejected, cancelled or expired</source>
+        <translation type="vanished">筛选条件：预约支付的 state 只能是 waiting、started、rejected、cancelled 或 expired</translation>
     </message>
     <message>
         <source>the payment has finished with %1 at every branch; no action is needed</source>
