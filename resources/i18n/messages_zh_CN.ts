@@ -9040,6 +9040,10 @@
         <translation>reason：放行或拒绝待审核支付时必须填写</translation>
     </message>
     <message>
+        <source>a held payment with this reference was cancelled; check the new one, and release it by its key: %1</source>
+        <translation>一笔具有此参考号的待审核支付已被取消；请核对新的支付，并通过其幂等键放行：%1</translation>
+    </message>
+    <message>
         <source>add person %1: %2</source>
         <translation>添加用户 %1：%2</translation>
     </message>

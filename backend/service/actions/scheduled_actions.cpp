@@ -123,6 +123,13 @@ Result<DecidedPayment> decide_review(Host& host, const Users& users, const Calle
     note->owner = caller.owner;
     const auto row = find_unpaid(host, name);
     if (!row) return row.error();
+    // A submitter can cancel the payment that the reviewer has checked, and submit another with the same reference.
+    const auto is_replaced = [&](const view::ScheduledRow& other) {
+        return other.in_review() && other.end() == events::ParkedEnd::withdrawn && events::is_named(other.payment()->refs, name);
+    };
+    if (release && !row->over && name != row->key() && std::ranges::any_of(host.hub().snapshot().scheduled(), is_replaced))
+        return base::failed_precondition(
+            msg("a held payment with this reference was cancelled; check the new one, and release it by its key: %1", row->key()));
     if (row->in_review())
         if (auto allowed = check_reviewer(users, caller, by.actor, row->payment()->by); !allowed) return allowed.error();
     return send_decision(host, *row, *note);

@@ -84,6 +84,27 @@ def a_cancelled_payment_cannot_be_replaced_under_its_key(bank):
     matches("already ended", decide(bank, "release", "seen", (1,)))
 
 
+def a_reused_reference_does_not_release_the_replacement(bank):
+    bank.load_rules(RULES)
+    payment = "submit", "--from", "PAYER", "--to", "PAYEE", "--reference", "INV"
+    bank(*payment, "--key", "checked", "--amount", 100)
+    bank("scheduled", "cancel", "checked", "--reason", "mistake")
+    bank(*payment, "--key", "replacement", "--amount", 200)
+    matches("by its key: replacement", decide(bank, "release", "INV", (1,)))
+    decide(bank, "release", "replacement")
+    bank.expect_balances({"PAYEE": 20000})
+
+
+def a_blocked_account_gets_no_loan(bank):
+    bank.load_rules(RULES + "\nblock mules MULE\n")
+    bank.open("MULE", "B", "0")
+    terms = "--amount", 5000, "--rate", 5, "--months", 12
+    bank("loan", "open", "BAD", "--account", "MULE", *terms, codes=(1,))
+    bank("loan", "open", "GOOD", "--account", "PAYEE", *terms)
+    bank.expect_balances({"MULE": 0, "PAYEE": 500000})
+    assert len(bank("scheduled", "list", "--filter", "state:waiting")["parked"]) == 1
+
+
 def customer_accounts_named_like_internal_ones_are_assessed(bank):
     bank.load_rules("rule savings 60 payer:A/savings amount>=100\n")
     bank.open("A/savings", "A", "500")
@@ -113,5 +134,6 @@ def an_import_reports_held_rows(bank):
 
 if __name__ == "__main__":
     run(__doc__, [a_review_decides_once, reviewers_need_their_own_token_and_the_permission, an_import_reports_held_rows,
-                  a_cancelled_payment_cannot_be_replaced_under_its_key, customer_accounts_named_like_internal_ones_are_assessed],
+                  a_cancelled_payment_cannot_be_replaced_under_its_key, customer_accounts_named_like_internal_ones_are_assessed,
+                  a_reused_reference_does_not_release_the_replacement, a_blocked_account_gets_no_loan],
         "--environment", "test")  # In a sandbox, the owner may review under another name.
