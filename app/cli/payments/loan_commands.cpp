@@ -183,8 +183,10 @@ void print_loan(const Context& context, const LoanStatus& loan) {
         party_name(payout.creditor), rate, loan.state);
     if (!loan.reason.empty()) say("{}\n", loan.reason);
     table.print();
-    say("Payout on {}. Total interest: {}.\n", series.first_date, money(interest, currency));
+    say("Payout on {}. Scheduled interest: {}.\n", series.first_date, money(interest, currency));
     if (loan.made > 0) say("Principal not repaid by instalments: {} (account {}).\n", money(outstanding, currency), payout.debtor.account);
+    if (loan.made > 0 && loan.state == "stopped")
+        say("This omits other repayments; `indoubtctl account show {}` shows the debt.\n", payout.debtor.account);
 }
 
 void show_loan(Context& context, client::OperatorClient& client, const LoanOptions& options) {

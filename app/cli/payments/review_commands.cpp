@@ -45,7 +45,9 @@ void list_held(Context& context, client::OperatorClient& client, const ReviewOpt
             if (!hit.shadow) rules += fmt::format("{}{} {:+}", rules.empty() ? "" : ", ", hit.rule, hit.points);
         }
         std::string amount = money(payment.amount.minor, payment.amount.currency);
-        if (payment.recurrence) amount += fmt::format(" every {}", events::word(payment.recurrence->every));
+        if (const auto& series = payment.recurrence)
+            amount += fmt::format(" every {}, {}", events::word(series->every),
+                                  series->count == 0 ? "until cancelled" : fmt::format("{} in all", series->count));
         table.row({events::best_reference(payment), amount, party_name(payment.debtor), party_name(payment.creditor), payment.by,
                    last_review_day(held), std::to_string(assessment.score), rules});
     }
@@ -65,6 +67,7 @@ void decide_held(Context& context, client::OperatorClient& client, const ReviewO
     if (context.json) return context.print(to_json(payment));
     if (release) say("Released.\n");
     print_scheduled(payment);
+    if (!release) say("The risk rules now count it as fraud.\n");
 }
 
 }  // namespace

@@ -17,9 +17,10 @@ using grpc::Status;
 
 void tell(const view::ScheduledRow& row, v1::ParkedPayment& out) {
     const std::string state(events::word(row.end()));
-    to_message({row.payment(), row.why(), row.due(), row.scheduled->at_ns, state, row.xid(), row.actor(), row.reason(),
-                row.over ? row.over->at_ns : 0},
-               out);
+    const std::int64_t submitted_ns = row.released() ? row.scheduled->parking->held_ns : row.scheduled->at_ns;
+    to_message(
+        {row.payment(), row.why(), row.due(), submitted_ns, state, row.xid(), row.actor(), row.reason(), row.over ? row.over->at_ns : 0},
+        out);
 }
 
 }  // namespace
