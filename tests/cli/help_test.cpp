@@ -48,7 +48,9 @@ class HelpTest : public QObject {
             static const QStringList alone{"bench", "branches", "cluster", "completion", "cost",    "database", "explore",
                                            "import", "lesson",   "manual",     "ready",   "restore",  "simulate", "participant"};
             if (!alone.contains(path[0]) && path != QStringList{"type", "load"}) {  // reads its file before it connects
-                const Answer tried = nobody.ctl(words);
+                QStringList arguments = words;
+                for (const char* name : {"rules.txt", "mq.password"}) arguments.replaceInStrings(name, nobody.file(name));
+                const Answer tried = nobody.ctl(arguments);
                 QVERIFY2(tried.code == 2 && tried.err.contains("indoubtd"), tried.text());
             }
         }
@@ -58,6 +60,9 @@ class HelpTest : public QObject {
   private slots:
     void every_command_explains_itself_and_gives_an_example() {
         const Daemon nobody(QStringList{"--version"});  // only its directories are wanted
+        // Some examples read these files before they connect.
+        nobody.write("rules.txt", "rule large-amount 60 amount>=100\n");
+        QVERIFY(QFile::setPermissions(nobody.write("mq.password", "secret\n"), QFile::ReadOwner));
         QStringList seen;
         walk(nobody, {}, seen);
         for (const char* name : {"submit", "import", "traffic", "scheduled list", "scheduled show", "scheduled cancel", "tx list", "tx show", "tx timeline", "tx abort", "tx resolve", "tx compensate", "tx forget", "tx retry", "tx refuse", "tx deliver", "node list", "node crash",
