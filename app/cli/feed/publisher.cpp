@@ -14,7 +14,7 @@
 namespace indoubt::cli {
 namespace {
 
-constexpr std::chrono::seconds confirm_warning_time{10}, confirm_timeout_once{60};
+constexpr std::chrono::seconds confirm_warning_time{10}, confirm_timeout_once{60}, previous_reader_timeout{5};
 
 // Besides outages, the publisher waits for another reader to leave and for a paused subscription to be resumed.
 bool feed_may_recover(const base::Error& error) {
@@ -63,12 +63,19 @@ base::Result<> read_merged(client::FeedCalls& feed, const client::FeedRequest& r
 
 base::Result<> Publisher::run() {
     const client::FeedRequest request{.subscription = m_options.subscription, .follow = !m_options.once};
+    const auto started = Clock::now();
     while (m_stop_signal == 0) {
         auto read = read_merged(m_feed, request, [this](const client::FeedBatch& batch) { return publish(batch); });
         if (m_stop_signal != 0) break;
         if (read && m_options.once && !m_unread_nodes.empty())
             return base::failed_precondition(msg("some events may be missing, because these logs cannot be read to the end now: %1",
                                                  fmt::format("{}", fmt::join(m_unread_nodes, ", "))));
+        // The daemon may not have noticed yet that the previous run has ended.
+        if (m_options.once && !read && read.error().code == base::ErrorCode::already_exists &&
+            Clock::now() < started + previous_reader_timeout) {
+            std::this_thread::sleep_for(first_delay);
+            continue;
+        }
         if (m_options.once || m_sink_failed) return read;
         if (!read) {
             const bool restarting = m_reader != 0 && read.error().reason == base::ReasonCode::token_unavailable;
