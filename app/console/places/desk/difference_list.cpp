@@ -25,24 +25,23 @@ namespace {
 constexpr std::size_t difference_rows_max = 1000;
 constexpr qint64 difference_poll_ms = 3000, difference_poll_ms_max = 30'000;
 
-QString differenceText(const statements::DifferenceRow& row) {
+}  // namespace
+
+QString DifferenceList::differenceText(const statements::DifferenceRow& row) {
     const QString stated = feed::amountText(row.difference.statement_minor, row.currency),
                   posted = feed::amountText(row.difference.ledger_minor, row.currency);
     switch (row.difference.kind) {
         case events::DifferenceKind::only_in_statement:
-            return DifferenceList::tr("The statement has an entry of %1 that the ledger lacks.").arg(stated);
+            return tr("The statement has an entry of %1 that the ledger lacks.").arg(stated);
         case events::DifferenceKind::only_in_ledger:
-            return DifferenceList::tr("The ledger has a posting of %1 that the statement lacks.").arg(posted);
+            return tr("The ledger has a posting of %1 that the statement lacks.").arg(posted);
         case events::DifferenceKind::amount:
-            return DifferenceList::tr("The statement has %1, but the ledger has %2.").arg(stated, posted);
+            return tr("The statement has %1, but the ledger has %2.").arg(stated, posted);
         case events::DifferenceKind::balance:
-            return DifferenceList::tr("The statement opens with %1, but the ledger and earlier differences add up to %2.")
-                .arg(stated, posted);
+            return tr("The statement opens with %1, but the ledger and earlier differences add up to %2.").arg(stated, posted);
     }
     return {};
 }
-
-}  // namespace
 
 DifferenceList::DifferenceList(const feed::Context& context, QWidget* parent)
     : WorkList(QStringLiteral("differences"), tr("statement differences"), theme::Glyph::Undetermined, parent),

@@ -21,6 +21,7 @@ class DifferenceList : public WorkList {
     void refresh() override;
 
   private:
+    static QString differenceText(const statements::DifferenceRow& row);
     void load();
     void showRows();
     void showSelected();
