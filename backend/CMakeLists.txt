@@ -72,7 +72,8 @@ indoubt_library(client/load   COMPILE_SOON ARROWS client files)
 indoubt_library(client/report COMPILE_SOON ARROWS client batch advice summary databases view events base)
 
 # Clients of message brokers. Only the command line links them.
-indoubt_library(brokers COMPILE_SOON ARROWS outbox security base PRIVATE_LIBRARIES PkgConfig::RDKAFKA PkgConfig::RABBITMQ ${HIREDIS_LINK_LIBRARIES} OpenSSL::SSL)
+indoubt_library(brokers COMPILE_SOON ARROWS outbox security base PRIVATE_LIBRARIES PkgConfig::RDKAFKA PkgConfig::RABBITMQ ${HIREDIS_LINK_LIBRARIES} OpenSSL::SSL
+                nlohmann_json::nlohmann_json)
 
 indoubt_library(verify/checks     ARROWS events commit base)
 indoubt_library(verify/simulation ARROWS outbox clearing types runtime wire view checks advice)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Publishes persistent, mandatory messages to RabbitMQ, and waits for its publisher confirms.
 #include <algorithm>
+#include <map>
+#include <nlohmann/json.hpp>
 #include <set>
 
 #include "brokers/amqp_connection.h"
@@ -8,6 +10,21 @@
 
 namespace indoubt::brokers {
 namespace {
+
+// Events that share a key must arrive in order. There is a key for each account in each log. Masked numbers can coincide, which is safe.
+std::vector<std::string> order_keys(const outbox::Event& event) {
+    auto json = nlohmann::json::parse(event.json, nullptr, /*allow_exceptions=*/false);
+    if (!json.is_object()) return {event.partition_key};
+    const std::string position = json["position"].dump(), log = position.substr(0, position.find(':'));
+    std::vector<std::string> keys;
+    const auto add = [&](nlohmann::json& item) {
+        if (item.contains("account")) keys.push_back(log + item["node"].dump() + item["account"].dump());
+    };
+    add(json["data"]);
+    std::ranges::for_each(json["data"]["legs"], add);
+    if (keys.empty()) keys.push_back(event.partition_key);
+    return keys;
+}
 
 class AmqpSink final : public Sink {
   public:
@@ -28,11 +45,18 @@ class AmqpSink final : public Sink {
   private:
     static constexpr std::uint64_t no_tag = UINT64_MAX;
 
+    // RabbitMQ can reject one message and accept the next, so an event waits until the previous one of each of its accounts is confirmed.
     base::Result<> publish_and_wait(std::span<const outbox::Event> unsent, const WhileWaiting& while_waiting) {
+        std::map<std::string, std::uint64_t> last_tags;
+        const auto in_flight = [&](const std::string& key) { return m_unanswered.contains(last_tags[key]); };
+        std::vector<std::string> keys;  // of the first unsent event
         while (!unsent.empty() || !m_unanswered.empty()) {
+            if (keys.empty() && !unsent.empty()) keys = order_keys(unsent.front());
             std::chrono::milliseconds timeout{0};
             const std::string& alarm = m_connection->blocked();
-            if (!unsent.empty() && alarm.empty() && m_connection->writable()) {
+            if (!unsent.empty() && alarm.empty() && std::ranges::none_of(keys, in_flight) && m_connection->writable()) {
+                for (const std::string& key : keys) last_tags[key] = m_next_tag;
+                keys.clear();
                 if (auto published = publish(unsent.front()); !published) return published;
                 unsent = unsent.subspan(1);
             } else {

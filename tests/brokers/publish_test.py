@@ -19,6 +19,7 @@ from process import equal, eventually, matches
 
 DESTINATIONS = {Redis: Stream, RabbitMq: Queue, Kafka: Topic}
 HEARTBEAT_S = 10
+HANDSHAKE_BYTES_MAX = 1000
 
 
 def held_in_mid_batch(source, server, name):
@@ -251,6 +252,22 @@ def rabbitmq_unroutable(source, server, name):
     source.verify(queue, publisher)
 
 
+def rabbitmq_partly_bound(source, server, name):
+    """The queue accepts bookings, but not yet the opening of their accounts. The proxy delays the broker's first answer."""
+    queue = Queue(server, name, binding="indoubt.branch.#")
+    proxy = queue.insert_proxy()
+    proxy.hold_after(HANDSHAKE_BYTES_MAX)
+    publisher = source.publish(queue)
+    eventually(lambda: proxy.holding or subscription(source.client, name).last_error)
+    time.sleep(0.3)
+    proxy.release()
+    source.wait_for_error(name, "no queue for the routing key indoubt.account")
+    equal(len(queue.read()), 0)
+    with queue.channel() as channel:
+        channel.queue_bind(name, name, "#")
+    source.verify(queue, publisher)
+
+
 def rabbitmq_full(source, server, name):
     """The queue holds less than a batch. While it is being read, it can reject one event and accept the next."""
     queue = Queue(server, name, {"x-max-length": 200, "x-overflow": "reject-publish"})
@@ -258,7 +275,7 @@ def rabbitmq_full(source, server, name):
     source.wait_for_error(name, "a queue is full")
     count = len(read_feed(source.client))
     eventually(lambda: equal(len(set(queue.read())), count))
-    source.verify(queue, publisher, duplicates_max=count, ordered=False)
+    source.verify(queue, publisher, duplicates_max=count, by_account=True)
 
 
 def rabbitmq_memory_alarm(source, server, name):
@@ -312,7 +329,7 @@ SUITES = {
     "redis": (Redis, [json_lines, bad_input, redis_credentials, redis_without_auth, redis_settings, redis_full,
                       killed_publisher, killed_broker, killed_daemon, restored_backup],
               [rewound_and_removed, broker_down_at_start, stopped_in_mid_batch, slow_broker]),
-    "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_unroutable, rabbitmq_full],
+    "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_unroutable, rabbitmq_partly_bound, rabbitmq_full],
                  [killed_publisher, killed_broker, killed_daemon, stopped_in_mid_batch, rabbitmq_memory_alarm, rabbitmq_idle, restored_backup]),
     "kafka": (Kafka, [kafka_rejection, killed_publisher, killed_broker],
               [kafka_tls, kafka_full, broker_down_at_start, killed_daemon, stopped_in_mid_batch, restored_backup])}

@@ -38,7 +38,7 @@ def committed_keys(bodies):
     return sorted(event["subject"] for event in map(json.loads, set(bodies)) if event["type"] == COMMITTED)
 
 
-def check_delivery(received, expected, duplicates_max=0, partitioned=False, ordered=True):
+def check_delivery(received, expected, duplicates_max=0, partitioned=False, by_account=False):
     """Each event arrives with the feed's bytes, and its first copy is in the order of its node's log."""
     equal((len(set(expected) - set(received)), len(set(received) - set(expected))), (0, 0))
     assert len(received) - len(expected) <= duplicates_max, f"{len(received) - len(expected)} duplicates"
@@ -46,9 +46,11 @@ def check_delivery(received, expected, duplicates_max=0, partitioned=False, orde
     def sequences(bodies):
         found = defaultdict(list)
         for event in map(json.loads, dict.fromkeys(bodies)):
-            found[event["position"].split(":")[0], partitioned and event["partitionkey"]].append(event["id"])
+            accounts = {(leg.get("node"), leg.get("account")) for leg in event["data"].get("legs", [event["data"]])}
+            for key in accounts if by_account else [partitioned and event["partitionkey"]]:
+                found[event["position"].split(":")[0], key].append(event["id"])
         return found
-    assert not ordered or sequences(received) == sequences(expected), "the events are out of order"
+    assert sequences(received) == sequences(expected), "the events are out of order"
 
 
 class Source:
