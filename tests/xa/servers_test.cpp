@@ -224,6 +224,30 @@ class ServersTest : public QObject {
         if (db.postgres()) QVERIFY(!held.tables.at(0).rows);
     }
 
+    // The snapshot delays the purge of a deleted row until the DDL is waiting, so InnoDB's purge thread has to queue behind it.
+    void background_threads_are_not_reported_as_sessions_data() { server_rows({Engine::mysql}); }
+    void background_threads_are_not_reported_as_sessions() {
+        FETCH_SERVER(db, m_servers);
+        const auto at = db.open();
+        SqlSession observer = db.session();
+        observer.run({"START TRANSACTION WITH CONSISTENT SNAPSHOT"});
+        db.session().run({"INSERT INTO shop.account VALUES (7, 0)", "DELETE FROM shop.account WHERE id = 7"});
+        db.orphan("'holds'");
+        const Branch branch = only(*at);
+        [[maybe_unused]] auto ddl = blocked(db, "ALTER TABLE shop.account ALTER cents SET DEFAULT 0");
+        with_waiters(*at, branch, 1);
+        observer.run({"COMMIT"});
+        const std::string background =
+            "SELECT count(*) FROM performance_schema.metadata_locks JOIN performance_schema.threads ON thread_id = owner_thread_id"
+            " WHERE lock_status = 'PENDING' AND object_name = 'account' AND type = 'BACKGROUND'";
+        const bool queued = QTest::qWaitFor([&] { return observer.value(background) != "0"; }, 30'000);
+        const Held held = must(at->held(branch));
+        VERIFY_END(at->settle(branch, Resolution::rollback), End::done);
+        QVERIFY(queued);
+        QCOMPARE(held.waiters.size(), std::size_t{1});
+        QVERIFY(held.waiters[0].query.starts_with("ALTER"));
+    }
+
     void waiters_on_advisory_locks_are_reported_data() { server_rows({Engine::postgresql}); }
     void waiters_on_advisory_locks_are_reported() {
         FETCH_SERVER(db, m_servers);

@@ -188,6 +188,8 @@ Result<Held> MariadbServer::held(const Branch& branch) {
         if (!added && added.error().code != ErrorCode::permission_denied) return added.error();
         if (!added) unknown(msg("GRANT SELECT ON performance_schema.* TO %1 would show the locks and the waiting sessions", m_account));
         held.waiters = held_up(waits);
+        // InnoDB's purge and statistics threads also queue for metadata locks, but they are not sessions.
+        std::erase_if(held.waiters, [](const Held::Waiter& waiter) { return waiter.session.empty(); });
     }
     if (held.known && !own->exact)
         held.missing.push_back(
