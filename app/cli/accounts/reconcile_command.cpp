@@ -19,7 +19,8 @@ namespace indoubt::cli {
 namespace {
 
 struct ReconcileOptions {
-    std::string file, account, node, bank_account;
+    std::vector<std::string> files;
+    std::string account, node, bank_account;
     bool dry_run = false;
 };
 
@@ -39,21 +40,34 @@ bool is_held_at_agent(const statements::LedgerStatement& account, const std::str
            account.account == events::mirror_account(*agent, account.node, account.currency);
 }
 
+base::Result<std::vector<camt::StatementFile>> read_statement_files(const std::vector<std::string>& paths) {
+    std::vector<camt::StatementFile> files;
+    std::size_t size = 0;
+    for (const std::string& path : paths) {
+        auto bytes = base::read_file(path, statements::file_bytes_max);
+        if (!bytes) return bytes.error();
+        size += bytes->size();
+        if (size > statements::file_bytes_max)
+            return base::invalid_argument(fmt::format("the files together exceed the limit of {} MiB", statements::file_bytes_max >> 20));
+        files.push_back({path, std::move(*bytes)});
+    }
+    return files;
+}
+
 base::Result<Reconciled> read_both_statements(client::OperatorClient& client, const ReconcileOptions& options) {
     const auto account = statement_account(client, options.account, options.node);
     if (!account) return account.error();
-    const auto bytes = base::read_file(options.file, statements::file_bytes_max);
-    if (!bytes) return bytes.error();
+    const auto files = read_statement_files(options.files);
+    if (!files) return files.error();
     const std::string own = base::account_number(camt::written_account(account->account)),
                       named = base::account_number(options.bank_account);
-    auto bank = camt::read_statement(*bytes, account->currency, [&](const std::string& number) {
+    auto bank = camt::read_statement(*files, account->currency, [&](const std::string& number) {
         return named.empty() ? number == own || is_held_at_agent(*account, number) : number == named;
     });
     if (!bank && bank.error().code == base::ErrorCode::not_found)
-        return base::invalid_argument(fmt::format("{}: {}, not for {} ({}); if the bank uses another number, pass --bank-account",
-                                                  options.file, bank.error().message, named.empty() ? own : named,
-                                                  account->currency.code()));
-    if (!bank) return base::invalid_argument(options.file + ": " + bank.error().message);
+        return base::invalid_argument(fmt::format("{}, not for {} ({}); if the bank uses another number, pass --bank-account",
+                                                  bank.error().message, named.empty() ? own : named, account->currency.code()));
+    if (!bank) return bank.error();
     auto ledger =
         client.statement_calls().statement({account->account, account->node.name(), bank->statement.first_day, bank->statement.last_day});
     if (!ledger) return ledger.error();
@@ -143,7 +157,9 @@ void add_reconcile_command(CLI::App& app, Context& context) {
     auto options = std::make_shared<ReconcileOptions>();
     auto* command =
         app.add_subcommand("reconcile", "match a bank's statement against an account; exit code 1 if the account has open differences");
-    command->add_option("file", options->file, "the statement, in camt.053 format")->required()->type_name("FILE");
+    command->add_option("file", options->files, "the statement, in camt.053 format; several days or pages are joined")
+        ->required()
+        ->type_name("FILE");
     command->add_option("--account", options->account, "the account in the ledger")->required()->type_name("NUMBER");
     command->add_option("--bank-account", options->bank_account, "the account in the statement, if the bank uses another number")
         ->type_name("NUMBER");

@@ -2,7 +2,9 @@
 #include "payments/camt/statement_reader.h"
 
 #include <algorithm>
+#include <charconv>
 #include <iterator>
+#include <map>
 #include <optional>
 #include <set>
 #include <tuple>
@@ -235,28 +237,111 @@ base::Error not_a_statement(xml_node root) {
         return base::invalid_argument(msg("the file is an intraday report (camt.052), not a statement (camt.053)"));
     if (name.starts_with("BkToCstmrDbtCdtNtfctn"))
         return base::invalid_argument(msg("the file is a notification (camt.054), not a statement (camt.053)"));
+    if (name.starts_with("BkToCstmrStmt") || (!message && name == "Document"))
+        return base::invalid_argument(msg("the message in the file is empty: it has no statement (Stmt)"));
     return base::invalid_argument(msg("the file has no camt.053 statement (Stmt); it contains <%1>", excerpt(name)));
 }
 
-// One page alone would make the ledger's other postings of that day look like differences.
-Result<> check_pages(xml_node first, xml_node last) {
-    const auto paging = [](xml_node node) {
-        const xml_node own = Xml::child(node, "StmtPgntn");
-        return own ? own : Xml::path(node.parent(), {"GrpHdr", "MsgPgntn"});
-    };
-    std::string number = text_at(paging(first), {"PgNb"});
-    number.erase(0, number.find_first_not_of('0'));
-    const std::string is_last = text_at(paging(last), {"LastPgInd"});
-    if ((number.empty() || number == "1") && is_last != "false" && is_last != "0") return base::Ok{};
-    return base::invalid_argument(msg("the file has only some pages of the statement; all pages must be in one file"));
+// Zero if the element is absent or is not a number.
+std::uint64_t number_at(xml_node parent, std::string_view name) {
+    const std::string text = text_at(parent, {name});
+    std::uint64_t number = 0;
+    return std::from_chars(text.data(), text.data() + text.size(), number).ec == std::errc() ? number : 0;
 }
 
-Result<BankStatement> join_statements(std::vector<BankStatement> parts) {
-    std::ranges::stable_sort(parts, {}, [](const BankStatement& part) { return part.statement.last_day; });
-    BankStatement all = std::move(parts.front());
+// Finds a missing page, which would make the ledger's other postings of that day look like differences.
+class PageCounts {
+  public:
+    void add(xml_node paging) {
+        const std::uint64_t number = number_at(paging, "PgNb");
+        const std::string is_last = text_at(paging, {"LastPgInd"});
+        ++m_pages[number].present;
+        if (is_last == "false" || is_last == "0") ++m_pages[number + 1].announced;
+    }
+
+    Result<> check() const {
+        for (const auto& [number, count] : m_pages)
+            if (count.present < count.announced || (number > 1 && count.present > count.announced))
+                return base::invalid_argument(msg("page %1 of the statement is missing; pass the files of all pages together",
+                                                  count.present < count.announced ? number : number - 1));
+        return base::Ok{};
+    }
+
+  private:
+    struct Count {
+        std::size_t present = 0, announced = 0;
+    };
+    std::map<std::uint64_t, Count> m_pages;
+};
+
+struct StatementPart {
+    BankStatement bank;
+    std::uint64_t page = 0;
+    std::pair<std::uint64_t, std::uint64_t> file_order;  // the sequence number and page with which its file begins
+};
+
+struct FileContents {
+    std::vector<StatementPart> parts;
+    std::set<Text> other_accounts;
+    PageCounts statement_pages, message_pages;  // Some pages of a message may hold only other accounts.
+    bool uses_message_pages = false;
+};
+
+Result<> add_file(std::string_view bytes, base::Currency currency, const std::function<bool(const std::string&)>& wanted,
+                  FileContents& contents) {
+    constexpr int envelopes_max = 6;
+    constexpr std::size_t accounts_named_max = 10;
+    if (auto known = check_format(bytes); !known) return known.error();
+    Xml xml;
+    if (auto loaded = xml.load(bytes); !loaded) return loaded.error();
+    std::vector<xml_node> nodes;
+    find_statements(xml.root(), envelopes_max, nodes);
+    if (nodes.empty()) return not_a_statement(xml.root());
+    xml_node message, message_paging;
+    std::optional<std::pair<std::uint64_t, std::uint64_t>> order;
+    for (const xml_node node : nodes) {
+        if (message != node.parent()) {
+            message = node.parent();
+            message_paging = Xml::path(message, {"GrpHdr", "MsgPgntn"});
+            contents.message_pages.add(message_paging);
+        }
+        const std::string account = account_id(Xml::child(node, "Acct"));
+        if (account.empty()) return workload::error_at(xml.line(node), msg("the statement names no account (Acct/Id)"));
+        const std::string code = workload::collapse(Xml::path(node, {"Bal", "Amt"}).attribute("Ccy").value());
+        if (!wanted(account) || (!code.empty() && code != currency.code())) {
+            if (contents.other_accounts.size() < accounts_named_max)
+                contents.other_accounts.insert(base::verbatim(excerpt(account) + " (" + excerpt(code) + ")"));
+            continue;
+        }
+        auto part = StatementReader(xml, node, currency).read();
+        if (!part) return part.error();
+        const xml_node paging = Xml::child(node, "StmtPgntn");
+        contents.statement_pages.add(paging);
+        if (!paging && message_paging) contents.uses_message_pages = true;
+        const std::uint64_t page = number_at(paging ? paging : message_paging, "PgNb");
+        if (!order) order.emplace(number_at(node, "ElctrncSeqNb"), page);
+        contents.parts.push_back({std::move(*part), page, *order});
+    }
+    return base::Ok{};
+}
+
+// The balances do not reveal a repeated statement whose entries add up to zero.
+Result<> check_repeats(const std::vector<StatementPart>& parts) {
+    std::set<std::tuple<std::string, std::string, std::uint64_t, std::int64_t, std::int64_t, std::size_t>> seen;
+    for (const StatementPart& part : parts) {
+        const Statement& one = part.bank.statement;
+        if (!seen.emplace(one.id, one.last_day, part.page, one.opening_minor, one.closing_minor, one.entries.size()).second)
+            return base::invalid_argument(msg("statement %1 appears twice", one.id));
+    }
+    return base::Ok{};
+}
+
+Result<BankStatement> join_statements(std::vector<StatementPart> parts) {
+    std::ranges::stable_sort(parts, {}, [](const StatementPart& part) { return std::tie(part.bank.statement.last_day, part.file_order); });
+    BankStatement all = std::move(parts.front().bank);
     Statement& joined = all.statement;
     for (std::size_t i = 1; i < parts.size(); ++i) {
-        Statement& next = parts[i].statement;
+        Statement& next = parts[i].bank.statement;
         if (next.opening_minor != joined.closing_minor)
             return base::invalid_argument(
                 msg("statement %1 opens with %2, but the one before it closes with %3; a statement is missing or repeated", next.id,
@@ -265,7 +350,7 @@ Result<BankStatement> join_statements(std::vector<BankStatement> parts) {
         joined.last_day = next.last_day;
         joined.closing_minor = next.closing_minor;
         std::ranges::move(next.entries, std::back_inserter(joined.entries));
-        all.unbooked += parts[i].unbooked;
+        all.unbooked += parts[i].bank.unbooked;
     }
     if (joined.entries.size() > statements::entries_max)
         return base::invalid_argument(msg("the statement has %1 entries; the limit is %2", joined.entries.size(), statements::entries_max));
@@ -274,35 +359,19 @@ Result<BankStatement> join_statements(std::vector<BankStatement> parts) {
 
 }  // namespace
 
-Result<BankStatement> read_statement(std::string_view bytes, base::Currency currency,
+Result<BankStatement> read_statement(const std::vector<StatementFile>& files, base::Currency currency,
                                      const std::function<bool(const std::string&)>& wanted) {
-    constexpr int envelopes_max = 6;
-    constexpr std::size_t accounts_named_max = 10;
-    if (auto known = check_format(bytes); !known) return known.error();
-    Xml xml;
-    if (auto loaded = xml.load(bytes); !loaded) return loaded.error();
-    std::vector<xml_node> nodes, chosen;
-    find_statements(xml.root(), envelopes_max, nodes);
-    if (nodes.empty()) return not_a_statement(xml.root());
-    std::set<Text> others;
-    for (const xml_node node : nodes) {
-        const std::string account = account_id(Xml::child(node, "Acct"));
-        if (account.empty()) return workload::error_at(xml.line(node), msg("the statement names no account (Acct/Id)"));
-        const std::string code = workload::collapse(Xml::path(node, {"Bal", "Amt"}).attribute("Ccy").value());
-        if (wanted(account) && (code.empty() || code == currency.code()))
-            chosen.push_back(node);
-        else if (others.size() < accounts_named_max)
-            others.insert(base::verbatim(excerpt(account) + " (" + excerpt(code) + ")"));
-    }
-    if (chosen.empty()) return base::not_found(msg("the file has statements only for %1", base::join_and({others.begin(), others.end()})));
-    if (auto complete = check_pages(chosen.front(), chosen.back()); !complete) return complete.error();
-    std::vector<BankStatement> parts;
-    for (const xml_node node : chosen) {
-        auto part = StatementReader(xml, node, currency).read();
-        if (!part) return part;
-        parts.push_back(std::move(*part));
-    }
-    return join_statements(std::move(parts));
+    FileContents contents;
+    for (const StatementFile& file : files)
+        if (auto added = add_file(file.bytes, currency, wanted, contents); !added)
+            return base::invalid_argument(msg("%1: %2", file.name, added.error().message));
+    if (contents.parts.empty())
+        return base::not_found(
+            msg("there are statements only for %1", base::join_and({contents.other_accounts.begin(), contents.other_accounts.end()})));
+    if (auto unique = check_repeats(contents.parts); !unique) return unique.error();
+    if (auto complete = contents.statement_pages.check(); !complete) return complete.error();
+    if (auto complete = contents.message_pages.check(); !complete && contents.uses_message_pages) return complete.error();
+    return join_statements(std::move(contents.parts));
 }
 
 }  // namespace indoubt::camt

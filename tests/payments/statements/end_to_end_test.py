@@ -197,10 +197,38 @@ def variants_read_the_same_or_name_the_cause(daemon):
             (clean.replace('EUR">12.5', 'USD">12.5'), "line 6: .*in USD"), (clean.replace("12.50", "12,50"), "line 6: .*12,50"), (clean.replace("12.50", "12.505"), "line 6: .*decimal"),
             (clean.replace("12.50", "12.51"), "add up to 999989.59 EUR.* 999989.60 EUR"), (clean.replace("DBIT", "D"), "CRDT or DBIT"),
             (clean.replace(amount(300), ""), "line 7: .*no amount"), (clean.replace("OPBD", "OPAV"), "no opening balance"), (clean.replace("CLBD", "CLAV"), "no closing balance"),
-            (clean.replace(date, "<Dt>10.03.2031</Dt>"), "10.03.2031"), (clean.replace("BOOK", "DONE"), "status"), (document(statement(rows), statement(rows)), "missing or repeated"),
-            (clean.replace("</GrpHdr>", "<MsgPgntn><PgNb>1</PgNb><LastPgInd>false</LastPgInd></MsgPgntn></GrpHdr>"), "pages")):
+            (clean.replace(date, "<Dt>10.03.2031</Dt>"), "10.03.2031"), (clean.replace("BOOK", "DONE"), "status"), (document(statement(rows), statement(rows)), "appears twice"),
+            (document(statement(rows), statement(rows, day(1))), "missing or repeated"), (document(), "message .* is empty"), ("<Document/>", "message .* is empty"),
+            (clean.replace("</GrpHdr>", "<MsgPgntn><PgNb>1</PgNb><LastPgInd>false</LastPgInd></MsgPgntn></GrpHdr>"), "page 2 .*all pages")):
         matches(cause, daemon.reconcile(content, code=2)["error"]["message"])
     equal(daemon.differences("--all"), [])
+
+
+def days_and_pages_are_joined_from_several_files(daemon):
+    def read(texts, code=1):
+        names = [f"{index}.xml" for index in range(len(texts))]
+        for name, text in zip(names, texts):
+            (daemon.directory / name).write_text(text)
+        result = daemon.json("reconcile", "--account", ACCOUNT, *names, "--dry-run", codes=(code,))
+        return result["error"]["message"] if code == 2 else [row["statement_minor"] for row in result["differences"]]
+
+    def paged(parts, tag, before):
+        return [document(part).replace(before, f"<{tag}><PgNb>{number:03}</PgNb><LastPgInd>{str(number == len(parts)).lower()}</LastPgInd></{tag}>{before}")
+                for number, part in enumerate(parts, 1)]
+
+    # The balances cannot show that the second part is missing or repeated.
+    groups = [([line(5, "A")], OPENING), ([line(7, "B"), line(-7, "C")], OPENING + 5), ([line(9, "D")], OPENING + 5)]
+    parts, other = [statement(rows, opening=opening) for rows, opening in groups], statement([line(1)], account="OTHER")
+    days = [document(statement(rows, day(number), opening)) for number, (rows, opening) in enumerate(groups)]
+    numbered = [document(part.replace("<Acct>", f"<ElctrncSeqNb>{number}</ElctrncSeqNb><Acct>")) for number, part in enumerate(parts, 9)]
+    pages = [paged(parts, "StmtPgntn", "<Acct>"), paged([other, *parts, other], "MsgPgntn", "</GrpHdr>")]
+    for texts in (days, numbered, *pages):
+        equal([read(texts), read([document(other), *reversed(texts)])], [[5, 7, -7, 9]] * 2)
+        matches("appears twice", read([*texts, texts[len(texts) // 2]], 2))
+    for texts in pages:
+        for index in range(len(texts)):
+            matches(f"page {index + 1} .*missing", read(texts[:index] + texts[index + 1:], 2))
+    matches("^1.xml: line 7: CdtDbtInd", read([days[0], days[1].replace("DBIT", "D")], 2))
 
 
 def statements_add_up_while_payments_run(daemon):
@@ -246,7 +274,8 @@ def differences_survive_a_failover(cluster):
 
 def main():
     protocols = [("2pc-pa",), ("2pc-pc",), ("3pc",), ("paxos-commit", "--faults", "1"), ("raft-2pc", "--faults", "1")]
-    cases = {"files": [(exports_are_valid_and_each_day_continues_the_last,), (variants_read_the_same_or_name_the_cause,)],
+    cases = {"files": [(exports_are_valid_and_each_day_continues_the_last,), (variants_read_the_same_or_name_the_cause,),
+                       (days_and_pages_are_joined_from_several_files,)],
              "differences": [(planted_differences_stay_until_they_are_resolved,), (later_statements_close_only_what_they_explain,)],
              "forced": [(a_branch_forced_against_the_decision_shows_up,)],
              "protocols": [(statements_add_up_while_payments_run, "--protocol", *protocol) for protocol in protocols], "hosts": []}
