@@ -69,7 +69,7 @@ indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS outbox types ris
 indoubt_library(client/batch  COMPILE_SOON ARROWS client advice view events base)
 indoubt_library(client/import COMPILE_SOON ARROWS client files)
 indoubt_library(client/load   COMPILE_SOON ARROWS client files)
-indoubt_library(client/report COMPILE_SOON ARROWS client batch advice summary databases view events base)
+indoubt_library(client/report COMPILE_SOON ARROWS client batch advice statements summary databases view events base)
 
 # Clients of message brokers. Only the command line links them.
 indoubt_library(brokers COMPILE_SOON ARROWS outbox security base PRIVATE_LIBRARIES PkgConfig::RDKAFKA PkgConfig::RABBITMQ ${HIREDIS_LINK_LIBRARIES} OpenSSL::SSL

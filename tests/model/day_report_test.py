@@ -105,9 +105,18 @@ class Run:
                 if row["filter"] and (row["payments"] or row["last_week"]["payments"]):
                     expect(row["filter"], sorted(one["xid"] for one in self.listed(row["filter"])),
                            sorted(p.xid for p in rows.get((section, row["key"]), [])))
+            self.compare_risk_lists(day, rows)
             self.compare_csv(day, rows, before)
             self.compare_document(day, rows)
         return report
+
+    def compare_risk_lists(self, day, rows):
+        for key, payments in ((key, payments) for (section, key), payments in rows.items() if section in ("risk", "rules")):
+            listed = self.exact(f"report day --day {day} --list {key}")
+            expect(f"the count of {key}", listed["matched"], len(payments))
+            expect(f"the list of {key}", [(one["reference"], one["amount_minor"], one["debtor"]["account"], one["creditor"]["account"],
+                                           [hit["rule"] for hit in one["rules"]]) for one in listed["payments"]],
+                   [(p.reference, p.minor, p.payer.number, p.payee.number, p.rules) for p in reversed(payments)])
 
     def compare_csv(self, day, rows, before):
         lines = [line for line in csv.DictReader(self.saved(day, "day.csv").splitlines()) if line["section"] in SECTIONS]
@@ -199,6 +208,8 @@ class Run:
         self.cluster.do(f"scheduled cancel {cancelled.reference} --reason mistake")
         self.cluster.wait_for_payment(released.reference, state="committed")
         released.xid, released.state = self.cluster.payment(released.reference)["xid"], "committed"
+        self.cluster.do(f"tx mark {released.xid} fraud --reason reported")
+        released.risk_results.append("marked-fraud")
         times = self.compare(TODAY[:10], "UTC", in_depth=True)["review_time"]
         expect(f"the time of reviews: {times}", 0 < times["median_ns"] <= times["longest_ns"] < self.now_ns() - released.submitted_ns, True)
 
@@ -214,13 +225,15 @@ class Run:
             file.unlink()
         self.restart_at("2028-02-01T12:01")
         self.compare_latency(self.compare(TODAY[:10], "UTC")["latency"], f"at:{TODAY[:10]} state:committed")
+        self.compare_risk_lists(TODAY[:10], day_rows(self.payments, datetime.date.fromisoformat(TODAY[:10]), ZoneInfo("UTC")))
         self.compare("2027-10-31", "Europe/Berlin")
 
     def arguments(self):
         for text, day in ("Yesterday", "2028-01-31"), ("7 Nov", "2027-11-07"):
             expect(text, self.exact(f"report day --day '{text}'")["day"], day)
         for options, cause in (("--day 2028-02-02", "has not begun"), ("--day 2027-02-30", "is not a day"), ("--day 09:15", "is not a day"),
-                               ("--day 1970-01-02", "before the year 2000"), ("--output day.pdf", "from the console")):
+                               ("--day 1970-01-02", "before the year 2000"), ("--output day.pdf", "from the console"),
+                               ("--output DAY.PDF", "from the console"), ("--list refused", "has no row")):
             reply = self.cluster.run(f"report day {options}")
             expect(f"{options}: {reply}", (reply.exit_code, cause in str(reply)), (2, True))
         for minutes in [1], [0, 2, 1], [0, 0.5], range(51):

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // report: what a colleague, a ticket or a file gets of one payment, an incident, a shift or a day.
 #include "base/duration_text.h"
+#include "cli/admin/day_list.h"
 #include "cli/common/render.h"
 #include "client/report/day_document.h"
 #include "client/report/incident.h"
 #include "client/report/payment.h"
+#include "view/fold/text_match.h"
 
 #include <limits>
 
@@ -20,9 +22,11 @@ namespace indoubt::cli {
 namespace {
 
 struct ReportOptions {
-    std::string payment, output, since, until, day = "today";
+    std::string payment, output, since, until, list, day = "today";
     double hours = 8;
     bool html = false, csv = false;
+
+    bool output_is(std::string_view extension) const { return view::lower(output).ends_with(extension); }
 };
 
 Json report_json(const report::Report& report) {
@@ -62,13 +66,13 @@ report::Reader reader_of(const Context& context, client::OperatorClient& client)
 }
 
 base::Result<ReportFile> open_report_file(const ReportOptions& options) {
-    if (options.output.ends_with(".pdf"))
+    if (options.output_is(".pdf"))
         return base::invalid_argument("--output: PDF is not supported here; write HTML and print it, or save the PDF from the console");
     return ReportFile::open(options.output, "--output");
 }
 
 std::string rendered_report(const report::Report& report, const ReportOptions& options) {
-    const bool html = options.html || options.output.ends_with(".html") || options.output.ends_with(".htm");
+    const bool html = options.html || options.output_is(".html") || options.output_is(".htm");
     return html ? report::html(report) : report::plain_text(report);
 }
 
@@ -103,7 +107,8 @@ void report_day(Context& context, const ReportOptions& options) {
     if (!client) return;
     auto day = report::read_day(*client, options.day, reader_of(context, *client));
     if (!context.take(day)) return;
-    const bool csv = options.csv || (!options.html && options.output.ends_with(".csv"));
+    if (!options.list.empty()) return list_day_row(context, *client, *day, options.list);
+    const bool csv = options.csv || (!options.html && options.output_is(".csv"));
     const std::string text = csv ? report::day_csv(*day) : rendered_report(report::day_document(*day), options);
     if (file->wanted()) return save_report(context, *file, text, &day->complete_until);
     if (context.json) return context.print(day_json(*day));
@@ -195,6 +200,9 @@ void add_report_commands(CLI::App& app, Context& context) {
         ->type_name("DAY");
     add_form(day, options);
     day->add_flag("--csv", options->csv, "write CSV; an --output name ending in .csv also selects it")->excludes("--html");
+    day->add_option("--list", options->list, "list the payments of one row on risk, such as rejected or large-amount/released")
+        ->type_name("ROW")
+        ->excludes("--html", "--csv", "--output");
     day->callback([&context, options] { report_day(context, *options); });
 
     auto* shift =

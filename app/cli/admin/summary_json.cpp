@@ -94,6 +94,7 @@ Json day_json(const report::DayReport& report) {
              {"causes", list_of(report.range.causes, counted_cause)},
              {"cause_count", report.range.cause_count},
              {"positions", report.positions_unknown.empty() ? list_of(report.positions.currencies, day_positions_json) : Json()},
+             {"differences_complete", report.differences.incomplete.empty()},
              {"review_time", figures.review_longest_ns == 0
                                  ? Json()
                                  : Json{{"median_ns", figures.review_median_ns}, {"longest_ns", figures.review_longest_ns}}},

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/statement_calls.h"
 #include "client/report/day_sections.h"
 #include "view/fold/xa.h"
 #include "view/summary/breaks.h"
@@ -63,6 +64,10 @@ base::Result<DayReport> read_day(client::OperatorClient& client, const std::stri
         report.positions = std::move(*positions);
     else
         report.positions_unknown = positions.error().message;
+    if (auto differences = client.statement_calls().differences({}))
+        report.differences = std::move(*differences);
+    else
+        report.differences.incomplete = differences.error().message;
     report.sections = day_sections(report);
     return report;
 }

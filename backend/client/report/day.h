@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The daily report as rows of figures. The document, the CSV file, JSON and the console's charts all show these rows.
 #pragma once
+#include <optional>
 #include <stop_token>
 #include <string>
 #include <string_view>
@@ -9,6 +10,7 @@
 #include "client/api/settlement_calls.h"
 #include "client/report/calendar_day.h"
 #include "client/report/words.h"
+#include "payments/statements/statement.h"
 #include "view/summary/day_summary.h"
 
 namespace indoubt::report {
@@ -18,7 +20,7 @@ struct DayRow {
     Text label;
     std::string filter;  // lists its payments; empty: no filter does
     summary::Volumes volumes = {}, last_week = {};
-    bool in_review = false;  // its payments are in the review queue
+    std::optional<summary::RiskSelection> risk = {};  // for read_assessed()
 
     std::vector<base::Currency> currencies() const;  // of either day
     std::string filter_in(base::Currency currency) const;
@@ -30,6 +32,8 @@ struct DaySection {
     bool compared = true;  // the rows have last week's figures
     std::vector<DayRow> rows = {};
     std::vector<Text> remarks = {};
+    Text counted = msg("Payments");
+    bool complete = true;  // apart from DayReport::complete_until
 };
 
 struct DayReport {
@@ -38,9 +42,10 @@ struct DayReport {
     view::View nodes;
     bool in_progress = false;  // last week's figures then end at the same clock time
     summary::DaySummary figures, last_week;
-    summary::RangeSummary range;     // for the outages and the rejected submissions
-    client::PositionList positions;  // now
-    Text positions_unknown;          // why they could not be read
+    summary::RangeSummary range;             // for the outages and the rejected submissions
+    client::PositionList positions;          // now
+    Text positions_unknown;                  // why they could not be read
+    statements::DifferenceList differences;  // open now
     view::CompleteUntil complete_until;
     std::vector<DaySection> sections;
 

@@ -23,7 +23,7 @@ bool has_last_week(const DayReport& report) { return !report.last_week.groups.em
 // A row takes one line for each currency, because amounts in different currencies cannot be added.
 Table section_table(const DaySection& section, bool compared) {
     Table table{section.title, {{section.column}}, {}, section.remarks};
-    for (const Text& title : {msg("Payments"), msg("Amount")}) {
+    for (const Text& title : {section.counted, msg("Amount")}) {
         table.columns.push_back({title, Of::number});
         if (compared) table.columns.insert(table.columns.end(), {{msg("Last week"), Of::number}, {msg("Difference"), Of::number}});
     }
@@ -127,6 +127,8 @@ std::vector<Text> day_headlines(const DayReport& report) {
     if (!report.complete_until.exact()) sentences.push_back(view::incomplete_text(report.complete_until, report.reader.zone));
     const auto count = [&](std::size_t row) { return count_text(summary::figure_of(report.section("outcomes").rows[row].volumes).count); };
     sentences.push_back(msg("Payments: %1 committed, %2 aborted, %3 in progress.", count(0), count(1), count(2)));
+    if (!report.differences.rows.empty())
+        sentences.push_back(msg("Open statement differences: %1.", count_text(report.differences.rows.size())));
     const CalendarDay before = report.day.week_before();
     if (report.in_progress) sentences.push_back(msg("The day is not over."));
     sentences.push_back(!has_last_week(report) ? msg("There are no payments from a week earlier to compare with.")
@@ -179,7 +181,7 @@ std::string day_csv(const DayReport& report) {
                 };
                 add(summary::volume_in(row.volumes, currency), true);
                 add(summary::volume_in(row.last_week, currency), section.compared);
-                cells.insert(cells.end(), {"", "", "", "", complete, row.filter_in(currency)});
+                cells.insert(cells.end(), {"", "", "", "", section.complete ? complete : "no", row.filter_in(currency)});
                 out += view::csv_row(cells) + '\n';
             }
     const auto add_latency = [&](const std::string& key, const summary::Latency& one, const std::string& filter) {

@@ -22,16 +22,6 @@ namespace {
 using summary::Group;
 using summary::RiskResult;
 
-std::string day_term(const std::string& field, const std::string& value) {
-    if (value.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos) return " " + field + ":" + value;
-    std::string term = " " + field + ":\"";
-    for (const char c : value) {
-        if (c == '"' || c == '\\') term += '\\';
-        term += c;
-    }
-    return term + '"';
-}
-
 DayRow& row_like(DaySection& section, const DayRow& row) {
     const auto found = std::ranges::find(section.rows, row.key, &DayRow::key);
     return found != section.rows.end() ? *found : section.rows.emplace_back(row);
@@ -50,7 +40,7 @@ DayRow outcome_row(events::Outcome outcome, const std::string& filter) {
     return {"open", msg("in progress"), filter + " is:open"};
 }
 
-// Only payments that have started have a filter.
+// Only payments that have started have a filter. That of the released ones lacks those that started on a later day.
 DayRow risk_row(RiskResult result, const std::string& filter) {
     switch (result) {
         case RiskResult::accepted:
@@ -58,7 +48,7 @@ DayRow risk_row(RiskResult result, const std::string& filter) {
         case RiskResult::rejected:
             return {"rejected", msg("rejected by the rules"), {}};
         case RiskResult::in_review:
-            return {"in-review", msg("held, awaiting review"), {}, {}, {}, true};
+            return {"in-review", msg("held, awaiting review"), {}};
         case RiskResult::released:
             return {"released", msg("held, then released"), filter + " verdict:review"};
         case RiskResult::rejected_in_review:
@@ -68,7 +58,7 @@ DayRow risk_row(RiskResult result, const std::string& filter) {
         case RiskResult::cancelled:
             return {"cancelled", msg("held, then cancelled"), {}};
         case RiskResult::marked_fraud:
-            return {"marked-fraud", msg("accepted, then marked as fraud"), filter + " verdict:accept label:fraud"};
+            return {"marked-fraud", msg("passed, then marked as fraud"), filter + " verdict:accept,review label:fraud"};
         case RiskResult::shadow_review:
             return {"shadow-review", msg("shadow rules would hold"), {}};
         case RiskResult::shadow_reject:
@@ -98,6 +88,7 @@ class DaySections {
                 failures(),
                 stuck(),
                 settlement(),
+                differences(),
                 risk(),
                 rules(),
                 hours()};
@@ -231,12 +222,38 @@ class DaySections {
                 remarks.push_back(msg("%1 is short of %2.", name_in(m_report.nodes, bank.bank), amount(bank.lacks_minor)));
     }
 
+    // Amounts are added without their signs, so that two differences cannot hide each other.
+    DaySection differences() const {
+        constexpr std::int64_t day_ns = 86'400'000'000'000;
+        DaySection section{"differences", msg("Statement differences open now"), msg("Open for"), false};
+        section.counted = msg("Differences");
+        section.complete = m_report.differences.incomplete.empty();
+        section.rows = {
+            {"under-1d", msg("less than a day"), {}}, {"1d-7d", msg("1 to 7 days"), {}}, {"over-7d", msg("more than 7 days"), {}}};
+        for (const statements::DifferenceRow& row : m_report.differences.rows) {
+            const std::int64_t age_ns = m_report.reader.now_hlc - row.opened_hlc;
+            const base::WideSum minor = base::WideSum{row.difference.statement_minor} - row.difference.ledger_minor;
+            const std::size_t step = (age_ns >= day_ns ? 1U : 0U) + (age_ns > 7 * day_ns ? 1U : 0U);
+            summary::add(section.rows[step].volumes, summary::Volume{{row.currency, std::max(minor, -minor)}, 1});
+        }
+        std::erase_if(section.rows, [](const DayRow& row) { return row.volumes.empty(); });
+        if (!section.complete)
+            section.remarks.push_back(msg("Differences may be missing: %1.", m_report.differences.incomplete));
+        else if (section.rows.empty())
+            section.remarks.push_back(msg("No difference is open."));
+        return section;
+    }
+
     DaySection risk() const {
         DaySection section{"risk", msg("Risk control"), msg("Result")};
         for (const auto& [figures, volumes] : days())
-            for (const summary::RiskTotal& total : figures->risk)
-                if (total.rule.empty())
-                    summary::add(row_like(section, risk_row(total.result, m_report.day.filter())).*volumes, total.volumes);
+            for (const summary::RiskTotal& total : figures->risk) {
+                if (!total.rule.empty()) continue;
+                DayRow row = risk_row(total.result, m_report.day.filter());
+                row.risk = summary::RiskSelection{{}, total.result};
+                summary::add(row_like(section, row).*volumes, total.volumes);
+            }
+        std::ranges::sort(section.rows, {}, [](const DayRow& row) { return row.risk ? row.risk->result : RiskResult::accepted; });
         if (section.rows.empty()) section.remarks.push_back(msg("No payment was assessed by risk rules."));
         if (m_report.figures.review_longest_ns > 0)
             section.remarks.push_back(msg("Time until a reviewer decided: median %1, longest %2.",
@@ -252,8 +269,11 @@ class DaySections {
                 if (total.rule.empty()) continue;
                 const DayRow row = risk_row(total.result, m_report.day.filter() + day_term("rule", total.rule));
                 const Text label = total.shadow ? msg("%1 (shadow): %2", total.rule, row.label) : msg("%1: %2", total.rule, row.label);
-                summary::add(row_like(section, {total.rule + "/" + row.key, label, row.filter, {}, {}, row.in_review}).*volumes,
-                             total.volumes);
+                summary::add(
+                    row_like(section,
+                             {total.rule + "/" + row.key, label, row.filter, {}, {}, summary::RiskSelection{total.rule, total.result}}).*
+                        volumes,
+                    total.volumes);
             }
         std::ranges::sort(section.rows, {}, &DayRow::key);
         if (!section.rows.empty()) section.remarks.push_back(msg("A payment is counted for each rule that it matched."));
@@ -275,6 +295,16 @@ class DaySections {
 };
 
 }  // namespace
+
+std::string day_term(const std::string& field, const std::string& value) {
+    if (value.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos) return " " + field + ":" + value;
+    std::string term = " " + field + ":\"";
+    for (const char c : value) {
+        if (c == '"' || c == '\\') term += '\\';
+        term += c;
+    }
+    return term + '"';
+}
 
 std::vector<DaySection> day_sections(const DayReport& report) { return DaySections(report).all(); }
 

@@ -9,4 +9,7 @@ namespace indoubt::report {
 
 std::vector<DaySection> day_sections(const DayReport& report);
 
+// A term to append to a filter, with its leading space.
+std::string day_term(const std::string& field, const std::string& value);
+
 }  // namespace indoubt::report

@@ -11,6 +11,8 @@ grpc::Status get_summary(Host& host, const v1::GetSummaryRequest& request, v1::G
                          const std::function<bool()>& cancelled) {
     summary::Request wanted{{request.from_hlc(), request.until_hlc()}, request.incidents()};
     wanted.hours.assign(request.hours().begin(), request.hours().end());
+    if (wire::Failure failure; request.has_list() && !wire::from_generated(request.list(), wanted.list.emplace(), failure))
+        return to_status(base::invalid_argument("list." + failure.path + ": " + failure.what));
     const auto found = summarise_history(host, wanted, cancelled);
     if (!found) return to_status(found.error());
     if (found->day)

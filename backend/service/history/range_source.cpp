@@ -13,6 +13,7 @@
 #include "storage/read_model/reviews.h"
 #include "storage/read_model/totals.h"
 #include "view/summary/incidents.h"
+#include "view/summary/list_assessed.h"
 #include "view/summary/summarise.h"
 #include "view/summary/summarise_day.h"
 
@@ -83,13 +84,18 @@ view::CompleteUntil journal_bound(const Journal& journal, std::int64_t from_hlc)
     return {0, view::CompleteUntil::Reason::unreadable_log, 0, std::move(missing)};
 }
 
-Result<summary::RangeSummary> summarise_hours(Host& host, summary::Span span, const std::vector<std::int64_t>& hours,
+Result<summary::RangeSummary> summarise_hours(Host& host, summary::Span span, const summary::Request& request,
                                               const read_model::Cancelled& cancelled) {
     auto reading = host.history().read(PaymentHistory::Needs::actions, cancelled);
     if (!reading) return reading.error();
     RangeSource source(host, *reading);
-    auto day = summary::summarise_day(source, span, hours, reading->now_hlc());
+    auto day = summary::summarise_day(source, span, request.hours, reading->now_hlc());
     if (!day) return day.error();
+    if (request.list) {
+        auto listed = summary::list_assessed(source, span, *request.list);
+        if (!listed) return listed.error();
+        day->listed = std::move(*listed);
+    }
     summary::RangeSummary found;
     found.day = std::make_shared<const summary::DaySummary>(std::move(*day));
     found.complete_until = reading->complete_until();
@@ -102,7 +108,7 @@ Result<summary::RangeSummary> summarise_history(Host& host, const summary::Reque
     constexpr std::int64_t latest_hlc = std::int64_t{1} << 62;  // leaves room for arithmetic on times
     const summary::Span span{std::clamp<std::int64_t>(request.span.from_hlc, 0, latest_hlc), std::min(request.span.until_hlc, latest_hlc)};
     if (span.until_hlc < span.from_hlc) return base::invalid_argument(msg("the time range ends before it starts"));
-    if (!request.hours.empty()) return summarise_hours(host, span, request.hours, cancelled);
+    if (!request.hours.empty()) return summarise_hours(host, span, request, cancelled);
     host.journal().sync();
     auto node_events = host.journal().node_events();
     if (!node_events) return node_events.error();

@@ -24,6 +24,9 @@ RiskResult review_result(const events::Record& record) {
 
 std::string encode_assessed(const events::Payment& payment, NodeId coordinator) {
     auto content = std::make_shared<events::Payment>();
+    content->refs.reference = events::best_reference(payment);
+    content->debtor = payment.debtor;
+    content->creditor = payment.creditor;
     content->amount = payment.amount;
     content->assessment = payment.assessment;
     view::Transaction row;

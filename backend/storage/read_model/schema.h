@@ -20,7 +20,7 @@
 namespace indoubt::read_model {
 
 // Increment the first number when a table, an encoding or the fold of a payment changes. A file of another version is rebuilt.
-inline constexpr int file_version = 4 * 1000 + base::spelling_version;
+inline constexpr int file_version = 5 * 1000 + base::spelling_version;
 extern const char* const payment_schema;
 
 // The condition that skips the excluded payments in a query on `payment`.

@@ -19,6 +19,13 @@ Entry& merge_entry(std::vector<Entry>& entries, const Entry& added, const Key& k
     return *place;
 }
 
+void add_for_rules(std::vector<RiskTotal>& totals, const view::Transaction& payment, RiskResult result,
+                   const std::vector<events::RuleHit>& rules) {
+    const Volumes volumes{volume_of(payment)};
+    add(totals, {{}, result, volumes});
+    for (const events::RuleHit& hit : rules) add(totals, {hit.rule, result, volumes, hit.shadow});
+}
+
 }  // namespace
 
 void add(Volumes& volumes, const Volume& added) {
@@ -65,16 +72,25 @@ void add(std::vector<RiskTotal>& totals, const RiskTotal& added) {
 
 void add_assessed(std::vector<RiskTotal>& totals, const view::Transaction& payment, RiskResult result) {
     const events::Assessment& assessment = *payment.payment->assessment;
-    const Volumes volumes{volume_of(payment)};
-    const auto count = [&](RiskResult as, const std::vector<events::RuleHit>& rules) {
-        add(totals, {{}, as, volumes});
-        for (const events::RuleHit& hit : rules) add(totals, {hit.rule, as, volumes, hit.shadow});
-    };
-    count(result, assessment.hits);
-    if (payment.label == events::FraudLabel::fraud) count(RiskResult::marked_fraud, assessment.hits);
-    if (!assessment.unknown.empty()) count(RiskResult::not_evaluated, assessment.unknown);
-    if (assessment.shadow_verdict > assessment.verdict)
-        count(assessment.shadow_verdict == events::RiskVerdict::review ? RiskResult::shadow_review : RiskResult::shadow_reject, {});
+    add_for_rules(totals, payment, result, assessment.hits);
+    if (!assessment.unknown.empty()) add_for_rules(totals, payment, RiskResult::not_evaluated, assessment.unknown);
+    if (assessment.shadow_verdict <= assessment.verdict) return;
+    const bool would_hold = assessment.shadow_verdict == events::RiskVerdict::review;
+    add_for_rules(totals, payment, would_hold ? RiskResult::shadow_review : RiskResult::shadow_reject, {});
+}
+
+void add_started(std::vector<RiskTotal>& totals, const view::Transaction& payment) {
+    if (!payment.payment || !payment.payment->assessment) return;
+    const events::Assessment& assessment = *payment.payment->assessment;
+    if (assessment.verdict == events::RiskVerdict::accept) add_assessed(totals, payment, RiskResult::accepted);
+    if (payment.label == events::FraudLabel::fraud) add_for_rules(totals, payment, RiskResult::marked_fraud, assessment.hits);
+}
+
+std::uint64_t count_selected(const std::vector<RiskTotal>& totals, const RiskSelection& selection) {
+    for (const RiskTotal& total : totals)
+        if (total.result == selection.result && total.rule == selection.rule)
+            return selection.currency.empty() ? figure_of(total.volumes).count : volume_in(total.volumes, selection.currency).count;
+    return 0;
 }
 
 }  // namespace indoubt::summary

@@ -70,6 +70,18 @@ struct RiskTotal {
 void add(std::vector<RiskTotal>& totals, const RiskTotal& added);
 // Counts a payment that has an assessment, once for all rules and once for each rule that matched.
 void add_assessed(std::vector<RiskTotal>& totals, const view::Transaction& payment, RiskResult result);
+// Counts a payment that has started. Of a released one only the label counts, because its review supplies the rest.
+void add_started(std::vector<RiskTotal>& totals, const view::Transaction& payment);
+std::uint64_t count_selected(const std::vector<RiskTotal>& totals, const RiskSelection& selection);
+
+struct AssessedPayment {
+    std::int64_t hlc = 0;
+    base::Xid xid = {};
+    std::string reference = {};
+    events::Party debtor = {}, creditor = {};
+    base::Amount amount = {};
+    events::Assessment assessment = {};
+};
 
 struct DaySummary {
     std::vector<Group> groups;
@@ -81,6 +93,7 @@ struct DaySummary {
     Volumes damaged;
     std::vector<RiskTotal> risk;
     std::int64_t review_median_ns = 0, review_longest_ns = 0;
+    std::vector<AssessedPayment> listed;
 };
 
 }  // namespace indoubt::summary

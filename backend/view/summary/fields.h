@@ -206,6 +206,24 @@ constexpr void visit_fields(V& v, In<V, RiskTotal>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, AssessedPayment>& x) {
+    v.fixed(1, "hlc", x.hlc);
+    v.part(2, "xid", x.xid);
+    v.text(3, "reference", x.reference);
+    v.part(4, "debtor", x.debtor);
+    v.part(5, "creditor", x.creditor);
+    v.part(6, "amount", x.amount);
+    v.part(7, "assessment", x.assessment);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, RiskSelection>& x) {
+    v.text(1, "rule", x.rule);
+    v.word(2, "result", x.result, static_cast<int>(RiskResult::not_evaluated));
+    v.currency(3, "currency", x.currency);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, DaySummary>& x) {
     v.list(1, "groups", x.groups, entries_most);
     v.list(2, "hours", x.hours, entries_most);
@@ -217,6 +235,7 @@ constexpr void visit_fields(V& v, In<V, DaySummary>& x) {
     v.list(8, "risk", x.risk, entries_most);
     v.plain(9, "review_median_ns", x.review_median_ns);
     v.plain(10, "review_longest_ns", x.review_longest_ns);
+    v.list(11, "listed", x.listed, entries_most);
 }
 
 // A tally is only stored in the read model, so it has no protobuf message.

@@ -3,6 +3,7 @@
 #pragma once
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -120,10 +121,20 @@ struct Incident {
     std::uint64_t cause_count = 0;
 };
 
+enum class RiskResult : std::uint8_t;  // day_summary.h
+
+// The payments of one risk total of a day.
+struct RiskSelection {
+    std::string rule;  // empty: the total over all rules
+    RiskResult result = {};
+    base::Currency currency = {};  // empty: all
+};
+
 struct Request {
     Span span;
-    bool incidents = false;                // only list the incidents that overlap the range
-    std::vector<std::int64_t> hours = {};  // if not empty, only `day` is wanted: the start of each of its hours
+    bool incidents = false;                  // only list the incidents that overlap the range
+    std::vector<std::int64_t> hours = {};    // if not empty, only `day` is wanted: the start of each of its hours
+    std::optional<RiskSelection> list = {};  // with `hours`: the payments to list
 };
 
 struct DaySummary;  // day_summary.h

@@ -14,7 +14,7 @@ namespace indoubt::summary {
 using VisitPayment = std::function<void(const view::TransactionPtr&)>;
 using VisitTally = std::function<void(std::int64_t from_hlc, const Tally&)>;
 using VisitEvent = std::function<void(const events::Event&)>;
-// `payment` has only its amount and its assessment. `waited_ns` is the time from the assessment to the result.
+// `payment` has only its reference, parties, amount and assessment. `waited_ns` is the time from the assessment to the result.
 using VisitReview = std::function<void(const view::Transaction& payment, RiskResult result, std::int64_t waited_ns)>;
 
 class Source {

@@ -108,8 +108,7 @@ void Tally::add(const view::Transaction& payment) {
     const events::Refusal refusal = outcome == Outcome::abort ? payment.refusal : events::Refusal::none;
     figure_in(totals, outcome, refusal).add(payment);
     summary::add(groups, group_of(payment, outcome, refusal));
-    if (payment.payment && payment.payment->assessment && payment.payment->assessment->verdict == events::RiskVerdict::accept)
-        add_assessed(risk, payment, RiskResult::accepted);
+    add_started(risk, payment);
     if (const auto& content = payment.payment;
         content && events::made_by_hand(*content) && content->execution_date.empty() && !content->queued) {
         Submitter one{content->by, payment.begun_hlc, events::best_reference(*content)};

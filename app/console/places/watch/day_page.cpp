@@ -118,7 +118,7 @@ QWidget* DayPage::makeTiles() {
     addRow({"outcomes", "currencies", "types"});
     addRow({"payer_banks", "payee_banks", "settlement"});
     addRow({"failures", "stuck", "causes"});
-    addRow({"risk", "rules"});
+    addRow({"differences", "risk", "rules"});
     column->addStretch(1);
     return sheet;
 }

@@ -9,6 +9,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/sentences.h"
 #include "feed/text/wording.h"
+#include "places/watch/assessed_window.h"
 #include "ui/theme/metrics.h"
 
 namespace indoubt::console::watch {
@@ -43,30 +44,40 @@ DayTile::DayTile(const feed::Context& context, std::string id, QWidget* parent)
 
 void DayTile::showReport(const report::DayReport& day, base::Currency currency) {
     m_targets.clear();
+    m_day = day.day;
     if (m_id == "latency") return showLatency(day);
     if (m_id == "causes") return showCauses(day);
     showSection(day.section(m_id), m_id == "currencies" ? base::Currency() : currency);
+    if (m_id != "hours") return;
+    m_remarks->setText(day.last_week.groups.empty() ? tr("Click a bar to list its payments.")
+                                                    : tr("The marks show last week. Click a bar to list its payments."));
+}
+
+// A released payment may start on a later day, where the row's filter does not find it.
+DayTile::Target DayTile::targetOf(const report::DayRow& row, base::Currency currency) {
+    if (row.risk && (row.filter.empty() || row.risk->result == summary::RiskResult::released))
+        return {{}, summary::RiskSelection{row.risk->rule, row.risk->result, currency}};
+    return {currency.empty() ? row.filter : row.filter_in(currency)};
 }
 
 void DayTile::showSection(const report::DaySection& section, base::Currency currency) {
-    const bool counts = currency.empty();
+    const bool counts = currency.empty(), differences = m_id == "differences";
     Bars bars;
     for (const report::DayRow& row : section.rows) {
         const summary::Figure figure = summary::figure_of(row.volumes), lastWeek = summary::figure_of(row.last_week);
         const summary::Volume volume = summary::volume_in(row.volumes, currency);
         const base::WideSum now = counts ? figure.count : volume.sum.minor;
         const base::WideSum before = counts ? lastWeek.count : summary::volume_in(row.last_week, currency).sum.minor;
-        const Target& target = m_targets.emplace_back(Target{counts ? row.filter : row.filter_in(currency), row.in_review});
-        QString detail = tr("Payments: %1").arg(dayFigureText(figure));
+        const Target& target = m_targets.emplace_back(targetOf(row, currency));
+        QString detail = (differences ? tr("Differences: %1") : tr("Payments: %1")).arg(dayFigureText(figure));
         if (section.compared) detail += u'\n' + tr("Last week: %1").arg(dayFigureText(lastWeek));
         const bool namesAmount = m_id == "currencies" && !figure.money.empty();
         bars.append({namesAmount ? feed::qs(summary::sums_text(figure.money)) : feed::localized(row.label), static_cast<double>(now),
                      static_cast<double>(before), feed::qs(counts ? report::count_text(figure.count) : base::wide_sum_text(now, currency)),
                      feed::qs(report::change_text(now, before)), detail,
-                     (counts ? figure.count : volume.count) > 0 && (!target.filter.empty() || target.reviewQueue)});
+                     (counts ? figure.count : volume.count) > 0 && (!target.filter.empty() || target.risk || differences)});
     }
     setContent(section.title, bars, section.remarks);
-    if (m_id == "hours") m_remarks->setText(tr("The marks show last week. Click a bar to list its payments."));
     if (m_id == "rules" && bars.isEmpty()) m_remarks->setText(tr("No rule matched a payment."));
 }
 
@@ -125,7 +136,8 @@ void DayTile::setContent(const Text& title, const Bars& bars, const std::vector<
 void DayTile::open(int bar) {
     const Target target = m_targets.at(static_cast<std::size_t>(bar));
     if (m_context.feed->isPast()) m_context.feed->setLive();  // the report is not of a past point in time
-    if (target.reviewQueue) return m_context.navigator->run(QStringLiteral("desk.review"));
+    if (target.risk) return (new AssessedWindow(m_context, m_chart->bars().at(bar).label, m_day, *target.risk, this))->open();
+    if (m_id == "differences") return m_context.navigator->run(QStringLiteral("desk.differences"));
     m_context.navigator->openFiltered(QStringLiteral("watch"), feed::exact(target.filter));
 }
 

@@ -24,9 +24,10 @@ class DayTile : public widgets::Pane {
   private:
     struct Target {
         std::string filter;
-        bool reviewQueue = false;
+        std::optional<summary::RiskSelection> risk = {};  // if set, it replaces the filter
     };
     using Bars = QList<widgets::BarChart::Bar>;
+    static Target targetOf(const report::DayRow& row, base::Currency currency);
     void showSection(const report::DaySection& section, base::Currency currency);
     void showLatency(const report::DayReport& day);
     void showCauses(const report::DayReport& day);
@@ -35,6 +36,7 @@ class DayTile : public widgets::Pane {
 
     feed::Context m_context;
     std::string m_id;
+    report::CalendarDay m_day;
     widgets::BarChart* m_chart;
     widgets::TextLabel* m_remarks;
     std::vector<Target> m_targets;  // of each bar

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Lists the payments behind a risk bar of the daily report. The payment list cannot show them, because some have never started.
+#pragma once
+#include <QDialog>
+#include <stop_token>
+
+#include "client/report/day_assessed.h"
+#include "feed/stream/place.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
+
+class QPushButton;
+
+namespace indoubt::console::widgets {
+class CellsModel;
+}
+
+namespace indoubt::console::watch {
+
+class AssessedWindow : public QDialog {
+    Q_OBJECT
+  public:
+    AssessedWindow(const feed::Context& context, const QString& title, const report::CalendarDay& day,
+                   const summary::RiskSelection& selection, QWidget* parent);
+    ~AssessedWindow() override;
+
+  private:
+    QLayout* makeFoot();
+    void take(const base::Result<report::AssessedList>& list);
+    const summary::AssessedPayment* selected() const;
+    void showSelected();
+    void openSelected();
+
+    feed::Context m_context;
+    summary::RiskResult m_result;
+    std::stop_source m_stop;
+    std::vector<summary::AssessedPayment> m_payments;
+    widgets::CellsModel* m_rows = nullptr;
+    widgets::DataTable* m_table = nullptr;
+    widgets::TextLabel* m_status = nullptr;
+    QPushButton* m_open = nullptr;
+};
+
+}  // namespace indoubt::console::watch
