@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "alerts/rules/severity.h"
 #include "events/notes.h"
 
 namespace indoubt::channels {
@@ -12,6 +13,9 @@ struct Message {
     events::Alert alert;
     std::string cluster;  // the cluster's name
     bool test = false;    // a test of the channel
+    rules::Severity severity = rules::Severity::warning;
+    std::string cause = "rule";  // the kind of cause: "node-down", "node-unreachable", "damage" or "rule"
+    std::string node = {};       // the node that a built-in alert is about
 };
 
 std::string title(const Message& message);  // one line, such as "Indoubt: many refusals"
