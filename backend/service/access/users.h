@@ -19,9 +19,9 @@
 
 namespace indoubt::operators {
 
-// One of them, or several together. Everybody may look.
+// One of them, or several together. Everybody may look, and `act` includes the last three.
 struct Right {
-    enum : unsigned { look = 0, act = 1, approve = 2, administer = 4 };
+    enum : unsigned { look = 0, act = 1, approve = 2, administer = 4, resolve = 8, submit = 16, accounts = 32 };
 };
 bool has(const view::Person& person, unsigned any_of);
 Text words_of(unsigned rights);                     // "act or approve"

@@ -293,6 +293,9 @@ constexpr void visit_fields(V& v, In<V, Person>& x) {
     v.flag(2, "act", x.act);
     v.flag(3, "approve", x.approve);
     v.flag(4, "administer", x.administer);
+    v.flag(5, "resolve", x.resolve);
+    v.flag(6, "submit", x.submit);
+    v.flag(7, "accounts", x.accounts);
 }
 
 template <class V>
