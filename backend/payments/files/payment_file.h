@@ -49,6 +49,17 @@ struct Batch {  // one PmtInf; a CSV file is one batch
 
 enum class Format : std::uint8_t { pain001, csv };
 
+// The beginning of a table, from which the user maps its columns.
+struct TableSample {
+    struct Row {
+        std::size_t line = 0;
+        std::vector<std::string> cells;
+    };
+    std::vector<Row> rows;                   // without empty rows
+    std::optional<std::size_t> header_line;  // 0: there is no header; nothing: unknown
+    std::vector<std::string> fields;         // what each column was read as, if the header could be read
+};
+
 struct PaymentFile {
     Format format = Format::csv;
     std::string name;        // file name without its directory
@@ -60,6 +71,16 @@ struct PaymentFile {
     std::vector<Batch> batches;
     std::vector<PaymentOrder> orders;
     std::vector<Text> remarks;  // what the reader decided or left out, for whoever pays to see: "not used: the column \"Department\""
+    TableSample sample = {};
+    std::string sheet = {};                // of a workbook: the sheet that was read
+    std::vector<std::string> sheets = {};  // and the names of all its sheets
+};
+
+struct MappedColumn {
+    std::size_t position = 0;  // from 1; 0: the column is found by its name
+    std::string name;
+    std::string field;  // "amount", or "ignore"
+    friend bool operator==(const MappedColumn&, const MappedColumn&) = default;
 };
 
 // What whoever imports a file says of it, where the file leaves it open.
@@ -70,16 +91,24 @@ struct Readings {
     Dates dates = Dates::unsaid;
     Decimal decimal = Decimal::unsaid;
     std::string today = {};  // YYYY-MM-DD, of whoever imports: tells which two digits of a date are its year
+    std::vector<MappedColumn> columns = {};       // these override what the names in the header mean
+    std::optional<std::size_t> header_line = {};  // 0: there is no header
+    bool minor_units = false;                     // 1250 means 12.50 EUR
+    events::Currency currency = {};               // of rows that specify none
+    std::string sheet = {};                       // of a workbook, by name
+
+    bool maps_columns() const { return !columns.empty() || header_line.has_value(); }
 };
 
 std::string_view word(Readings::Dates order);  // "day-first"; empty: unsaid
 
 // What the file leaves open and no other row of it decides: who pays, or which of two readings is meant.
 struct Question {
-    enum class About : std::uint8_t { payer, dates, decimal } about = About::payer;
+    enum class About : std::uint8_t { payer, dates, decimal, sheet } about = About::payer;
     std::string column, written;  // "Datum", "03/04/2026"
     std::string first, second;    // as it reads with either answer: "2026-04-03", "2026-03-04"; with a point and with a comma
     Readings::Dates first_dates = Readings::Dates::unsaid, second_dates = Readings::Dates::unsaid;  // the answers, about dates
+    std::vector<std::string> sheets = {};  // the answers, about the sheet
 };
 
 // Why a file was refused, for its status report: an ISO 20022 reason code and what was known of the file by then.
@@ -87,6 +116,10 @@ struct FileRefusal {
     std::string code = "FF01";  // FF01 format, AM18 number of transactions, AM10 control sum, AM12 amount, DT01 date
     std::string message_id, version;
     std::optional<Question> question = {};  // with an answer to it in the readings the file can be read
+    bool needs_mapping = false;             // the columns are unknown, or the mapping does not fit them
+    TableSample sample = {};
+    std::string sheet = {};  // as in PaymentFile
+    std::vector<std::string> sheets = {};
 };
 
 // `refusal` is filled when the result is an error. `name` only serves messages and references.
