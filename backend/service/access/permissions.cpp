@@ -83,6 +83,10 @@ Text audit_name(const Attempt& attempt) {
             return msg("pay");
         case Operation::set_rule:
             return msg("set rule");
+        case Operation::change_silence:
+            return msg("change silence");
+        case Operation::acknowledge_alert:
+            return msg("acknowledge alert");
         case Operation::test_channel:
             return msg("test alerts");
         case Operation::settle:

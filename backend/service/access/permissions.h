@@ -25,6 +25,8 @@ enum class Operation : std::uint8_t {
     clear_faults,
     set_rule,
     remove_rule,
+    change_silence,
+    acknowledge_alert,
     test_channel,
     settle,
     reconcile,

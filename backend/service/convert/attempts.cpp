@@ -47,6 +47,8 @@ OperationTable make_operation_table() {
     map_requests<v1::ClearFaultsRequest>(table, Operation::clear_faults);
     map_requests<v1::SetRuleRequest>(table, Operation::set_rule);
     map_requests<v1::RemoveRuleRequest>(table, Operation::remove_rule);
+    map_requests<v1::AddSilenceRequest, v1::RemoveSilenceRequest>(table, Operation::change_silence);
+    map_requests<v1::AcknowledgeAlertRequest>(table, Operation::acknowledge_alert);
     map_requests<v1::TestWayRequest>(table, Operation::test_channel);
     map_requests<v1::SettleRequest>(table, Operation::settle);
     map_requests<v1::GetStatementRequest, v1::ListDifferencesRequest>(table, Operation::read);

@@ -103,7 +103,7 @@ class StandbyTest : public QObject {
                 "Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked DecideReview OpenAccounts SetAccount DownloadBackup "
                 "ReadFeed AckFeed ListSubscriptions SetSubscription "
                 "GetRiskRules LoadRiskRules MarkPayment "
-                "RecordReconciliation ResolveDifferences "
+                "RecordReconciliation ResolveDifferences AddSilence RemoveSilence AcknowledgeAlert "
                 "Order ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople Settle")
                 .split(' ');
         GatewayPair pair;
