@@ -10,7 +10,7 @@ namespace indoubt::events {
 // Whoever adds a member to a struct adds it to fields.h, too, and to proto/indoubt/v1/event.proto.
 static_assert(whole<Amount> && whole<EventRef> && whole<ProtocolChoice> && whole<Enrolled> && whole<Leg> && whole<Party> &&
               whole<References>);
-static_assert(whole<Payment> && whole<QueuedRequest>);
+static_assert(whole<Payment> && whole<QueuedRequest> && whole<SourceRow>);
 static_assert(whole<Recurrence> && whole<LoanTerms>);
 static_assert(whole<RuleHit> && whole<Assessment>);
 static_assert(whole<InstanceVote> && whole<LogEntry> && whole<Agreement>);

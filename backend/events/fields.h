@@ -147,6 +147,13 @@ constexpr void visit_fields(V& v, In<V, Assessment>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, SourceRow>& x) {
+    v.number(1, "table", x.table);
+    v.number(2, "row", x.row);
+    v.number(3, "mapping", x.mapping);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.name(1, "idempotency_key", x.idempotency_key);
     v.part(2, "refs", x.refs);
@@ -167,6 +174,7 @@ constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.shared(17, "queued", x.queued);
     v.shared(18, "assessment", x.assessment);
     v.shared(19, "recurrence", x.recurrence);
+    v.part(20, "source_row", x.source_row);
 }
 
 template <class V>

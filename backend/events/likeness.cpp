@@ -99,6 +99,7 @@ Likeness likeness_of(const Payment& payment) {
     like.message_id = payment.refs.message_id;
     like.key = payment.idempotency_key;
     like.date = day_of(payment.execution_date);
+    like.source = payment.source_row;
     return like;
 }
 

@@ -25,6 +25,7 @@ struct Likeness {
     std::string end_to_end_id, instruction_id;  // "NOTPROVIDED" is none
     std::string reference, message_id, key;
     std::optional<Day> date;  // the execution date; nothing: none was named
+    SourceRow source = {};
 
     bool has_ids() const { return !end_to_end_id.empty() || !instruction_id.empty(); }
 };

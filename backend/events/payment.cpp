@@ -146,6 +146,8 @@ std::uint64_t hash_value(const Payment& payment) {
         hasher.add(static_cast<std::uint64_t>(series->loan.principal_minor)).add(series->loan.rate_ppm);
         hasher.add(static_cast<std::uint64_t>(series->loan.instalment_minor)).add(series->loan.interest_account);
     }
+    if (const SourceRow& source = payment.source_row; source != SourceRow{})
+        hasher.add("source_row").add(source.table).add(source.row).add(source.mapping);
     for (const Leg& leg : payment.elsewhere) hasher.add(leg.node.packed()).add(leg.name()).add(static_cast<std::uint64_t>(leg.signed_minor()));
     return hasher.add(payment.legs.size()).add(static_cast<std::uint64_t>(payment.due_at_ns)).add(payment.remark.english()).value();
 }

@@ -94,6 +94,15 @@ struct Recurrence {
     friend bool operator==(const Recurrence&, const Recurrence&) = default;
 };
 
+// The row of a CSV file or a sheet that a payment was read from. `table` and `row` do not depend on how the columns were mapped.
+struct SourceRow {
+    std::uint64_t table = 0;    // a digest of its text; 0: the payment has no such source
+    std::uint32_t row = 0;      // counted from the last payment, because a mapping decides where the first one is
+    std::uint32_t mapping = 0;  // a digest of the user's mapping; 0: there was none
+    bool is_remapped_by(const SourceRow& other) const { return table != 0 && table == other.table && mapping != other.mapping; }
+    friend bool operator==(const SourceRow&, const SourceRow&) = default;
+};
+
 struct Payment {
     std::string idempotency_key;  // never empty once accepted
     References refs;
@@ -113,6 +122,7 @@ struct Payment {
     std::shared_ptr<const QueuedRequest> queued = nullptr;  // set by the service, and not sent to participants
     std::shared_ptr<const Assessment> assessment = nullptr;  // likewise; null: no risk rules applied
     std::shared_ptr<const Recurrence> recurrence = nullptr;
+    SourceRow source_row = {};
     friend bool operator==(const Payment& a, const Payment& b);
 };
 using PaymentPtr = std::shared_ptr<const Payment>;

@@ -313,6 +313,7 @@ std::optional<Payment> payment_of(const PaymentOrder& order, const Mapping& mapp
     Payment payment;
     payment.idempotency_key = idempotency_key_of(order);
     payment.refs = order.refs;
+    payment.source_row = order.source_row;
     payment.debtor = order.debtor;
     payment.creditor = order.creditor;
     // Earlier payments are stored, and so compared, under the account's number.

@@ -38,6 +38,7 @@ struct PaymentOrder {
     Text remark;                 // what whoever sent it should know, though it can be paid
     Text withheld = {};          // why it is not to be paid, by the file itself: "Status is \"storniert\""; empty: it is
     std::string end_to_end_written, instruction_written;  // to the letter, if `refs` has them another way: "A  7" and "A 7"
+    events::SourceRow source_row = {};
 };
 
 struct Batch {  // one PmtInf; a CSV file is one batch

@@ -127,6 +127,7 @@ void DuplicateDetector::work(const std::shared_ptr<Import>& import) {
 
 void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
     LookedUp found = look_up(file);
+    const Earlier remapped = file.empty() ? Earlier() : look_up_remapped(file.front().like.source, found);
     std::erase_if(file, [&](const FileRow& row) {
         const auto unknown = found.unknown.find(payer_of(*row.payment));
         if (unknown != found.unknown.end()) row.progress(failed_with(unknown->second));
@@ -134,7 +135,7 @@ void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
     });
     for (const FileRow& row : file) import.rows.looked_up(row.like.money, payer_of(*row.payment));
     const std::vector<Likeness> likes = likes_of(file);
-    const auto judged = import.rows.judge_file(likes, std::move(found.earlier), m_host.today());
+    const auto judged = import.rows.judge_file(likes, std::move(found.earlier), m_host.today(), remapped);
     const auto replaced = perhaps_replaced(m_host.hub(), likes, judged, m_host.today());
     const view::View view = m_host.hub().snapshot();
     for (std::size_t i = 0; i < file.size(); ++i) {
@@ -279,6 +280,27 @@ DuplicateDetector::LookedUp DuplicateDetector::look_up(const std::vector<FileRow
     auto waiting = m_scheduled.like(m_host.hub(), likes_of(rows));
     std::move(waiting.begin(), waiting.end(), std::back_inserter(result.earlier));
     return result;
+}
+
+// Another mapping may have named another payer, so every participant is asked. One that cannot answer stops only the rows that it pays.
+DuplicateDetector::Earlier DuplicateDetector::look_up_remapped(const events::SourceRow& source, LookedUp& failures) {
+    if (source.table == 0) return {};
+    // The view is read before the logs, which have a scheduled payment that starts in between.
+    Earlier remapped = m_scheduled.remapped_by(m_host.hub(), source);
+    const events::ClusterShape shape =
+        m_host.hub().with_view([](const view::View& view) { return view.shape() ? *view.shape() : events::ClusterShape(); });
+    std::vector<Likeness> query(1);
+    query.front().source = source;
+    for (const auto& member : shape.members) {
+        if (!shape.participates(member.node) || failures.unknown.contains(member.node)) continue;
+        auto found = m_host.paid_like(member.node, query);
+        if (found) std::erase_if(*found, [&](const EarlierPayment& one) { return !one.like.source.is_remapped_by(source); });
+        if (const auto settled = found ? settle_undecided(member.node, *found) : base::Result<>(found.error()))
+            std::move(found->begin(), found->end(), std::back_inserter(remapped));
+        else
+            failures.unknown.emplace(member.node, settled.error());
+    }
+    return remapped;
 }
 
 // A payment that is prepared may still be paid or not. The coordinator's word counts before the branch has written it down; where a node

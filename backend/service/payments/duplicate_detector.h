@@ -71,6 +71,7 @@ class DuplicateDetector {
     bool pay_at_once(const std::shared_ptr<Import>& import, std::vector<FileRow>& rows);
     std::vector<FileRow> take_groups(const std::shared_ptr<Import>& import, std::vector<FileRow> rows, Earlier& news);
     LookedUp look_up(const std::vector<FileRow>& rows);
+    Earlier look_up_remapped(const events::SourceRow& source, LookedUp& failures);
     base::Result<> settle_undecided(base::NodeId payer, Earlier& found);
     void submit(const std::shared_ptr<Import>& import, FileRow row);
     void ended(Flight& flight, const Progress& progress);

@@ -76,16 +76,24 @@ Progress answer_of(const Judged& judged) {
     return progress;
 }
 
-std::vector<Judged> FileImport::judge_file(const std::vector<Likeness>& file, Earlier&& earlier, events::Day today) {
+std::vector<Judged> FileImport::judge_file(const std::vector<Likeness>& file, Earlier&& earlier, events::Day today,
+                                           const Earlier& remapped) {
     const auto verdicts = find_duplicates(file, earlier, today, m_repeated_files);
     m_whole_file = true;
     for (const EarlierPayment& one : earlier) is_news(one);
+    std::unordered_map<std::uint32_t, const EarlierPayment*> by_row;
+    for (const EarlierPayment& one : remapped) by_row.emplace(one.like.source.row, &one);
     std::vector<Judged> result(file.size());
     for (std::size_t i = 0; i < file.size(); ++i) {
         result[i].repeat = verdicts[i].repeat;
         result[i].why = verdicts[i].why;
         if (verdicts[i].repeat != DuplicateKind::none)
             result[i].earlier = std::make_shared<const EarlierPayment>(std::move(earlier[verdicts[i].earlier]));
+        const bool payable = result[i].repeat == DuplicateKind::none || result[i].repeat == DuplicateKind::tried_before;
+        if (const auto same = by_row.find(file[i].source.row);
+            payable && same != by_row.end() && same->second->like.source.is_remapped_by(file[i].source))
+            result[i] = {DuplicateKind::suspected, std::make_shared<const EarlierPayment>(*same->second),
+                         translatable("the same row of the same file, imported with another column mapping")};
         m_judged.insert_or_assign(file[i].key, result[i]);
     }
     return result;

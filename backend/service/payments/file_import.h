@@ -27,7 +27,9 @@ class FileImport {
     using Earlier = std::vector<events::EarlierPayment>;
 
     // The rows of the whole file, and every payment that they could repeat. Rows that come later, one by one, keep what is found now.
-    std::vector<Judged> judge_file(const std::vector<events::Likeness>& file, Earlier&& earlier, events::Day today);
+    // `remapped` was paid from the same file with another column mapping, and makes its rows suspected whatever they say now.
+    std::vector<Judged> judge_file(const std::vector<events::Likeness>& file, Earlier&& earlier, events::Day today,
+                                   const Earlier& remapped = {});
     // Earlier payments are looked up where the payer's account is. Of rows that nobody has looked up yet nothing is known.
     void looked_up(const std::string& money, base::NodeId payer) { m_looked_up[money].insert(payer); }
     bool knows(const std::string& money, base::NodeId payer) const;

@@ -5,8 +5,7 @@
 
 namespace indoubt::operators {
 
-std::vector<events::EarlierPayment> ScheduledLookalikes::like(const Hub& hub, std::span<const events::Likeness> rows) {
-    std::lock_guard lock(m_mutex);
+void ScheduledLookalikes::refresh(const Hub& hub) {
     const view::View now =
         hub.with_view([this](const view::View& view) { return view.scheduled_version() == m_version ? view::View() : view; });
     if (now.scheduled_version() != 0) {
@@ -25,6 +24,21 @@ std::vector<events::EarlierPayment> ScheduledLookalikes::like(const Hub& hub, st
             m_by_money[waits.like.money].push_back(std::move(waits));
         }
     }
+}
+
+std::vector<events::EarlierPayment> ScheduledLookalikes::remapped_by(const Hub& hub, const events::SourceRow& source) {
+    std::lock_guard lock(m_mutex);
+    refresh(hub);
+    std::vector<events::EarlierPayment> found;
+    for (const auto& [money, payments] : m_by_money)
+        for (const events::EarlierPayment& one : payments)
+            if (one.scheduled && one.like.source.is_remapped_by(source)) found.push_back(one);
+    return found;
+}
+
+std::vector<events::EarlierPayment> ScheduledLookalikes::like(const Hub& hub, std::span<const events::Likeness> rows) {
+    std::lock_guard lock(m_mutex);
+    refresh(hub);
     std::vector<events::EarlierPayment> found;
     std::unordered_set<std::string_view> asked;
     for (const events::Likeness& row : rows)

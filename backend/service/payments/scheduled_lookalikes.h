@@ -17,8 +17,12 @@ namespace indoubt::operators {
 class ScheduledLookalikes {
   public:
     std::vector<events::EarlierPayment> like(const Hub& hub, std::span<const events::Likeness> rows);  // also those that wait no more
+    // The waiting payments that were read from the same table with another column mapping.
+    std::vector<events::EarlierPayment> remapped_by(const Hub& hub, const events::SourceRow& source);
 
   private:
+    void refresh(const Hub& hub);
+
     std::mutex m_mutex;
     std::uint64_t m_version = 0;
     std::unordered_map<std::string, std::vector<events::EarlierPayment>> m_by_money;

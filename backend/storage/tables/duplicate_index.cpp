@@ -15,7 +15,7 @@
 namespace indoubt::storage {
 
 // payments_by_likeness: a line for each way in which a payment is looked for; the record is its PREPARED. `day` is the execution date, or
-// else the day of the payment; among equal ids always the day of the payment.
+// else the day of the payment; among equal ids always the day of the payment. In the list of a source table, `day` holds the mapping.
 const char* const repeat_tables =
     "CREATE TABLE payments_by_likeness(what BLOB NOT NULL, day INTEGER NOT NULL, lsn INTEGER NOT NULL, PRIMARY KEY(what, day, lsn)) "
     "WITHOUT ROWID;"
@@ -31,7 +31,7 @@ using events::RecordKind;
 constexpr std::int64_t spare_candidates = 16;
 constexpr std::int64_t window_most = 100'000;  // between two accounts, of one amount, within eleven days
 
-enum class IndexKind : char { money = 'm', ids_with_date = 'd', ids_without_date = 'u', key = 'k' };
+enum class IndexKind : char { money = 'm', ids_with_date = 'd', ids_without_date = 'u', key = 'k', table = 't' };
 
 // A name for a list, not a proof: what is found is compared with the payment itself.
 std::string name_of(IndexKind index_kind, std::string_view first, std::string_view second = {}, std::string_view third = {}) {
@@ -53,6 +53,10 @@ std::string name_of_key(const Likeness& like) {
     return name_of(IndexKind::key, row.empty() ? std::string_view(like.key) : row);
 }
 
+std::string name_of_table(const Likeness& like) { return name_of(IndexKind::table, std::to_string(like.source.table)); }
+
+bool asks_for_table(const Likeness& row) { return row.money.empty() && row.source.table != 0; }
+
 bool debits(const events::Record& record) {
     return record.payment && std::any_of(record.payment->legs.begin(), record.payment->legs.end(),
                                          [](const auto& leg) { return leg.kind == events::LegKind::debit; });
@@ -72,10 +76,12 @@ class Search {
     base::Result<std::vector<std::uint64_t>> run(Connection& connection) {
         const auto prepared = prepare_all(
             connection, {{&m_window, "SELECT lsn FROM payments_by_likeness WHERE what = ?1 AND day BETWEEN ?2 AND ?3 LIMIT ?4"},
+                         {&m_remapped, "SELECT lsn FROM payments_by_likeness WHERE what = ?1 AND day != ?2"},
                          {&m_newest, "SELECT lsn FROM payments_by_likeness WHERE what = ?1 ORDER BY day DESC, lsn DESC LIMIT ?2"}});
         if (!prepared.ok()) return prepared.error();
         std::unordered_map<std::string, std::int64_t> newest;
         for (const Likeness& row : m_rows) {
+            if (asks_for_table(row) && !remapped_by(row)) return connection.error(Operation::search);
             if (row.money.empty()) continue;
             const Day day = row.date.value_or(m_today);
             std::string name = name_of(IndexKind::money, row.money);
@@ -105,6 +111,12 @@ class Search {
         m_newest.bind(2, most);
         return take(m_newest);
     }
+    bool remapped_by(const Likeness& row) {
+        const std::string name = name_of_table(row);
+        m_remapped.bind(1, name);
+        m_remapped.bind(2, std::int64_t{static_cast<Day>(row.source.mapping)});
+        return take(m_remapped);
+    }
     bool take(Statement& select) {
         auto step = select.step();
         for (; step == Statement::Step::row; step = select.step()) m_found.push_back(static_cast<std::uint64_t>(select.number(0)));
@@ -114,7 +126,7 @@ class Search {
 
     const std::span<const Likeness> m_rows;
     const Day m_today;
-    Statement m_window, m_newest;
+    Statement m_window, m_remapped, m_newest;
     std::unordered_set<std::string> m_asked;
     std::vector<std::uint64_t> m_found;
 };
@@ -148,6 +160,7 @@ std::vector<RepeatIndex::Entry> RepeatIndex::entries_of(const events::Event& eve
     if (like.has_ids()) entries.push_back({name_of_ids(like.date ? IndexKind::ids_with_date : IndexKind::ids_without_date, like), paid});
     // By its ids and its date a row is found again; else by its key.
     if (!like.has_ids() || events::made_before_dates(like.key)) entries.push_back({name_of_key(like), paid});
+    if (like.source.table != 0) entries.push_back({name_of_table(like), static_cast<Day>(like.source.mapping)});
     return entries;
 }
 
@@ -246,6 +259,7 @@ base::Result<std::vector<events::EarlierPayment>> payments_like(Connection& conn
     if (!found.ok()) return found.error();
     std::unordered_set<std::string_view> money;
     for (const Likeness& row : rows) money.insert(row.money);
+    const auto table = std::ranges::find_if(rows, asks_for_table);
     std::vector<events::EarlierPayment> payments;
     RecordReader records(connection);
     StoredRecord record;
@@ -258,7 +272,8 @@ base::Result<std::vector<events::EarlierPayment>> payments_like(Connection& conn
             return base::data_loss(msg("record %1 of %2 is damaged", lsn, connection.path()));
         const events::Payment& payment = *event->record()->payment;
         Likeness like = events::likeness_of(payment);
-        if (money.contains(like.money)) payments.push_back({event->xid, std::move(like), payment.refs.file, day_paid(*event), decided});
+        if (money.contains(like.money) || (table != rows.end() && like.source.is_remapped_by(table->source)))
+            payments.push_back({event->xid, std::move(like), payment.refs.file, day_paid(*event), decided});
         return base::Ok{};
     };
     for (const std::uint64_t lsn : *found)

@@ -50,6 +50,7 @@ class RepeatIndex {
 };
 
 // Every payment that one of the rows could repeat, each once; and those that are prepared. `today` dates rows that name no day.
+// A row that has only a source asks for the payments that were read from its table with another mapping.
 base::Result<std::vector<events::EarlierPayment>> payments_like(Connection& connection, std::span<const events::Likeness> rows,
                                                                 events::Day today);
 
