@@ -6044,7 +6044,7 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>查看支付</translation>
     </message>
     <message>
-        <source>Resolve statement...</source>
+        <source>Resolve all in statement...</source>
         <translation>处理整份对账单...</translation>
     </message>
     <message>
@@ -9811,8 +9811,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>正在回测规则...</translation>
     </message>
     <message>
-        <source>shadow mode</source>
-        <translation>影子模式</translation>
+        <source>shadow rule, tested as if enforced</source>
+        <translation>影子规则，按已生效回测</translation>
     </message>
     <message>
         <source>%1 unknown</source>
@@ -9861,6 +9861,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>load the risk rules</source>
         <translation>加载风控规则</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Alerts without a label: %1. If some of them are fraud, precision and recall are higher.</source>
+        <translation>有 %1 条告警未标记。若其中有欺诈，精确率和召回率会更高。</translation>
     </message>
 </context>
 <context>
@@ -13698,6 +13706,65 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::watch::AssessedWindow</name>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>debtor → creditor</source>
+        <translation>付款方 → 收款方</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>score</source>
+        <translation>评分</translation>
+    </message>
+    <message>
+        <source>rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>Open review queue</source>
+        <translation>打开审核队列</translation>
+    </message>
+    <message>
+        <source>Show payment</source>
+        <translation>查看支付</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>The newest %1 of %2 payments</source>
+        <translation>共 %2 笔支付，显示最新的 %1 笔</translation>
+    </message>
+    <message>
+        <source>Payments: %1</source>
+        <translation>支付：%1</translation>
+    </message>
+    <message>
+        <source>Select a payment.</source>
+        <translation>请选择一笔支付。</translation>
+    </message>
+    <message>
+        <source>The risk rules held or rejected this payment.</source>
+        <translation>这笔支付曾被风控规则暂扣或拒绝。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::watch::CausesPane</name>
     <message>
         <source>Stuck</source>
@@ -14146,6 +14213,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>ongoing</source>
         <translation>持续中</translation>
+    </message>
+    <message>
+        <source>Differences: %1</source>
+        <translation>差异：%1</translation>
+    </message>
+    <message>
+        <source>Click a bar to list its payments.</source>
+        <translation>点击柱形可列出对应的支付。</translation>
     </message>
 </context>
 <context>

@@ -211,6 +211,7 @@ class Run:
         self.cluster.do(f"tx mark {released.xid} fraud --reason reported")
         released.risk_results.append("marked-fraud")
         times = self.compare(TODAY[:10], "UTC", in_depth=True)["review_time"]
+        expect("the headline", "rejected 2 and holds 1 for review" in " ".join(self.saved("today", "day.txt").split()), True)
         expect(f"the time of reviews: {times}", 0 < times["median_ns"] <= times["longest_ns"] < self.now_ns() - released.submitted_ns, True)
 
         self.restart_at("2027-11-14T12:01")
@@ -227,6 +228,13 @@ class Run:
         self.compare_latency(self.compare(TODAY[:10], "UTC")["latency"], f"at:{TODAY[:10]} state:committed")
         self.compare_risk_lists(TODAY[:10], day_rows(self.payments, datetime.date.fromisoformat(TODAY[:10]), ZoneInfo("UTC")))
         self.compare("2027-10-31", "Europe/Berlin")
+
+    def long_list(self):
+        self.load("risk", "rule any 100 amount>0\n")
+        self.cluster.run("traffic --rate 2000 --count 510")
+        self.submit(*self.accounts[:2], 1, "stopped")
+        listed = self.exact("report day --list any/rejected")
+        expect("a long list", (listed["matched"], len(listed["payments"]), listed["payments"][0]["reference"]), (511, 500, self.payments[-1].reference))
 
     def arguments(self):
         for text, day in ("Yesterday", "2028-01-31"), ("7 Nov", "2027-11-07"):
@@ -252,7 +260,7 @@ def main():
         run.restart_at(TODAY if arguments.protocol else TIMES[0])
         run.open_accounts()
         first_steps = [] if arguments.protocol else [run.clock_changes, run.stuck, run.settlement]
-        for step in *first_steps, run.risk, run.rebuild, run.arguments:
+        for step in *first_steps, run.risk, run.rebuild, run.long_list, run.arguments:
             print(step.__name__, flush=True)
             step()
 

@@ -132,6 +132,7 @@ void print_backtest(Context& context, const risk::Backtest& result) {
         table.row({one.rule.rule + (one.rule.shadow ? " (shadow)" : ""), std::to_string(one.rule.points), count_text(one.hits.payments),
                    count_text(one.hits.fraud), count_text(one.hits.good), count_text(one.needed_for), count_text(one.unknown)});
     table.print_section();
+    if (alerts.unlabelled() > 0) say("\nIf some of the unlabelled alerts are fraud, precision and recall are higher.\n");
 }
 
 void try_risk_rules(Context& context, const RiskOptions& options) {

@@ -127,6 +127,11 @@ std::vector<Text> day_headlines(const DayReport& report) {
     if (!report.complete_until.exact()) sentences.push_back(view::incomplete_text(report.complete_until, report.reader.zone));
     const auto count = [&](std::size_t row) { return count_text(summary::figure_of(report.section("outcomes").rows[row].volumes).count); };
     sentences.push_back(msg("Payments: %1 committed, %2 aborted, %3 in progress.", count(0), count(1), count(2)));
+    const std::uint64_t rejected = summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected}) +
+                                   summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected_in_review});
+    const std::uint64_t held = summary::count_selected(report.figures.risk, {{}, summary::RiskResult::in_review});
+    if (rejected + held > 0)
+        sentences.push_back(msg("In addition, risk control rejected %1 and holds %2 for review.", count_text(rejected), count_text(held)));
     if (!report.differences.rows.empty())
         sentences.push_back(msg("Open statement differences: %1.", count_text(report.differences.rows.size())));
     const CalendarDay before = report.day.week_before();

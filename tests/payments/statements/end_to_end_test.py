@@ -255,6 +255,25 @@ def statements_add_up_while_payments_run(daemon):
     equal(len(eventually(daemon.differences)), 1)
 
 
+def reported_differences(report):
+    return report["differences_complete"], {row["key"]: (row["payments"], row["amounts"]["EUR"]) for row in report["differences"]}
+
+
+def the_daily_report_has_the_open_differences_by_age(daemon):
+    def expect(rows):
+        eventually(lambda: equal(reported_differences(daemon.json("report", "day")), (True, rows)))
+
+    expect({})
+    daemon.post([line(1000, "E1"), line(-30, "E2")])
+    found = daemon.reconcile(document(statement([line(900, "E1"), line(500, "E3")])))["differences"]
+    expect({"under-1d": (3, "6.30")})
+    matches("differences,under-1d,EUR,3,6.30,", daemon.ctl("report", "day", "--csv"))
+    daemon.ctl("difference", "resolve", next(one["id"] for one in found if one["end_to_end_id"] == "E3"), "--reason", "booked")
+    for number, key in (2, "1d-7d"), (8, "over-7d"):
+        daemon.start(number)
+        expect({key: (2, "1.30")})
+
+
 def differences_survive_a_failover(cluster):
     primary, standby = cluster.primary(), cluster.standby()
     (_, account), minor = next(iter(pay(primary.client, "one").legs.items()))
@@ -266,6 +285,7 @@ def differences_survive_a_failover(cluster):
     primary.kill()
     equal(cluster.primary(), standby)
     eventually(lambda: equal(cluster.retry("difference", "list").json, {"complete": False, "differences": found}))
+    eventually(lambda: equal(reported_differences(cluster.retry("report", "day").json), (False, {"under-1d": (600, "1803.00")})))
     eventually(lambda: matches('"resolved"|already closed', cluster.ctl("difference", "resolve", found[0]["id"], "--reason", "checked").text))
     primary.start()
     cluster.wait_until_healthy()
@@ -276,7 +296,8 @@ def main():
     protocols = [("2pc-pa",), ("2pc-pc",), ("3pc",), ("paxos-commit", "--faults", "1"), ("raft-2pc", "--faults", "1")]
     cases = {"files": [(exports_are_valid_and_each_day_continues_the_last,), (variants_read_the_same_or_name_the_cause,),
                        (days_and_pages_are_joined_from_several_files,)],
-             "differences": [(planted_differences_stay_until_they_are_resolved,), (later_statements_close_only_what_they_explain,)],
+             "differences": [(planted_differences_stay_until_they_are_resolved,), (later_statements_close_only_what_they_explain,),
+                             (the_daily_report_has_the_open_differences_by_age,)],
              "forced": [(a_branch_forced_against_the_decision_shows_up,)],
              "protocols": [(statements_add_up_while_payments_run, "--protocol", *protocol) for protocol in protocols], "hosts": []}
     parser = argument_parser(__doc__)

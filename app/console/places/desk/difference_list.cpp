@@ -59,7 +59,7 @@ DifferenceList::DifferenceList(const feed::Context& context, QWidget* parent)
     m_payment = addButton("differences.payment", tr("Show payment"), [this] {
         if (const auto* row = selected()) m_context.navigator->openPayment(QStringLiteral("desk"), base::Xid(row->difference.entry.xid));
     });
-    m_resolveAll = addButton("differences.resolveAll", tr("Resolve statement..."), [this] { confirm(true); });
+    m_resolveAll = addButton("differences.resolveAll", tr("Resolve all in statement..."), [this] { confirm(true); });
     m_resolve = addButton("differences.resolve", tr("Resolve..."), [this] { confirm(false); });
     m_rows = new widgets::CellsModel({{"day", tr("day"), 96},
                                       {"account", tr("account"), 210},

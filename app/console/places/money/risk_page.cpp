@@ -31,6 +31,7 @@ constexpr int csv_label_delay_days = 7;
 QString riskShare(std::optional<double> share) { return share ? QStringLiteral("%1 %").arg(100 * *share, 0, 'f', 1) : QStringLiteral("-"); }
 
 QString riskPrecision(const risk::Tally& tally) {
+    if (tally.payments > 0 && tally.unlabelled() == tally.payments) return RiskPage::tr("unknown");
     return (tally.unlabelled() > 0 ? QStringLiteral("≥ ") : QString()) + riskShare(tally.precision());
 }
 
@@ -215,7 +216,7 @@ void RiskPage::showResult(const base::Result<risk::Backtest>& result) {
     QList<widgets::CellRow> rows;
     for (const risk::RuleResult& one : shown.rules) {
         QStringList remarks;
-        if (one.rule.shadow) remarks << tr("shadow mode");
+        if (one.rule.shadow) remarks << tr("shadow rule, tested as if enforced");
         if (one.unknown > 0) remarks << tr("%1 unknown").arg(feed::countText(one.unknown));
         rows.push_back({{{.text = feed::qs(one.rule.rule), .tail = remarks.join(QStringLiteral(" · "))},
                          {QString::number(one.rule.points)},
@@ -236,7 +237,7 @@ void RiskPage::showFigures() {
     const std::uint64_t rejected = m_result->from_score(m_thresholds.reject).payments;
     QStringList byAmount;
     for (const auto& [currency, share] : m_result->recall_by_amount(alerts))
-        byAmount << riskShare(share) + u' ' + feed::qs(currency.code());
+        byAmount << QStringLiteral("%1 (%2)").arg(riskShare(share), feed::qs(currency.code()));
     m_alerts->setText(QString::number(m_result->per_day(alerts.payments), 'f', 1));
     m_precision->setText(riskPrecision(alerts));
     m_recall->setText(riskShare(m_result->recall(alerts)));
@@ -246,6 +247,9 @@ void RiskPage::showFigures() {
                           : tr("Payments: %1. Labelled as fraud: %2. To review: %3. Rejected: %4. Drag a threshold to compare.")
                                 .arg(feed::countText(all.payments), feed::countText(all.fraud), feed::countText(alerts.payments - rejected),
                                      feed::countText(rejected));
+    if (alerts.unlabelled() > 0)
+        summary += u'\n' + tr("Alerts without a label: %1. If some of them are fraud, precision and recall are higher.")
+                               .arg(feed::countText(alerts.unlabelled()));
     if (!m_result->incomplete.empty()) summary += u' ' + tr("The history is incomplete: %1.").arg(feed::localized(m_result->incomplete));
     m_summary->setText(summary);
 }

@@ -4,6 +4,8 @@
 #include <QFile>
 #include <QTemporaryDir>
 
+#include "client/api/risk_calls.h"
+#include "client/report/day.h"
 #include "console/support/story_support.h"
 #include "places/watch/day_page.h"
 #include "places/watch/payments_model.h"
@@ -68,6 +70,28 @@ class WatchDayTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(outcomes->isVisible(), 30000);
         QCOMPARE(outcomes->bars().at(0).text, QStringLiteral("0"));
         QVERIFY(!outcomes->bars().at(0).opens);
+    }
+
+    void a_risk_bar_lists_payments_that_never_started() {
+        if (QTime::currentTime() > QTime(23, 57)) QSKIP("The payments could fall on two days.");
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().risk().load("rule large 60 amount>=10\nrule huge 60 amount>=20\n", {"chen", "test"}, std::nullopt).ok());
+        for (const auto& [reference, minor] : {std::pair{"REJECTED", 2000}, {"HELD", 1000}})
+            QVERIFY(console.client().submit(tests::story_payment(reference, minor), std::nullopt, client::Wait::none).ok());
+        const auto reported = [&] {
+            const auto day =
+                report::read_day(console.client(), "today", {QDateTime::currentMSecsSinceEpoch() * 1'000'000, view::local_zone});
+            return day && day->section("risk").rows.size() == 2;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(reported(), 30000);
+        Chart* risk = openChart(console, "day.risk");
+        QVERIFY(risk);
+        QCOMPARE(risk->bars().size(), 2);
+        QTest::keyClick(risk, Qt::Key_Return);
+        QTRY_COMPARE_WITH_TIMEOUT(console.rows("assessedTable").size(), 1, 30000);
+        const QString row = console.rows("assessedTable").first();
+        QVERIFY2(row.contains("REJECTED") && row.contains("large +60, huge +60"), qPrintable(row));
     }
 };
 
