@@ -72,7 +72,7 @@ int main(int argc, char** argv) {
     app.add_flag("--cooperative", cooperative, "Enable cooperative termination: in-doubt branches query each other");
     app.add_option("--listen", options.listen, "The address for clients: unix, unix:PATH or a loopback HOST:PORT (port 0 picks a free "
                                                "port)")->capture_default_str();
-    app.add_option("--metrics", options.metrics, "Serve Prometheus metrics, protected by the token, on a loopback HOST:PORT (port 0 "
+    app.add_option("--metrics", options.metrics, "Serve Prometheus metrics, protected by a user's token, on a loopback HOST:PORT (port 0 "
                                                  "picks a free port; default: off)")->type_name("HOST:PORT");
     app.add_option("--trace", trace, "The trace level: off, sampled or all")->capture_default_str();
     auto* environment = app.add_option("--environment", options.environment, "The environment: sandbox, drill, test or production")->capture_default_str();

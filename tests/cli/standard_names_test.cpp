@@ -91,7 +91,13 @@ class StandardNamesTest : public QObject {
         QCOMPARE(daemon.ctl(spelled("user/person rotate-token/token Ben --token-file") << new_token).code, 0);
         QCOMPARE(daemon.ctl(spelled("user/person approval-threshold/second 100EUR")).code, 0);
         const Answer users = daemon.json(QStringList{"--token-file", new_token} + spelled("user/person list"));
-        QCOMPARE(users.json()["you"].toObject(), (QJsonObject{{"name", "Ben"}, {"act", false}, {"approve", true}, {"administer", false}}));
+        QCOMPARE(users.json()["you"].toObject(), (QJsonObject{{"name", "Ben"},
+                                                              {"act", false},
+                                                              {"approve", true},
+                                                              {"administer", false},
+                                                              {"resolve", false},
+                                                              {"submit", false},
+                                                              {"accounts", false}}));
         QCOMPARE(first_of(users, "second_above")["amount_minor"].toInt(), 10000);
         for (const QString& command : QStringList{"approve", "decline"}) {
             const Answer answer = daemon.ctl(spelled("tx " + command + " NO-SUCH-PAYMENT --reason r --requested-at/--asked-at 1"));

@@ -22,7 +22,8 @@ struct PersonOptions {
 };
 
 constexpr std::pair<const char*, bool view::Person::*> permission_flags[] = {
-    {"act", &view::Person::act}, {"approve", &view::Person::approve}, {"administer", &view::Person::administer}};
+    {"act", &view::Person::act},           {"resolve", &view::Person::resolve}, {"submit", &view::Person::submit},
+    {"accounts", &view::Person::accounts}, {"approve", &view::Person::approve}, {"administer", &view::Person::administer}};
 
 std::string permissions_of(const view::Person& person) {
     std::string words;
@@ -32,7 +33,8 @@ std::string permissions_of(const view::Person& person) {
 }
 
 Json person_json(const view::Person& person) {
-    return {{"name", person.name}, {"act", person.act}, {"approve", person.approve}, {"administer", person.administer}};
+    return {{"name", person.name},       {"act", person.act},       {"approve", person.approve},  {"administer", person.administer},
+            {"resolve", person.resolve}, {"submit", person.submit}, {"accounts", person.accounts}};
 }
 
 void list_users(Context& context, client::OperatorClient& client) {
@@ -67,8 +69,9 @@ base::Result<view::Person> person_of(const PersonOptions& options) {
         if (known != std::end(permission_flags))
             person.*known->second = true;
         else if (right != "look")
-            return base::invalid_argument("--permissions takes a comma-separated list of act, approve and administer, not \"" + right +
-                                          "\"");
+            return base::invalid_argument(
+                "--permissions takes a comma-separated list of resolve, submit, accounts, act, approve and administer, not \"" + right +
+                "\"");
     }
     return person;
 }
@@ -81,6 +84,18 @@ base::Result<> can_be_written(const std::filesystem::path& file) {
     const auto directory = file.has_parent_path() ? file.parent_path() : std::filesystem::path(".");
     if (!std::filesystem::is_directory(directory, code)) return base::invalid_argument("no such directory: " + directory.string());
     return base::Ok{};
+}
+
+// An earlier version of the daemon ignores the permissions that it does not know.
+base::Result<> check_granted(client::OperatorClient& client, const view::Person& wanted) {
+    const auto has_narrow = [](const view::Person& user) { return user.resolve || user.submit || user.accounts; };
+    if (wanted.act || !has_narrow(wanted)) return base::Ok{};
+    const auto users = client.people();
+    if (!users || std::ranges::any_of(users->people, has_narrow)) return base::Ok{};
+    if (const auto info = client.info(); !info || !info->hosts.empty()) return base::Ok{};  // A standby gateway's list may be behind.
+    return base::failed_precondition(
+        "the user was saved without resolve, submit and accounts, because this daemon does not support them; upgrade it, then run "
+        "`indoubtctl user set`");
 }
 
 void change_person(Context& context, client::OperatorClient& client, const PersonOptions& options, PeopleChange what) {
@@ -97,6 +112,7 @@ void change_person(Context& context, client::OperatorClient& client, const Perso
             return context.fail(
                 {written.error().code,
                  written.error().message + ". The token was not saved; create another with `indoubtctl user rotate-token`"});
+    if (!context.take(check_granted(client, *person))) return;
     if (context.json)
         return context.print({{"person", person_json(*person)}, {"token_file", makes_token ? Json(options.token_file) : Json()}});
     if (what == PeopleChange::set) return say("Permissions of {}: {}.\n", options.name, permissions_of(*person));
@@ -134,7 +150,7 @@ void approval_threshold(Context& context, const PersonOptions& options) {
         say("Forced outcomes in {} no longer require approval.\n", currency->code());
     else
         say("Forced outcomes above {} now require four-eyes approval. This applies only to {}: in a currency without a threshold, a user "
-            "with the act permission can force any amount.\n",
+            "with the resolve or act permission can force any amount.\n",
             base::text(above, true), currency->code());
 }
 
@@ -147,7 +163,9 @@ void add_person_commands(CLI::App& app, Context& context) {
         auto* one = person->add_subcommand(name, help);
         one->add_option("name", options->name, "the user's name, as shown in the audit log")->required()->type_name("NAME");
         if (what == PeopleChange::add || what == PeopleChange::set)
-            one->add_option("--permissions", options->may, "comma-separated list of act, approve and administer; look means read-only")
+            one->add_option("--permissions", options->may,
+                            "comma-separated list of resolve, submit, accounts, act (which includes those three), approve and administer; "
+                            "look means read-only")
                 ->delimiter(',')
                 ->type_name("LIST")
                 ->required(what == PeopleChange::set);  // left out, it would take every right away

@@ -86,7 +86,7 @@ base::Xid DaemonLink::xid(const recovery::Transaction& transaction) const {
 
 base::Result<> DaemonLink::authorise(const recovery::Transaction& transaction, client::Action action) const {
     if (!m_client && m_error) return *m_error;
-    if (!m_users || m_users->owner || m_users->you.act) return base::Ok{};
+    if (!m_users || m_users->owner || view::allows(m_users->you, &view::Person::resolve)) return base::Ok{};
     // The daemon words the rejection and adds it to its audit log. Without a reason, it cannot accept the request.
     const auto reply = m_client->order({xid(transaction), action, {}, m_context.actor, {}, {}, Context::new_key()});
     return reply ? base::Result<>(base::Ok{}) : base::Result<>(reply.error());

@@ -38,9 +38,9 @@ base::Result<Place> place_of(const std::string& listen) {
     return place;
 }
 
-bool is_token(const std::string& header, const std::string& token) {
+bool is_token(const std::string& header, const MetricsServer::TokenCheck& accepts) {
     const std::string_view given = header;
-    return given.starts_with(security::token_scheme) && security::same_token(given.substr(security::token_scheme.size()), token);
+    return given.starts_with(security::token_scheme) && accepts(given.substr(security::token_scheme.size()));
 }
 
 }  // namespace
@@ -53,7 +53,7 @@ struct MetricsServer::Parts {
 
 MetricsServer::MetricsServer() : m_parts(std::make_unique<Parts>()) {}
 
-base::Result<std::unique_ptr<MetricsServer>> MetricsServer::start(const std::string& listen, std::string token,
+base::Result<std::unique_ptr<MetricsServer>> MetricsServer::start(const std::string& listen, TokenCheck accepts,
                                                                   std::function<std::string()> render) {
     const auto place = place_of(listen);
     if (!place) return place.error();
@@ -69,11 +69,11 @@ base::Result<std::unique_ptr<MetricsServer>> MetricsServer::start(const std::str
     server.set_keep_alive_max_count(1);  // an idle connection would delay a stop
     server.set_keep_alive_timeout(1);    // seconds to wait for the request
     server.set_payload_max_length(0);
-    server.set_pre_routing_handler([token = std::move(token)](const httplib::Request& request, httplib::Response& response) {
-        if (is_token(request.get_header_value("Authorization"), token)) return httplib::Server::HandlerResponse::Unhandled;
+    server.set_pre_routing_handler([accepts = std::move(accepts)](const httplib::Request& request, httplib::Response& response) {
+        if (is_token(request.get_header_value("Authorization"), accepts)) return httplib::Server::HandlerResponse::Unhandled;
         response.status = 401;
         response.set_header("WWW-Authenticate", "Bearer");
-        response.set_content("authentication required: send the cluster's token in the header Authorization: Bearer TOKEN\n", "text/plain");
+        response.set_content("authentication required: send a user's token in the header Authorization: Bearer TOKEN\n", "text/plain");
         return httplib::Server::HandlerResponse::Handled;
     });
     server.Get("/metrics", [render = std::move(render)](const httplib::Request&, httplib::Response& response) {

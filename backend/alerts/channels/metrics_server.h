@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Prometheus endpoint. It serves GET /metrics on its own threads, on loopback only, and requires the cluster's token.
+// The Prometheus endpoint. It serves GET /metrics on its own threads, on loopback only, and requires a token.
 #pragma once
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 
 #include "base/result.h"
 
@@ -11,8 +12,10 @@ namespace indoubt::channels {
 
 class MetricsServer {
   public:
-    // `listen` is 127.0.0.1:PORT, localhost:PORT or [::1]:PORT. Port 0 chooses a free port. `render` is called on the server's threads.
-    static base::Result<std::unique_ptr<MetricsServer>> start(const std::string& listen, std::string token,
+    using TokenCheck = std::function<bool(std::string_view token)>;
+
+    // `listen` is 127.0.0.1:PORT, localhost:PORT or [::1]:PORT. Port 0 chooses a free port. Both functions run on the server's threads.
+    static base::Result<std::unique_ptr<MetricsServer>> start(const std::string& listen, TokenCheck accepts,
                                                               std::function<std::string()> render);
     ~MetricsServer();
     MetricsServer(const MetricsServer&) = delete;

@@ -119,6 +119,12 @@ Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& pla
                                           view::full_name(done.account), base::text({done.account.posted_minor, done.account.currency})));
     };
     if (!plan.to && plan.account.posted_minor != 0) return unnamed();
+    // Without this check, the rejected transfer would leave the account in the closing state.
+    if (const auto users = client.people();
+        users && plan.account.posted_minor != 0 && users->you.accounts && !view::allows(users->you, &view::Person::submit))
+        return base::Error{
+            base::ErrorCode::permission_denied,
+            msg("permission denied: transferring the remaining balance requires the submit permission; the account is unchanged")};
     const auto set = [&](AccountState state) {
         order.account = plan.account.account;
         order.node = plan.account.node;

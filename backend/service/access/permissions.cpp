@@ -34,6 +34,12 @@ unsigned right_for(const Attempt& attempt) {
     switch (attempt.operation) {
         case Operation::read:
             return Right::look;
+        case Operation::pay:
+        case Operation::withdraw_scheduled:
+            return Right::submit;
+        case Operation::open_accounts:
+        case Operation::set_account:
+            return Right::accounts;
         case Operation::decide_review:
             return Right::approve;
         case Operation::unknown:
@@ -47,8 +53,9 @@ unsigned right_for(const Attempt& attempt) {
         case Operation::payment_action:
             if (attempt.action == events::OrderKind::unmask) return Right::look;  // it only records that the user saw the full data
             if (attempt.action == events::OrderKind::approve_request) return Right::approve;
-            // Users who may act but not approve can only withdraw their own request (service/actions/approvals.h).
-            return attempt.action == events::OrderKind::decline_request ? Right::act | Right::approve : unsigned{Right::act};
+            if (attempt.action == events::OrderKind::note && attempt.pays_file) return Right::submit;
+            // Users who may resolve but not approve can only withdraw their own request (service/actions/approvals.h).
+            return attempt.action == events::OrderKind::decline_request ? Right::resolve | Right::approve : unsigned{Right::resolve};
         default:
             return Right::act;
     }
@@ -56,13 +63,19 @@ unsigned right_for(const Attempt& attempt) {
 
 Result<> authorise(const Users& users, const Caller& caller, const Attempt& attempt) {
     const unsigned right = right_for(attempt);
-    if (has(caller.person, right)) return base::Ok{};
+    if (has(caller.person, right) && (!attempt.loan || has(caller.person, Right::accounts))) return base::Ok{};
     const std::string& name = caller.person.name;
-    const Text others = users.who_may(right), rights = words_of(right);
-    return base::Error{
-        base::ErrorCode::permission_denied,
-        others.empty() ? msg("permission denied: %2 does not have the %1 permission; ask the cluster owner", rights, name)
-                       : msg("permission denied: %2 does not have the %1 permission; ask %3 or the cluster owner", rights, name, others)};
+    const unsigned narrow = right & (Right::resolve | Right::submit | Right::accounts);
+    const Text rights = words_of(narrow == 0 ? right : (right & ~narrow) | Right::act);
+    const Text others = users.who_may(attempt.loan ? unsigned{Right::act} : right);
+    Text why = others.empty()
+                   ? msg("permission denied: %2 does not have the %1 permission; ask the cluster owner", rights, name)
+                   : msg("permission denied: %2 does not have the %1 permission; ask %3 or the cluster owner", rights, name, others);
+    if (attempt.loan)
+        why = msg("%1. For a loan, the submit and accounts permissions together are also sufficient", why);
+    else if (narrow != 0)
+        why = msg("%1. The narrower %2 permission is also sufficient", why, words_of(narrow));
+    return base::Error{base::ErrorCode::permission_denied, std::move(why)};
 }
 
 Text audit_name(const Attempt& attempt) {

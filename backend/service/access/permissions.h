@@ -45,9 +45,11 @@ struct Attempt {
     Operation operation = Operation::unknown;
     std::string object = {};  // the account, scheduled payment, node, fault or rule that it names, or the name of an unknown request
     view::NodeAction node_action = {};  // control_node only
-    events::OrderKind action = {};      // payment_action only, like the following two
+    events::OrderKind action = {};      // payment_action only, like the following three
     base::Xid xid = {};
     std::string idempotency_key = {};
+    bool pays_file = false;
+    bool loan = false;  // it opens or cancels a loan, which also requires the permission to manage accounts
 };
 
 // A set of permissions, any one of which is sufficient.

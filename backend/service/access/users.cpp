@@ -13,28 +13,43 @@
 
 namespace indoubt::operators {
 
-static constexpr std::pair<unsigned, const char*> right_words[] = {
-    {Right::act, translatable("act")}, {Right::approve, translatable("approve")}, {Right::administer, translatable("administer")}};
+namespace {
+
+struct NamedRight {
+    unsigned right;
+    view::Permission flag;
+    const char* word;
+};
+
+constexpr NamedRight right_words[] = {
+    {Right::act, &view::Person::act, translatable("act")},
+    {Right::resolve, &view::Person::resolve, translatable("resolve")},
+    {Right::submit, &view::Person::submit, translatable("submit")},
+    {Right::accounts, &view::Person::accounts, translatable("accounts")},
+    {Right::approve, &view::Person::approve, translatable("approve")},
+    {Right::administer, &view::Person::administer, translatable("administer")},
+};
+
+}  // namespace
 
 bool same_person(std::string_view a, std::string_view b) { return base::spelled(a) == base::spelled(b); }
 
 bool has(const view::Person& person, unsigned any_of) {
-    const unsigned rights =
-        (person.act ? Right::act : 0u) | (person.approve ? Right::approve : 0u) | (person.administer ? Right::administer : 0u);
-    return any_of == Right::look || (rights & any_of) != 0;
+    const auto suffices = [&](const NamedRight& one) { return (any_of & one.right) != 0 && view::allows(person, one.flag); };
+    return any_of == Right::look || std::ranges::any_of(right_words, suffices);
 }
 
 Text words_of(unsigned rights) {
     Text words;
-    for (const auto& [right, word] : right_words)
+    for (const auto& [right, flag, word] : right_words)
         if ((rights & right) != 0) words = words.empty() ? base::term(word) : msg("%1 or %2", words, base::term(word));
     return words.empty() ? msg("look") : words;
 }
 
 Text permissions_text(const view::Person& person) {
     std::vector<Text> words;
-    for (const auto& [right, word] : right_words)
-        if (has(person, right)) words.push_back(base::term(word));
+    for (const auto& [right, flag, word] : right_words)
+        if (person.*flag) words.push_back(base::term(word));
     return words.empty() ? msg("look only") : base::join(words);
 }
 
@@ -105,7 +120,11 @@ base::Result<Users::State> Users::changed(State state, const view::UserChange& o
     if (known == state.people.end()) return base::not_found(msg("user %1 does not exist; `indoubtctl user list` shows all users", name));
     if (order.change == Change::remove) state.people.erase(known);
     if (order.change == Change::token) known->token_hash = security::hash_of_token(token);
-    if (order.change == Change::set) known->person = {known->person.name, order.person.act, order.person.approve, order.person.administer};
+    if (order.change == Change::set) {
+        std::string stored_name = std::move(known->person.name);
+        known->person = order.person;
+        known->person.name = std::move(stored_name);
+    }
     return state;
 }
 

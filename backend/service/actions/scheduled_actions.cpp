@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "events/references.h"
 #include "events/series.h"
+#include "service/access/permissions.h"
 #include "service/host/barrier.h"
 
 namespace indoubt::operators {
@@ -98,13 +99,17 @@ Result<> check_reviewer(const Users& users, const Caller& caller, const std::str
 
 }  // namespace
 
-Result<DecidedPayment> withdraw_scheduled(Host& host, const Requester& by, const std::string& name) {
+Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, const Caller& caller, const Requester& by,
+                                          const std::string& name) {
     if (by.actor.empty()) return actor_missing();
     if (by.reason.empty()) return base::invalid_argument(msg("reason: required to cancel a scheduled payment"));
     const auto note = note_of(by, msg("withdraw parked"));
     if (!note) return note.error();
     const auto row = find_unpaid(host, name);
     if (!row) return row.error();
+    if (const auto& series = row->payment()->recurrence; series && series->is_loan())
+        if (auto allowed = authorise(users, caller, {.operation = Operation::withdraw_scheduled, .loan = true}); !allowed)
+            return allowed.error();
     const view::View payments = host.hub().snapshot();
     if (const auto begun = begun_as(payments, row->key())) {
         if (begun->state == view::PaymentState::committing || begun->state == view::PaymentState::committed)

@@ -14,7 +14,8 @@ struct DecidedPayment {
 };
 
 // `name` is the payment's idempotency key or one of its references.
-Result<DecidedPayment> withdraw_scheduled(Host& host, const Requester& by, const std::string& name);
+Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, const Caller& caller, const Requester& by,
+                                          const std::string& name);
 Result<DecidedPayment> decide_review(Host& host, const Users& users, const Caller& caller, const Requester& by, const std::string& name,
                                      bool release);
 

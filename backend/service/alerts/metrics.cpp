@@ -5,6 +5,8 @@
 
 #include "events/notes.h"
 #include "outbox/subscription_text.h"
+#include "service/alerts/disk_use.h"
+#include "service/alerts/open_payments.h"
 
 namespace indoubt::operators {
 namespace {
@@ -39,9 +41,9 @@ class Page {
         m_text += m_name + std::string(part) + (labels.empty() ? "" : "{" + labels + "}") + " " + value + "\n";
     }
     void value(const std::string& labels, std::uint64_t count, std::string_view part = {}) { value(labels, std::to_string(count), part); }
-    void gauge(std::string_view name, std::string_view help, std::uint64_t count) {
+    void gauge(std::string_view name, std::string_view help, std::optional<std::uint64_t> count) {
         metric(name, "gauge", help);
-        value({}, count);
+        value({}, count ? std::to_string(*count) : "NaN");
     }
     std::string take() { return std::move(m_text); }
 
@@ -70,6 +72,29 @@ void tell_payments(Page& page, const rules::Totals& totals) {
     page.value({}, up_to, "_count");
 }
 
+// A sum of holds is not negative, but can exceed 64 bits.
+std::string wide_digits(base::WideSum sum) { return (sum < 10 ? "" : wide_digits(sum / 10)) + static_cast<char>('0' + sum % 10); }
+
+void add_open_payment_metrics(Page& page, const OpenPaymentFigures& open) {
+    page.metric("indoubt_oldest_open_payment_age_seconds", "gauge",
+                "Age of the oldest unfinished payment, or 0. While a node is down or unreachable, a lower bound or NaN.");
+    page.value({}, open.oldest_age_ns ? seconds_text(*open.oldest_age_ns / 1'000'000) : "NaN");
+    page.metric("indoubt_money_on_hold_minor_units", "gauge",
+                "Money that unfinished payments have on hold, in minor units such as cents. NaN if the node is down or unreachable.");
+    for (const auto& [key, minor] : open.on_hold_minor)
+        page.value(label("node", key.first.name()) + "," + label("currency", key.second.code()), minor ? wide_digits(*minor) : "NaN");
+}
+
+void add_disk_metrics(Page& page, const Host& host) {
+    const std::filesystem::path directory = host.facts().data_directory;
+    // A gateway has a folder in the data directory of its host, whose nodes fill the same disk.
+    const bool nested = !host.hosts().empty() && directory.filename() == "gateway";
+    const DiskUse disk = measure_disk_use(nested ? directory.parent_path() : directory);
+    page.gauge("indoubt_data_directory_bytes", "Disk space that this daemon's data directory uses.", disk.directory_bytes);
+    page.gauge("indoubt_disk_available_bytes", "Space that is available on the file system of the data directory.", disk.available_bytes);
+    page.gauge("indoubt_disk_size_bytes", "Size of the file system of the data directory.", disk.size_bytes);
+}
+
 void add_subscription_metrics(Page& page, const std::vector<outbox::Subscription>& list) {
     if (list.empty()) return;
     page.metric("indoubt_subscription_lag_seconds", "gauge", "Age of the oldest unacknowledged event. NaN if it is unknown.");
@@ -89,11 +114,14 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     Hub& hub = host.hub();
     hub.catch_up();
     const std::int64_t now = hub.watermark();
+    const auto nodes = host.nodes();
+    OpenPaymentFigures open;
     view::Counters counters;
     std::vector<view::NodeRow> rows;
     std::vector<std::string> alerts;
     hub.with_view([&](const view::View& view) {
         counters = view.counters(now);
+        open = measure_open_payments(view, nodes, now);
         rows = view.nodes();
         for (const auto& row : view.alerts()) alerts.push_back(events::alert_of(*row.record->order)->rule);
     });
@@ -104,8 +132,9 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     page.gauge("indoubt_payments_stuck", "Payments that have been in doubt for more than two seconds.", counters.stuck);
     page.gauge("indoubt_payments_blocked", "In-doubt payments whose outcome no reachable node knows.", counters.blocked);
     page.gauge("indoubt_payments_damaged", "Payments with a forced outcome that contradicts the decision.", counters.damage);
+    add_open_payment_metrics(page, open);
+    add_disk_metrics(page, host);
     page.metric("indoubt_node_up", "gauge", "Whether the node is up (1) or not (0).");
-    const auto nodes = host.nodes();
     for (const auto& node : nodes) page.value(label("node", node.node.name()), node.state == "up" ? 1U : 0U);
     if (!host.hosts().empty()) {
         page.metric("indoubt_node_unreachable", "gauge", "1 if this gateway cannot reach the node, which may still be running.");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/convert/attempts.h"
 
+#include <algorithm>
 #include <unordered_map>
 
 #include "indoubt/v1/backup.pb.h"
@@ -66,6 +67,14 @@ OperationTable make_operation_table() {
     return table;
 }
 
+// Admission rejects a loan that comes from a queue.
+bool opens_loan(const google::protobuf::Message& request) {
+    const auto is_loan = [](const auto& item) { return item.payment().recurrence().loan().principal_minor() != 0; };
+    if (const auto* single = dynamic_cast<const v1::SubmitRequest*>(&request)) return is_loan(*single);
+    const auto* batch = dynamic_cast<const v1::PayRequest*>(&request);
+    return batch && std::any_of(batch->items().begin(), batch->items().end(), is_loan);
+}
+
 }  // namespace
 
 Attempt attempt_of(const google::protobuf::Message& request) {
@@ -77,10 +86,12 @@ Attempt attempt_of(const google::protobuf::Message& request) {
     if (found->first == v1::ReadFeedRequest::descriptor() && !static_cast<const v1::ReadFeedRequest&>(request).subscription().empty())
         return {Operation::use_subscription};
     switch (operation) {
+        case Operation::pay:
+            return {.operation = operation, .loan = opens_loan(request)};
         case Operation::payment_action: {
             const auto& order = static_cast<const v1::OrderRequest&>(request);
             const auto xid = from_message(order.xid());
-            return {operation, {}, {}, from_message(order.action()), xid ? *xid : Xid(), order.idempotency_key()};
+            return {operation, {}, {}, from_message(order.action()), xid ? *xid : Xid(), order.idempotency_key(), order.pays_file()};
         }
         case Operation::control_node: {
             const auto& control = static_cast<const v1::ControlNodeRequest&>(request);

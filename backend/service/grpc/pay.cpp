@@ -130,14 +130,14 @@ class SubmitCall : public grpc::ServerUnaryReactor {
 
 class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
   public:
-    PayStream(PaymentAdmission& payments, std::function<Admission()> admit)
+    PayStream(PaymentAdmission& payments, std::function<Admission(const v1::PayRequest&)> admit)
         : m_session(payments), m_admit(std::move(admit)), m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         read_next();
     }
     void OnReadDone(bool ok) override {
         if (!ok) return m_shared->half_closed();
-        Admission admitted = m_admit();
+        Admission admitted = m_admit(*m_request);
         if (!admitted.status.ok()) return m_shared->finish(admitted.status);
         m_caller = std::move(admitted.caller);
         for (const auto& item : m_request->compare()) take(item, &PaymentAdmission::Session::preview);
@@ -265,7 +265,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
     }
 
     PaymentAdmission::Session m_session;
-    const std::function<Admission()> m_admit;
+    const std::function<Admission(const v1::PayRequest&)> m_admit;
     Caller m_caller;  // of the message at hand
     std::shared_ptr<Shared> m_shared;
     std::vector<char> m_first_block = std::vector<char>(request_block_bytes);
@@ -275,7 +275,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
 
 }  // namespace
 
-grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAdmission& payments, std::function<Admission()> admit) {
+grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAdmission& payments, std::function<Admission(const v1::PayRequest&)> admit) {
     return new PayStream(payments, std::move(admit));
 }
 

@@ -13,7 +13,7 @@ namespace indoubt::operators {
 // and when it has fallen behind what is kept it gets a gap event and the state anew.
 grpc::ServerWriteReactor<v1::WatchReply>* make_watcher(Hub& hub, const v1::WatchRequest& request);
 // `admit` is asked again for each message: whoever loses the right to pay, loses it at once.
-grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAdmission& payments, std::function<Admission()> admit);
+grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAdmission& payments, std::function<Admission(const v1::PayRequest&)> admit);
 // The history around a time: point_in_time.h.
 class Keyframes;
 class LastFold;

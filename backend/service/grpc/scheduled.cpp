@@ -64,8 +64,9 @@ Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::List
     return Status::OK;
 }
 
-Result<> withdraw_scheduled(Host& host, const v1::WithdrawParkedRequest& request, v1::WithdrawParkedReply& reply) {
-    const auto withdrawn = withdraw_scheduled(host, requester_of(request), request.payment());
+Result<> withdraw_scheduled(Host& host, const Users& users, const Caller& caller, const v1::WithdrawParkedRequest& request,
+                            v1::WithdrawParkedReply& reply) {
+    const auto withdrawn = withdraw_scheduled(host, users, caller, requester_of(request), request.payment());
     if (!withdrawn) return withdrawn.error();
     tell(withdrawn->row, *reply.mutable_payment());
     cover(host, withdrawn->node, *reply.mutable_coverage());

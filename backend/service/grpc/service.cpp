@@ -19,6 +19,7 @@
 #include "service/history/keyframes.h"
 #include "service/history/last_fold.h"
 #include "service/history/payment_history.h"
+#include "net/security/token.h"
 #include "service/alerts/metrics.h"
 #include "service/actions/once.h"
 #include "service/grpc/queries.h"
@@ -87,7 +88,8 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     }
 
     Result<std::string> serve_metrics(const std::string& listen) {
-        auto server = channels::MetricsServer::start(listen, m_token, [this] { return metrics_text(m_host, m_rules ? m_rules->totals() : rules::Totals(), m_lag ? &*m_lag : nullptr); });
+        const auto accepts = [this](std::string_view token) { return security::same_token(token, m_token) || m_users.with_token(token).has_value(); };
+        auto server = channels::MetricsServer::start(listen, accepts, [this] { return metrics_text(m_host, m_rules ? m_rules->totals() : rules::Totals(), m_lag ? &*m_lag : nullptr); });
         if (!server) return server.error();
         m_metrics = std::move(server).value();
         return m_metrics->address();
@@ -127,8 +129,8 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         });
     }
     grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* Pay(CallbackServerContext* context) override {
-        const auto admit = [this, context] { return m_gate.admit(*context, v1::PayRequest::default_instance()); };
-        if (auto admitted = admit(); !admitted.status.ok()) return new Refused<grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>>(admitted.status);
+        const auto admit = [this, context](const v1::PayRequest& request) { return m_gate.admit(*context, request); };
+        if (auto admitted = admit(v1::PayRequest::default_instance()); !admitted.status.ok()) return new Refused<grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>>(admitted.status);
         return make_pay_stream(*m_admission, admit);
     }
     ServerUnaryReactor* Submit(CallbackServerContext* context, const v1::SubmitRequest* request, v1::SubmitReply* reply) override {
@@ -301,7 +303,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return once(m_orders, "order", context, request, reply, [this](Host& host, const auto& asked, auto& answer, const Caller& caller) { return order(host, m_actions, caller, asked, answer); });
     }
     ServerUnaryReactor* WithdrawParked(CallbackServerContext* context, const v1::WithdrawParkedRequest* request, v1::WithdrawParkedReply* reply) override {
-        return once(m_orders, "withdraw", context, request, reply, [](Host& host, const auto& asked, auto& answer) { return withdraw_scheduled(host, asked, answer); });
+        return once(m_orders, "withdraw", context, request, reply, [this](Host& host, const auto& asked, auto& answer, const Caller& caller) { return withdraw_scheduled(host, m_users, caller, asked, answer); });
     }
     ServerUnaryReactor* DecideReview(CallbackServerContext* context, const v1::DecideReviewRequest* request, v1::DecideReviewReply* reply) override {
         return once(m_orders, "review", context, request, reply, [this](Host& host, const auto& asked, auto& answer, const Caller& caller) { return decide_review(host, m_users, caller, asked, answer); });

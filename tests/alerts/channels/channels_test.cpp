@@ -316,11 +316,12 @@ class ChannelsTest : public QObject {
     }
 
     void metrics_need_the_token_and_stay_on_this_machine() {
+        const auto accepts = [](std::string_view token) { return token == "secret"; };
         for (const char* listen : {"0.0.0.0:0", "example.org:80", "127.0.0.1", "127.0.0.1:x", "127.0.0.1:70000", ":0"})
-            QVERIFY2(!channels::MetricsServer::start(listen, "secret", [] { return std::string(); }).ok(), listen);
-        const auto server = channels::MetricsServer::start("127.0.0.1:0", "secret", [] { return std::string("up 1\n"); });
+            QVERIFY2(!channels::MetricsServer::start(listen, accepts, [] { return std::string(); }).ok(), listen);
+        const auto server = channels::MetricsServer::start("127.0.0.1:0", accepts, [] { return std::string("up 1\n"); });
         QVERIFY2(server.ok(), server.ok() ? "" : server.error().message.c_str());
-        QVERIFY(!channels::MetricsServer::start((*server)->address(), "secret", [] { return std::string(); }).ok());  // the port is taken
+        QVERIFY(!channels::MetricsServer::start((*server)->address(), accepts, [] { return std::string(); }).ok());  // the port is taken
         httplib::Client client("http://" + (*server)->address());
         for (const char* header : {"", "Bearer", "Bearer ", "Bearer secre", "Bearer secrets", "Basic secret"}) {
             const auto refused = client.Get("/metrics", httplib::Headers{{"Authorization", header}});
