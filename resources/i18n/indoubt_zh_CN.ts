@@ -6613,6 +6613,18 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>审批</translation>
     </message>
     <message>
+        <source>resolve</source>
+        <translation>处置</translation>
+    </message>
+    <message>
+        <source>submit</source>
+        <translation>发起</translation>
+    </message>
+    <message>
+        <source>accounts</source>
+        <translation>账户</translation>
+    </message>
+    <message>
         <source>administer</source>
         <translation>管理</translation>
     </message>
@@ -6621,8 +6633,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>权限不足：需要%1权限，可由集群所有者授予</translation>
     </message>
     <message>
+        <source>Permission denied: the %1 or the act permission is required; the cluster owner can grant it</source>
+        <translation>权限不足：需要%1或操作权限，可由集群所有者授予</translation>
+    </message>
+    <message>
         <source>Permission denied: the %1 permission is required; %2 and the cluster owner have it</source>
         <translation>权限不足：需要%1权限，%2 和集群所有者拥有该权限</translation>
+    </message>
+    <message>
+        <source>Permission denied: the %1 or the act permission is required; %2 and the cluster owner have it</source>
+        <translation>权限不足：需要%1或操作权限，%2 和集群所有者拥有该权限</translation>
     </message>
     <message>
         <source>administrator</source>
@@ -12588,6 +12608,18 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>批准</translation>
     </message>
     <message>
+        <source>resolve</source>
+        <translation>处置</translation>
+    </message>
+    <message>
+        <source>submit</source>
+        <translation>发起</translation>
+    </message>
+    <message>
+        <source>accounts</source>
+        <translation>账户</translation>
+    </message>
+    <message>
         <source>administer</source>
         <translation>管理</translation>
     </message>
@@ -12636,8 +12668,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>全部</translation>
     </message>
     <message>
-        <source>Four-eyes approval is off: any user with the act permission can force an outcome of any amount.</source>
-        <translation>未启用双人审批：拥有操作权限的用户可对任意金额强制结果。</translation>
+        <source>Four-eyes approval is off: any user with the resolve or act permission can force an outcome of any amount.</source>
+        <translation>未启用双人审批：拥有处置或操作权限的用户可对任意金额强制结果。</translation>
     </message>
     <message>
         <source>Forced outcomes above %1 require four-eyes approval. Other currencies require none.</source>

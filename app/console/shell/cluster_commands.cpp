@@ -16,6 +16,8 @@ namespace indoubt::console::shell {
 using client::NodeAction;
 using feed::qs;
 
+static QString whyNotResolve(const feed::Context& context) { return feed::whyNotNow(context, &view::Person::resolve); }
+
 ClusterCommands::ClusterCommands(const feed::Context& context, QObject* parent) : QObject(parent), m_context(context), m_many(context) {
     connect(context.feed, &feed::Feed::arrived, this, &ClusterCommands::follow);
     connect(context.feed, &feed::Feed::secondPassed, this, &ClusterCommands::follow);
@@ -31,11 +33,11 @@ ClusterCommands::ClusterCommands(const feed::Context& context, QObject* parent) 
                                                      });
                          },
                          [this] { return past(); }});
-    commands->add(this, {QStringLiteral("cause.retry"), tr("Retry all stuck payments"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::retry); }, [this] { return past(); }});
-    commands->add(this, {QStringLiteral("cause.deliver"), tr("Deliver all pending decisions"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::deliver); }, [this] { return past(); }});
+    commands->add(this, {QStringLiteral("cause.retry"), tr("Retry all stuck payments"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::retry); }, [this] { return whyNotResolve(m_context); }});
+    commands->add(this, {QStringLiteral("cause.deliver"), tr("Deliver all pending decisions"), tr("does not force an outcome"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::deliver); }, [this] { return whyNotResolve(m_context); }});
     const auto selected = [this] {
         if (const QString several = desk::whyNotOne(m_context); !several.isEmpty()) return several;
-        return m_context.selection->xid().empty() ? tr("no payment is selected") : past();
+        return m_context.selection->xid().empty() ? tr("no payment is selected") : whyNotResolve(m_context);
     };
     commands->add(this, {QStringLiteral("payment.retry"), tr("Ask the coordinator about the selected payment"), {}, {}, theme::Glyph::Send,
                          [this] { order(m_context.selection->xid(), client::Action::retry, qs(feed::reason::asked_in_console)); }, selected});
@@ -128,7 +130,7 @@ void ClusterCommands::order(const base::Xid& xid, client::Action action, const Q
 void ClusterCommands::remedy(const QString& command, const QString& cause) {
     const bool asks = command == QLatin1String("cause.retry");
     if (!asks && command != QLatin1String("cause.deliver")) return m_context.navigator->run(command);
-    if (const QString why = past(); !why.isEmpty()) return m_context.navigator->say(tr("Not available: %1.").arg(why), true);
+    if (const QString why = whyNotResolve(m_context); !why.isEmpty()) return m_context.navigator->say(tr("Not available: %1.").arg(why), true);
     orderStuck(asks ? client::Action::retry : client::Action::deliver, cause);
 }
 

@@ -25,7 +25,7 @@ class ClusterCommands : public QObject {
     void remedy(const QString& command, const QString& cause);
     void orderStuck(client::Action action, const QString& ofCause = {});  // by its key; empty: of all
     void sayOrdered();
-    QString past() const;  // why nothing can be done now; empty: it can
+    QString past() const;  // why nodes and faults cannot be controlled now; empty: they can
     feed::Context m_context;
     std::vector<base::NodeId> m_nodes;
     bool m_hasHosts = false;

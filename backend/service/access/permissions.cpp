@@ -40,6 +40,8 @@ unsigned right_for(const Attempt& attempt) {
         case Operation::open_accounts:
         case Operation::set_account:
             return Right::accounts;
+        case Operation::acknowledge_alert:
+            return Right::resolve;
         case Operation::decide_review:
             return Right::approve;
         case Operation::unknown:

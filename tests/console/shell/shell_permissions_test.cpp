@@ -16,27 +16,29 @@ class ShellPermissionsTest : public QObject {
     struct Control {
         const char* place;
         const char* name;
+        view::Permission permission = &view::Person::act;
     };
     static constexpr Control controls[] = {
         {"watch", "step.node.restart.T"},
-        {"watch", "watch.pay"},
+        {"watch", "watch.pay", &view::Person::submit},
         {"desk", "deskStep.node.restart.T"},
-        {"desk", "note"},
-        {"money", "alone"},
+        {"desk", "note", &view::Person::resolve},
+        {"money", "alone", &view::Person::accounts},
         {"lab", "lab.restart"},
         {"lab", "recipe.2"},
         {"lab", "addFault"},
         {"lab", "healAll"},
         {"lab", "lab.traffic"},
-        {"lab", "lab.pay"},
+        {"lab", "lab.pay", &view::Person::submit},
         {"lab", "link.A to T"},
     };
 
     // Those that are not as they should be.
-    static QStringList wrong(tests::ConsoleUnderTest& console, bool may) {
+    static QStringList wrong(tests::ConsoleUnderTest& console, bool mayAct, view::Permission granted = nullptr) {
         QStringList all;
         console.context().navigator->run(QStringLiteral("open.lab.faults"));
-        for (const auto& [place, name] : controls) {
+        for (const auto& [place, name, permission] : controls) {
+            const bool may = mayAct || permission == granted;
             console.context().navigator->open(QLatin1String(place));
             QAbstractButton* button = nullptr;
             const auto asWanted = [&] {
@@ -94,6 +96,20 @@ class ShellPermissionsTest : public QObject {
         QCOMPARE(open.join(u'\n'), QString());
 
         disconnect(stays);
+        for (const view::Permission granted : {&view::Person::resolve, &view::Person::submit, &view::Person::accounts}) {
+            view::Users narrow = looker;
+            narrow.you.*granted = true;
+            const QObject scope;
+            connect(&session, &console::feed::Session::personChanged, &scope, [&] { session.setUsers(narrow); });
+            session.setUsers(narrow);
+            QCOMPARE(wrong(console, false, granted).join(u'\n'), QString());
+            const auto enabled = [&](const char* id) { return console.context().commands->find(QLatin1String(id))->whyNot().isEmpty(); };
+            QCOMPARE(enabled("cause.retry"), narrow.you.resolve);
+            QCOMPARE(enabled("payment.new"), narrow.you.submit);
+            QCOMPARE(enabled("payment.file"), narrow.you.submit);
+            QCOMPARE(enabled("money.open"), narrow.you.accounts);
+            QVERIFY(!enabled("fault.clear") && !enabled("rule.new"));
+        }
         session.setUsers(owner);
         QCOMPARE(wrong(console, true).join(u'\n'), QString());
     }

@@ -42,7 +42,7 @@ Session::Session(QObject* parent) : QObject(parent), m_person(sandboxPerson()), 
 QString Session::roleWord() const {
     if (!m_users.owner) {  // with a token of one's own, what that allows most
         const view::Person& you = m_users.you;
-        return you.administer ? tr("administrator") : you.approve ? tr("approver") : you.act ? tr("operator") : tr("read-only");
+        return you.administer ? tr("administrator") : you.approve ? tr("approver") : you.act || you.resolve || you.submit || you.accounts ? tr("operator") : tr("read-only");
     }
     switch (m_role) {
         case Role::Owner: return tr("owner");
@@ -97,11 +97,16 @@ void Session::setUsers(const view::Users& people) {
 }
 
 QString Session::whyNot(bool view::Person::*right) const {
-    if (m_users.you.*right) return {};
+    if (view::allows(m_users.you, right)) return {};
     QStringList names;
     for (const view::Person& person : m_users.people)
-        if (person.*right) names << QString::fromStdString(person.name);
-    const QString word = right == &view::Person::act ? tr("act") : right == &view::Person::approve ? tr("approve") : tr("administer");
+        if (view::allows(person, right)) names << QString::fromStdString(person.name);
+    const QString word = right == &view::Person::administer ? tr("administer") : right == &view::Person::approve ? tr("approve") : tr("act");
+    if (view::is_part_of_act(right)) {
+        const QString narrow = right == &view::Person::resolve ? tr("resolve") : right == &view::Person::submit ? tr("submit") : tr("accounts");
+        return names.isEmpty() ? tr("Permission denied: the %1 or the act permission is required; the cluster owner can grant it").arg(narrow)
+                               : tr("Permission denied: the %1 or the act permission is required; %2 and the cluster owner have it").arg(narrow, names.join(QStringLiteral(", ")));
+    }
     return names.isEmpty() ? tr("Permission denied: the %1 permission is required; the cluster owner can grant it").arg(word)
                            : tr("Permission denied: the %1 permission is required; %2 and the cluster owner have it").arg(word, names.join(QStringLiteral(", ")));
 }

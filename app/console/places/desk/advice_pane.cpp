@@ -285,7 +285,7 @@ void AdvicePane::refresh() {
     const QString untouchable = whyOff();  // by anybody
     const bool answering = m_request->isAncestorOf(window()->focusWidget());
     m_request->show(*transaction, untouchable);
-    const QString off = untouchable.isEmpty() ? m_context.session->whyNot(&view::Person::act) : untouchable;
+    const QString off = untouchable.isEmpty() ? m_context.session->whyNot(&view::Person::resolve) : untouchable;
     // What could have been said then is not what holds now: it is not told and not copied.
     const bool past = !m_context.feed->actable() || (m_context.feed->behind() && !m_context.feed->hosts().empty());
     m_customerHead->setText(past ? tr("MESSAGE AT THE TIME") : tr("CUSTOMER MESSAGE"));
@@ -293,7 +293,9 @@ void AdvicePane::refresh() {
     m_copyCustomer->setToolTip(past ? off : QString());
     m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : tr("updated %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
     const auto advice = advice::advise(view, *transaction);
-    const auto words = wordsOf(view, *transaction, advice, m_context.session->faultsAllowed());
+    auto words = wordsOf(view, *transaction, advice, m_context.session->faultsAllowed());
+    for (auto& action : words.actions)
+        if (action.act == Act::Restart && off.isEmpty() && action.whyNot.isEmpty()) action.whyNot = m_context.session->whyNot(&view::Person::act);
     const auto put = [](TextLabel* label, const QString& text) {
         if (label->text() != text) label->setText(text);  // a text that is being read or selected is not laid out anew
         label->setVisible(!text.isEmpty());
@@ -621,7 +623,7 @@ void AdvicePane::addCommands() {
             if (!transaction) return tr("no payment is selected");
             if (QString several = whyNotOne(m_context); !several.isEmpty()) return several;
             if (!transaction->open()) return tr("the payment has finished");
-            if (QString off = feed::whyNotNow(m_context); !off.isEmpty()) return off;
+            if (QString off = feed::whyNotNow(m_context, &view::Person::resolve); !off.isEmpty()) return off;
             return feed::insideSentence(whyNotForce(*transaction, advice::advise(view, *transaction).verdict));
         });
 }

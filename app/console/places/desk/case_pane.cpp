@@ -563,7 +563,7 @@ bool CasePane::answers() const {
     return m_context.feed->isLive() && m_context.executor->hasClient() && m_context.feed->connection().isEmpty();
 }
 
-QString CasePane::whyNotAct() const { return feed::whyNoOrder(m_context); }
+QString CasePane::whyNotAct() const { return feed::whyNoOrder(m_context, &view::Person::resolve); }
 
 // Each button is also a named command that acts on the selected payment, so that the user can type it.
 void CasePane::addCommands() {

@@ -43,8 +43,9 @@ InformedBox::InformedBox(const feed::Context& context, QWidget* parent)
                                    informed,
                                    [this] {
                                        if (const QString several = whyNotOne(m_context); !several.isEmpty()) return several;
-                                       return m_context.feed->newest().find(m_context.selection->xid()) ? feed::whyNotNow(m_context)
-                                                                                                        : tr("no payment is selected");
+                                       return m_context.feed->newest().find(m_context.selection->xid())
+                                                  ? feed::whyNotNow(m_context, &view::Person::resolve)
+                                                  : tr("no payment is selected");
                                    }});
 }
 
@@ -57,7 +58,7 @@ void InformedBox::say(const QString& words) {
 void InformedBox::show(const view::Transaction& payment) {
     m_xid = payment.xid;
     m_words = advice::customer_words(m_context.feed->view(), payment);
-    feed::allow(m_button, feed::whyNoOrder(m_context), tr("Log this message with your name and the current time"));
+    feed::allow(m_button, feed::whyNoOrder(m_context, &view::Person::resolve), tr("Log this message with your name and the current time"));
     if (m_writing == m_xid) return;
     std::vector<view::GivenOrder> orders;
     for (const auto& event : m_context.feed->eventsOf(m_xid))

@@ -204,7 +204,7 @@ void ManyPane::resizeEvent(QResizeEvent* event) {
 
 QString ManyPane::whyOff() const {
     if (m_context.feed->isPast()) return tr("Past states are read-only.");
-    return m_context.feed->actable() && m_context.executor->hasClient() ? m_context.session->whyNot(&view::Person::act)
+    return m_context.feed->actable() && m_context.executor->hasClient() ? m_context.session->whyNot(&view::Person::resolve)
                                                                         : tr("Read-only: the cluster is not responding.");
 }
 

@@ -180,7 +180,7 @@ QString RequestBox::whyNotAnswer(bool approves) const {
     if (!payment->request || !payment->request->stands()) return tr("it has no pending approval request");
     const bool own = askedMyself(*m_context.session, *payment->request);
     if (own && approves) return tr("you cannot approve your own request");
-    return feed::whyNotNow(m_context, own ? &view::Person::act : &view::Person::approve);
+    return feed::whyNotNow(m_context, own ? &view::Person::resolve : &view::Person::approve);
 }
 
 void RequestBox::answer(bool approves) { (approves ? m_approve : m_decline)->click(); }

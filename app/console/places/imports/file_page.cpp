@@ -185,7 +185,7 @@ void FilePage::addCommands() {
 }
 
 QString FilePage::whyNotNow() const {
-    const QString why = feed::whyNotNow(m_context);
+    const QString why = feed::whyNotNow(m_context, &view::Person::submit);
     return why.isEmpty() && m_run.toDo() == 0 ? tr("the file has no payments left to submit") : why;
 }
 

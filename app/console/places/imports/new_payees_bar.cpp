@@ -4,6 +4,7 @@
 #include <QHBoxLayout>
 #include <QPushButton>
 
+#include "feed/actions/may_order.h"
 #include "feed/text/wording.h"
 #include "places/imports/file_run.h"
 #include "ui/theme/metrics.h"
@@ -16,7 +17,6 @@ NewPayeesBar::NewPayeesBar(const feed::Context& context, FileRun& run, QWidget* 
     m_text = widgets::wrappedLabel("file.payees", theme::TextRole::Body, widgets::Ink::Text, this);
     m_button = widgets::secondaryButton({}, this, true);
     m_button->setObjectName(QStringLiteral("file.accounts"));
-    m_button->setToolTip(tr("The accounts are opened only when you pay"));
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(theme::grid::pad, 6, theme::grid::pad, 6);
     row->setSpacing(12);
@@ -24,13 +24,18 @@ NewPayeesBar::NewPayeesBar(const feed::Context& context, FileRun& run, QWidget* 
     row->addWidget(m_button);
     connect(m_button, &QPushButton::clicked, &run, [&run] { run.openPayees(!run.opensPayees()); });
     connect(&run, &FileRun::changed, this, &NewPayeesBar::follow);
+    connect(context.session, &feed::Session::personChanged, this, &NewPayeesBar::follow);
     context.commands->add(this, {QStringLiteral("file.accounts"),
                                  tr("Open accounts for new payees of the payment file"),
                                  tr("when the file is paid"),
                                  {},
                                  theme::Glyph::Money,
                                  [&run] { run.openPayees(true); },
-                                 [this] { return isHidden() || m_run.opensPayees() ? tr("every payee has an account") : QString(); }});
+                                 [this] {
+                                     return isHidden() || m_run.opensPayees()
+                                                ? tr("every payee has an account")
+                                                : feed::insideSentence(m_context.session->whyNot(&view::Person::accounts));
+                                 }});
     follow();
 }
 
@@ -46,6 +51,8 @@ void NewPayeesBar::follow() {
     const bool known = m_run.stage() == Stage::Ready && m_run.preview() && !m_run.preview()->new_payees.empty();
     setVisible(known);
     if (!known) return;
+    feed::allow(m_button, m_run.opensPayees() ? QString() : m_context.session->whyNot(&view::Person::accounts),
+                tr("The accounts are opened only when you pay"));
     if (m_run.opensPayees()) {
         m_text->setText(tr("These accounts will be opened with a zero balance when you pay: %1.").arg(whereText()));
         m_button->setText(tr("Do not open them"));

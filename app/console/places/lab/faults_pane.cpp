@@ -289,7 +289,7 @@ void FaultsPane::showPossible() {
     if (focused) (runs ? m_noTraffic : m_traffic)->setFocus();
     pressed->setVisible(false);
     feed::allow(m_traffic, whyNot);
-    feed::allow(m_pay, whyNot, tr("Submit a payment to trigger the armed faults (Ctrl+N)"));
+    feed::allow(m_pay, feed::whyNoOrder(m_context, &view::Person::submit), tr("Submit a payment to trigger the armed faults (Ctrl+N)"));
     // What the bad days promise is what two-phase commit suffers from.
     const QString own = feed::otherProtocol(m_context.feed->newest());
     if (!own.isEmpty())

@@ -59,7 +59,7 @@ void AccountBar::show(const std::optional<view::AccountRow>& row) {
 
 void AccountBar::showAgain() {
     if (!m_row) return;
-    const QString off = feed::whyNoOrder(m_context);
+    const QString off = feed::whyNoOrder(m_context, &view::Person::accounts);
     const bool closed = m_row->state == events::AccountState::closed;
     const bool ofABank = m_row->kind > events::AccountKind::loan;
     m_alone->setChecked(m_row->alone);
@@ -75,10 +75,11 @@ void AccountBar::showAgain() {
                                : QString(),
                 tr("Freeze the account or change its limits"));
     feed::allow(m_close,
-                !off.isEmpty() ? off
-                : closed       ? tr("The account is closed")
-                : ofABank      ? tr("An internal account cannot be closed")
-                               : QString(),
+                !off.isEmpty()            ? off
+                : closed                  ? tr("The account is closed")
+                : ofABank                 ? tr("An internal account cannot be closed")
+                : m_row->posted_minor > 0 ? m_context.session->whyNot(&view::Person::submit)
+                                          : QString(),
                 tr("Close the account and transfer its balance to another account"));
 }
 

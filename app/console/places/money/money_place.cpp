@@ -149,7 +149,7 @@ QWidget* MoneyPlace::makeAccounts() {
     line->addWidget(open);
     const auto openAccount = [this] { (new OpenAccountDialog(context(), window()))->open(); };
     connect(open, &QPushButton::clicked, this, openAccount);
-    context().commands->add(this, {QStringLiteral("money.open"), tr("Open an account"), tr("a current account or a wallet"), {}, theme::Glyph::None, openAccount, [this] { return feed::whyNoOrder(context()); }});
+    context().commands->add(this, {QStringLiteral("money.open"), tr("Open an account"), tr("a current account or a wallet"), {}, theme::Glyph::None, openAccount, [this] { return feed::whyNoOrder(context(), &view::Person::accounts); }});
     connect(save, &QPushButton::clicked, this, [this] {
         feed::askToSaveCsv(context(), this, tr("Export accounts"), tr("accounts", "a file's name"), [this] { return m_accounts->asTable(); });
     });

@@ -127,13 +127,15 @@ void ScheduledPage::showList() {
 }
 
 QString ScheduledPage::whyNotWithdraw() const {
-    const QString why = feed::whyNoOrder(m_context);
+    const QString why = feed::whyNoOrder(m_context, &view::Person::submit);
     const auto row = m_chosen.empty() ? std::nullopt : m_context.feed->view().scheduled(m_chosen);
+    if (why.isEmpty() && row && !row->over && row->payment()->recurrence && row->payment()->recurrence->is_loan())
+        return m_context.session->whyNot(&view::Person::accounts);
     return why.isEmpty() && (!row || row->over) ? tr("Select a payment that is still scheduled") : why;
 }
 
 void ScheduledPage::showActions() {
-    feed::allow(m_pay, feed::whyNoOrder(m_context));
+    feed::allow(m_pay, feed::whyNoOrder(m_context, &view::Person::submit));
     feed::allow(m_withdraw, whyNotWithdraw());
 }
 

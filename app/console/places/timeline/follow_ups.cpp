@@ -246,7 +246,7 @@ void FollowUps::showButtons() {
             if (!canFollow(*payment, type)) offered.emplace_back(paid->xid, type);
     if (payment)
         for (const std::string& type : payment->types) offered.emplace_back(m_xid, type);
-    const QString whyNot = feed::whyNoOrder(m_context);
+    const QString whyNot = feed::whyNoOrder(m_context, &view::Person::submit);
     if (offered != m_offered) {
         clearLine(m_row);
         for (const auto& offer : offered) {
@@ -272,7 +272,7 @@ void FollowUps::showButtons() {
 
 // The cluster is asked: whoever comes from another place has no chain here yet.
 void FollowUps::goOn(const base::Xid& xid, const std::string& type) {
-    if (const QString why = feed::whyNoOrder(m_context); !why.isEmpty()) return m_context.navigator->say(why, true);
+    if (const QString why = feed::whyNoOrder(m_context, &view::Person::submit); !why.isEmpty()) return m_context.navigator->say(why, true);
     m_context.executor->run(
         this, {}, [xid](client::OperatorClient& c) { return c.rules().types().chain(xid); },
         [this, xid, type](const base::Result<Chain>& chain) {

@@ -267,7 +267,7 @@ void PaymentsPane::applyFilter(const QString& text) {
 }
 
 void PaymentsPane::showRemark() {
-    feed::allow(m_pay, feed::whyNoOrder(m_context), tr("Create a payment, or import a payment file"));
+    feed::allow(m_pay, feed::whyNoOrder(m_context, &view::Person::submit), tr("Create a payment, or import a payment file"));
     const bool stuck = m_model->order() == M::Order::ByCause;
     const auto& sort = m_model->sort();
     const bool money = sort && (sort->column == M::Amount || sort->column == M::OnHold);

@@ -37,7 +37,14 @@ const recovery::Transaction* Monitor::listed(const Key& key) const {
     return found == m_snapshot->transactions.end() ? nullptr : &*found;
 }
 
-QString Monitor::whyReadOnly() const { return m_session.people().you.act ? QString() : tr("Your role is read-only."); }
+QString Monitor::whyReadOnly() const {
+    return view::allows(m_session.people().you, &view::Person::resolve) ? QString() : tr("Your role is read-only.");
+}
+
+QString Monitor::whyNotConfigure() const {
+    const QString readOnly = whyReadOnly();
+    return readOnly.isEmpty() ? m_session.whyNot(&view::Person::act) : readOnly;
+}
 
 void Monitor::post(Queue queue, QObject* receiver, std::function<std::function<void()>()> job) {
     m_queues.at(static_cast<std::size_t>(queue)).start([this, alive = QPointer<QObject>(receiver), job = std::move(job)] {

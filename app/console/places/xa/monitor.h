@@ -34,7 +34,8 @@ class Monitor : public QObject {
     bool outdated() const;  // the last refresh failed, or the current one is overdue
     bool complete() const;  // the snapshot is current and covers every server
     const recovery::Transaction* listed(const Key& key) const;
-    QString whyReadOnly() const;  // empty: the user has permission to act
+    QString whyReadOnly() const;      // empty: the user may resolve transactions
+    QString whyNotConfigure() const;  // empty: the user may attach and detach servers and logs
     void refresh();
 
     // Each queue has its own thread, so that a slow server delays neither the lists nor an action.

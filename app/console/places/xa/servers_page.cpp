@@ -143,7 +143,7 @@ const recovery::ServerStatus* ServersPage::selectedServer() const {
 }
 
 void ServersPage::showActions() {
-    const QString readOnly = m_monitor.whyReadOnly();
+    const QString readOnly = m_monitor.whyNotConfigure();
     const auto* server = selectedServer();
     const auto allow = [&](QPushButton* button, bool possible) {
         button->setEnabled(readOnly.isEmpty() && possible);

@@ -239,7 +239,7 @@ void TransactionsPage::showProblems() {
 void TransactionsPage::showEmptyState() {
     const auto& snapshot = m_model->listing().snapshot;
     m_empty->setVisible(m_model->rowCount() == 0);
-    m_attach->setVisible(snapshot && snapshot->servers.empty() && m_monitor.whyReadOnly().isEmpty());
+    m_attach->setVisible(snapshot && snapshot->servers.empty() && m_monitor.whyNotConfigure().isEmpty());
     if (!snapshot && !m_monitor.error())
         m_empty->setText(tr("Checking the servers..."), {}, Glyph::Clock);
     else if (snapshot && !snapshot->transactions.empty())

@@ -28,6 +28,9 @@ constexpr int users_at_once = 6;
 QString permissionsText(const view::Person& person) {
     QStringList may;
     if (person.act) may << UsersDialog::tr("act");
+    if (person.resolve) may << UsersDialog::tr("resolve");
+    if (person.submit) may << UsersDialog::tr("submit");
+    if (person.accounts) may << UsersDialog::tr("accounts");
     if (person.approve) may << UsersDialog::tr("approve");
     if (person.administer) may << UsersDialog::tr("administer");
     return may.isEmpty() ? UsersDialog::tr("view") : feed::listed(may);
@@ -87,7 +90,7 @@ void UsersDialog::showPeople() {
     for (const auto& limit : people.second_above) limits << limitText(limit);
     m_limits->setText(
         limits.isEmpty()
-            ? tr("Four-eyes approval is off: any user with the act permission can force an outcome of any amount.")
+            ? tr("Four-eyes approval is off: any user with the resolve or act permission can force an outcome of any amount.")
             : tr("Forced outcomes above %1 require four-eyes approval. Other currencies require none.").arg(feed::listed(limits)));
     review();
 }

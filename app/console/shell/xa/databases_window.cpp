@@ -69,7 +69,7 @@ DatabasesWindow::DatabasesWindow(Options options, QWidget* parent) : QMainWindow
     connect(&m_permissionTimer, &QTimer::timeout, this, &DatabasesWindow::readPermissions);
 
     showEnvironment(initialEnvironment(m_options));
-    if (!hasServers(m_environment) && m_monitor->whyReadOnly().isEmpty()) QTimer::singleShot(0, this, &DatabasesWindow::attach);
+    if (!hasServers(m_environment) && m_monitor->whyNotConfigure().isEmpty()) QTimer::singleShot(0, this, &DatabasesWindow::attach);
 }
 
 DatabasesWindow::~DatabasesWindow() {
