@@ -80,7 +80,6 @@ def report_rate(title, count, seconds):
 
 def measure_rate(source, title, destination, seconds):
     """Publishes the backlog until it ends or the time is up."""
-    source.ctl("subscription", "add", destination.name, "--from", "start")
     started = time.monotonic()
     publisher = source.spawn("indoubtctl", "publish", destination.name, "--once", "--json", "--to", destination.address, *destination.server.options)
     try:
@@ -100,18 +99,22 @@ def main():
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         source = Source(stack, arguments.bin, directory, ["--bench-accounts", ACCOUNTS])
         with Redis(directory / "redis") as redis:
-            source.ctl("subscription", "add", "redis", "--from", "now")
+            for name in "redis", "few-accounts":
+                source.ctl("subscription", "add", name, "--from", "now")
             publisher = source.publish(Stream(redis, "redis"))
             eventually(lambda: len(redis.client.client_list()) > 1)
             steady_load(source, redis, publisher, arguments.rate, arguments.seconds)
             redis.client.delete("redis")
             redis.kill()
+            for name in "rabbitmq", "kafka":
+                source.ctl("subscription", "add", name, "--from", "now")
             make_backlog(source.spawn("bench_load", 256, ACCOUNTS, source.ready["address"], source.ready["token_file"], "",
                                       stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True), arguments.events)
             catch_up(source, redis, publisher)
             publisher.stop()
         with RabbitMq(directory / "rabbitmq") as rabbitmq:
             measure_rate(source, "RabbitMQ, durable classic queue", Queue(rabbitmq, "rabbitmq"), arguments.seconds / 3)
+            measure_rate(source, "RabbitMQ, only the demo accounts", Queue(rabbitmq, "few-accounts"), arguments.seconds / 3)
         with Kafka(directory / "kafka") as kafka:
             measure_rate(source, "Kafka mock, which has no disk", Topic(kafka, "kafka"), arguments.seconds / 3)
 
