@@ -13954,8 +13954,24 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>正在发送</translation>
     </message>
     <message>
-        <source>Save the address first</source>
-        <translation>请先保存地址</translation>
+        <source>Save the changes first</source>
+        <translation>请先保存更改</translation>
+    </message>
+    <message>
+        <source>SMTP server</source>
+        <translation>SMTP 服务器</translation>
+    </message>
+    <message>
+        <source>Sender address</source>
+        <translation>发件人地址</translation>
+    </message>
+    <message>
+        <source>Payload format</source>
+        <translation>请求格式</translation>
+    </message>
+    <message>
+        <source>Enter smtp[s]://[USER:PASSWORD@]HOST[:PORT], or leave this empty to use sendmail.</source>
+        <translation>请输入 smtp[s]://[用户:密码@]主机[:端口]，留空则使用 sendmail。</translation>
     </message>
     <message>
         <source>No address is configured</source>

@@ -22,8 +22,12 @@ struct RuleOptions {
     rules::Rule rule;
     std::string within = "5m", since, reason, channel_kind;
     std::vector<std::string> notify_via;
-    rules::ChannelSettings channels;
-    bool on = false;
+};
+
+struct ChannelOptions {
+    std::string webhook, webhook_format, smtp, mail_from, reason;
+    std::vector<std::string> mail;
+    bool enable = false;
 };
 
 constexpr const char* channels_off =
@@ -54,7 +58,9 @@ Json rule_json(const rules::Rule& rule) {
 }
 
 Json channels_json(const rules::ChannelSettings& channels) {
-    return {{"webhook", channels.webhook}, {"mail", channels.mail}, {"off", channels.off}};
+    return {{"webhook", channels.webhook}, {"mail", channels.mail},
+            {"off", channels.off},         {"webhook_format", rules::word(channels.webhook_format)},
+            {"smtp", channels.smtp},       {"mail_from", channels.mail_from}};
 }
 
 // The options as a rule; the service judges what they say.
@@ -235,8 +241,11 @@ void suggest_rules(Context& context, client::OperatorClient& client) {
 void print_channels(Context& context, const rules::ChannelSettings& channels) {
     if (channels.off) context.message(channels_off);
     if (context.json) return context.print(channels_json(channels));
-    say("webhook  {}\nmail     {}\n", channels.webhook.empty() ? "none" : channels.webhook,
-        channels.mail.empty() ? "none" : join(channels.mail, ", "));
+    say("webhook  {}\n", channels.webhook.empty() ? "none" : channels.webhook);
+    if (channels.webhook_format != rules::WebhookFormat::json) say("format   {}\n", rules::word(channels.webhook_format));
+    say("mail     {}\n", channels.mail.empty() ? "none" : join(channels.mail, ", "));
+    if (!channels.mail_from.empty()) say("from     {}\n", channels.mail_from);
+    if (!channels.smtp.empty()) say("smtp     {}\n", channels.smtp);
 }
 
 // "-": a line of standard input, for every user of this machine can read a command line. The next "-" takes the next line.
@@ -252,25 +261,33 @@ base::Result<std::string> line_of(const std::string& option, const std::string& 
     return line;
 }
 
-// `given`: which of the two are to be changed.
-void change_channels(Context& context, const RuleOptions& options, bool webhook, bool mail) {
-    auto address = line_of("--webhook", options.channels.webhook);
-    if (!context.take(address)) return;
-    auto people = line_of("--mail", join(options.channels.mail, ","));
-    if (!context.take(people)) return;
-    auto* client = context.client();
-    if (!client) return;
-    if (!webhook && !mail && !options.on) {
-        const auto list = client->rules().list();
-        return list ? print_channels(context, list->channels) : context.fail(list.error());
-    }
+void list_channels(Context& context, client::OperatorClient& client) {
+    auto list = client.rules().list();
+    if (context.take(list)) print_channels(context, list->channels);
+}
+
+void change_channels(Context& context, const ChannelOptions& options, const CLI::App& command) {
+    auto format = rules::webhook_format_of(options.webhook_format);
+    if (!context.take(format)) return;
+    auto webhook = line_of("--webhook", options.webhook);
+    if (!context.take(webhook)) return;
+    auto recipients = line_of("--mail", join(options.mail, ","));
+    if (!context.take(recipients)) return;
+    auto smtp = line_of("--smtp", options.smtp);
+    if (!context.take(smtp)) return;
     rules::ChannelsChange change;
-    if (webhook) change.webhook = *address;
-    if (mail) {
-        change.mail = CLI::detail::split(*people, ',');
+    if (command.count("--webhook") > 0) change.webhook = *webhook;
+    if (command.count("--webhook-format") > 0) change.webhook_format = *format;
+    if (command.count("--mail") > 0) {
+        change.mail = CLI::detail::split(*recipients, ',');
         std::erase(*change.mail, std::string());
     }
-    if (options.on) change.off = false;
+    if (command.count("--mail-from") > 0) change.mail_from = options.mail_from;
+    if (command.count("--smtp") > 0) change.smtp = *smtp;
+    if (options.enable) change.off = false;
+    auto* client = context.client();
+    if (!client) return;
+    if (change == rules::ChannelsChange()) return list_channels(context, *client);
     auto kept = client->rules().set(change, {context.actor, options.reason});
     if (context.take(kept)) print_channels(context, *kept);
 }
@@ -295,26 +312,30 @@ void describe_rule(CLI::App& command, RuleOptions& options) {
 
 void add_channel_commands(CLI::App& app, Context& context, const std::shared_ptr<RuleOptions>& options) {
     auto* channel = add_group(app, "channel", "configure and test the notification channels for alerts");
-    channel->add_subcommand("list", "show the webhook URL and the mail recipients")->callback([&context] {
-        change_channels(context, {}, false, false);
-    });
+    channel->add_subcommand("list", "show the webhook and mail settings")->callback([&context] { context.connected(list_channels); });
 
-    auto* change = channel->add_subcommand("set", "set the webhook URL or the mail recipients, and show the result");
-    auto* webhook = change
-                        ->add_option("--webhook", options->channels.webhook,
-                                     "an http or https URL that receives a JSON POST; '' removes it; - reads it from standard input, "
-                                     "which hides it from other users of this machine")
-                        ->type_name("URL");
-    auto* mail = change
-                     ->add_option("--mail", options->channels.mail,
-                                  "comma-separated recipients of mail sent through the local sendmail; '' removes them; - reads them "
-                                  "from standard input")
-                     ->type_name("ADDRESSES")
-                     ->delimiter(',')
-                     ->allow_extra_args(false);
-    change->add_flag("--enable", options->on, "enable notifications, which are disabled in a cluster restored from a backup");
-    change->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
-    change->callback([&context, options, webhook, mail] { change_channels(context, *options, webhook->count() > 0, mail->count() > 0); });
+    auto* change = channel->add_subcommand("set", "change the webhook or mail settings, and show the result");
+    auto settings = std::make_shared<ChannelOptions>();
+    change
+        ->add_option("--webhook", settings->webhook,
+                     "an http or https URL that receives a JSON POST; '' removes it; - reads it from standard input, "
+                     "which hides it from other users of this machine")
+        ->type_name("URL");
+    change->add_option("--webhook-format", settings->webhook_format, "what the webhook receives: json (initially), slack or alertmanager")
+        ->type_name("FORMAT");
+    change->add_option("--mail", settings->mail, "comma-separated mail recipients; '' removes them; - reads them from standard input")
+        ->type_name("ADDRESSES")
+        ->delimiter(',')
+        ->allow_extra_args(false);
+    change->add_option("--mail-from", settings->mail_from, "the sender of mail; '' restores the default")->type_name("ADDRESS");
+    change
+        ->add_option(
+            "--smtp", settings->smtp,
+            "the mail server, as smtp[s]://[USER:PASSWORD@]HOST[:PORT]; '' uses the local sendmail; - reads it from standard input")
+        ->type_name("URL");
+    change->add_flag("--enable", settings->enable, "enable notifications, which are disabled in a cluster restored from a backup");
+    change->add_option("--reason", settings->reason, "the reason to record in the audit log")->type_name("TEXT");
+    change->callback([&context, settings, change] { change_channels(context, *settings, *change); });
 
     auto* test = channel->add_subcommand("test", "send a test notification and report the result");
     test->add_option("channel", options->channel_kind, "window (the console), desktop, webhook or mail")

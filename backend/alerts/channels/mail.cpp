@@ -2,6 +2,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <spawn.h>
+#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -50,7 +51,7 @@ pid_t start(const std::string& program, int input) {
     sigfillset(&all);
     posix_spawnattr_setsigmask(&attributes, &none);
     posix_spawnattr_setsigdefault(&attributes, &all);
-    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
     std::string name = "sendmail", to = "-t", dots = "-i";  // take recipients from the headers; ignore lone dots
     char* arguments[] = {name.data(), to.data(), dots.data(), nullptr};
     pid_t child = -1;
@@ -72,35 +73,56 @@ bool write_all(int socket, std::string_view text, MailClock::time_point until, c
     return true;
 }
 
+// Waits for the program. Unless it succeeds, this also kills its children, such as Postfix's postdrop, which retries forever.
+base::Result<> finish(const std::string& program, pid_t child, MailClock::time_point until, const std::atomic<bool>& stop) {
+    siginfo_t end{};
+    // WNOWAIT keeps the ID of the process group reserved until the group has been killed.
+    while (::waitid(P_PID, static_cast<id_t>(child), &end, WEXITED | WNOHANG | WNOWAIT) == 0) {
+        if (end.si_pid == 0 && !stop && MailClock::now() <= until) {
+            std::this_thread::sleep_for(std::chrono::milliseconds(10));
+            continue;
+        }
+        const bool accepted = end.si_code == CLD_EXITED && end.si_status == 0;
+        if (!accepted) ::kill(-child, SIGKILL);  // After a success, a child may still be delivering the mail.
+        ::waitpid(child, nullptr, 0);
+        if (accepted) break;
+        if (end.si_code == CLD_EXITED) return base::unavailable(msg("mail: %1 failed with exit code %2", program, end.si_status));
+        if (end.si_pid != 0) return base::unavailable(msg("mail: %1 was terminated by a signal", program));
+        if (stop) return base::unavailable(msg("mail: the cluster is stopping"));
+        return base::unavailable(msg("mail: %1 timed out after %2 seconds", program, answer_most_s));
+    }
+    return base::Ok{};
+}
+
 }  // namespace
 
-base::Result<> mail(const std::vector<std::string>& to, const Message& message, const std::atomic<bool>& stop) {
+base::Result<> mail(const std::vector<std::string>& to, const Message& message, const std::atomic<bool>& stop, const std::string& from) {
     const std::string program = find_sendmail();
     if (program.empty())
-        return base::failed_precondition(msg("mail: sendmail not found; install a mail transfer agent, such as the package msmtp-mta"));
+        return base::failed_precondition(
+            msg("mail: sendmail not found; set an SMTP server with `indoubtctl channel set --smtp`, or install a mail transfer agent"));
     int ends[2];
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return base::unavailable(msg("mail: %1", std::strerror(errno)));
     const pid_t child = start(program, ends[1]);
     ::close(ends[1]);
     const auto until = MailClock::now() + std::chrono::seconds(answer_most_s);
-    const bool written = child > 0 && write_all(ends[0], as_mail(message, to), until, stop);
+    const bool written = child > 0 && write_all(ends[0], as_mail(message, to, from), until, stop);
     ::close(ends[0]);
     if (child <= 0) return base::unavailable(msg("mail: cannot start %1", program));
-    int status = 0;
-    while (::waitpid(child, &status, WNOHANG) == 0) {
-        if (stop || MailClock::now() > until) {
-            ::kill(child, SIGKILL);
-            ::waitpid(child, &status, 0);
-            if (stop) return base::unavailable(msg("mail: the cluster is stopping"));
-            return base::unavailable(msg("mail: %1 timed out after %2 seconds", program, answer_most_s));
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    }
-    if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
-        return base::unavailable(WIFEXITED(status) ? msg("mail: %1 failed with exit code %2", program, WEXITSTATUS(status))
-                                                   : msg("mail: %1 was terminated by a signal", program));
+    if (auto ended = finish(program, child, until, stop); !ended) return ended;
     if (!written) return base::unavailable(msg("mail: %1 did not read the complete message", program));
     return base::Ok{};
+}
+
+Attempt send_mail(const rules::ChannelSettings& settings, const Message& message, const std::atomic<bool>& stop) {
+    if (!settings.smtp.empty()) return send_smtp(settings, message, stop);
+    const auto sent = mail(settings.mail, message, stop, settings.mail_from);
+    if (sent || stop || sent.error().code != base::ErrorCode::unavailable || ::prctl(PR_GET_NO_NEW_PRIVS, 0L, 0L, 0L, 0L) != 1)
+        return {sent};
+    return {
+        base::unavailable(msg("%1. The cluster runs with NoNewPrivileges, which blocks the sendmail of Postfix and Exim; use `indoubtctl "
+                              "channel set --smtp smtp://localhost`",
+                              sent.error().message))};
 }
 
 }  // namespace indoubt::channels

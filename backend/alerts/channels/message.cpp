@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/channels/message.h"
 
+#include <algorithm>
 #include <ctime>
+#include <iomanip>
 #include <nlohmann/json.hpp>
+#include <sstream>
 
 namespace indoubt::channels {  // untranslated: mails and other programs get this
 
@@ -43,6 +46,48 @@ std::string header(std::string_view text) {
     return words;
 }
 
+using Payload = nlohmann::ordered_json;
+
+std::string serialized(const Payload& json) { return json.dump(-1, ' ', false, Payload::error_handler_t::replace); }
+
+std::string without_markup(const std::string& text) {
+    std::string escaped;
+    for (const char c : text) escaped += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
+    return escaped;
+}
+
+// One line that is enough for a receiver that shows nothing else.
+std::string summary(const Message& message) {
+    const events::Alert& alert = message.alert;
+    const std::string subject = message.test ? "[TEST] Indoubt" : (alert.firing ? "[FIRING] " : "[RESOLVED] ") + alert.rule;
+    return subject + " on " + message.cluster + ": " + alert.text.english();
+}
+
+std::string details(const Message& message) {
+    const events::Alert& alert = message.alert;
+    std::string text = (alert.firing ? "Since: " : "Started: ") + utc(alert.since_ns) + "\n";
+    if (!alert.filter.empty()) text += "Payments: " + alert.filter + "\n";
+    return text + "Severity: " + std::string(word(message.severity)) + "\n";
+}
+
+Payload alertmanager_labels(const Message& message) {
+    Payload labels = {{"alertname", message.test ? "Indoubt test" : message.alert.rule},
+                      {"cluster", message.cluster},
+                      {"service", "indoubt"},
+                      {"severity", word(message.severity)}};
+    if (!message.node.empty()) labels["node"] = message.node;
+    return labels;
+}
+
+Payload alertmanager_alert(const Message& message, const Payload& labels, bool firing, std::int64_t now_ns) {
+    Payload annotations = {{"summary", message.alert.text.english()}, {"cause", message.cause}};
+    if (!message.alert.filter.empty()) annotations["filter"] = message.alert.filter;
+    return {{"labels", labels},
+            {"annotations", annotations},
+            {"startsAt", utc(std::min(message.alert.since_ns, now_ns))},  // A start after the end would be rejected.
+            {"endsAt", utc(firing ? now_ns + std::chrono::nanoseconds(alertmanager_lifetime).count() : now_ns)}};
+}
+
 }  // namespace
 
 std::string title(const Message& message) {
@@ -52,27 +97,54 @@ std::string title(const Message& message) {
 
 std::string body(const Message& message) {
     if (message.test) return message.alert.text.english() + "\nCluster: " + message.cluster + "\n";
-    std::string text =
-        message.alert.text.english() + "\n" + (message.alert.firing ? "Since: " : "Started: ") + utc(message.alert.since_ns) + "\n";
-    if (!message.alert.filter.empty()) text += "Payments: " + message.alert.filter + "\n";
-    return text + "Cluster: " + message.cluster + "\n";
+    return message.alert.text.english() + "\n" + details(message) + "Cluster: " + message.cluster + "\n";
 }
 
 std::string as_json(const Message& message) {
-    const nlohmann::ordered_json json = {{"kind", "alert"},
-                                         {"test", message.test},
-                                         {"rule", message.alert.rule},
-                                         {"rings", message.alert.firing},
-                                         {"text", message.alert.text.english()},
-                                         {"filter", message.alert.filter},
-                                         {"since", utc(message.alert.since_ns)},
-                                         {"since_ns", message.alert.since_ns},
-                                         {"cluster", message.cluster}};
-    return json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+    const Payload json = {{"kind", "alert"},
+                          {"test", message.test},
+                          {"rule", message.alert.rule},
+                          {"rings", message.alert.firing},
+                          {"status", message.alert.firing ? "firing" : "resolved"},
+                          {"severity", word(message.severity)},
+                          {"text", summary(message)},
+                          {"detail", message.alert.text.english()},
+                          {"cause", message.cause},
+                          {"node", message.node},
+                          {"filter", message.alert.filter},
+                          {"since", utc(message.alert.since_ns)},
+                          {"since_ns", message.alert.since_ns},
+                          {"cluster", message.cluster}};
+    return serialized(json);
 }
 
-std::string as_mail(const Message& message, const std::vector<std::string>& to) {
-    std::string mail = "To: ";
+std::string as_slack(const Message& message) {
+    const std::string text = summary(message) + (message.test ? "" : "\n" + details(message));
+    return serialized(
+        {{"text", without_markup(text)}, {"mrkdwn", false}, {"parse", "none"}, {"unfurl_links", false}, {"unfurl_media", false}});
+}
+
+std::string as_alertmanager(const Message& message, const std::optional<Message>& previous, std::int64_t now_ns) {
+    Payload alerts = Payload::array();
+    const Payload labels = alertmanager_labels(message);
+    const bool relabelled = previous && alertmanager_labels(*previous) != labels;
+    if (relabelled) alerts.push_back(alertmanager_alert(message, alertmanager_labels(*previous), false, now_ns));
+    if (!relabelled || message.alert.firing) alerts.push_back(alertmanager_alert(message, labels, message.alert.firing, now_ns));
+    return serialized(alerts);
+}
+
+std::string origin_headers(std::time_t now, unsigned random, const std::string& host) {
+    std::tm parts{};
+    ::gmtime_r(&now, &parts);
+    std::ostringstream headers;
+    headers.imbue(std::locale::classic());  // The names of days and months must be English.
+    headers << "Date: " << std::put_time(&parts, "%a, %d %b %Y %H:%M:%S +0000") << "\r\nMessage-ID: <" << now << '.' << random << '@'
+            << host << ">\r\n";
+    return headers.str();
+}
+
+std::string as_mail(const Message& message, const std::vector<std::string>& to, const std::string& from) {
+    std::string mail = (from.empty() ? "" : "From: " + from + "\r\n") + "To: ";
     for (const std::string& address : to) mail += (&address == &to.front() ? "" : ",\r\n ") + address;
     mail += "\r\nSubject: " + header(title(message)) +
             "\r\nAuto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\nContent-Type: text/plain; "
@@ -83,10 +155,6 @@ std::string as_mail(const Message& message, const std::vector<std::string>& to) 
     return mail;
 }
 
-std::string as_markup(const Message& message) {
-    std::string markup;
-    for (const char c : body(message)) markup += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
-    return markup;
-}
+std::string as_markup(const Message& message) { return without_markup(body(message)); }
 
 }  // namespace indoubt::channels

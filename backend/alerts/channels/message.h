@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Formats an alert for each notification channel. Pure functions.
 #pragma once
+#include <chrono>
+#include <ctime>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,10 +24,19 @@ struct Message {
 std::string title(const Message& message);  // one line, such as "Indoubt: many refusals"
 std::string body(const Message& message);   // the text, the start time and the rule's filter
 
-// One JSON object: "kind" ("alert"), "test", "rule", "rings", "text", "filter", "since" (UTC, ISO 8601), "since_ns", "cluster".
+// The webhook formats, which resources/docs/guides/notifications.md describes.
 std::string as_json(const Message& message);
-// A complete mail. User text is encoded, so that it cannot inject a header.
-std::string as_mail(const Message& message, const std::vector<std::string>& to);
+std::string as_slack(const Message& message);
+// Alertmanager identifies an alert by its labels, so this also resolves `previous`, the rule's last delivered message, if its labels
+// differ.
+std::string as_alertmanager(const Message& message, const std::optional<Message>& previous, std::int64_t now_ns);
+// Alertmanager resolves a firing alert that is not sent again within its lifetime.
+inline constexpr std::chrono::minutes alertmanager_lifetime{5}, alertmanager_refresh{1};
+
+// A mail for sendmail. User text is encoded, so that it cannot inject a header. `from` may be empty.
+std::string as_mail(const Message& message, const std::vector<std::string>& to, const std::string& from);
+// The Date and Message-ID headers, which sendmail adds but an SMTP server need not.
+std::string origin_headers(std::time_t now, unsigned random, const std::string& host);
 // The body of a desktop notification, which reads < and & as markup.
 std::string as_markup(const Message& message);
 

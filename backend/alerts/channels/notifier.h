@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Sends alerts in the background. Each channel has its own task, so a webhook that hangs delays no mail. A failed notification is retried
-// with growing pauses for as long as its rule fires. Only the newest message of a rule waits for a channel. Thread-safe.
+// with growing pauses for as long as its rule fires. Only the newest message of a rule waits for a channel. Alertmanager also
+// gets each firing alert again every minute. Thread-safe.
 #pragma once
 #include <atomic>
 #include <chrono>
 #include <functional>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,6 +32,8 @@ class Notifier {
     void use(const rules::ChannelSettings& settings);
     // Queues the message on these channels, and drops the rule's pending messages on all channels.
     void dispatch(const Message& message, const std::vector<rules::ChannelKind>& channels);
+    // Continues an alert that these channels received before a restart.
+    void resume(const Message& message, const std::vector<rules::ChannelKind>& channels);
     // Sends once, blocking, and describes the result.
     base::Result<Text> test(rules::ChannelKind channel, const Message& message);
     // Describes the failure of each channel whose last attempt failed. Empty if there is none.
@@ -44,12 +48,16 @@ class Notifier {
         base::Clock::Time due;
         std::chrono::milliseconds pause{0};
         int tries = 0;
+        bool refresh = false;  // It has been delivered, and is repeated only for Alertmanager.
     };
     using Jobs = std::map<std::string, Job>;  // by rule
-    base::Result<> send(rules::ChannelKind channel, const Message& message, const rules::ChannelSettings& settings) const;
+    Attempt send(rules::ChannelKind channel, const Message& message, const rules::ChannelSettings& settings) const;
     void send_due(rules::ChannelKind channel);
     // Records the result of an attempt. Requires m_mutex.
-    void tried(rules::ChannelKind channel, const Job& job, const base::Result<>& sent, bool settings_changed);
+    void tried(rules::ChannelKind channel, const Job& job, const Attempt& sent, const rules::ChannelSettings& used);
+    Attempt send_webhook(const Message& message, const rules::ChannelSettings& settings) const;
+    // Queues a repetition of each delivered alert that has no job, if the webhook is an Alertmanager. Requires m_mutex.
+    void queue_refreshes(base::Clock::Duration delay);
 
     base::Clock& m_clock;
     const Arrived m_arrived;
@@ -59,6 +67,8 @@ class Notifier {
     std::uint64_t m_count = 0;
     std::map<rules::ChannelKind, Jobs> m_waiting;
     std::map<rules::ChannelKind, Text> m_trouble;  // each channel's last error, cleared by a success
+    std::map<std::string, Message> m_posted;       // by rule: the alerts that the webhook knows as firing
+    base::Clock::Time m_webhook_not_before;        // Retry-After applies to the requests of all rules.
     std::map<rules::ChannelKind, base::PeriodicTask> m_senders;
 };
 

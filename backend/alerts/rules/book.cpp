@@ -52,6 +52,11 @@ base::Result<Book> book_of(const Json& json) {
     book.channels.webhook = json.value("webhook", std::string());
     book.channels.mail = json.value("mail", std::vector<std::string>());
     book.channels.off = json.value(off_key, false);
+    const auto webhook_format = webhook_format_of(json.value("webhook_format", std::string()));
+    if (!webhook_format) return damaged(webhook_format.error().message);
+    book.channels.webhook_format = *webhook_format;
+    book.channels.smtp = json.value("smtp", std::string());
+    book.channels.mail_from = json.value("mail_from", std::string());
     auto channels = valid(book.channels);
     if (!channels) return damaged(channels.error().message);
     book.channels = std::move(channels).value();
@@ -64,6 +69,9 @@ std::string written(const Book& book) {
     Json rules = Json::array();
     for (const Rule& rule : book.rules) rules.push_back(to_json(rule));
     Json all = {{"format", book_format}, {"rules", rules}, {"webhook", book.channels.webhook}, {"mail", book.channels.mail}};
+    if (book.channels.webhook_format != WebhookFormat::json) all["webhook_format"] = word(book.channels.webhook_format);
+    if (!book.channels.smtp.empty()) all["smtp"] = book.channels.smtp;
+    if (!book.channels.mail_from.empty()) all["mail_from"] = book.channels.mail_from;
     if (book.channels.off) all[off_key] = true;
     return all.dump(2) + "\n";
 }

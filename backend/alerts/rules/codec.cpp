@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/rules/codec.h"
 
+#include "alerts/rules/smtp_server.h"
 #include "base/text.h"
 
 namespace indoubt::rules {
@@ -27,24 +28,35 @@ void to_message(const ChannelSettings& channels, v1::AlertWays& out) {
     out.set_webhook(channels.webhook);
     for (const auto& address : channels.mail) out.add_mail(address);
     out.set_off(channels.off);
+    out.set_webhook_format(std::string(word(channels.webhook_format)));
+    out.set_smtp(masked_smtp_url(channels.smtp));
+    out.set_mail_from(channels.mail_from);
 }
 
 ChannelSettings from_message(const v1::AlertWays& message) {
-    return {message.webhook(), {message.mail().begin(), message.mail().end()}, message.off()};
+    const auto format = webhook_format_of(message.webhook_format());
+    return {message.webhook(), {message.mail().begin(), message.mail().end()},
+            message.off(),     format ? *format : WebhookFormat::json,
+            message.smtp(),    message.mail_from()};
 }
 
 void to_message(const ChannelsChange& change, v1::SetRuleRequest& out) {
     ChannelSettings channels;
     rules::change(channels, change);
     to_message(channels, *out.mutable_ways());
+    out.mutable_ways()->set_smtp(channels.smtp);  // Only a request carries the password.
     if (change.webhook) out.add_changes("webhook");
     if (change.mail) out.add_changes("mail");
     if (change.off) out.add_changes("off");
+    if (change.webhook_format) out.add_changes("webhook_format");
+    if (change.smtp) out.add_changes("smtp");
+    if (change.mail_from) out.add_changes("mail_from");
 }
 
 base::Result<ChannelsChange> channels_change(const v1::SetRuleRequest& request) {
     const ChannelSettings channels = from_message(request.ways());
     if (request.changes().empty()) return ChannelsChange{channels.webhook, channels.mail, {}};  // as earlier versions ask
+    if (const auto format = webhook_format_of(request.ways().webhook_format()); !format) return format.error();
     ChannelsChange change;
     for (const auto& field : request.changes()) {
         if (field == "webhook")
@@ -53,8 +65,15 @@ base::Result<ChannelsChange> channels_change(const v1::SetRuleRequest& request) 
             change.mail = channels.mail;
         else if (field == "off")
             change.off = channels.off;
+        else if (field == "webhook_format")
+            change.webhook_format = channels.webhook_format;
+        else if (field == "smtp")
+            change.smtp = channels.smtp;
+        else if (field == "mail_from")
+            change.mail_from = channels.mail_from;
         else
-            return base::invalid_argument(msg("changes: \"%1\" is not one of webhook, mail and off", field));
+            return base::invalid_argument(
+                msg("changes: \"%1\" is not one of webhook, webhook_format, mail, mail_from, smtp and off", field));
     }
     return change;
 }

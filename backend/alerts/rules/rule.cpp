@@ -6,6 +6,7 @@
 #include <iterator>
 #include <optional>
 
+#include "alerts/rules/smtp_server.h"
 #include "base/duration_text.h"
 #include "base/limits.h"
 #include "base/money.h"
@@ -20,6 +21,7 @@ namespace {
 
 constexpr std::string_view measures[] = {"refused", "took", "age", "amount", "count"};
 constexpr std::string_view channels[] = {"window", "desktop", "webhook", "mail"};
+constexpr std::string_view webhook_formats[] = {"json", "slack", "alertmanager"};
 constexpr std::int64_t second_ns = 1'000'000'000;
 constexpr std::int64_t percent = 100;  // of what Limit::more_than counts for a share
 
@@ -177,6 +179,16 @@ std::string counted(const Rule& rule, std::int64_t since_ns) {
     return view::Filter::parse(rule.filter).value().with(view::Filter::parse(terms).value()).to_text();
 }
 
+std::string_view word(WebhookFormat format) { return webhook_formats[static_cast<std::size_t>(format)]; }
+
+base::Result<WebhookFormat> webhook_format_of(std::string_view text) {
+    if (text.empty()) return WebhookFormat::json;
+    const auto* found = std::ranges::find(webhook_formats, text);
+    if (found == std::end(webhook_formats))
+        return base::invalid_argument(msg("webhook format: \"%1\" is not one of json, slack and alertmanager", text));
+    return static_cast<WebhookFormat>(found - std::begin(webhook_formats));
+}
+
 base::Result<ChannelSettings> valid(ChannelSettings settings) {
     settings.webhook = trimmed(settings.webhook);
     const bool http = settings.webhook.starts_with("http://") || settings.webhook.starts_with("https://");
@@ -190,6 +202,12 @@ base::Result<ChannelSettings> valid(ChannelSettings settings) {
     }
     if (settings.mail.size() > 20)
         return base::invalid_argument(msg("mail: at most 20 recipients are allowed; use a mailing list for more"));
+    settings.mail_from = trimmed(settings.mail_from);
+    if (!settings.mail_from.empty() && !is_mail_address(settings.mail_from))
+        return base::invalid_argument(msg("sender: \"%1\" is not a valid address; example: indoubt@example.org", settings.mail_from));
+    settings.smtp = trimmed(settings.smtp);
+    if (!settings.smtp.empty())
+        if (const auto server = read_smtp_url(settings.smtp); !server) return server.error();
     return settings;
 }
 
@@ -197,6 +215,9 @@ void change(ChannelSettings& channels, const ChannelsChange& change) {
     if (change.webhook) channels.webhook = *change.webhook;
     if (change.mail) channels.mail = *change.mail;
     if (change.off) channels.off = *change.off;
+    if (change.webhook_format) channels.webhook_format = *change.webhook_format;
+    if (change.smtp) channels.smtp = *change.smtp;
+    if (change.mail_from) channels.mail_from = *change.mail_from;
 }
 
 std::string server_of(const std::string& address) {

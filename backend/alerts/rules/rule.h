@@ -50,10 +50,17 @@ base::Result<Rule> valid(Rule rule);
 // rejected before they began are in no list.
 std::string counted(const Rule& rule, std::int64_t since_ns);
 
+enum class WebhookFormat : std::uint8_t { json, slack, alertmanager };
+std::string_view word(WebhookFormat format);
+base::Result<WebhookFormat> webhook_format_of(std::string_view word);  // An empty word means json.
+
 struct ChannelSettings {
     std::string webhook;            // an http or https address; empty: none
     std::vector<std::string> mail;  // addresses
     bool off = false;               // no notifications are sent: this is a restored copy whose channels are not enabled yet
+    WebhookFormat webhook_format = WebhookFormat::json;
+    std::string smtp = {};       // the URL of an SMTP server (smtp_server.h); empty: use sendmail
+    std::string mail_from = {};  // empty: the default sender
     friend bool operator==(const ChannelSettings&, const ChannelSettings&) = default;
 };
 // What somebody changes of them; the rest stays as it is by then.
@@ -61,6 +68,10 @@ struct ChannelsChange {
     std::optional<std::string> webhook = {};
     std::optional<std::vector<std::string>> mail = {};
     std::optional<bool> off = {};
+    std::optional<WebhookFormat> webhook_format = {};
+    std::optional<std::string> smtp = {};
+    std::optional<std::string> mail_from = {};
+    friend bool operator==(const ChannelsChange&, const ChannelsChange&) = default;
 };
 void change(ChannelSettings& channels, const ChannelsChange& change);
 // "https://hooks.example.org/..." of an address, without a name or a password before the server's: the rest may be a secret.

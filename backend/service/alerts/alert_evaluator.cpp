@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "alerts/rules/smtp_server.h"
 #include "events/alert_names.h"
 #include "events/notes.h"
 #include "net/security/files.h"
@@ -55,6 +56,9 @@ Text written_change(const rules::ChannelsChange& change) {
         for (const std::string& address : *change.mail) all += (all.empty() ? "" : ", ") + address;
         add("mail", all);
     }
+    if (change.webhook_format) add("webhook_format", std::string(rules::word(*change.webhook_format)));
+    if (change.smtp) add("smtp", rules::masked_smtp_url(*change.smtp));
+    if (change.mail_from) add("mail_from", *change.mail_from);
     if (change.off) add("ways", *change.off ? "off" : "on");
     return msg("set where alerts go: %1", parts);
 }
@@ -440,6 +444,8 @@ Result<rules::ChannelSettings> AlertEvaluator::set(const rules::ChannelsChange& 
     rules::ChannelsChange exact = change;
     if (exact.webhook) exact.webhook = settings->webhook;
     if (exact.mail) exact.mail = settings->mail;
+    if (exact.smtp) exact.smtp = settings->smtp;
+    if (exact.mail_from) exact.mail_from = settings->mail_from;
     if (auto written = record_change(by, written_change(exact)); !written) return written.error();
     std::lock_guard lock(m_mutex);
     rules::Book book = m_book;

@@ -43,7 +43,7 @@ grpc::Status get_follow_ups(Host& host, TypeRegistry& type_registry, const v1::G
 
 // A webhook's address may hold a secret: who may only look sees its server.
 grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& caller, v1::ListRulesReply& reply);
-// A gateway sends webhook requests from inside its network, so only administrators may choose their URL.
+// A gateway sends webhook requests and mail from inside its network, so only administrators may choose the servers.
 Result<> authorise_webhook(AlertEvaluator& evaluator, const Caller& caller, const v1::SetRuleRequest& request);
 grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply);
 grpc::Status remove_rule(Host& host, AlertEvaluator& evaluator, const v1::RemoveRuleRequest& request, v1::RemoveRuleReply& reply);

@@ -128,6 +128,10 @@ Result<> authorise_webhook(AlertEvaluator& evaluator, const Caller& caller, cons
     if (!change) return change.error();
     const auto current = evaluator.list();
     if (!current) return current.error();
+    if (change->smtp)
+        return base::Error{
+            base::ErrorCode::permission_denied,
+            msg("permission denied: changing the SMTP server of a cluster on several hosts requires the administer permission")};
     if (!change->webhook || *change->webhook == current->channels.webhook) return base::Ok{};
     return base::Error{base::ErrorCode::permission_denied,
                        msg("permission denied: changing the webhook of a cluster on several hosts requires the administer permission")};

@@ -7,9 +7,12 @@
 #include <systemd/sd-bus.h>
 #include <unistd.h>
 
+#include <QDateTime>
 #include <QFile>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QLocale>
 #include <QProcess>
 #include <QTemporaryDir>
 #include <atomic>
@@ -34,10 +37,11 @@ channels::Message alert(const std::string& rule = "many refusals") {
 // Answers every POST with the next status, and keeps what came.
 class Hook {
   public:
-    explicit Hook(std::vector<int> statuses) : m_statuses(std::move(statuses)) {
-        m_server.Post("/hook", [this](const httplib::Request& request, httplib::Response& response) {
+    explicit Hook(std::vector<int> statuses, const std::string& retry_after = {}) : m_statuses(std::move(statuses)) {
+        m_server.Post("/hook", [this, retry_after](const httplib::Request& request, httplib::Response& response) {
             std::lock_guard lock(m_mutex);
             response.status = m_statuses[std::min(m_bodies.size(), m_statuses.size() - 1)];
+            if (!retry_after.empty()) response.set_header("Retry-After", retry_after);
             m_bodies.push_back(request.body);
         });
         m_port = m_server.bind_to_any_port("127.0.0.1");
@@ -139,7 +143,7 @@ class ChannelsTest : public QObject {
 
     void a_webhook_gets_the_alert_as_json() {
         Hook hook({204});
-        const auto sent = channels::post(hook.address(), alert(), m_go_on);
+        const auto sent = channels::post(hook.address(), channels::as_json(alert()), m_go_on).result;
         QVERIFY2(sent.ok(), sent.ok() ? "" : sent.error().message.c_str());
         const auto json = QJsonDocument::fromJson(QByteArray::fromStdString(hook.bodies().at(0))).object();
         QCOMPARE(json.value("kind").toString(), QString("alert"));
@@ -169,6 +173,100 @@ class ChannelsTest : public QObject {
         QCOMPARE(arrived, 1);
         QCOMPARE(hook.bodies().size(), std::size_t{6});
         QCOMPARE(notifier.trouble(), std::string());
+    }
+
+    void retry_after_delays_the_requests_of_all_rules() {
+        const auto date = [](int offset_s) {
+            return QLocale::c()
+                .toString(QDateTime::currentDateTimeUtc().addSecs(offset_s), "ddd, dd MMM yyyy HH:mm:ss 'GMT'")
+                .toStdString();
+        };
+        struct Case {
+            std::string header;
+            std::chrono::seconds earliest, latest;
+        };
+        for (const auto& [header, earliest, latest] :
+             {Case{date(1800), 1500s, 1801s}, Case{"600", 600s, 600s}, Case{"99999999999999", 1h, 1h}}) {
+            Hook hook({429, 200}, header);
+            tests::FakeClock clock;
+            channels::Notifier notifier(clock);
+            notifier.use({hook.address(), {}});
+            notifier.dispatch(alert(), {rules::ChannelKind::webhook});
+            clock.advance();
+            notifier.dispatch(alert("another"), {rules::ChannelKind::webhook});
+            notifier.use({hook.address(), {"ops@example.org"}});
+            clock.advance(earliest - 1ns);
+            QVERIFY2(hook.bodies().size() == 1, header.c_str());
+            QVERIFY(notifier.trouble().find("429 and asked for a retry after") != std::string::npos);
+            clock.advance(latest - earliest + 1ns);
+            QVERIFY2(hook.bodies().size() == 3, header.c_str());
+        }
+        for (const std::string& header : std::vector<std::string>{date(-60), "0", "-5", "soon"}) {
+            Hook hook({503}, header);
+            QVERIFY2(channels::post(hook.address(), "{}", m_go_on).retry_after == 0s, header.c_str());
+        }
+    }
+
+    void retry_after_does_not_apply_to_a_new_url() {
+        Hook busy({429}, "600"), good({200});
+        tests::FakeClock clock;
+        channels::Notifier notifier(clock);
+        notifier.use({busy.address(), {}});
+        notifier.dispatch(alert(), {rules::ChannelKind::webhook});
+        clock.advance();
+        notifier.use({good.address(), {}});
+        clock.advance();
+        QCOMPARE(good.bodies().size(), std::size_t{1});
+    }
+
+    void only_alertmanager_gets_an_alert_every_minute_until_it_resolves() {
+        Hook hook({200});
+        tests::FakeClock clock;
+        int arrived = 0;
+        channels::Notifier notifier(clock, [&](const events::Alert&, rules::ChannelKind) { ++arrived; });
+        notifier.use({hook.address(), {}});
+        notifier.dispatch(alert(), {rules::ChannelKind::webhook});
+        notifier.resume(alert("from before a restart"), {rules::ChannelKind::webhook});
+        notifier.resume(alert("mail only"), {rules::ChannelKind::mail});
+        clock.advance(1h);
+        QCOMPARE(hook.bodies().size(), std::size_t{1});
+        notifier.use({hook.address(), {}, false, rules::WebhookFormat::alertmanager});
+        clock.advance(3min);
+        QCOMPARE(hook.bodies().size(), std::size_t{1 + 2 * 4});
+        QCOMPARE(arrived, 1);
+        channels::Message resolved = alert();
+        resolved.alert.firing = false;
+        notifier.dispatch(resolved, {rules::ChannelKind::webhook});
+        clock.advance(3min);
+        QCOMPARE(hook.bodies().size(), std::size_t{9 + 1 + 3});
+        notifier.use({hook.address(), {}, false, rules::WebhookFormat::slack});
+        clock.advance(1h);
+        QCOMPARE(hook.bodies().size(), std::size_t{13});
+    }
+
+    void alertmanager_resolves_an_alert_by_the_labels_with_which_it_fired() {
+        Hook hook({200});
+        tests::FakeClock clock;
+        channels::Notifier notifier(clock);
+        notifier.use({hook.address(), {}, false, rules::WebhookFormat::alertmanager});
+        const auto send = [&](rules::Severity severity, bool firing) {
+            channels::Message message = alert();
+            message.severity = severity;
+            message.alert.firing = firing;
+            notifier.dispatch(message, {rules::ChannelKind::webhook});
+            clock.advance();
+            QStringList states;
+            const QJsonArray alerts = QJsonDocument::fromJson(QByteArray::fromStdString(hook.bodies().back())).array();
+            for (qsizetype i = 0; i < alerts.size(); ++i) {
+                const QJsonValue one = alerts.at(i);
+                const bool ended = QDateTime::fromString(one["endsAt"].toString(), Qt::ISODate) <= QDateTime::currentDateTimeUtc();
+                states << one["labels"]["severity"].toString() + (ended ? " resolved" : " firing");
+            }
+            return states.join(", ");
+        };
+        QCOMPARE(send(rules::Severity::warning, true), QString("warning firing"));
+        QCOMPARE(send(rules::Severity::critical, true), QString("warning resolved, critical firing"));
+        QCOMPARE(send(rules::Severity::warning, false), QString("critical resolved"));
     }
 
     void an_address_that_is_repaired_gets_what_waits() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/watch/channels_pane.h"
 
+#include <QComboBox>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QLineEdit>
@@ -26,6 +27,24 @@ QString mailText(const std::vector<std::string>& addresses) {
     QStringList all;
     for (const auto& one : addresses) all << feed::exact(one);
     return all.join(QStringLiteral(", "));
+}
+
+// Adds a setting of the channel above it.
+void addChannelOption(QGridLayout* lines, QWidget* field, const QString& id, const QString& name) {
+    auto* label = new widgets::TextLabel(name, theme::TextRole::Body, widgets::Ink::Muted, field->parentWidget());
+    label->setBuddy(field);
+    label->setIndent(theme::grid::pad);
+    field->setObjectName(id);
+    field->setAccessibleName(name);
+    field->setMaximumWidth(address_most);
+    const int row = lines->rowCount();
+    lines->addWidget(label, row, 0);
+    lines->addWidget(field, row, 1);
+}
+
+// Shows the stored value unless the user has changed the field from `before`.
+void showStoredSetting(QLineEdit* field, const std::string& before, const std::string& stored) {
+    if (before != stored && field->text().trimmed() == feed::exact(before)) field->setText(feed::exact(stored));
 }
 
 }  // namespace
@@ -58,7 +77,13 @@ ChannelsPane::ChannelsPane(const feed::Context& context, QWidget* parent) : QWid
     addLine(lines, rules::ChannelKind::window, tr("always, in every console"));
     addLine(lines, rules::ChannelKind::desktop, tr("on the cluster's host"));
     addLine(lines, rules::ChannelKind::webhook, {});
+    addFormat(lines);
     addLine(lines, rules::ChannelKind::mail, {});
+    m_smtp = addMailField(lines, QStringLiteral("channels.smtp"), tr("SMTP server"));
+    m_smtp->setPlaceholderText(QStringLiteral("smtp://localhost"));
+    m_smtp->setToolTip(tr("Enter smtp[s]://[USER:PASSWORD@]HOST[:PORT], or leave this empty to use sendmail."));
+    m_sender = addMailField(lines, QStringLiteral("channels.sender"), tr("Sender address"));
+    m_sender->setPlaceholderText(QStringLiteral("indoubt@example.org"));
     lines->setColumnStretch(1, 2);
     lines->setColumnStretch(4, 3);
     m_lines[2].address->setPlaceholderText(QStringLiteral("https://example.org/alerts"));
@@ -74,7 +99,7 @@ ChannelsPane::ChannelsPane(const feed::Context& context, QWidget* parent) : QWid
 // `words`: what stands there of a way that needs no address.
 void ChannelsPane::addLine(QGridLayout* lines, rules::ChannelKind channel, const QString& words) {
     const qsizetype place = m_lines.size();
-    const int row = static_cast<int>(place);
+    const int row = place == 0 ? 0 : lines->rowCount();
     const QString name = channelName(channel), id = QString::fromLatin1(rules::word(channel).data());
     auto* label = new widgets::TextLabel(name, theme::TextRole::Body, widgets::Ink::Text, this);
     lines->addWidget(label, row, 0);
@@ -108,6 +133,42 @@ void ChannelsPane::addLine(QGridLayout* lines, rules::ChannelKind channel, const
     m_lines << line;
 }
 
+void ChannelsPane::addFormat(QGridLayout* lines) {
+    m_format = new QComboBox(this);
+    m_format->addItems({QStringLiteral("JSON"), QStringLiteral("Slack"), QStringLiteral("Alertmanager")});  // as in rules::WebhookFormat
+    addChannelOption(lines, m_format, QStringLiteral("channels.format"), tr("Payload format"));
+    connect(m_format, &QComboBox::currentIndexChanged, this, &ChannelsPane::showActions);
+}
+
+QLineEdit* ChannelsPane::addMailField(QGridLayout* lines, const QString& id, const QString& name) {
+    auto* field = new QLineEdit(this);
+    addChannelOption(lines, field, id, name);
+    connect(field, &QLineEdit::textChanged, this, &ChannelsPane::showActions);
+    connect(field, &QLineEdit::returnPressed, m_lines.back().keep, &QPushButton::click);
+    return field;
+}
+
+// Unchanged fields are left out, because they may show a masked secret.
+rules::ChannelsChange ChannelsPane::unsaved(const Line& line) const {
+    rules::ChannelsChange change;
+    if (!line.address) return change;
+    const QString typed = line.address->text().trimmed();
+    if (line.channel == rules::ChannelKind::webhook) {
+        if (typed != kept(line.channel)) change.webhook = typed.toStdString();
+        const auto format = static_cast<rules::WebhookFormat>(m_format->currentIndex());
+        if (format != m_channels.webhook_format) change.webhook_format = format;
+        return change;
+    }
+    if (typed != kept(line.channel)) {
+        change.mail.emplace();
+        static const QRegularExpression between(QStringLiteral("[,;\\s]+"));
+        for (const QString& one : typed.split(between, Qt::SkipEmptyParts)) change.mail->push_back(one.toStdString());
+    }
+    if (const auto smtp = m_smtp->text().trimmed().toStdString(); smtp != m_channels.smtp) change.smtp = smtp;
+    if (const auto sender = m_sender->text().trimmed().toStdString(); sender != m_channels.mail_from) change.mail_from = sender;
+    return change;
+}
+
 QString ChannelsPane::kept(rules::ChannelKind channel) const {
     return channel == rules::ChannelKind::webhook ? feed::exact(m_channels.webhook)
            : channel == rules::ChannelKind::mail  ? mailText(m_channels.mail)
@@ -117,6 +178,10 @@ QString ChannelsPane::kept(rules::ChannelKind channel) const {
 void ChannelsPane::setChannels(const rules::ChannelSettings& channels, const QString& trouble) {
     QStringList before;
     for (const Line& line : m_lines) before << kept(line.channel);
+    showStoredSetting(m_smtp, m_channels.smtp, channels.smtp);
+    showStoredSetting(m_sender, m_channels.mail_from, channels.mail_from);
+    if (m_format->currentIndex() == static_cast<int>(m_channels.webhook_format))
+        m_format->setCurrentIndex(static_cast<int>(channels.webhook_format));
     m_channels = channels;
     for (qsizetype i = 0; i < m_lines.size(); ++i)
         if (auto* field = m_lines[i].address; field && field->text() == before[i] && field->text() != kept(m_lines[i].channel))
@@ -130,15 +195,17 @@ void ChannelsPane::setChannels(const rules::ChannelSettings& channels, const QSt
 void ChannelsPane::showActions() {
     const QString whyNot = feed::whyNoOrder(m_context);
     feed::allow(m_turnOn, whyNot);
+    feed::allow(m_format, whyNot);
+    for (QLineEdit* field : {m_smtp, m_sender}) field->setReadOnly(!whyNot.isEmpty());
     for (const Line& line : m_lines) {
-        const bool typed = line.address && line.address->text().trimmed() != kept(line.channel);
+        const bool typed = unsaved(line) != rules::ChannelsChange();
         if (line.address) {
             line.address->setReadOnly(!whyNot.isEmpty());
             feed::allow(line.keep, !whyNot.isEmpty() ? whyNot : typed ? QString() : tr("No unsaved changes"));
         }
         feed::allow(line.test, !whyNot.isEmpty()                                              ? whyNot
                                : line.busy                                                    ? tr("Sending")
-                               : typed                                                        ? tr("Save the address first")
+                               : typed                                                        ? tr("Save the changes first")
                                : line.address && kept(line.channel).isEmpty()                 ? tr("No address is configured")
                                : m_channels.off && line.channel != rules::ChannelKind::window ? tr("Enable notifications first")
                                                                                               : QString());
@@ -152,22 +219,17 @@ void ChannelsPane::say(qsizetype line, const QString& text) {
 
 void ChannelsPane::keep(qsizetype place) {
     const QString typed = m_lines[place].address->text().trimmed();
-    rules::ChannelsChange channels;
-    if (m_lines[place].channel == rules::ChannelKind::webhook) {
-        channels.webhook = typed.toStdString();
-    } else {
-        channels.mail.emplace();
-        static const QRegularExpression between(QStringLiteral("[,;\\s]+"));
-        for (const QString& one : typed.split(between, Qt::SkipEmptyParts)) channels.mail->push_back(one.toStdString());
-    }
+    const rules::ChannelsChange channels = unsaved(m_lines[place]);
+    if (channels == rules::ChannelsChange()) return;
     const client::By by{m_context.session->actor(), {}, feed::newKey()};
     m_context.executor->run(
         this, tr("save notification channels"), [channels, by](client::OperatorClient& c) { return c.rules().set(channels, by); },
-        [this, place, typed](const base::Result<rules::ChannelSettings>& answer) {
+        [this, place, typed, smtp = channels.smtp](const base::Result<rules::ChannelSettings>& answer) {
             if (!answer.ok()) return say(place, feed::errorText(answer.error()));
             auto* field = m_lines[place].address;
             const bool typesOn = field->text().trimmed() != typed;
             setChannels(*answer, {});
+            if (smtp) showStoredSetting(m_smtp, *smtp, answer->smtp);
             if (!typesOn) field->setText(kept(m_lines[place].channel));
             say(place, typed.isEmpty() ? tr("Saved. This channel sends no notifications.") : tr("Saved. Send a test to check delivery."));
             emit changed(*answer);

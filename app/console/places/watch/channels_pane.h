@@ -8,6 +8,7 @@
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
 
+class QComboBox;
 class QGridLayout;
 class QLineEdit;
 class QPushButton;
@@ -33,6 +34,9 @@ class ChannelsPane : public QWidget {
         bool busy = false;
     };
     void addLine(QGridLayout* lines, rules::ChannelKind channel, const QString& words);
+    QLineEdit* addMailField(QGridLayout* lines, const QString& id, const QString& name);
+    void addFormat(QGridLayout* lines);
+    rules::ChannelsChange unsaved(const Line& line) const;
     QString kept(rules::ChannelKind channel) const;
     void keep(qsizetype line);
     void turnOn();
@@ -41,6 +45,8 @@ class ChannelsPane : public QWidget {
     feed::Context m_context;
     rules::ChannelSettings m_channels;
     QList<Line> m_lines;
+    QComboBox* m_format = nullptr;
+    QLineEdit *m_smtp = nullptr, *m_sender = nullptr;
     widgets::TextLabel* m_trouble;
     QWidget* m_off;  // stands there while alerts of a restored copy stay in the windows
     widgets::TextLabel* m_whyOff;

@@ -220,6 +220,13 @@ class WatchRulesTest : public QObject {
         QTRY_VERIFY2(outcome().contains(QStringLiteral("accepted the notification")), qPrintable(outcome()));
         QCOMPARE(server.bodies().size(), std::size_t{1});
         QVERIFY2(server.bodies().front().find("\"test\":true") != std::string::npos, server.bodies().front().c_str());
+        console.find<QComboBox>(QStringLiteral("channels.format"))->setCurrentText(QStringLiteral("Slack"));
+        QVERIFY(console.press(QStringLiteral("ways.keep.webhook")));
+        QVERIFY(console.press(QStringLiteral("ways.test.webhook")));
+        QTRY_VERIFY(server.bodies().back().find("\"mrkdwn\":false") != std::string::npos);
+        QVERIFY(console.type(QStringLiteral("channels.smtp"), QStringLiteral("smtp://ana:secret@mail.example.org")));
+        QVERIFY(console.press(QStringLiteral("ways.keep.mail")));
+        QTRY_COMPARE(console.find<QLineEdit>(QStringLiteral("channels.smtp"))->text(), QStringLiteral("smtp://***@mail.example.org"));
         server.refuse();
         QVERIFY(console.press(QStringLiteral("ways.test.webhook")));
         QTRY_VERIFY2(outcome().contains(QStringLiteral("delivery failed")), qPrintable(outcome()));

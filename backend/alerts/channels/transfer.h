@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One libcurl transfer with the timeout, cancellation and trust store that webhooks and SMTP share. Private to this library.
+#pragma once
+#include <curl/curl.h>
+
+#include <atomic>
+#include <memory>
+#include <string>
+
+namespace indoubt::channels {
+
+class Transfer {
+  public:
+    // perform() returns CURLE_ABORTED_BY_CALLBACK soon after `stop` is set.
+    Transfer(const std::string& url, const char* protocols, const std::atomic<bool>& stop);
+
+    template <typename Value>
+    void set(CURLoption option, Value value) {
+        if (m_setup == CURLE_OK) m_setup = curl_easy_setopt(m_curl.get(), option, value);
+    }
+    // Adds an item to a list option. A transfer has only one list.
+    void append(CURLoption option, const std::string& item);
+    // Sends nothing if an option could not be set.
+    CURLcode perform() { return m_setup == CURLE_OK ? curl_easy_perform(m_curl.get()) : m_setup; }
+    template <typename Value>
+    Value info(CURLINFO what) const {
+        Value value{};
+        curl_easy_getinfo(m_curl.get(), what, &value);
+        return value;
+    }
+
+  private:
+    std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> m_list{nullptr, &curl_slist_free_all};
+    std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> m_curl{nullptr, &curl_easy_cleanup};
+    CURLcode m_setup = CURLE_OK;
+};
+
+bool is_loopback_url(const std::string& address);
+
+}  // namespace indoubt::channels
