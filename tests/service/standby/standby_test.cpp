@@ -168,6 +168,9 @@ class StandbyTest : public QObject {
         webhook.mutable_ways()->set_webhook("https://" + pair.first.address + "/hook");
         QCOMPARE(pair.second.call(&Stub::SetRule, webhook, ana).first.error_code(), grpc::PERMISSION_DENIED);
         QVERIFY(pair.second.call(&Stub::SetRule, webhook).first.ok());
+        webhook.add_changes("smtp");
+        webhook.mutable_ways()->set_smtp("smtp://" + pair.first.address);
+        QCOMPARE(pair.second.call(&Stub::SetRule, webhook, ana).first.error_code(), grpc::PERMISSION_DENIED);
     }
 
     void two_standbys_do_not_forward_in_a_circle() {
