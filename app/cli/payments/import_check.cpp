@@ -132,13 +132,17 @@ void check_file(Context& context, const ImportWords& words) {
         Json document{
             {"file", file->name},          {"version", file->version}, {"message_id", file->message_id}, {"payments", file->orders.size()},
             {"doubtful_accounts", doubts}, {"compared", preview.ok()}};
+        document["remarks"] = file->remarks;
         if (preview)
             document.update(preview_json(*file, *preview));
         else
             document["not_compared"] = preview.error().message;
         return context.print(document);
     }
-    const std::string head = fmt::format("{}: {}, message {}, {}", file->name, file->version.empty() ? "CSV" : file->version,
+    const std::string head = fmt::format("{}: {}, message {}, {}", file->name,
+                                         !file->sheet.empty()    ? "workbook"
+                                         : file->version.empty() ? "CSV"
+                                                                 : file->version,
                                          file->message_id, counted(file->orders.size(), "payment"));
     if (preview) {
         say("{}; nothing was paid\n", head);

@@ -7,10 +7,12 @@
 
 #include <algorithm>
 #include <csignal>
+#include <filesystem>
 
 #include "cli/common/json.h"
 #include "cli/payments/import_progress.h"
 #include "cli/common/render.h"
+#include "payments/files/column_map.h"
 #include "payments/files/csv_names.h"
 #include "client/import/status_report.h"
 #include "payments/files/text.h"
@@ -71,6 +73,11 @@ struct Remedy {
 std::vector<Remedy> remedies_of(const workload::Question& question) {
     using About = workload::Question::About;
     if (question.about == About::payer) return {{"--from ACCOUNT", "the debtor account"}};
+    if (question.about == About::sheet) {
+        std::vector<Remedy> sheets;
+        for (const std::string& sheet : question.sheets) sheets.push_back({"--sheet " + as_shell_word(sheet), sheet});
+        return sheets;
+    }
     if (question.about == About::dates) {
         const auto words = [](Readings::Dates order) { return "--dates " + std::string(workload::word(order)); };
         return {{words(question.first_dates), question.first}, {words(question.second_dates), question.second}};
@@ -90,7 +97,7 @@ Json question_json(const workload::Question& question) {
     using About = workload::Question::About;
     Json answers = Json::array();
     for (const Remedy& remedy : remedies_of(question)) answers.push_back({{"option", remedy.words}, {"reading", remedy.reading}});
-    return {{"about", question.about == About::payer ? "payer" : question.about == About::dates ? "dates" : "decimal"},
+    return {{"about", question.about == About::payer ? "payer" : question.about == About::sheet ? "sheet" : question.about == About::dates ? "dates" : "decimal"},
             {"column", question.column},
             {"written", question.written},
             {"answers", answers}};
@@ -126,10 +133,37 @@ void print_line(const workload::PaymentOrder& order, const workload::OrderResult
                known_as(order), result.xid.empty() ? "          " : result.xid.short_text(), why);
 }
 
+// Lists the columns by position, with their first values.
+void print_columns(const Context& context, const workload::TableSample& sample) {
+    constexpr std::size_t values_shown = 3, columns_shown = 40;
+    std::vector<std::string> columns;
+    std::size_t rows = 0;
+    for (const auto& row : sample.rows) {
+        if (std::ranges::count_if(row.cells, [](const std::string& cell) { return !cell.empty(); }) < 2) continue;  // a title
+        columns.resize(std::clamp(row.cells.size(), columns.size(), columns_shown));
+        for (std::size_t i = 0; i < std::min(columns.size(), row.cells.size()); ++i)
+            columns[i] += (columns[i].empty() ? "\"" : ", \"") + workload::fitted(row.cells[i], 60) + '"';
+        if (++rows == values_shown) break;
+    }
+    context.message("The columns begin with:");
+    for (std::size_t i = 0; i < columns.size(); ++i) context.message(fmt::format("{:>4}  {}", i + 1, columns[i]));
+    context.message("Map them by name or position: --map COLUMN=creditor_account,COLUMN=amount,... Add --minor-units if 1250 means 12.50.");
+}
+
+base::Result<> write_map(const std::string& path, const Readings& readings) {
+    std::error_code unreadable;
+    if (std::filesystem::is_regular_file(path, unreadable) && !std::filesystem::is_empty(path, unreadable) && !workload::load_map(path))
+        return base::invalid_argument("--save-map: " + path + " exists and is not a column mapping; choose another name");
+    auto file = ReportFile::open(path, "--save-map");
+    if (!file) return file.error();
+    return file->write(workload::map_text(readings));
+}
+
 void refuse(Context& context, const ImportWords& words, const base::Error& error, const workload::FileRefusal& refusal, ReportFile& report) {
     const bool unreadable = error.code == base::ErrorCode::not_found;
     context.message("indoubtctl: " + words.file + ": " + error.message);
     if (refusal.question) tell_remedies(context, *refusal.question);
+    if (refusal.needs_mapping && !refusal.question) print_columns(context, refusal.sample);
     context.message("Nothing was paid.");
     context.exit_code = exit_bad_input;
     if (!unreadable)
@@ -145,6 +179,7 @@ void refuse(Context& context, const ImportWords& words, const base::Error& error
                   {"results", Json::array()},
                   {"error", error_json(base::invalid_argument(error.message))}};
     document["error"]["reason_code"] = refusal.code;
+    if (refusal.needs_mapping) document["error"]["needs_mapping"] = true;
     if (refusal.question) document["error"]["question"] = question_json(*refusal.question);
     context.print(document);
 }
@@ -233,8 +268,26 @@ void import(Context& context, const ImportWords& words) {
 
 }  // namespace
 
-Readings ImportWords::readings() const {
-    return {from, dates_of(dates).value_or(Readings::Dates::unsaid), decimal_of(decimal).value_or(Readings::Decimal::unsaid)};
+base::Result<Readings> ImportWords::readings() const {
+    auto given = map_file.empty() ? base::Result<Readings>(Readings{}) : workload::load_map(map_file);
+    if (!given) return base::invalid_argument("--map-file: " + given.error().message);
+    given->from = from;
+    given->dates = dates_of(dates).value_or(given->dates);
+    given->decimal = decimal_of(decimal).value_or(given->decimal);
+    given->minor_units = given->minor_units || minor_units;
+    if (header_line) given->header_line = header_line;
+    if (!sheet.empty()) given->sheet = sheet;
+    if (!currency.empty()) {
+        const auto code = base::Currency::parse(currency);
+        if (!code) return base::invalid_argument("--currency: " + code.error().message);
+        given->currency = *code;
+    }
+    if (!map.empty()) {
+        auto columns = workload::parse_columns(map);
+        if (!columns) return base::invalid_argument("--map: " + columns.error().message);
+        given->columns = std::move(*columns);
+    }
+    return given;
 }
 
 workload::ImportOptions ImportWords::options(const Context& context) const {
@@ -249,10 +302,16 @@ workload::ImportOptions ImportWords::options(const Context& context) const {
 }
 
 std::optional<workload::PaymentFile> read_file(Context& context, const ImportWords& words, ReportFile& report) {
+    auto readings = words.readings();
+    if (!context.take(readings)) return std::nullopt;
     workload::FileRefusal refusal;
-    auto file = workload::read_payment_file(words.file, &refusal, words.readings());
+    auto file = workload::read_payment_file(words.file, &refusal, *readings);
     if (file) {
         for (const std::string& remark : file->remarks) context.message(file->name + ": " + remark);
+        if (!words.save_map.empty()) {
+            if (auto saved = write_map(words.save_map, *readings); !context.take(saved)) return std::nullopt;
+            context.message("The mapping was saved. Reuse it with --map-file " + as_shell_word(words.save_map));
+        }
         return std::move(*file);
     }
     refuse(context, words, file.error(), refusal, report);
@@ -298,7 +357,7 @@ std::string paid_then(const client::EarlierPayment& earlier) {
 
 void add_import(CLI::App& app, Context& context) {
     auto* command =
-        app.add_subcommand("import", "import payments from an ISO 20022 pain.001 (.03 to .12) or CSV file; a repeated import pays "
+        app.add_subcommand("import", "import payments from an ISO 20022 pain.001 (.03 to .12), CSV or .xlsx file; a repeated import pays "
                                      "nothing twice");
     auto options = std::make_shared<ImportWords>();
     command->add_option("file", options->file, "the file to import")->required();
@@ -322,6 +381,15 @@ void add_import(CLI::App& app, Context& context) {
                                                        "comma")
         ->type_name("SIGN")
         ->check([](const std::string& word) { return decimal_of(word) ? "" : "must be point or comma"; });
+    auto* map = command->add_option("--map", options->map, "the fields of columns, which are given by name or by position from 1; the field \"ignore\" skips a column")
+                    ->type_name("COLUMN=FIELD,...")->join(',');
+    command->add_flag("--minor-units", options->minor_units, "amounts are in minor units: 1250 means 12.50 EUR");
+    command->add_option("--header-line", options->header_line, "the line that names the columns, or 0 if there is none")
+        ->type_name("LINE")->check(CLI::Range(0, static_cast<int>(workload::header_line_max)));
+    command->add_option("--currency", options->currency, "the currency of all rows, if the file has none")->type_name("CODE");
+    command->add_option("--sheet", options->sheet, "the sheet of a workbook to import")->type_name("NAME");
+    command->add_option("--save-map", options->save_map, "save the column mapping and the format options to this file; add --check to pay nothing")->type_name("OUT");
+    command->add_option("--map-file", options->map_file, "use a column mapping that was saved with --save-map or in the console")->type_name("FILE")->excludes(map);
     command->add_flag("--allow-duplicates", options->allow_duplicates, "also pay suspected duplicates; exact duplicates are never paid "
                                                                        "again");
     command->add_flag("--check", options->check_only, "dry run: show the result for each payment without paying; without a cluster, "
@@ -340,6 +408,7 @@ void add_import(CLI::App& app, Context& context) {
         "line may use common column names in English, German, French, Spanish, Italian, Dutch, Portuguese or Chinese, or these names:\n"
         "  required: creditor_account amount, and debtor_account or --from\n"
         "  optional: " + optional_columns() + "\n"
+        "If the header is missing or has other names, assign these fields with --map.\n"
                                               "\n"
                                               "The whole file is rejected, before any money moves, if it is malformed or ambiguous, does not match its own counts or totals, or\n"
                                               "has an amount that is invalid in its currency. Only credit transfers are supported: a file of direct debits is rejected.\n"

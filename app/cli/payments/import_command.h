@@ -9,11 +9,13 @@ namespace indoubt::cli {
 
 struct ImportWords {
     std::string file, open_accounts, mapping, report, from, dates, decimal;
-    bool check_only = false, allow_duplicates = false;
+    std::string map, map_file, save_map, sheet, currency;
+    std::optional<std::size_t> header_line;
+    bool check_only = false, minor_units = false, allow_duplicates = false;
     std::size_t in_flight = 64;
     std::int64_t patience_s = 30;
 
-    workload::Readings readings() const;
+    base::Result<workload::Readings> readings() const;  // the options override a saved mapping
     workload::ImportOptions options(const Context& context) const;
 };
 

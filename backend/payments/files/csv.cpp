@@ -14,6 +14,7 @@
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "payments/files/charset.h"
+#include "payments/files/column_map.h"
 #include "payments/files/csv_kinds.h"
 #include "payments/files/csv_marks.h"
 #include "payments/files/csv_settle.h"
@@ -40,6 +41,13 @@ std::string message_id_of(std::string_view content) {
     std::snprintf(id, sizeof id, "csv-%016llx%08llx", static_cast<unsigned long long>(digest.high),
                   static_cast<unsigned long long>(digest.low >> 32));
     return id;
+}
+
+// Only ASCII letters and digits count, so that saving a file with another encoding, separator or line ending keeps its digest.
+std::uint64_t table_digest(std::string_view text) {
+    std::string kept;
+    std::ranges::copy_if(text, std::back_inserter(kept), [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); });
+    return base::digest128(kept).high | 1u;
 }
 
 bool is_filled(const std::string& field) { return !collapse(field).empty(); }
@@ -79,6 +87,7 @@ class CsvReader {
         : m_header(std::move(table.header)), m_table(table.rows), m_file(file), m_refusal(refusal) {}
 
     Result<> read(const Readings& readings) {
+        m_file.remarks.insert(m_file.remarks.end(), m_header.remarks.begin(), m_header.remarks.end());
         while (!m_table.done()) {
             auto row = m_table.next();
             if (!row) return row.error();
@@ -88,6 +97,7 @@ class CsvReader {
         if (auto settled = settle_open_cells(m_header, m_rows, readings, m_file, m_refusal); !settled) return settled;
         name_message();
         tell_unused();
+        report_units(readings);
         return base::Ok{};
     }
 
@@ -116,6 +126,8 @@ class CsvReader {
         }
         if (const std::string text = cell(row, creditor_account); !account && !text.empty())
             return error_at(row.line, msg("%1: %2", m_header.name_of(creditor_account), msg("\"%1\" is not an account", fitted(text, 40))));
+        // Without a header, a shorter row is the only sign that a stray separator has shifted the fields of the first one.
+        if (m_header.absent && fields < width && m_table.separator() != '\t') return error_at(row.line, counted(fields));
         if (m_file.orders.size() == static_cast<std::size_t>(limits::import_payments_max))
             return error_at(row.line,
                                   msg("a file can contain at most %1 payments; split it", limits::import_payments_max));
@@ -138,6 +150,7 @@ class CsvReader {
 
     Text counted(std::size_t fields) const {
         const std::size_t width = m_header.written.size();
+        if (m_header.absent) return msg("the number of fields is %1, but line %2 has %3", fields, m_header.line, width);
         return fields == 1 ? msg("has %1 field, the header has %2", fields, width) : msg("has %1 fields, the header has %2", fields, width);
     }
 
@@ -149,7 +162,7 @@ class CsvReader {
         };
         if (m_table.separator() != ',' || at + 1 >= row.fields.size() || row.fields[at + 1].size() != 2 || !digits(at) || !digits(at + 1))
             return {};
-        bool misplaced = row.fields.size() > width;
+        bool misplaced = row.fields.size() > width || m_header.cents_may_follow;
         for (std::size_t i = at + 1; i < std::min(width, row.fields.size()); ++i)
             misplaced = misplaced || (m_header.written[i].empty() && !collapse(row.fields[i]).empty());
         return misplaced ? row.fields[at] + "," + row.fields[at + 1] : std::string();
@@ -357,6 +370,15 @@ class CsvReader {
         m_file.batches[0].payments = static_cast<std::uint32_t>(m_file.orders.size());
     }
 
+    void report_units(const Readings& readings) {
+        const auto is_whole = [](const OpenCells& cells) { return cells.amount.either().find('.') == std::string::npos; };
+        const std::string &written = m_rows.cells.front().amount_written, meant = base::text(m_file.orders.front().amount);
+        if (readings.minor_units)
+            m_file.remarks.push_back(msg("amounts are read as minor units: %1 is %2", written, meant));
+        else if (readings.maps_columns() && std::ranges::all_of(m_rows.cells, is_whole))
+            m_file.remarks.push_back(msg("no amount has decimals; they are read as major units, not minor units: %1 is %2", written, meant));
+    }
+
     void tell_unused() {
         m_marking.insert(m_header.types.begin(), m_header.types.end());
         if (m_header.time) m_marking.insert(*m_header.time);
@@ -384,9 +406,17 @@ class CsvReader {
 };
 
 Result<PaymentFile> read_text(std::string_view text, PaymentFile file, FileRefusal& why, const Readings& readings) {
-    auto table = find_table(text);
+    auto table = find_table(text, readings);
+    file.sample = why.sample = sample_of(text, table ? &*table : nullptr);
+    why.needs_mapping = !table && (readings.maps_columns() || !has_known_header(text)) &&
+                        std::ranges::any_of(why.sample.rows, [](const TableSample::Row& row) { return row.cells.size() > 1; });
     if (!table) return table.error();
     if (auto read = CsvReader(std::move(*table), file, why).read(readings); !read) return read.error();
+    events::SourceRow source{table_digest(text), static_cast<std::uint32_t>(file.orders.size()), map_digest(readings)};
+    for (PaymentOrder& order : file.orders) {
+        order.source_row = source;
+        --source.row;
+    }
     return file;
 }
 
@@ -425,7 +455,7 @@ Result<PaymentFile> read_csv(std::string_view bytes, const std::string& name, Fi
     const std::string plain = with_plain_separators(content);
     if (plain == content) return read;
     auto again = read_text(plain, std::move(file), before, readings);
-    if (!again && !before.question && find_table(content)) return read;  // its fields were found, and something else is wrong
+    if (!again && !before.question && find_table(content, readings)) return read;  // its fields were found, and something else is wrong
     why = std::move(before);
     return again;
 }

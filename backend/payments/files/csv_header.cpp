@@ -2,12 +2,14 @@
 #include "payments/files/csv_header.h"
 
 #include <algorithm>
+#include <limits>
 #include <optional>
 #include <utility>
 
 #include "base/account_number.h"
 #include "base/plain_text.h"
 #include "payments/files/csv_kinds.h"
+#include "payments/files/csv_layout.h"
 #include "payments/files/currency_words.h"
 #include "payments/files/letters.h"
 #include "payments/files/text.h"
@@ -18,8 +20,6 @@ namespace {
 
 using base::Result;
 
-constexpr std::size_t rows_above_most = 50;
-constexpr std::size_t columns_most = 500;
 constexpr int least_rank_beside_own = 2, rank_of_purpose = 2;
 constexpr std::ptrdiff_t account_digits_least = 8;  // shorter ones are accounts of bookkeepers
 
@@ -57,7 +57,7 @@ bool is_chinese(std::string_view text) {
 // The names of one row, and what the columns are by them.
 class HeaderRow {
   public:
-    explicit HeaderRow(const CsvRow& row) : m_line(row.line) {
+    explicit HeaderRow(const CsvRow& row, ColumnChoices choices = {}) : m_line(row.line), m_choices(std::move(choices)) {
         for (const std::string& field : row.fields) {
             m_written.push_back(tidy(field));
             m_names.push_back(column_named(field));
@@ -66,6 +66,15 @@ class HeaderRow {
         // In other people's lists "Reference" and "Details" both say what is paid.
         for (ColumnName& name : m_names)
             if (!m_own && name.column == reference && name.own) name.own = false, name.rank = rank_of_purpose;
+        for (const auto& [at, column] : m_choices) {
+            ColumnName& name = m_names[at];
+            name.own = name.own && name.column == column && !is_read_as_one(column);
+            name.column = column;
+            name.rank = std::numeric_limits<int>::max();
+            name.whose = name.paid = true;
+            name.or_date = name.rival = false;
+            if (name.currency.empty()) name.currency = currency_in_heading(m_written[at], false);
+        }
     }
 
     bool is_whole() const { return is_there(creditor_account, false) && is_there(amount, false); }
@@ -105,12 +114,17 @@ class HeaderRow {
                                         "if %2 is the creditor's account, rename it to creditor_account",
                                         quoted_name(header.name_of(debtor_name)), quoted_name(header.name_of(creditor_account))));
         for (std::size_t i = 0; i < m_names.size(); ++i) {
+            if (is_type_column(m_written[i]) && (!is_used(header, i) || m_choices.contains(i))) header.types.push_back(i);
             if (is_used(header, i) || m_written[i].empty()) continue;
-            if (is_type_column(m_written[i])) header.types.push_back(i);
             if (is_time_column(m_written[i]) && header.has(execution_date)) header.time = i;
             header.unused.push_back(i);
         }
         return header;
+    }
+
+    static bool is_used(const CsvHeader& header, std::size_t i) {
+        return std::any_of(header.at.begin(), header.at.end(),
+                           [i](const auto& places) { return std::find(places.begin(), places.end(), i) != places.end(); });
     }
 
   private:
@@ -130,7 +144,7 @@ class HeaderRow {
         std::vector<std::size_t> found;
         for (std::size_t i = 0; i < std::min(m_names.size(), below.fields.size()); ++i)
             if (const std::string cell = collapse(below.fields[i]);
-                cell.size() == 3 && !is_used(header, i) && !currency_in_heading(cell, false).empty())
+                cell.size() == 3 && !m_choices.contains(i) && !is_used(header, i) && !currency_in_heading(cell, false).empty())
                 found.push_back(i);
         if (found.size() > 1 && collapse(below.fields[found[0]]) != collapse(below.fields[found[1]])) return both(found, currency);
         if (!found.empty()) header.at[currency] = {found[0]};
@@ -144,7 +158,7 @@ class HeaderRow {
         };
         if (!header.has(creditor_account)) return base::Ok{};
         const std::size_t chosen = header.at[creditor_account].front();
-        if (m_names[chosen].own || has_iban(chosen)) return base::Ok{};
+        if (m_names[chosen].own || m_choices.contains(chosen) || has_iban(chosen)) return base::Ok{};
         for (std::size_t i = 0; i < m_names.size(); ++i)
             if (i != chosen && m_names[i].column == creditor_account && has_iban(i)) return both({chosen, i}, creditor_account);
         return base::Ok{};
@@ -154,11 +168,6 @@ class HeaderRow {
         return error_at(m_line,
                         msg("the columns %1 and %2 could both be %3; delete one, or rename the correct one to %4",
                             quoted_name(m_written[places[0]]), quoted_name(m_written[places[1]]), meant_by(column), own_name(column)));
-    }
-
-    static bool is_used(const CsvHeader& header, std::size_t i) {
-        return std::any_of(header.at.begin(), header.at.end(),
-                           [i](const auto& places) { return std::find(places.begin(), places.end(), i) != places.end(); });
     }
 
     Result<> choose(CsvColumn column, CsvHeader& header) const {
@@ -187,6 +196,7 @@ class HeaderRow {
     }
 
     std::size_t m_line;
+    ColumnChoices m_choices;
     std::vector<std::string> m_written;
     std::vector<ColumnName> m_names;
     bool m_own = false;
@@ -234,13 +244,13 @@ struct Search {
 Search search_with(CsvRows rows) {
     Search found;
     std::vector<CsvRow> above;
-    for (std::size_t i = 0; i < rows_above_most && !rows.done() && !found.whole; ++i) {
+    for (std::size_t i = 0; i < header_line_max && !rows.done() && !found.whole; ++i) {
         auto row = rows.next();
         if (!row) {
             found.broken = row.error();
             break;
         }
-        if (row->fields.size() > columns_most) break;
+        if (row->fields.size() > table_columns_max) break;
         if (!found.first && !is_empty(*row)) found.first = *row;
         const HeaderRow names(*row);
         const std::size_t known = names.known();
@@ -268,32 +278,7 @@ std::optional<char> said_separator(std::string_view& text) {
     return separator;
 }
 
-base::Error nothing_found(const Search& best) {
-    if (best.broken) return *best.broken;
-    const Text least =
-        msg("the header must include at least creditor_account and amount (or equivalents such as IBAN, Betrag, Montant, 收款账号)");
-    const auto header = best.header ? HeaderRow(*best.header).read(std::nullopt) : Result<CsvHeader>(CsvHeader{});
-    if (header && best.known < 2 && !header->has(creditor_account)) {
-        const Text none = msg("no header line found; %1", least);
-        if (!best.first) return error_at(1, none);
-        return error_at(best.first->line, msg("unknown column %1; %2", quoted_name(tidy(best.first->fields[0])), none));
-    }
-    if (!header) return header.error();
-    const CsvColumn missing = header->has(creditor_account) ? amount : creditor_account;
-    std::string unknown;
-    for (const std::size_t i : header->unused) unknown += (unknown.empty() ? "" : ", ") + quoted_name(header->written[i]);
-    Text what = msg("the column %1 is missing: %2", own_name(missing), meant_by(missing));
-    if (!unknown.empty()) what = msg("%1 (not recognised: %2)", what, unknown);
-    return error_at(best.header->line, msg("%1; %2", what, least));
-}
-
-}  // namespace
-
-std::string CsvHeader::name_of(CsvColumn column) const {
-    return has(column) ? fitted(written[at[column].front()], 60) : std::string(own_name(column));
-}
-
-Result<CsvTable> find_table(std::string_view text) {
+Search search_header(std::string_view text) {
     std::size_t line = 1;
     const auto said = said_separator(text);
     if (said) ++line;
@@ -304,16 +289,155 @@ Result<CsvTable> find_table(std::string_view text) {
         if (better || (!best.header && !best.broken && (found.broken || !best.first))) best = std::move(found);
         if (best.whole) break;
     }
+    return best;
+}
+
+base::Error nothing_found(const Search& best) {
+    if (best.broken) return *best.broken;
+    const Text least =
+        msg("%1; %2",
+            msg("the header must include at least creditor_account and amount (or equivalents such as IBAN, Betrag, Montant, 收款账号)"),
+            msg("otherwise, map the columns with --map"));
+    const auto header = best.header ? HeaderRow(*best.header).read(std::nullopt) : Result<CsvHeader>(CsvHeader{});
+    if (header && best.known < 2 && !header->has(creditor_account)) {
+        const Text none = msg("no header line found; %1", least);
+        if (!best.first) return error_at(1, none);
+        return error_at(best.first->line, msg("unknown column %1; %2", quoted_name(tidy(best.first->fields[0])),
+                                              msg("%1 (the line has: %2)", none, row_excerpt(*best.first))));
+    }
+    if (!header) return header.error();
+    const CsvColumn missing = header->has(creditor_account) ? amount : creditor_account;
+    std::string unknown;
+    for (const std::size_t i : header->unused) unknown += (unknown.empty() ? "" : ", ") + quoted_name(header->written[i]);
+    Text what = msg("the column %1 is missing: %2", own_name(missing), meant_by(missing));
+    if (!unknown.empty()) what = msg("%1 (not recognised: %2)", what, unknown);
+    return error_at(best.header->line, msg("%1; %2", what, least));
+}
+
+Result<> read_titles(const std::vector<CsvRow>& above, CsvHeader& header) {
+    const base::Currency of_amounts = std::exchange(header.currency, {});
+    for (const CsvRow& row : above) {
+        for (const std::string& field : row.fields)
+            if (mentions_direct_debit(field)) return direct_debit_list(row.line, msg("the title %1", quoted_name(tidy(field))));
+        read_title(row, header);
+    }
+    if (!of_amounts.empty() || header.several_currencies) header.currency = of_amounts;
+    return base::Ok{};
+}
+
+// Without known names, the separator is the one that splits the most rows, and then gives the most fields that contain no other one.
+CsvRows rows_by_shape(std::string_view text) {
+    if (const auto said = said_separator(text)) return {text, *said, 2};
+    const auto score = [text](char separator) {
+        std::pair<std::size_t, std::ptrdiff_t> sum;
+        for (const CsvRow& row : first_rows(CsvRows(text, separator))) {
+            if (row.fields.size() < 2) continue;
+            ++sum.first;
+            sum.second +=
+                std::ranges::count_if(row.fields, [](const std::string& field) { return field.find_first_of("\t;|") == field.npos; });
+        }
+        return sum;
+    };
+    return {text, std::ranges::max({'\t', ';', '|', ','}, {}, score)};
+}
+
+// Reports the rows that a mapping leaves out, and rejects the file if one of them looks like a payment.
+Result<> report_skipped(const std::vector<CsvRow>& first, const Readings& readings, CsvHeader& header) {
+    const bool by_name = std::ranges::count(readings.columns, std::size_t{0}, &MappedColumn::position) > 0;
+    for (const CsvRow& row : first) {
+        if (row.line > header.line) break;
+        if (resembles_payment(row, header.at[creditor_account].front(), header.at[amount].front()))
+            return error_at(row.line, msg("\"%1\" looks like a payment, but would be skipped as a header or title; correct the header line "
+                                          "of the mapping, or delete this line",
+                                          row_excerpt(row)));
+        if (row.line < header.line)
+            header.remarks.push_back(msg("skipped line %1, which is not a payment: \"%2\"", row.line, row_excerpt(row)));
+        else if (!by_name)
+            header.remarks.push_back(msg("line %1 is read as the header: \"%2\"", row.line, row_excerpt(row)));
+    }
+    return base::Ok{};
+}
+
+Result<CsvTable> find_mapped_table(CsvRows rows, const Readings& readings) {
+    const std::vector<CsvRow> first = first_rows(rows);
+    if (first.empty()) {
+        const auto row = rows.next();
+        return row ? error_at(1, msg("the file has no table of at most %1 columns", table_columns_max)) : row.error();
+    }
+    const auto line = find_header_line(first, readings);
+    if (!line) return line.error();
+    const bool absent = *line == 0;
+    const auto top = absent ? first.begin() : std::ranges::find(first, *line, &CsvRow::line);
+    if (top == first.end()) return error_at(*line, msg("cannot be the header, because it is empty or missing"));
+    CsvRow names = *top;
+    if (absent) names.fields.assign(names.fields.size(), {});
+    // The rows of a sheet end with their last filled cell, and a title may stand in for the header.
+    if ((absent && rows.separator() == '\t') || names.fields.size() == 1)
+        for (CsvRows all = rows; !all.done();) {
+            const auto row = all.next();
+            if (!row) return row.error();
+            names.fields.resize(std::clamp(row->fields.size(), names.fields.size(), table_columns_max));
+        }
+    const auto choices = choose_columns(readings.columns, names);
+    if (!choices) return choices.error();
+    for (bool passed = absent; !passed;) passed = rows.next()->line == *line;
+    auto header = HeaderRow(names, *choices).read(next_row(rows));
+    if (!header) return header.error();
+    for (const CsvColumn column : {creditor_account, amount})
+        if (!header->has(column)) return error_at(names.line, msg("no column is mapped to %1 (%2)", own_name(column), meant_by(column)));
+    const std::size_t after_amount = header->at[amount].front() + 1;
+    for (std::size_t i = 0; i < names.fields.size(); ++i) {
+        if (!header->written[i].empty() || (!absent && top->fields.size() > 1 && !choices->contains(i))) continue;
+        header->written[i] = "#" + std::to_string(i + 1);
+        if (!HeaderRow::is_used(*header, i)) header->unused.push_back(i);
+        if (i == after_amount) header->cents_may_follow = !choices->contains(i);
+    }
+    header->absent = absent;
+    if (absent)
+        header->remarks.push_back(msg("the file has no header; line %1 is read as a payment", names.line));
+    else if (auto reported = report_skipped(first, readings, *header); !reported)
+        return reported.error();
+    if (auto read = read_titles({first.begin(), top}, *header); !read) return read.error();
+    return CsvTable{std::move(*header), rows};
+}
+
+}  // namespace
+
+std::string CsvHeader::name_of(CsvColumn column) const {
+    return has(column) ? fitted(written[at[column].front()], 60) : std::string(own_name(column));
+}
+
+bool has_known_header(std::string_view text) { return search_header(text).whole; }
+
+TableSample sample_of(std::string_view text, const CsvTable* table) {
+    const std::string_view whole = text;
+    const std::size_t line = said_separator(text) ? 2 : 1;
+    TableSample sample;
+    for (CsvRow& row : first_rows(table ? CsvRows(text, table->rows.separator(), line) : rows_by_shape(whole))) {
+        for (std::string& field : row.fields) field = tidy(fitted(field, 1000));
+        sample.rows.push_back({row.line, std::move(row.fields)});
+    }
+    if (!table) return sample;
+    const CsvHeader& header = table->header;
+    sample.header_line = header.absent ? 0 : header.line;
+    sample.fields.resize(header.written.size());
+    for (int column = 0; column < csv_columns; ++column) {
+        const CsvColumn field = column == debtor_branch     ? debtor_bic
+                                : column == creditor_branch ? creditor_bic
+                                : column > charge_bearer    ? creditor_name
+                                                            : static_cast<CsvColumn>(column);
+        for (const std::size_t at : header.at[static_cast<std::size_t>(column)]) sample.fields[at] = own_name(field);
+    }
+    return sample;
+}
+
+Result<CsvTable> find_table(std::string_view text, const Readings& readings) {
+    if (readings.maps_columns()) return find_mapped_table(rows_by_shape(text), readings);
+    const Search best = search_header(text);
     if (!best.whole) return nothing_found(best);
     auto header = HeaderRow(*best.header).read(next_row(*best.rows));
     if (!header) return header.error();
-    const base::Currency of_amounts = std::exchange(header->currency, {});
-    for (const CsvRow& row : best.above) {
-        for (const std::string& field : row.fields)
-            if (mentions_direct_debit(field)) return direct_debit_list(row.line, msg("the title %1", quoted_name(tidy(field))));
-        read_title(row, *header);
-    }
-    if (!of_amounts.empty() || header->several_currencies) header->currency = of_amounts;
+    if (auto read = read_titles(best.above, *header); !read) return read.error();
     return CsvTable{std::move(*header), *best.rows};
 }
 

@@ -34,6 +34,9 @@ struct CsvHeader {
     std::vector<std::size_t> rival_amounts;  // columns that may be what is paid too: they have to say the same
     bool own_ids = false;                    // a column end_to_end_id of our own: each payment has one
     bool chinese = false;
+    bool absent = false;            // the table has no header, and `line` is that of its first payment
+    bool cents_may_follow = false;  // nothing says what the column after the amounts is
+    std::vector<Text> remarks;      // how a mapping treated the first rows
 
     bool has(CsvColumn column) const { return !at[column].empty(); }
     // As an error message calls it: what stands in the file.
@@ -45,6 +48,11 @@ struct CsvTable {
     CsvHeader header;
     CsvRows rows;
 };
-base::Result<CsvTable> find_table(std::string_view text);
+base::Result<CsvTable> find_table(std::string_view text, const Readings& readings = {});
+
+// Whether a row names both the creditor's account and the amount.
+bool has_known_header(std::string_view text);
+// `table` is null if none was found.
+TableSample sample_of(std::string_view text, const CsvTable* table);
 
 }  // namespace indoubt::workload

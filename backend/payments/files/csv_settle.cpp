@@ -19,8 +19,17 @@ using base::Result;
 using Dates = Readings::Dates;
 using Decimal = Readings::Decimal;
 
-std::string amount_text(const std::string& decimal, Currency currency) {
-    const auto parsed = base::parse_amount(decimal, currency);
+Result<events::Amount> amount_in_units(const std::string& decimal, Currency iso, bool minor_units) {
+    if (!minor_units) return base::parse_amount(decimal, iso);
+    if (decimal.find('.') != decimal.npos)
+        return base::invalid_argument(msg("%1 has decimals, but amounts in minor units must be whole numbers", decimal));
+    const auto digits = static_cast<std::size_t>(iso.minor_digits());
+    std::string shifted = std::string(digits, '0') + decimal;
+    return base::parse_amount(shifted.insert(shifted.size() - digits, "."), iso);
+}
+
+std::string amount_text(const std::string& decimal, Currency currency, bool minor_units) {
+    const auto parsed = amount_in_units(decimal, currency, minor_units);
     return parsed ? base::text(*parsed) : decimal + " " + currency.code();
 }
 
@@ -35,10 +44,11 @@ struct Tally {
         ++payments;
         payees.insert(order.creditor.account);
     }
-    bool agrees(const Claim& claim, Currency iso) const {
+    bool agrees(const Claim& claim, Currency iso, bool minor_units) const {
         const auto any = [&claim](const auto& is) { return is(claim.number.point) || is(claim.number.comma); };
         const auto is_sum = [&](const std::string& decimal) {
-            const auto parsed = decimal.empty() ? Result<events::Amount>(base::invalid_argument({})) : base::parse_amount(decimal, iso);
+            const auto parsed =
+                decimal.empty() ? Result<events::Amount>(base::invalid_argument({})) : amount_in_units(decimal, iso, minor_units);
             return parsed && parsed->minor == sum;
         };
         if (!claim.surely) return payments > 1 && has_sum && any(is_sum);
@@ -57,7 +67,9 @@ struct Above {
         listed.add(order, iso);
         if (order.withheld.empty()) paid.add(order, iso);
     }
-    bool agrees(const Claim& claim, Currency iso) const { return listed.agrees(claim, iso) || paid.agrees(claim, iso); }
+    bool agrees(const Claim& claim, Currency iso, bool minor_units) const {
+        return listed.agrees(claim, iso, minor_units) || paid.agrees(claim, iso, minor_units);
+    }
 };
 
 class Settling {
@@ -133,19 +145,23 @@ class Settling {
                         msg("\"%1\" is in %2, but the column %3 specifies %4", cells.amount_written, beside.code(),
                             m_header.name_of(currency), cells.currency.code()),
                         "AM11");
-        if (m_header.has(currency) && cells.currency.empty() && beside.empty() && m_header.currency.empty())
+        if (m_header.has(currency) && cells.currency.empty() && beside.empty() && m_header.currency.empty() && m_readings.currency.empty())
             return fail(cells.line, currency, msg("is empty"), "AM11");
         const Currency iso = !cells.currency.empty() ? cells.currency : !beside.empty() ? beside : common_currency();
+        if (iso.empty() && m_readings.maps_columns())
+            return fail(cells.line, amount, msg("no currency specified; map a column to currency, or specify it with --currency"), "AM11");
         if (iso.empty())
             return fail(cells.line, amount,
                         msg("no currency specified; add it to the header, as in \"Amount (EUR)\", or add a \"currency\" column"), "AM11");
+        if (!m_readings.currency.empty() && iso != m_readings.currency)
+            return fail(cells.line, amount, msg("is in %1, but the mapping specifies %2", iso.code(), m_readings.currency.code()), "AM11");
         const std::string* decimal = &cells.amount.either();
         if (cells.amount.is_open()) {
             const Decimal mark = decimal_mark(cells, iso);
             if (mark == Decimal::unsaid) return ask_for_decimal(cells, iso);
             decimal = mark == Decimal::point ? &cells.amount.point : &cells.amount.comma;
         }
-        const auto parsed = base::parse_amount(*decimal, iso);
+        const auto parsed = amount_in_units(*decimal, iso, m_readings.minor_units);
         if (!parsed) return fail(cells.line, amount, parsed.error().message, "AM12");
         if (parsed->minor == 0) return fail(cells.line, amount, msg("the amount is zero"), "AM01");
         order.amount = *parsed;
@@ -161,7 +177,8 @@ class Settling {
     }
 
     base::Error ask_for_decimal(const OpenCells& cells, Currency iso) {
-        const std::string first = amount_text(cells.amount.point, iso), second = amount_text(cells.amount.comma, iso);
+        const std::string first = amount_text(cells.amount.point, iso, m_readings.minor_units),
+                          second = amount_text(cells.amount.comma, iso, m_readings.minor_units);
         m_refusal.question = Question{Question::About::decimal, m_header.name_of(amount), cells.amount_written, first, second};
         return fail(cells.line, amount,
                     msg("\"%1\" is ambiguous (%2 or %3); specify --decimal point or --decimal comma", cells.amount_written, first, second),
@@ -199,6 +216,7 @@ class Settling {
     Currency common_currency() {
         if (m_common) return *m_common;
         m_common = !m_header.currency.empty() ? m_header.currency : !m_several_signs ? m_sign : Currency();
+        if (m_common->empty()) m_common = m_readings.currency;
         if (!m_common->empty() || m_several_signs) return *m_common;
         Text why;
         const std::string& payer = m_file.orders.front().debtor.account;
@@ -226,16 +244,18 @@ class Settling {
                 all.add(m_file.orders[i], iso);
                 since_last.add(m_file.orders[i], iso);
             }
-            if (all.agrees(below.claim, iso) || since_last.agrees(below.claim, iso)) continue;
+            if (all.agrees(below.claim, iso, m_readings.minor_units) || since_last.agrees(below.claim, iso, m_readings.minor_units))
+                continue;
             if (!below.claim.surely) return fail(below.line, creditor_account, msg("is empty"), "FF01");
             const Text correct = msg("correct the list or delete this line");
             if (below.claim.about == FooterWords::total)
-                return fail(below.line, amount,
-                            msg("%1; %2",
-                                msg("the total is %1, but the payments above it add up to %2",
-                                    amount_text(below.claim.number.either(), iso), base::text({all.listed.sum, iso})),
-                                correct),
-                            "AM10");
+                return fail(
+                    below.line, amount,
+                    msg("%1; %2",
+                        msg("the total is %1, but the payments above it add up to %2",
+                            amount_text(below.claim.number.either(), iso, m_readings.minor_units), base::text({all.listed.sum, iso})),
+                        correct),
+                    "AM10");
             m_refusal.code = "AM18";
             const std::string written = fitted(below.written, 60);
             const std::size_t count = all.listed.payments;

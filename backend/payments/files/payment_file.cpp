@@ -57,6 +57,8 @@ Result<PaymentFile> read_payment_file(const std::string& path, FileRefusal* refu
     if (bytes.find_first_not_of("\xef\xbb\xbf \t\r\n") == bytes.npos) return error_at(1, msg("the file is empty"));
     if (const Text what = kind_of_program_file(bytes); !what.empty())
         return error_at(1, msg("the file is %1, not text; export it as CSV and import the CSV file", what));
+    if (is_xml(bytes) && (readings.maps_columns() || readings.minor_units || !readings.currency.empty()))
+        return base::invalid_argument(msg("a column mapping applies only to CSV files and workbooks, but this file is XML"));
     if (is_xml(bytes)) return with_payer(read_pain001(bytes, name, refusal), readings.from);
     Readings here = readings;
     if (here.today.empty()) here.today = date_of_ns(std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count());

@@ -95,7 +95,7 @@ struct Readings {
     std::vector<MappedColumn> columns = {};       // these override what the names in the header mean
     std::optional<std::size_t> header_line = {};  // 0: there is no header
     bool minor_units = false;                     // 1250 means 12.50 EUR
-    events::Currency currency = {};               // of rows that specify none
+    events::Currency currency = {};               // of all rows
     std::string sheet = {};                       // of a workbook, by name
 
     bool maps_columns() const { return !columns.empty() || header_line.has_value(); }
