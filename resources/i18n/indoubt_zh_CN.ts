@@ -6652,6 +6652,22 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::imports::FilePage</name>
     <message>
+        <source>Map columns...</source>
+        <translation>映射列...</translation>
+    </message>
+    <message>
+        <source>the column mapping is being edited</source>
+        <translation>正在编辑列映射</translation>
+    </message>
+    <message>
+        <source>Sheet %1</source>
+        <translation>工作表 %1</translation>
+    </message>
+    <message>
+        <source>Cancel mapping</source>
+        <translation>取消映射</translation>
+    </message>
+    <message>
         <source>The status report could not be saved: %1</source>
         <translation>状态报告未能保存：%1</translation>
     </message>
@@ -6972,6 +6988,185 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>save the status report</source>
         <translation>保存状态报告</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::imports::MappingEditor</name>
+    <message>
+        <source>Creditor account</source>
+        <translation>收款账户</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>币种</translation>
+    </message>
+    <message>
+        <source>Creditor name</source>
+        <translation>收款方名称</translation>
+    </message>
+    <message>
+        <source>Reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>Execution date</source>
+        <translation>执行日期</translation>
+    </message>
+    <message>
+        <source>End-to-end id</source>
+        <translation>端到端标识</translation>
+    </message>
+    <message>
+        <source>Creditor BIC</source>
+        <translation>收款方 BIC</translation>
+    </message>
+    <message>
+        <source>Debtor account</source>
+        <translation>付款账户</translation>
+    </message>
+    <message>
+        <source>Debtor name</source>
+        <translation>付款方名称</translation>
+    </message>
+    <message>
+        <source>Debtor BIC</source>
+        <translation>付款方 BIC</translation>
+    </message>
+    <message>
+        <source>Instruction id</source>
+        <translation>指令标识</translation>
+    </message>
+    <message>
+        <source>Message id</source>
+        <translation>报文标识</translation>
+    </message>
+    <message>
+        <source>Payment information id</source>
+        <translation>付款信息标识</translation>
+    </message>
+    <message>
+        <source>Charge bearer</source>
+        <translation>费用承担方</translation>
+    </message>
+    <message>
+        <source>Not mapped</source>
+        <translation>未映射</translation>
+    </message>
+    <message>
+        <source>Ignore</source>
+        <translation>忽略</translation>
+    </message>
+    <message>
+        <source>%1 (recognised)</source>
+        <translation>%1（已识别）</translation>
+    </message>
+    <message>
+        <source>Sheet</source>
+        <translation>工作表</translation>
+    </message>
+    <message>
+        <source>Header</source>
+        <translation>表头</translation>
+    </message>
+    <message>
+        <source>Amounts</source>
+        <translation>金额单位</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>请选择...</translation>
+    </message>
+    <message>
+        <source>Major units (12.50)</source>
+        <translation>主单位（12.50）</translation>
+    </message>
+    <message>
+        <source>Minor units (1250 = 12.50)</source>
+        <translation>最小单位（1250 = 12.50）</translation>
+    </message>
+    <message>
+        <source>from the file</source>
+        <translation>取自文件</translation>
+    </message>
+    <message>
+        <source>Load mapping...</source>
+        <translation>加载映射...</translation>
+    </message>
+    <message>
+        <source>Save mapping...</source>
+        <translation>保存映射...</translation>
+    </message>
+    <message>
+        <source>Preview payments</source>
+        <translation>预览支付</translation>
+    </message>
+    <message>
+        <source>Choose the sheet that contains the payments.</source>
+        <translation>请选择包含支付的工作表。</translation>
+    </message>
+    <message>
+        <source>Choose what each column contains. The creditor account and the amount are required.</source>
+        <translation>请选择每一列对应的字段。收款账户和金额为必选项。</translation>
+    </message>
+    <message>
+        <source>None: the first line is a payment</source>
+        <translation>无表头：第一行即为支付</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>Column</source>
+        <translation>列</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>字段</translation>
+    </message>
+    <message>
+        <source>Line %1</source>
+        <translation>第 %1 行</translation>
+    </message>
+    <message>
+        <source>Field of column %1</source>
+        <translation>第 %1 列的字段</translation>
+    </message>
+    <message>
+        <source>Choose the header line, or none.</source>
+        <translation>请选择表头所在行，或选择无表头。</translation>
+    </message>
+    <message>
+        <source>Choose the unit of the amounts.</source>
+        <translation>请选择金额单位。</translation>
+    </message>
+    <message>
+        <source>Load a column mapping</source>
+        <translation>加载列映射</translation>
+    </message>
+    <message>
+        <source>Column mapping</source>
+        <translation>列映射</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Save the column mapping</source>
+        <translation>保存列映射</translation>
+    </message>
+    <message>
+        <source>The mapping was saved to %1.</source>
+        <translation>映射已保存到 %1。</translation>
+    </message>
+    <message>
+        <source>The mapping could not be saved: %1</source>
+        <translation>无法保存映射：%1</translation>
     </message>
 </context>
 <context>
@@ -11119,8 +11314,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>打开支付文件</translation>
     </message>
     <message>
-        <source>Payment files, pain.001 and CSV (*.xml *.csv *.txt *.tsv)</source>
-        <translation>支付文件，pain.001 和 CSV (*.xml *.csv *.txt *.tsv)</translation>
+        <source>Payment files, pain.001, CSV and Excel (*.xml *.xlsx *.csv *.txt *.tsv)</source>
+        <translation>支付文件，pain.001、CSV 和 Excel (*.xml *.xlsx *.csv *.txt *.tsv)</translation>
     </message>
     <message>
         <source>All files (*)</source>
@@ -11566,7 +11761,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Import payments from a pain.001 or CSV file. A preview is shown first</source>
-        <translation>从 pain.001 或 CSV 文件导入支付，执行前先显示预览</translation>
+        <translation>从 pain.001、CSV 或 Excel 文件导入支付，执行前先显示预览</translation>
     </message>
     <message>
         <source>no fee</source>
@@ -12723,7 +12918,7 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>导入支付文件</translation>
     </message>
     <message>
-        <source>pain.001 or CSV, with a preview</source>
+        <source>pain.001, CSV or Excel, with a preview</source>
         <translation>pain.001 或 CSV，执行前可预览</translation>
     </message>
     <message>

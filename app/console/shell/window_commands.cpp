@@ -34,7 +34,7 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files) {
     for (const QString& id : m_workspace.placeIds())
         commands.add(this, {QStringLiteral("open.") + id, tr("Open %1").arg(m_workspace.places()->place(id)->title()), {}, QStringLiteral("Ctrl+%1").arg(++number), theme::Glyph::None, [this, id] { m_workspace.openPlace(id); }, live});
     commands.add(this, {QStringLiteral("payment.new"), tr("New payment"), {}, QStringLiteral("Ctrl+N"), theme::Glyph::Send, [this, payments] { payments->open(m_cluster.host()->info().shape.protocol); }, [this, live] { return m_cluster.live() ? feed::whyNotNow(m_context, &view::Person::submit) : live(); }});
-    commands.add(this, {QStringLiteral("payment.file"), tr("Import a payment file"), tr("pain.001 or CSV, with a preview"), QStringLiteral("Ctrl+O"), theme::Glyph::Receive, [files] { files->chooseFile(); }, submit});
+    commands.add(this, {QStringLiteral("payment.file"), tr("Import a payment file"), tr("pain.001, CSV or Excel, with a preview"), QStringLiteral("Ctrl+O"), theme::Glyph::Receive, [files] { files->chooseFile(); }, submit});
     commands.add(this, {QStringLiteral("payment.file.show"), tr("Show the open payment file"), {}, {}, theme::Glyph::Watch, [this] { m_workspace.showFile(); }, [files] { return files->hasFile() ? QString() : tr("no file is open"); }});
     commands.add(this, {QStringLiteral("time.pause"), tr("Pause or resume the view"), tr("the cluster keeps running"), QStringLiteral("F8"), theme::Glyph::Pause, [this] { m_context.feed->togglePause(); }, live});
     commands.add(this, {QStringLiteral("time.live"), tr("Back to live"), {}, QStringLiteral("End"), theme::Glyph::StepLast, [this] { m_context.feed->setLive(); }, live});

@@ -16,6 +16,7 @@
 #include "places/imports/file_question.h"
 #include "places/imports/file_rows.h"
 #include "places/imports/file_run.h"
+#include "places/imports/mapping_editor.h"
 #include "places/imports/new_payees_bar.h"
 #include "places/imports/standing_tiles.h"
 #include "ui/theme/metrics.h"
@@ -46,8 +47,9 @@ FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) 
     m_message = new widgets::EmptyState(this);
     m_message->setObjectName(QStringLiteral("file.message"));
     m_question = new FileQuestion(context, this);
+    m_editor = new MappingEditor(context, run, this);
     m_body = new QStackedWidget(this);
-    for (QWidget* one : std::initializer_list<QWidget*>{m_table, m_message, m_question}) m_body->addWidget(one);
+    for (QWidget* one : std::initializer_list<QWidget*>{m_table, m_message, m_question, m_editor}) m_body->addWidget(one);
     m_detail = widgets::wrappedLabel("file.detail", theme::TextRole::Body, widgets::Ink::Text, this);
     m_detail->setFixedHeight(detail_height);
     m_detail->setContentsMargins(grid::pad, 4, grid::pad, 4);
@@ -92,6 +94,10 @@ void FilePage::makeHead() {
     m_next->setObjectName(QStringLiteral("file.next"));
     m_close = widgets::iconButton(theme::Glyph::Close, tr("Close this file"), this);
     m_close->setObjectName(QStringLiteral("file.close"));
+    m_map = widgets::secondaryButton(tr("Map columns..."), this, true);
+    m_map->setObjectName(QStringLiteral("file.map"));
+    connect(m_map, &QPushButton::clicked, this, [this] { setMapping(!m_mapping); });
+    m_head->addRight(m_map);
     m_head->addRight(m_next);
     m_head->addRight(m_other);
     m_head->addRight(m_close);
@@ -185,11 +191,20 @@ void FilePage::addCommands() {
 }
 
 QString FilePage::whyNotNow() const {
+    if (m_mapping) return tr("the column mapping is being edited");
     const QString why = feed::whyNotNow(m_context, &view::Person::submit);
     return why.isEmpty() && m_run.toDo() == 0 ? tr("the file has no payments left to submit") : why;
 }
 
 void FilePage::follow() {
+    const auto& refusal = m_run.refusal();
+    const bool unfit = !refusal.question && (refusal.needs_mapping || m_run.readings().maps_columns());
+    setMapping(m_run.stage() == Stage::Refused && m_run.canMap() && (unfit || m_run.needsSheet()));
+}
+
+void FilePage::setMapping(bool mapping) {
+    m_mapping = mapping;
+    if (mapping) m_editor->reset();
     showHead();
     showMessage();
     const bool rows = m_body->currentWidget() == m_table;
@@ -203,6 +218,7 @@ void FilePage::follow() {
     showWarning();
     arrange();
     showFoot();
+    if (mapping && isVisible()) m_editor->setFocus();
     // Whoever waits for the rows here goes on in them.
     if (rows && isVisible() && m_run.stage() == Stage::Ready && (!focusWidget() || !focusWidget()->isVisible() || focusWidget() == m_pay))
         m_table->setFocus();
@@ -211,7 +227,9 @@ void FilePage::follow() {
 void FilePage::showHead() {
     QStringList words{m_run.name()};
     if (const auto& file = m_run.file()) {
-        words << (file->version.empty() ? QStringLiteral("CSV") : qs(file->version));
+        words << (!file->sheet.empty()    ? tr("Sheet %1").arg(qs(file->sheet))
+                  : file->version.empty() ? QStringLiteral("CSV")
+                                          : qs(file->version));
         words << feed::counted(file->orders.size(), tr("1 payment"), tr("%1 payments"));
     }
     m_head->setRemark(words.join(QStringLiteral("  ·  ")));
@@ -219,6 +237,8 @@ void FilePage::showHead() {
     m_head->setRight(waiting.isEmpty()
                          ? QString()
                          : feed::counted(static_cast<std::uint64_t>(waiting.size()), tr("1 more file queued"), tr("%1 more files queued")));
+    m_map->setVisible(m_run.canMap() && !m_run.needsSheet());
+    m_map->setText(m_mapping ? tr("Cancel mapping") : tr("Map columns..."));
     m_next->setVisible(!waiting.isEmpty());
     for (auto* button : {m_next, m_close}) button->setEnabled(!m_run.busy());
 }
@@ -226,6 +246,7 @@ void FilePage::showHead() {
 void FilePage::showMessage() {
     const QString name = m_run.name();
     m_message->setAction({})->disconnect(this);
+    if (m_mapping) return m_body->setCurrentWidget(m_editor);
     switch (m_run.stage()) {
         case Stage::None:
             m_message->setText(tr("No payment file is open."));
@@ -283,7 +304,7 @@ void FilePage::showWarning() {
             lines << line;
         }
     }
-    m_warning->setVisible(!lines.isEmpty());
+    m_warning->setVisible(!lines.isEmpty() && !m_mapping);
     m_warning->setToolTip(lines.size() > lines_most ? lines.join(u'\n') : QString());
     if (lines.size() > lines_most) {
         const auto more = static_cast<std::uint64_t>(lines.size() - lines_most + 1);
@@ -304,7 +325,7 @@ void FilePage::showFoot() {
         m_all->setTristate(ticked > 0 && ticked < suspected);
         m_all->setCheckState(ticked == 0 ? Qt::Unchecked : ticked < suspected ? Qt::PartiallyChecked : Qt::Checked);
     }
-    m_foot->setVisible(ready || busy || m_run.canReport());
+    m_foot->setVisible(!m_mapping && (ready || busy || m_run.canReport()));
     m_stop->setVisible(busy);
     m_progress->setVisible(busy);
     m_report->setVisible(m_run.canReport());
@@ -427,6 +448,6 @@ void FilePage::resizeEvent(QResizeEvent* event) {
     arrange();
 }
 
-QList<QWidget*> FilePage::regions() const { return {m_table, m_pay, m_stop, m_again, m_report}; }
+QList<QWidget*> FilePage::regions() const { return {m_table, m_editor, m_pay, m_stop, m_again, m_report}; }
 
 }  // namespace indoubt::console::imports

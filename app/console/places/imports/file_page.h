@@ -16,6 +16,7 @@ namespace indoubt::console::imports {
 class FileQuestion;
 class FileRows;
 class FileRun;
+class MappingEditor;
 class StandingTiles;
 
 class FilePage : public widgets::Surface {
@@ -34,6 +35,7 @@ class FilePage : public widgets::Surface {
     QWidget* makeFoot();
     void addCommands();
     void follow();
+    void setMapping(bool mapping);
     void showHead();
     void showMessage();
     void showFoot();
@@ -55,12 +57,14 @@ class FilePage : public widgets::Surface {
     QStackedWidget* m_body;
     widgets::EmptyState* m_message;
     FileQuestion* m_question;
+    MappingEditor* m_editor;
+    bool m_mapping = false;  // the editor is shown, and nothing can be paid
     widgets::TextLabel *m_warning, *m_detail;
     widgets::ElidedLabel* m_note;
     QWidget* m_foot;
     QCheckBox* m_all;
     QProgressBar* m_progress;
-    QPushButton *m_pay, *m_stop, *m_again, *m_report, *m_next, *m_other, *m_close;
+    QPushButton *m_pay, *m_stop, *m_again, *m_report, *m_next, *m_map, *m_other, *m_close;
 };
 
 }  // namespace indoubt::console::imports

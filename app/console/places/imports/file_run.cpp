@@ -123,7 +123,7 @@ void FileRun::open(const QStringList& paths) {
 }
 
 void FileRun::answer(const workload::Readings& readings) {
-    if (m_stage != Stage::Refused) return;
+    if (m_stage != Stage::Refused && !canMap()) return;
     m_readings = readings;
     read();
 }

@@ -37,7 +37,7 @@ class FileRun : public QObject {
 
     // The first is read, the others wait until it is closed. What is being paid is not disturbed: then all of them wait.
     void open(const QStringList& paths);
-    void answer(const workload::Readings& readings);  // to the question that the file leaves open: it is read again
+    void answer(const workload::Readings& readings);  // to a question, or a new mapping: the file is read again
     void ask();                                       // again, as of now; also when it was paid, for what is left
     void allow(std::size_t order, bool pay);          // one that is suspected to be a duplicate is paid all the same
     void allowAll(bool pay);
@@ -55,6 +55,14 @@ class FileRun : public QObject {
     const workload::Readings& readings() const { return m_readings; }
     const std::shared_ptr<const workload::PaymentFile>& file() const { return m_file; }  // null: not read
     const std::shared_ptr<const workload::Preview>& preview() const { return m_preview; }
+    const workload::TableSample& sample() const { return m_file ? m_file->sample : m_refusal.sample; }
+    const std::string& sheet() const { return m_file ? m_file->sheet : m_refusal.sheet; }
+    const std::vector<std::string>& sheets() const { return m_file ? m_file->sheets : m_refusal.sheets; }
+    bool needsSheet() const { return m_refusal.question && m_refusal.question->about == workload::Question::About::sheet; }
+    bool canMap() const {
+        return (m_stage == Stage::Refused || m_stage == Stage::Ready || m_stage == Stage::Done) &&
+               (!sample().rows.empty() || !sheets().empty());
+    }
     FileContent content() const { return {m_file, m_preview, m_report}; }
 
     // A row by its place in the file. Its result, if there is one, takes the place of what was foreseen.
