@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "payments/files/csv_amounts.h"
+#include "payments/files/csv_footers.h"
 #include "payments/files/letters.h"
 #include "payments/files/text.h"
 
@@ -95,7 +96,10 @@ Result<std::size_t> find_header_line(const std::vector<CsvRow>& rows, const Read
 
 bool resembles_payment(const CsvRow& row, std::size_t account_at, std::size_t amount_at) {
     const std::string account = text_at(row, account_at);
-    if (!read_amount(text_at(row, amount_at), false).fault.empty()) return false;
+    const AmountReadings sum = read_amount(text_at(row, amount_at), true);
+    if (account.empty() || !sum.fault.empty()) return false;
+    // A whole number can be the name of a column, such as a year.
+    if (sum.either().find('.') != std::string::npos && !is_footer_text(account)) return true;
     return account.size() > 3 && (digit_count(account) > 0 || account.find('@') != account.npos);
 }
 

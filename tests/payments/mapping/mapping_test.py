@@ -1,0 +1,130 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Imports files with column mappings into a real daemon, and compares the payments with the values from which the files were written."""
+import csv
+import io
+import random
+import sys
+from decimal import Decimal
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "series"))
+from bank import run
+from process import equal
+
+IBAN = "LU289990000000471200"
+BY_POSITION = ("--map", "1=creditor_account,2=amount", "--currency", "EUR")
+
+
+def check(bank, text, *options, code=0):
+    (bank.directory / "list.csv").write_text(text)
+    return bank("import", "list.csv", "--from", "PAYER", "--check", *options, codes=(code,))
+
+
+def payments(preview):
+    return [(row["creditor_account"], row["amount_minor"], row["currency"]) for row in preview["rows"]]
+
+
+def rejected(bank, cause, text, *options):
+    message = check(bank, text, *options, code=2)["error"]["message"]
+    assert cause in message, (cause, message)
+
+
+def random_layouts(bank):
+    chance = random.Random(48)
+    names = {"creditor_account": 'Fund "A" = #1', "amount": "Payout, net", "currency": "2028", "reference": "Erzählung", "ignore": "Amount"}
+    for number in range(12):
+        minor, header, separator = number % 2, number % 3, ",;\t|"[number // 3]
+        fields = chance.sample(list(names), len(names))
+        text, expected = io.StringIO(), []
+        writer = csv.DictWriter(text, fields, delimiter=separator)
+        if header:
+            writer.writerow(names)
+        for _ in range(chance.randint(1, 6)):
+            currency, digits = chance.choice([("EUR", 2), ("JPY", 0), ("KWD", 3)])
+            account, amount = str(chance.randrange(10**9, 10**10)), chance.randrange(1, 10**chance.randint(1, 12))
+            expected.append((account, amount, currency))
+            writer.writerow({"creditor_account": account, "amount": amount if minor else Decimal(amount).scaleb(-digits),
+                             "currency": currency, "reference": "Rent, March; flat 2", "ignore": 77})
+        columns = ['"' + names[field].replace('"', '""') + '"' if header == 2 else at + 1 for at, field in enumerate(fields)]
+        options = ["--map", ",".join(f"{column}={field}" for column, field in zip(columns, fields)), "--decimal", "point"]
+        equal(payments(check(bank, text.getvalue(), *options, *["--minor-units"] * minor, "--save-map", "saved.map")), expected)
+        equal(payments(check(bank, text.getvalue(), "--map-file", "saved.map")), expected)
+
+
+def first_rows(bank):
+    row = f"{IBAN};5\n"
+    for text, options, remark in [(row, (), "line 1 is read as a payment"), ("Who;What\n" + row, (), "line 1 is read as the header"),
+                                  ("March\nWho;2028\n" + row, ("--header-line", 2), "skipped line 1")]:
+        preview = check(bank, text, *BY_POSITION, *options)
+        equal(payments(preview), [(IBAN, 500, "EUR")])
+        assert remark in str(preview["remarks"]) and "5 is 5.00 EUR" in str(preview["remarks"]), preview
+    for first in ["Who;2028", "0;1", "PAYEE;7", f"{IBAN};", f"{IBAN};unknown", ";7", "March"]:
+        rejected(bank, "--header-line", f"{first}\n{row}", *BY_POSITION)
+    rejected(bank, "looks like a payment", row * 2, *BY_POSITION, "--header-line", 1)
+    rejected(bank, "looks like a payment", "PAYEE;7.50\n" + row, *BY_POSITION, "--header-line", 1)
+    rejected(bank, "looks like a payment", row + "Who;What\n" + row, "--map", "Who=creditor_account,What=amount")
+    rejected(bank, "line 1", "Who;What\n" + row, *BY_POSITION, "--header-line", 0)
+    rejected(bank, "must be quoted", f"{IBAN},12,50\n", *BY_POSITION)
+    rejected(bank, "number of fields", f"{IBAN},1,250.00\n{IBAN},7.00\n", *BY_POSITION)
+
+
+def mistakes(bank):
+    text = f"Who;What;Other\n{IBAN};12.00;x\n"
+    rejected(bank, "--map", text)
+    for columns, cause in [("Who", "COLUMN=FIELD"), ("1=acount", "unknown field"), ("0=amount", "position from 1"),
+                           ("Who=creditor_account", "no column is mapped to amount"), ("Whom=amount", '"Whom"'),
+                           ("1=creditor_account,9=amount", "last column is 3"), ("2=amount,3=amount", "several columns"),
+                           ("Who=creditor_account,1=amount", "mapped twice")]:
+        rejected(bank, cause, text, "--map", columns)
+    rejected(bank, "whole numbers", text, *BY_POSITION, "--minor-units")
+    rejected(bank, "is in USD", text.replace("What", "What in USD"), *BY_POSITION)
+    rejected(bank, "direct debits", text.replace("Other", "Mandate ID"), *BY_POSITION, "--map", "3=ignore")
+    equal(check(bank, text.replace("Other", "Type"), *BY_POSITION, "--map", "3=reference")["rows"][0]["code"], "DS02")
+    rejected(bank, "XML", "<Document/>", "--minor-units")
+    rejected(bank, "is not a column mapping", text, *BY_POSITION, "--save-map", "list.csv")
+    for saved, cause in [("[columns]\n2=amount", "units"), ("units=cents", "line 1"), ("units=minor\r\nunits=major", "line 2: units is set twice")]:
+        (bank.directory / "bad.map").write_text(saved)
+        rejected(bank, cause, text, "--map-file", "bad.map")
+    listed = f"{IBAN};1250\n{IBAN};5\nTotal;"
+    equal(check(bank, listed + "1255", *BY_POSITION, "--minor-units")["payments"], 2)
+    rejected(bank, "the total is 12.56 EUR", listed + "1256", *BY_POSITION, "--minor-units")
+
+
+def another_mapping(bank):
+    def counts(columns, *options):
+        report = bank("import", "again.csv", "--map", columns, "--currency", "EUR", *options, codes=(0, 1))
+        return {key: report[key] for key in ("committed", "duplicates", "suspected", "parked", "unknown") if report[key]}
+
+    bank.open("THIRD", "C", "0")
+    text = "a,b,c,d,e,f\nPAYER,PAYEE,THIRD,100,3,2028-06-01\nPAYER,PAYEE,THIRD,200,4,2028-06-01\n"
+    (bank.directory / "again.csv").write_text(text)
+    first = "a=debtor_account,b=creditor_account,d=amount"
+    equal(counts(first, "--minor-units"), {"committed": 2})
+    equal(counts(first), {"suspected": 2})
+    bank.expect_balances({"PAYEE": 300})
+    bank.restart("2028-03-01")
+    (bank.directory / "again.csv").write_text(text.replace(",", ";").replace("\n", "\r\n"), encoding="utf-16")
+    equal(counts("1=debtor_account,2=creditor_account,4=amount", "--minor-units"), {"duplicates": 2})
+    for other in [first + ",c=reference", first + ",f=execution_date", first + ",e=end_to_end_id", first.replace("d=", "e="),
+                  first.replace("b=", "c="), "b=debtor_account,a=creditor_account,d=amount"]:
+        equal(counts(other, "--minor-units"), {"suspected": 2})
+    equal(counts(first.replace("d=", "e="), "--allow-duplicates"), {"committed": 2})
+    equal(counts(first.replace("d=", "e="), "--allow-duplicates"), {"duplicates": 2})
+
+    (bank.directory / "again.csv").write_text(text.replace("00,", "50,"))
+    equal(counts(first + ",f=execution_date"), {"parked": 2})
+    equal(counts(first, "--minor-units"), {"suspected": 2})
+
+    # The first row was mistaken for a header. The corrected mapping pays only that row.
+    (bank.directory / "again.csv").write_text("PAYER,THIRD,11\nPAYER,THIRD,12\n")
+    equal(counts("1=debtor_account,2=creditor_account,3=amount", "--header-line", 1), {"committed": 1})
+    equal(counts("1=debtor_account,2=creditor_account,3=amount", "--header-line", 0), {"committed": 1, "suspected": 1})
+
+    (bank.directory / "again.csv").write_text("debtor_account,creditor_account,amount,currency\nPAYER,THIRD,500,EUR\n")
+    equal(bank("import", "again.csv")["committed"], 1)
+    equal(counts("amount=amount", "--minor-units"), {"suspected": 1})
+    bank.expect_balances({"PAYER": 946700, "PAYEE": 1000, "THIRD": 52300})
+
+
+if __name__ == "__main__":
+    run(__doc__, [random_layouts, first_rows, mistakes, another_mapping])
