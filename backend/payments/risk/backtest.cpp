@@ -29,9 +29,12 @@ std::unordered_map<std::uint64_t, KeyFacts> facts_by_key(const std::vector<Obser
     return keys;
 }
 
-void count_assessed(Backtest& result, const events::Assessment& assessment, const base::Amount& amount, events::FraudLabel label) {
+void count_assessed(Backtest& result, const events::Assessment& assessment, const Observation& payment, events::FraudLabel label) {
     Tally one{1, label == events::FraudLabel::fraud ? 1u : 0u, label == events::FraudLabel::good ? 1u : 0u};
-    if (one.fraud != 0) one.fraud_minor[amount.currency] = amount.minor;
+    if (one.fraud != 0) {
+        one.fraud_minor[payment.amount.currency] = payment.amount.minor;
+        for (const CurrencyPart& part : payment.other_currencies) one.fraud_minor[part.amount.currency] = part.amount.minor;
+    }
     std::int64_t score = 0;
     for (const events::RuleHit& hit : assessment.hits) score += hit.points;
     if (result.scores.empty()) result.from_ns = assessment.at_ns;
@@ -95,7 +98,7 @@ Backtest backtest(const RuleSet& rules, std::vector<Observation> payments, std::
         const std::int64_t now_ns = payment.at_ns;
         for (; !updates.empty() && updates.top().first <= now_ns; updates.pop()) history.add(*updates.top().second, now_ns);
         if (const KeyFacts& facts = keys.at(payment.key); facts.attempt == &payment && payment.counted && now_ns >= from_ns)
-            count_assessed(result, rules.assess(payment, history), payment.amount,
+            count_assessed(result, rules.assess(payment, history), payment,
                            facts.labelled ? facts.labelled->label : events::FraudLabel::none);
         history.add(payment, now_ns);
         if (payment.committed_ns > now_ns) updates.emplace(*payment.committed_ns, &payment);

@@ -8,15 +8,18 @@ namespace indoubt::risk {
 
 void History::add(const Observation& payment, std::int64_t known_ns) {
     const bool committed = payment.committed_ns && *payment.committed_ns <= known_ns;
-    const auto add_to = [&](Sides& sides, const Account& account, const Account& other) {
+    const auto add_to = [&](Sides& sides, const Account& account, const Account& other, const base::Amount& amount) {
         if (account.id == 0) return;
         Side& side = sides[account.id];
-        if (!payment.label_only)
-            add_entry(side, {payment.at_ns, payment.key, other.id, payment.amount.minor, payment.amount.currency, committed});
+        if (!payment.label_only) add_entry(side, {payment.at_ns, payment.key, other.id, amount.minor, amount.currency, committed});
         if (payment.label != events::FraudLabel::none && payment.labelled_ns <= known_ns) add_label(side, payment);
     };
-    add_to(m_sent, payment.payer, payment.payee);
-    add_to(m_received, payment.payee, payment.payer);
+    add_to(m_sent, payment.payer, payment.payee, payment.amount);
+    add_to(m_received, payment.payee, payment.payer, payment.amount);
+    for (const CurrencyPart& part : payment.other_currencies) {
+        add_to(m_sent, part.payer, part.payee, part.amount);
+        add_to(m_received, part.payee, part.payer, part.amount);
+    }
     if (m_entries > m_entries_max + m_entries_max / 4) drop_oldest();
 }
 

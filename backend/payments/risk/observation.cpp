@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "payments/risk/observation.h"
 
+#include <algorithm>
 #include <tuple>
 #include <utility>
 
@@ -14,10 +15,11 @@ namespace {
 using events::FraudLabel;
 using events::Leg;
 
+std::uint64_t account_id(const Leg& leg) { return base::Hasher().add(leg.node.packed()).add(leg.account).add(leg.bank).value(); }
+
 Account account_of(const Leg& leg) {
     const std::uint64_t number = name_hash(leg.account);
-    return {base::Hasher().add(leg.node.packed()).add(leg.account).add(leg.bank).value(), number,
-            leg.bank.empty() ? number : name_hash(leg.name())};
+    return {account_id(leg), number, leg.bank.empty() ? number : name_hash(leg.name())};
 }
 
 // Only the standard names count, because a customer's account may also have a name such as A/1234.
@@ -26,33 +28,55 @@ bool is_own(const Leg& leg) {
     return !purpose.empty() && (types::is_usual_purpose(purpose) || purpose.starts_with("interest") || purpose.starts_with("loan-"));
 }
 
+template <class Visit>
+void each_leg(const events::Payment& payment, const Visit& visit) {
+    for (const auto* legs : {&payment.legs, &payment.elsewhere})
+        for (const Leg& leg : *legs) visit(leg);
+}
+
 // The payer and the payee come from the legs, because a client can name any party. A card authorisation only checks its payee.
+struct CustomerLegs {
+    const Leg *payer = nullptr, *payee = nullptr;
+    base::WideSum taken = 0, given = 0;
+};
+
+CustomerLegs customer_legs(const events::Payment& payment, std::optional<base::Currency> currency) {
+    const auto rank = [](const Leg& leg) { return std::tuple(leg.moves_money(), leg.amount.minor, std::string_view(leg.account)); };
+    CustomerLegs found;
+    each_leg(payment, [&](const Leg& leg) {
+        if ((currency && leg.amount.currency != *currency) || is_own(leg)) return;
+        const Leg*& chosen = events::takes(leg.kind) ? found.payer : found.payee;
+        if (!chosen || rank(leg) > rank(*chosen)) chosen = &leg;
+        if (leg.moves_money()) (events::takes(leg.kind) ? found.taken : found.given) += leg.amount.minor;
+    });
+    return found;
+}
+
+// If no customer pays or receives in this currency, as in an exchange, the payer or payee of the whole payment stands in.
+CurrencyPart part_in(const events::Payment& payment, base::Currency currency, const CustomerLegs& all) {
+    const CustomerLegs legs = customer_legs(payment, currency);
+    const auto account = [](const Leg* leg) { return leg ? account_of(*leg) : Account{}; };
+    std::int64_t minor = base::saturated(std::max(legs.taken, legs.given));  // The stated amount omits own-out legs.
+    if (!all.payer && currency == payment.amount.currency) minor = std::max(minor, payment.amount.minor);
+    return {account(legs.payer ? legs.payer : all.payer), account(legs.payee ? legs.payee : all.payee), {minor, currency}};
+}
+
 std::optional<Observation> from_legs(const events::Payment& payment, std::string_view key, std::int64_t at_ns) {
     if (payment.legs.empty() || types::is_settlement_type(payment.type)) return std::nullopt;
-    const auto each_leg = [&](const auto& visit) {
-        for (const auto* legs : {&payment.legs, &payment.elsewhere})
-            for (const Leg& leg : *legs) visit(leg);
-    };
-    const auto rank = [](const Leg& leg) { return std::tuple(leg.moves_money(), leg.amount.minor, std::string_view(leg.account)); };
-    const Leg *payer = nullptr, *payee = nullptr;
-    each_leg([&](const Leg& leg) {
-        if (is_own(leg)) return;
-        const Leg*& chosen = events::takes(leg.kind) ? payer : payee;
-        if (!chosen || rank(leg) > rank(*chosen)) chosen = &leg;
-    });
+    const CustomerLegs all = customer_legs(payment, std::nullopt);
+    const CurrencyPart first = part_in(payment, all.payer ? all.payer->amount.currency : payment.amount.currency, all);
     Observation seen{.key = base::Hasher().add(key).value(),
-                     .amount = payment.amount,
+                     .payer = first.payer,
+                     .payee = first.payee,
+                     .amount = first.amount,
                      .type = name_hash(payment.type.empty() ? std::string_view("transfer") : payment.type),
                      .at_ns = at_ns};
-    each_leg([&](const Leg& leg) {
-        (&leg == payer ? seen.payer : &leg == payee ? seen.payee : seen.others.emplace_back()) = account_of(leg);
+    each_leg(payment, [&](const Leg& leg) {
+        if (const std::uint64_t id = account_id(leg); id != seen.payer.id && id != seen.payee.id) seen.others.push_back(account_of(leg));
+        const auto covers = [&](const CurrencyPart& part) { return part.amount.currency == leg.amount.currency; };
+        if (!covers(first) && leg.moves_money() && !is_own(leg) && std::ranges::none_of(seen.other_currencies, covers))
+            seen.other_currencies.push_back(part_in(payment, leg.amount.currency, all));
     });
-    if (!payer) return seen;
-    base::WideSum taken = 0;  // The stated amount omits own-out legs and other currencies.
-    each_leg([&](const Leg& leg) {
-        if (events::takes(leg.kind) && !is_own(leg) && leg.amount.currency == payer->amount.currency) taken += leg.amount.minor;
-    });
-    seen.amount = {base::saturated(taken), payer->amount.currency};
     return seen;
 }
 
@@ -68,6 +92,7 @@ std::optional<Observation> returned_for_fraud(const events::Payment& payment, st
     auto seen = from_legs(payment, payment.follows, at_ns);
     if (!seen) return seen;
     std::swap(seen->payer, seen->payee);
+    for (CurrencyPart& part : seen->other_currencies) std::swap(part.payer, part.payee);
     seen->label = FraudLabel::fraud;
     seen->labelled_ns = at_ns;
     seen->label_only = true;
@@ -80,6 +105,14 @@ std::uint64_t name_hash(std::string_view name) {
     std::string plain = view::lower(name);
     std::erase(plain, ' ');
     return base::Hasher().add(plain).value();
+}
+
+Observation in_currency(Observation payment, const CurrencyPart& part) {
+    payment.others.push_back(std::exchange(payment.payer, part.payer));
+    payment.others.push_back(std::exchange(payment.payee, part.payee));
+    payment.amount = part.amount;
+    payment.other_currencies.clear();
+    return payment;
 }
 
 std::optional<Observation> observe(const events::Payment& payment, std::int64_t at_ns) {

@@ -20,6 +20,12 @@ struct Account {
     std::uint64_t number = 0, number_at_bank = 0;  // the two names that a rule can use
 };
 
+// What a payment moves in one currency.
+struct CurrencyPart {
+    Account payer = {}, payee = {};
+    base::Amount amount = {};
+};
+
 struct Observation {
     std::uint64_t key = 0;
     Account payer = {}, payee = {};    // zero if it is a bank's own account, which has no history
@@ -32,7 +38,11 @@ struct Observation {
     std::int64_t labelled_ns = 0;  // when the label became known
     bool label_only = false;       // it is a return for fraud, and describes the payment that was returned
     bool counted = true;           // false: a backtest uses it only as history
+    std::vector<CurrencyPart> other_currencies = {};
 };
+
+// The same payment as the rules see it in one of its other currencies.
+Observation in_currency(Observation payment, const CurrencyPart& part);
 
 // Returns nothing if rules do not apply: to follow-ups, loans, and payments between the banks' own accounts.
 std::optional<Observation> observe(const events::Payment& payment, std::int64_t at_ns);

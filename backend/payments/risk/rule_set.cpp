@@ -125,9 +125,15 @@ base::Result<> validate(const Thresholds& thresholds) {
 events::Assessment RuleSet::assess(const Observation& payment, const History& history) const {
     events::Assessment assessment{.at_ns = payment.at_ns};
     Subject subject(payment, history);
+    std::vector<Observation> parts;
+    std::vector<Subject> others;
+    parts.reserve(payment.other_currencies.size());  // The subjects refer to its elements.
+    others.reserve(payment.other_currencies.size());
+    for (const CurrencyPart& part : payment.other_currencies) others.emplace_back(parts.emplace_back(in_currency(payment, part)), history);
     std::int64_t shadow_points = 0;
     for (const Rule& rule : rules) {
-        const Truth holds = rule.condition(subject);
+        Truth holds = rule.condition(subject);
+        for (Subject& other : others) holds = std::max(holds, rule.condition(other));
         if (holds == Truth::unknown) assessment.unknown.push_back(rule.hit);
         if (holds != Truth::yes) continue;
         assessment.hits.push_back(rule.hit);

@@ -87,13 +87,12 @@ Result<> RiskControl::assess_and_submit(events::PaymentPtr payment, std::optiona
     } else if (payment->recurrence && payment->recurrence->is_loan()) {
         if (current->damage) return *current->damage;
         // A loan is the bank's own decision, so only a block list, or a rule with as many points, stops it.
-        constexpr int blocking_points = 1000;
         auto payout = std::make_shared<events::Payment>(*payment);
         payout->recurrence = {};
         if (const auto borrower = current->history ? risk::observe(*payout, m_host.now_ns()) : std::nullopt) {
             payout->recurrence = payment->recurrence;
             payout->assessment = std::make_shared<const events::Assessment>(current->history->assess(current->rules, *borrower));
-            const auto blocks = [](const events::RuleHit& hit) { return !hit.shadow && hit.points == blocking_points; };
+            const auto blocks = [](const events::RuleHit& hit) { return !hit.shadow && hit.points == risk::points_max; };
             if (std::ranges::any_of(payout->assessment->hits, blocks)) payment = std::move(payout);
         }
     }

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The states of the history that the end-to-end tests cannot reach: while it is being read, and beyond its size limit.
+// It also covers payments in several currencies, which the command line cannot submit.
 #include "payments/risk/rule_set.h"
 #include "support/test_main.h"
+#include "support/transfer.h"
 
 using namespace indoubt;
 
@@ -23,6 +25,27 @@ class RiskHistoryTest : public QObject {
     }
 
   private slots:
+    void rules_and_history_see_every_currency() {
+        for (const char* payer : {"EURO-PAYER", "A/outside"}) {
+            const auto euros = tests::transfer("euros", "A", payer, "B", "EURO-PAYEE", 900'000);
+            const auto mixed = tests::transfer("mixed", "A", "DONG-PAYER", "B", "DONG-PAYEE", 1'000'000);
+            for (events::Leg& leg : mixed->legs) leg.amount.currency = mixed->amount.currency = base::Currency::of("VND");
+            mixed->legs.insert(mixed->legs.end(), euros->legs.begin(), euros->legs.end());
+            risk::Observation seen = risk::observe(*mixed, 1).value();
+            const auto rules = risk::read_rules(
+                "rule euros 1 amount:9000EUR payee:EURO-PAYEE account:DONG-PAYER\n"
+                "rule dong 2 amount:1000000VND payee:DONG-PAYEE\n"
+                "rule once 4 amount>1\n"
+                "rule crossed 8 currency:EUR payee:DONG-PAYEE\n");
+            risk::History history;
+            QCOMPARE(rules.value().assess(seen, history).score, 7);
+            seen.committed_ns = 1;
+            seen.label = events::FraudLabel::fraud;
+            history.add(seen);
+            QVERIFY(holds("payee.payers-7d:1 payee.latest-frauds:1", risk::observe(*euros, 2).value(), history) == risk::Truth::yes);
+        }
+    }
+
     void a_history_that_is_being_read_gives_no_points() {
         risk::History history;
         history.set_complete_after(risk::after_all_ns);
