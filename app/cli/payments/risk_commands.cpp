@@ -6,6 +6,7 @@
 #include "cli/common/time_given.h"
 #include "client/api/risk_calls.h"
 #include "client/import/risk_files.h"
+#include "events/references.h"
 #include "view/filter/filter_node.h"
 
 namespace indoubt::cli {
@@ -156,12 +157,34 @@ void try_risk_rules(Context& context, const RiskOptions& options) {
     }
 }
 
+base::Result<std::string> key_of_unstarted(client::OperatorClient& client, const std::string& name, const base::Error& if_none) {
+    const auto stored = client.scheduled("", std::numeric_limits<std::size_t>::max());
+    if (!stored) return stored.error();
+    std::vector<std::string> keys;
+    for (const auto& one : stored->payments) {
+        if (one.payment->idempotency_key == name) return name;
+        if (events::is_named(one.payment->refs, name)) keys.push_back(one.payment->idempotency_key);
+    }
+    if (keys.empty()) return if_none;
+    if (keys.size() == 1) return keys.front();
+    return base::failed_precondition(
+        fmt::format("\"{}\" matches {} payments; select one by its key, shown by `indoubtctl scheduled list --json`", name, keys.size()));
+}
+
 void mark_payment(Context& context, client::OperatorClient& client, const RiskOptions& options) {
     const auto xid = find_payment(context, client, options.reference, For::continuing);
-    if (!context.take(xid)) return;
+    std::variant<base::Xid, std::string> payment;
+    if (xid) {
+        payment = *xid;
+    } else {
+        const auto key =
+            xid.error().code == base::ErrorCode::not_found ? key_of_unstarted(client, options.reference, xid.error()) : xid.error();
+        if (!context.take(key)) return;
+        payment = *key;
+    }
     const auto label = options.label == "fraud" ? events::FraudLabel::fraud : events::FraudLabel::good;
-    if (!context.take(client.risk().mark(*xid, label, {context.actor, options.reason, Context::new_key()}))) return;
-    if (context.json) return context.print({{"xid", xid->text()}, {"label", options.label}});
+    if (!context.take(client.risk().mark(payment, label, {context.actor, options.reason, Context::new_key()}))) return;
+    if (context.json) return context.print({{"xid", xid ? Json(xid->text()) : Json()}, {"label", options.label}});
     say("Marked {} as {}.\n", options.reference, options.label);
 }
 

@@ -59,9 +59,12 @@ class GrpcRisk final : public RiskCalls {
                                     one.unknown()});
         return result;
     }
-    Result<> mark(const Xid& xid, events::FraudLabel label, const By& by) override {
+    Result<> mark(const std::variant<Xid, std::string>& payment, events::FraudLabel label, const By& by) override {
         auto request = signed_by<v1::MarkPaymentRequest>(by);
-        to_message(xid, *request.mutable_xid());
+        if (const Xid* xid = std::get_if<Xid>(&payment))
+            to_message(*xid, *request.mutable_xid());
+        else
+            request.set_rejected_key(std::get<std::string>(payment));
         request.set_label(static_cast<v1::FraudLabel>(label));
         const auto reply = m_target->ask(&Stub::MarkPayment, request, risk_call_timeout);
         return reply ? Result<>(base::Ok{}) : reply.error();
@@ -85,7 +88,7 @@ class GrpcRisk final : public RiskCalls {
 Result<RiskRules> RiskCalls::rules() { return no_risk_control(); }
 Result<RiskRules> RiskCalls::load(const std::string&, const By&, const std::optional<std::string>&) { return no_risk_control(); }
 Result<risk::Backtest> RiskCalls::backtest(const std::string&, std::int64_t) { return no_risk_control(); }
-Result<> RiskCalls::mark(const Xid&, events::FraudLabel, const By&) { return no_risk_control(); }
+Result<> RiskCalls::mark(const std::variant<Xid, std::string>&, events::FraudLabel, const By&) { return no_risk_control(); }
 
 std::unique_ptr<RiskCalls> make_risk_calls(std::shared_ptr<Target> target) { return std::make_unique<GrpcRisk>(std::move(target)); }
 

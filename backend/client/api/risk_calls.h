@@ -3,6 +3,7 @@
 #pragma once
 #include <optional>
 #include <string>
+#include <variant>
 
 #include "client/api/rule_calls.h"
 #include "payments/risk/backtest.h"
@@ -21,7 +22,8 @@ class RiskCalls {
     virtual Result<RiskRules> rules();
     virtual Result<RiskRules> load(const std::string& text, const By& by, const std::optional<std::string>& replaces);
     virtual Result<risk::Backtest> backtest(const std::string& text, std::int64_t from_ns);
-    virtual Result<> mark(const Xid& xid, events::FraudLabel label, const By& by);
+    // A payment that a reviewer rejected has no XID, so its idempotency key names it.
+    virtual Result<> mark(const std::variant<Xid, std::string>& payment, events::FraudLabel label, const By& by);
 };
 
 }  // namespace indoubt::client

@@ -36,7 +36,7 @@ struct Observation {
     std::optional<std::int64_t> committed_ns = {};
     events::FraudLabel label = events::FraudLabel::none;
     std::int64_t labelled_ns = 0;  // when the label became known
-    bool label_only = false;       // it is a return for fraud, and describes the payment that was returned
+    bool label_only = false;       // it only labels another observation, as a return for fraud does
     bool counted = true;           // false: a backtest uses it only as history
     std::vector<CurrencyPart> other_currencies = {};
 };

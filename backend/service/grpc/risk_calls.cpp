@@ -70,11 +70,16 @@ grpc::Status try_risk_rules(Host& host, const v1::TryRiskRulesRequest& request, 
 Result<> mark_payment(Host& host, RiskControl& control, const v1::MarkPaymentRequest& request) {
     if (request.label() != v1::FRAUD_LABEL_FRAUD && request.label() != v1::FRAUD_LABEL_GOOD)
         return base::invalid_argument(msg("label: must be fraud or good"));
-    const auto xid = own_xid(host, request.xid());
-    if (!xid) return xid.error();
     const auto by = signed_note_of(requester_of(request), {});
     if (!by) return by.error();
-    return control.mark(*xid, static_cast<events::FraudLabel>(request.label()), *by);
+    const auto label = static_cast<events::FraudLabel>(request.label());
+    if (!request.rejected_key().empty()) {
+        if (request.has_xid()) return base::invalid_argument(msg("rejected_key: cannot be combined with an XID"));
+        return control.mark_rejected(request.rejected_key(), label, *by);
+    }
+    const auto xid = own_xid(host, request.xid());
+    if (!xid) return xid.error();
+    return control.mark(*xid, label, *by);
 }
 
 }  // namespace indoubt::operators

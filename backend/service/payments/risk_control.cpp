@@ -8,6 +8,7 @@
 #include "net/security/files.h"
 #include "service/history/past.h"
 #include "service/host/act_parts.h"
+#include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
 #include "service/payments/admission_step.h"
 #include "service/payments/risk_history.h"
@@ -133,10 +134,26 @@ Result<> RiskControl::mark(const Xid& xid, events::FraudLabel label, const event
     auto seen = risk::observe(*found.transaction, false);
     if (!seen || seen->label_only)
         return base::failed_precondition(msg("risk rules do not apply to this payment; instead of a follow-up, mark the original payment"));
+    return log_label(std::move(*seen), found.transaction.get(), label, by);
+}
+
+Result<> RiskControl::mark_rejected(const std::string& key, events::FraudLabel label, events::OperatorNote by) {
+    if (auto current = await_barrier(m_host); !current) return current;
+    const auto row = m_host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });
+    auto seen = row ? risk::observe(*row) : std::nullopt;
+    if (!seen || seen->label == events::FraudLabel::none)
+        return base::failed_precondition(msg("a payment that has not started can be marked only after a reviewer has rejected it"));
+    by.evidence = base::verbatim(key);  // A label without an XID names its payment here, where the audit chain covers it.
+    return log_label(std::move(*seen), nullptr, label, by);
+}
+
+Result<> RiskControl::log_label(risk::Observation seen, const view::Transaction* transaction, events::FraudLabel label,
+                                const events::OperatorNote& by) {
     const auto note = events::with_facts(by, {.kind = events::NoteKind::label, .comment = by.reason, .label = label});
-    if (const auto written = write_down(m_host, xid, found.transaction.get(), note); !written) return written.error();
-    seen->label = label;
-    seen->labelled_ns = m_host.now_ns();
+    if (const auto written = write_down(m_host, transaction ? transaction->xid : Xid{}, transaction, note); !written)
+        return written.error();
+    seen.label = label;
+    seen.labelled_ns = std::max(m_host.now_ns(), seen.labelled_ns + 1);
     if (const auto history = loaded()->history) history->add(seen);
     return base::Ok{};
 }

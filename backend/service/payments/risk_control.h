@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "payments/risk/observation.h"
 #include "service/host/host.h"
 #include "service/host/worker.h"
 
@@ -28,13 +29,16 @@ class RiskControl {
         Text incomplete;
     };
     Result<Status> status();
-    // These two wait for a node's disk.
+    // These wait for a node's disk.
     Result<> load(const std::string& text, const std::optional<std::string>& replaces, events::OperatorNote by);
     Result<> mark(const Xid& xid, events::FraudLabel label, const events::OperatorNote& by);
+    Result<> mark_rejected(const std::string& key, events::FraudLabel label, events::OperatorNote by);
 
   private:
     struct Loaded;
     std::shared_ptr<const Loaded> loaded();
+    Result<> log_label(risk::Observation seen, const view::Transaction* transaction, events::FraudLabel label,
+                       const events::OperatorNote& by);
     void activate(Loaded next);
     Result<> assess_and_submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
 

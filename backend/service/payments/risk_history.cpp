@@ -3,14 +3,34 @@
 
 #include <utility>
 
+#include "storage/read_model/actions.h"
+
 namespace indoubt::operators {
 namespace {
 
 constexpr std::chrono::seconds risk_load_wait{3}, risk_load_retry{1};
 
-// Visits the payments after `after_ns`, up to the limit, and then the returns for fraud. Returns the time after which none was left out.
+// Adds the marks that correct the labels of rejected reviews.
+Result<> read_review_labels(HistoryReading& reading, std::int64_t after_ns, std::vector<risk::Observation>& labels) {
+    if (!reading.file()) return base::Ok{};
+    const auto take = [&](const events::Event& event) {
+        const events::OperatorNote& note = *event.record()->order;
+        const auto row = reading.view().scheduled(note.evidence.english());
+        if (auto seen = row && row->scheduled_hlc < event.hlc ? risk::observe(*row) : std::nullopt) {
+            seen->label = note.facts.label;
+            seen->labelled_ns = event.hlc;
+            seen->label_only = true;
+            labels.push_back(std::move(*seen));
+        }
+        return true;
+    };
+    return reading.checked(
+        read_model::scan_actions(*reading.file(), {.from_hlc = after_ns, .topic = read_model::ActionTopic::review_label}, take));
+}
+
+// Visits the payments after `after_ns`, up to the limit, and then the separate labels. Returns the time after which none was left out.
 Result<std::int64_t> scan_for_risk(HistoryReading& reading, std::int64_t after_ns, const std::function<void(risk::Observation)>& visit) {
-    std::vector<risk::Observation> returns;
+    std::vector<risk::Observation> labels;
     std::int64_t complete_after_ns = risk::before_all_ns;
     std::size_t count = 0;
     view::PaymentQuery query{{}, {&reading.view(), reading.now_hlc(), view::local_zone, {}}, {view::SortField::begun, true}};
@@ -21,7 +41,7 @@ Result<std::int64_t> scan_for_risk(HistoryReading& reading, std::int64_t after_n
         if (!seen || (beyond_limit && (row->begun_hlc > complete_after_ns || seen->label == events::FraudLabel::none))) return true;
         seen->label_only = seen->label_only || beyond_limit;
         if (seen->label_only)
-            returns.push_back(std::move(*seen));
+            labels.push_back(std::move(*seen));
         else
             visit(std::move(*seen));
         if (++count != risk::history_payments_max) return true;
@@ -33,10 +53,11 @@ Result<std::int64_t> scan_for_risk(HistoryReading& reading, std::int64_t after_n
         query.filter = view::Filter::parse("by:* or type:return").value();
         scanned = reading.scan(query, read_model::no_limit, take);
     }
+    if (scanned) scanned = read_review_labels(reading, after_ns, labels);
     if (!scanned) return scanned.error();
     for (const view::ScheduledRow& row : reading.view().scheduled())
         if (auto seen = risk::observe(row)) visit(std::move(*seen));
-    for (risk::Observation& seen : returns) visit(std::move(seen));
+    for (risk::Observation& seen : labels) visit(std::move(seen));
     return complete_after_ns;
 }
 

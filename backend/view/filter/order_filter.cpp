@@ -130,6 +130,7 @@ std::optional<GivenOrder> given_order(const events::Event& event) {
     order.press = press_of(note, event.xid);
     order.facts = note.facts;
     order.facts.inferred = false;  // a row is sent with its facts, because it lacks some of the strings that they were inferred from
+    if (note.facts.kind == events::NoteKind::label && event.xid.empty()) order.payment = note.evidence.english();
     if (note.facts.reconciliation) order.account = note.facts.reconciliation->account;
     order.facts.reconciliation = nullptr;  // it can be large, and ListDifferences has it
     switch (record->kind) {

@@ -87,6 +87,19 @@ def labels_come_from_marks_returns_and_reviews(bank):
     for entry in "mark as fraud", "reported by phone", r"load risk rules \(review 50, reject 100\): large":
         matches(entry, bank("audit"))
 
+    for key in "mistake", "twin":
+        assert bank("submit", "--from", "PAYER", "--to", "PAYEE", "--amount", 100, "--key", key, "--reference", "INV")["held"]
+        matches("only after a reviewer", bank.error("tx", "mark", key, "good"))
+        bank("--as", "ben", "review", "reject", key, "--reason", "not ordered")
+        if key == "mistake":
+            equal(bank("tx", "mark", "INV", "good"), {"xid": None, "label": "good"})
+    matches("matches 2 payments", bank.error("tx", "mark", "INV", "good"))
+    for label in "good", "fraud":
+        bank("tx", "mark", "twin", label)
+    expect_frauds(1)
+    eventually(lambda: equal(bank("risk", "try")["all"], {"payments": 12, "fraud": 4, "good": 2, "unlabelled": 6}))
+    assert ("mark as good", "mistake") in [(row["action"], row["payment"]) for row in bank("audit")["orders"]]
+
 
 def block_lists_hold_across_backups_and_damage(bank):
     bank.open("MULE", "C", "10")
