@@ -15,7 +15,10 @@ struct ReviewOptions {
 };
 
 std::string last_review_day(const client::ParkedPayment& held) {
-    return events::date_text(events::day_of(held.due).value_or(0) + events::review_days);
+    events::Day last = events::day_of(held.due).value_or(0) + events::review_days;
+    if (const auto& queued = held.payment->queued; queued && queued->expires_at_ns != 0)
+        last = std::min(last, events::day_of_ns(queued->expires_at_ns));
+    return events::date_text(last);
 }
 
 void list_held(Context& context, client::OperatorClient& client, const ReviewOptions& options) {

@@ -110,7 +110,7 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
                                                                 reason == events::ParkingReason::review ? m_now_ns : 0});
     OutAnswer kept = stored_answer(*record, submit.request);
     write_scheduled(std::move(record), std::move(kept), token, outputs);
-    if (!dated) begin_scheduled(token, outputs);
+    if (!dated || reason == events::ParkingReason::review) begin_scheduled(token, outputs);
     return true;
 }
 
@@ -127,7 +127,8 @@ void Core::try_scheduled_again(std::uint64_t token, Outputs& outputs) {
     m_scheduled_armed = false;
     m_scheduled.try_again();
     if (may_begin_payments()) return begin_scheduled(token, outputs);
-    if (!m_started || m_today == 0 || !m_scheduled.next(m_today) || !m_instances.contains({Xid{}, true})) return;
+    const bool has_work = m_scheduled.next(m_today) || m_scheduled.next_expiry_ns();
+    if (!m_started || m_today == 0 || !has_work || !m_instances.contains({Xid{}, true})) return;
     want_leader(token, outputs);
     wait_with_scheduled(outputs);
 }

@@ -126,7 +126,9 @@ base::Result<> Core::decide_review(const WithdrawParked& decision, std::uint64_t
     if (!entry->in_review()) return base::failed_precondition(msg("this payment is not held for review"));
     if (decision.note->actor == held->payment->by)
         return base::Error{base::ErrorCode::permission_denied, msg("a payment cannot be reviewed by its submitter")};
-    if (entry->due <= m_today) return base::failed_precondition(msg("the payment was not released in time"));
+    const std::int64_t expiry_ns = entry->queued() ? held->payment->queued->expires_at_ns : 0;
+    if (entry->due <= m_today || (expiry_ns != 0 && expiry_ns <= m_now_ns))
+        return base::failed_precondition(msg("the payment was not released in time"));
     if (entry->step != ScheduledPayments::Step::rests)
         return base::unavailable(msg("another decision on this payment is being logged; try again"));
 

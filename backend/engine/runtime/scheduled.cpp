@@ -24,10 +24,15 @@ std::int64_t listed_until_ns(const ScheduledPayments::Entry& entry) {
     return events::scheduled_listed_until_ns(entry.due, entry.over->at_ns);
 }
 
-// Zero unless the entry is a queued request that waits for a retry and has an explicit expiry.
-std::int64_t retry_expiry_ns(const ScheduledPayments::Entry& entry) {
-    return entry.queued() && entry.step == ScheduledPayments::Step::later ? entry.scheduled->payment->queued->expires_at_ns : 0;
+// Zero unless the entry is a queued request that waits for a retry or a review and has an explicit expiry.
+std::int64_t pending_expiry_ns(const ScheduledPayments::Entry& entry) {
+    using Step = ScheduledPayments::Step;
+    const bool idle = entry.step == Step::later || (entry.step == Step::rests && entry.in_review());
+    return entry.queued() && idle ? entry.scheduled->payment->queued->expires_at_ns : 0;
 }
+
+// A held request that has expired comes before every day. Its entry is unchanged, so that it stays equal to a replay.
+ScheduledPayments::Place expired_place(const ScheduledPayments::Key& key) { return {0, 0, key}; }
 
 }  // namespace
 
@@ -47,9 +52,10 @@ void ScheduledPayments::leave(const Key& key, const Entry& entry) {
     }
     --m_waiting;
     if (entry.queued()) --m_queued_waiting;
-    m_expiries.erase({retry_expiry_ns(entry), key});
+    m_expiries.erase({pending_expiry_ns(entry), key});
     if (entry.step == Step::begins) --m_under_way;
     if (entry.step == Step::rests) m_ready.erase(place(key, entry));
+    if (entry.in_review()) m_ready.erase(expired_place(key));
 }
 
 void ScheduledPayments::enter(const Key& key, const Entry& entry) {
@@ -59,7 +65,7 @@ void ScheduledPayments::enter(const Key& key, const Entry& entry) {
     }
     ++m_waiting;
     if (entry.queued()) ++m_queued_waiting;
-    if (const std::int64_t expiry_ns = retry_expiry_ns(entry); expiry_ns != 0) m_expiries.emplace(expiry_ns, key);
+    if (const std::int64_t expiry_ns = pending_expiry_ns(entry); expiry_ns != 0) m_expiries.emplace(expiry_ns, key);
     if (entry.step == Step::begins) ++m_under_way;
     if (entry.step == Step::rests) m_ready.insert(place(key, entry));
 }
@@ -148,6 +154,11 @@ void ScheduledPayments::wake_expired(std::int64_t now_ns) {
     while (!m_expiries.empty() && m_expiries.begin()->first <= now_ns) {
         const Key key = m_expiries.begin()->second;  // a copy, because set_step() erases the element
         set_step(key, Step::rests);
+        if (const Entry& entry = m_entries.at(key); entry.in_review()) {
+            m_expiries.erase({pending_expiry_ns(entry), key});
+            m_ready.erase(place(key, entry));
+            m_ready.insert(expired_place(key));
+        }
     }
 }
 

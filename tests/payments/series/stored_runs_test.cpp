@@ -136,6 +136,42 @@ class StoredRunsTest : public QObject {
         QCOMPARE(run.violations(), QString());
     }
 
+    void a_held_request_ends_at_its_expiry_data() {
+        QTest::addColumn<QString>("protocol");
+        QTest::addColumn<int>("faults");
+        QTest::addColumn<QString>("variant");
+        for (const auto& [protocol, faults] : {std::pair("2pc-pa", 0), {"etcd-2pc", 1}, {"paxos-commit", 1}, {"raft-2pc", 1}})
+            for (const char* variant : {"due", "dated", "leader crashes", "all crash", "released"})
+                QTest::addRow("%s, %s", protocol, variant) << QString(protocol) << faults << QString(variant);
+    }
+    void a_held_request_ends_at_its_expiry() {
+        QFETCH(QString, protocol);
+        QFETCH(int, faults);
+        QFETCH(QString, variant);
+        StoredRun run(protocol, faults);
+        const auto expired = [&] {
+            return std::ranges::any_of(run.world.trace(), [](const events::Event& event) {
+                return event.record() && event.record()->parking && event.record()->parking->end == events::ParkedEnd::expired;
+            });
+        };
+        auto payment = tests::transfer("held", "A", "A-EUR-1", "B", "B-EUR-1", 1);
+        payment->assessment = std::make_shared<const events::Assessment>(events::Assessment{60, RiskVerdict::review});
+        payment->queued = std::make_shared<const events::QueuedRequest>(events::QueuedRequest{"held", epoch_ns + 30'000 * ms});
+        if (variant == "dated") payment->execution_date = events::date_text(NodeClock::first_day + 1);
+        run.world.submit(payment, std::nullopt, nullptr);
+        run.run(200);
+        if (variant.contains("crash")) run.crash_and_recover(variant == "all crash");
+        QVERIFY(run.world.run_until(29'000 * ms));
+        QVERIFY(!expired());
+        if (variant == "released") run.world.review("held", true, nullptr);
+        run.run(3000);
+        QCOMPARE(expired(), variant != "released");
+        run.world.review("held", true, nullptr);
+        run.run(30'000);
+        QCOMPARE(run.paid(), variant == "released" ? 1 : 0);
+        QCOMPARE(run.violations(), QString());
+    }
+
     void only_the_exact_suffix_belongs_to_a_series() {
         QCOMPARE(events::series_key("a/b/from-2027-01-31/no-12"), std::string_view("a/b"));
         for (const std::string_view key : {"a/from-", "a/from-2027-01-31/no-", "a/from-2027-02-31/no-1", "a/from-2027-01-31/no-2/return/1"})
