@@ -41,9 +41,15 @@ base::Result<Candidates> named_exactly(client::OperatorClient& client, const std
     return found;
 }
 
-bool is_scheduled(client::OperatorClient& client, const std::string& name) {
+// Describes a stored payment that has no transaction, or returns nothing if there is none.
+std::string why_not_started(client::OperatorClient& client, const std::string& name) {
     const auto scheduled = client.scheduled(quoted(name), 1);
-    return scheduled && !scheduled->payments.empty();
+    if (!scheduled || scheduled->payments.empty()) return {};
+    const client::ParkedPayment& stored = scheduled->payments.front();
+    if (stored.state == "refused") return "was rejected and never started";
+    if (stored.state == "withdrawn") return "was cancelled and never started";
+    if (stored.state == "expired") return "expired and never started";
+    return stored.why == events::word(events::ParkingReason::review) ? "is held for review" : "is a scheduled payment that has not started";
 }
 
 // Follow-ups inherit the reference of their original, and that reference means the original. `keep_open` keeps a follow-up that is stuck.
@@ -106,8 +112,9 @@ base::Result<base::Xid> find_payment(const Context& context, client::OperatorCli
     }
     if (called.empty()) {
         auto only = client.resolve_reference(reference);
-        if (!only && only.error().code == base::ErrorCode::not_found && is_scheduled(client, reference))
-            return base::not_found("'" + reference + "' is a scheduled payment that has not started; see `indoubtctl scheduled show " + reference + "`");
+        if (!only && only.error().code == base::ErrorCode::not_found)
+            if (const std::string why = why_not_started(client, reference); !why.empty())
+                return base::not_found("'" + reference + "' " + why + "; see `indoubtctl scheduled show " + reference + "`");
         if (only || only.error().code != base::ErrorCode::failed_precondition) return only;
         if (by_xid) {
             // A query only needs to know that a short XID fits others, and not how many among millions.

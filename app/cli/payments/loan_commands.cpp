@@ -204,7 +204,9 @@ void open_loan(Context& context, client::OperatorClient& client, const LoanOptio
     const auto reply = client.submit(**payout, std::nullopt, client::Wait::applied);
     if (!context.take(reply)) return;
     if (reply->outcome == events::Outcome::abort) return context.fail(base::failed_precondition(reply->text));
-    if (reply->duplicate) context.message("This loan is already open; nothing was paid again.");
+    if (reply->duplicate)
+        context.message(reply->parked_until.empty() ? "This loan is already open; nothing was paid again."
+                                                    : "This loan is already scheduled.");
     if (!reply->parked_until.empty()) {
         if (await_outcome(
                 client,

@@ -248,8 +248,9 @@ void submit(Context& context, SubmitOptions options) {
                               {"follows_xid", options.continued ? Json(options.continued->xid.text()) : Json()}});
     if (scheduled) {
         say("{}  {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour(reply->held ? "held" : "scheduled"), reply->text);
+        if (reply->duplicate) say("This idempotency key was already used; no second payment was added.\n");
         if (reply->held) say("It is paid only if another user releases it; see `indoubtctl review list`.\n");
-        if (!options.every.empty()) say("It repeats every {}{}.\n", options.every, options.count == 0 ? " until you cancel it" : ", " + counted(options.count, "payment") + " in all");
+        if (!options.every.empty()) say("{} repeats every {}{}.\n", reply->held ? "Once released, it" : "It", options.every, options.count == 0 ? " until you cancel it" : ", " + counted(options.count, "payment") + " in all");
         say("To cancel it: indoubtctl scheduled cancel {} --reason TEXT\n", options.payment.idempotency_key);
         return;
     }
@@ -259,12 +260,12 @@ void submit(Context& context, SubmitOptions options) {
             for (const auto& one : *chain)
                 if (one.xid == reply->xid) amount = one.payment->amount;
     say("{}  {}  {}\n", reply->xid.empty() ? "not started" : reply->xid.short_text(), amount.minor == 0 ? "remaining amount" : money(amount.minor, amount.currency),
-               reply->outcome == events::Outcome::none ? "not decided" : state_colour(outcome));
+               reply->outcome == events::Outcome::none ? "not decided" : state_colour(reply->xid.empty() && reply->outcome == events::Outcome::abort ? "rejected" : outcome));
     if (const auto& original = options.continued)
         say("{} of {}  {}  {}\n", options.payment.type, original->xid.short_text(), events::best_reference(*original->payment),
             money(original->payment->amount.minor, original->payment->amount.currency));
     if (!reply->text.empty()) say("{}\n", reply->text);
-    if (reply->duplicate) say("This idempotency key was already used; nothing was paid again.\n");
+    if (reply->duplicate) say("This idempotency key was already used; {}.\n", reply->outcome == events::Outcome::commit ? "nothing was paid again" : "no new attempt was made");
     if (reply->outcome == events::Outcome::none)
         say("Not decided yet. To check its state: indoubtctl tx show {}\n", reply->xid.text());
     if (reply->decided_us > 0)

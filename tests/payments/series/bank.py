@@ -56,10 +56,13 @@ class Bank:
         self.daemon.wait_for_line("{")
 
     def __call__(self, *arguments, codes=(0,)):
-        done = subprocess.run([self.programs / "indoubtctl", "--json", *map(str, arguments)], env=self.environment, cwd=self.directory,
+        return json.loads(self.text("--json", *arguments, codes=codes))
+
+    def text(self, *arguments, codes=(0,)):
+        done = subprocess.run([self.programs / "indoubtctl", *map(str, arguments)], env=self.environment, cwd=self.directory,
                               stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=PATIENCE_S, check=False)
         assert done.returncode in codes, f"{arguments}: exit code {done.returncode}: {done.stdout} {done.stderr}"
-        return json.loads(done.stdout)
+        return done.stdout
 
     def error(self, *arguments):
         return self(*arguments, codes=(1, 2))["error"]["message"]

@@ -95,6 +95,18 @@ def a_reused_reference_does_not_release_the_replacement(bank):
     bank.expect_balances({"PAYEE": 20000})
 
 
+def texts_say_what_became_of_a_payment(bank):
+    bank.load_rules(RULES)
+    order = "submit", "--from", "PAYER", "--to", "PAYEE", "--key", "rent", "--reference", "rent", "--amount", 100, "--every", "month"
+    matches("Once released, it repeats", bank.text(*order))
+    matches("no second payment", bank.text(*order))
+    eventually(lambda: matches("is held for review", bank.error("tx", "show", "rent")))
+    decide(bank, "reject", "rent")
+    equal(bank.text(*order, codes=(1,)).splitlines(), ["not started  100.00 EUR  rejected", "the bank does not permit this payment",
+                                                      "This idempotency key was already used; no new attempt was made."])
+    eventually(lambda: matches("was rejected", bank.error("tx", "show", "rent")))
+
+
 def a_blocked_account_gets_no_loan(bank):
     bank.load_rules(RULES + "\nblock mules MULE\n")
     bank.open("MULE", "B", "0")
@@ -135,5 +147,5 @@ def an_import_reports_held_rows(bank):
 if __name__ == "__main__":
     run(__doc__, [a_review_decides_once, reviewers_need_their_own_token_and_the_permission, an_import_reports_held_rows,
                   a_cancelled_payment_cannot_be_replaced_under_its_key, customer_accounts_named_like_internal_ones_are_assessed,
-                  a_reused_reference_does_not_release_the_replacement, a_blocked_account_gets_no_loan],
+                  a_reused_reference_does_not_release_the_replacement, a_blocked_account_gets_no_loan, texts_say_what_became_of_a_payment],
         "--environment", "test")  # In a sandbox, the owner may review under another name.
