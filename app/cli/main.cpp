@@ -14,6 +14,7 @@
 #include <system_error>
 #include <vector>
 
+#include "arguments/decimal_integers.h"
 #include "base/utf8.h"
 #include "cli/accounts/statement_commands.h"
 #include "cli/common/context.h"
@@ -112,6 +113,7 @@ int main(int argc, char** argv) {
     add_bench_commands(app, context);
     add_manual_commands(app, context);
     add_examples(app);
+    indoubt::arguments::read_integers_as_decimal(app);
 
     context.words = with_standard_names(app, std::vector<std::string>(argv, argv + argc));
     // Whatever it is for: it would end in a log, a table or a message to the cluster, and none of them takes it.

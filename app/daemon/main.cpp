@@ -13,6 +13,7 @@
 #include <spdlog/spdlog.h>
 
 #include "accounts/factory/factory.h"
+#include "arguments/decimal_integers.h"
 #include "base/shown_text.h"
 #include "base/text.h"
 #include "cluster/cluster.h"
@@ -107,6 +108,7 @@ int main(int argc, char** argv) {
     auto* several = app.add_option("--cluster", host.cluster_file, "Run one host of a cluster made by `indoubtctl cluster init`; the default "
                                                                    "data directory is then `data` beside the file")->type_name("FILE");
     app.add_flag("--take-over", host.take_over, "Make this host's gateway the primary, when etcd cannot elect one")->needs(several);
+    indoubt::arguments::read_integers_as_decimal(app);
     app.failure_message([&](const CLI::App*, const CLI::Error& error) { return "indoubtd: " + factory::hide_addresses(error.what(), {argv + 1, argv + argc}) + "\nRun `indoubtd --help` for usage.\n"; });
     try {
         app.parse(argc, argv);

@@ -69,7 +69,7 @@ const Fence kFences[] = {
     {"^pugixml", "^(backend/(payments/(files|camt)|client/import)/|tests/)", "XML is read and written only for payment files and statements"},
     {"^absl/", "^(backend/(net/transport/|engine/runtime/keys\\.h$)|packaging/cmake/.*_precompiled\\.h$)", "absl is what gRPC brings: it stays in transport, and in the one table of runtime whose speed rests on it"},
     {"^openssl/", "^(backend/(net/security/|brokers/amqp_connection\\.cpp$|engine/runtime/digest\\.cpp$|xa/databases/xa_id\\.cpp$)|tests/)", "secrets are made and compared in security, a payment's digest in one file of runtime, and ids of databases are read in one of theirs"},
-    {"^CLI/|^spdlog/", "^app/(cli|daemon)/", "options and log lines belong to the programs"},
+    {"^CLI/|^spdlog/", "^app/(arguments|cli|daemon)/", "options and log lines belong to the programs"},
     {"^nlohmann/", "^(app/(cli|daemon)/|backend/(alerts/rules/(book|notified_channels)|alerts/channels/message|brokers/amqp_sink|net/hosts/cluster_json|service/grpc/enqueue|subscriptions/file|xa/databases/(attached|log_records))\\.cpp$)",
      "JSON belongs to the programs, the cluster file, the files of alert rules and of attached databases, Atomikos 4 logs, and what a webhook or broker gets"},
     {"^curl/|^systemd/|^httplib", "^(backend/(alerts/channels/|xa/databases/address\\.cpp$)|tests/alerts/channels/)", "only alerts/channels sends notifications; a URI is read like any other"},

@@ -14,12 +14,6 @@ base::Result<> require_series(client::OperatorClient& client);
 client::ParkedPayment await_outcome(client::OperatorClient& client, client::ParkedPayment stored);
 void print_scheduled(const client::ParkedPayment& scheduled);
 
-// CLI11 would read "012" as an octal number.
-inline std::string without_leading_zeros(std::string number) {
-    while (number.size() > 1 && (number.front() == '0' || number.front() == ' ' || number.front() == '+')) number.erase(0, 1);
-    return number;
-}
-
 inline const std::string& party_name(const events::Party& party) { return party.name.empty() ? party.account : party.name; }
 
 }  // namespace indoubt::cli

@@ -233,7 +233,6 @@ void add_loan_commands(CLI::App& app, Context& context) {
     open->add_option("--rate", options->rate, "the nominal annual interest rate, such as 4.25")->type_name("PERCENT")->required();
     open->add_option("--months", options->months, "the number of monthly instalments")
         ->required()
-        ->transform(without_leading_zeros)
         ->check(CLI::Range(1U, base::limits::loan_months_max));
     open->add_option("--execution-date", options->date,
                      "the date of the payout; the first instalment is due a month later (default: today)")

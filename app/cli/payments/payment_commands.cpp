@@ -301,7 +301,7 @@ void add_submit(CLI::App& app, Context& context) {
     command->add_option("--execution-date", options->on, "schedule the payment for this date, such as 2027-01-03 (default: pay now)")->type_name("DATE");
     auto* every = command->add_option("--every", options->every, "make it a standing order that starts on the execution date")
                       ->type_name("PERIOD")->transform(CLI::IsMember({"day", "week", "month", "quarter", "year"}, CLI::ignore_case));
-    command->add_option("--count", options->count, "the number of payments of the standing order (default: until it is cancelled)")->transform(without_leading_zeros)->check(CLI::Range(1U, 100'000U))->needs(every);
+    command->add_option("--count", options->count, "the number of payments of the standing order (default: until it is cancelled)")->check(CLI::Range(1U, 100'000U))->needs(every);
     command->add_option("--protocol", options->protocol, "the commit protocol (default: the cluster's)")->type_name("NAME");
     command->add_flag("--cooperative", options->cooperative, "enable cooperative termination: in-doubt branches query each other");
     command->add_option("--wait", options->wait, "the stage to wait for: none, decided or applied")->capture_default_str();
