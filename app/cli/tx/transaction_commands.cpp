@@ -363,7 +363,7 @@ void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOpti
     command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
     command->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
     if (answers) command->add_option("--requested-at", options->asked_at, "apply only to the approval request made at this time "
-                                                                          "(asked_at in `tx show --json`)")->type_name("TIME");
+                                                                          "(asked_at in `tx show --json`)");
     command->callback([&context, options, action] { order(context, *options, action); });
     if (many) or_many(command, options);
     if (action == client::Action::claim || action == events::OrderKind::release_claim) add_due(command, options);
