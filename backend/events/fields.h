@@ -175,6 +175,7 @@ constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.shared(18, "assessment", x.assessment);
     v.shared(19, "recurrence", x.recurrence);
     v.part(20, "source_row", x.source_row);
+    v.flag(21, "by_authenticated", x.by_authenticated);
 }
 
 template <class V>

@@ -108,6 +108,7 @@ Payment branch_of(const Payment& payment, NodeId node) {
     branch.by.clear();  // who works here is no business of another bank
     branch.queued.reset();
     branch.assessment.reset();
+    branch.by_authenticated = false;
     return branch;
 }
 
@@ -127,6 +128,7 @@ std::uint64_t hash_value(const Payment& payment) {
     }
     if (!payment.execution_date.empty()) hasher.add(payment.execution_date);
     if (!payment.by.empty()) hasher.add("by").add(payment.by);
+    if (payment.by_authenticated) hasher.add("by_authenticated");
     if (!payment.type.empty()) hasher.add("type").add(payment.type);
     if (!payment.follows.empty()) hasher.add("follows").add(payment.follows);
     if (!payment.reason_code.empty()) hasher.add("reason_code").add(payment.reason_code);

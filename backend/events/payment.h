@@ -123,6 +123,7 @@ struct Payment {
     std::shared_ptr<const Assessment> assessment = nullptr;  // likewise; null: no risk rules applied
     std::shared_ptr<const Recurrence> recurrence = nullptr;
     SourceRow source_row = {};
+    bool by_authenticated = false;  // set by the service: `by` comes from a user's token, and was not chosen by the owner
     friend bool operator==(const Payment& a, const Payment& b);
 };
 using PaymentPtr = std::shared_ptr<const Payment>;

@@ -86,13 +86,11 @@ Result<DecidedPayment> send_decision(Host& host, const view::ScheduledRow& row, 
 }
 
 // The owner's token can give any name. It counts as one person as soon as a user exists who could review instead.
-Result<> check_reviewer(const Users& users, const Caller& caller, const std::string& reviewer, const std::string& submitter) {
-    if (same_person(reviewer, submitter))
+Result<> check_reviewer(const Users& users, const Caller& caller, const std::string& reviewer, const events::Payment& payment) {
+    if (same_person(reviewer, payment.by))
         return base::Error{base::ErrorCode::permission_denied, msg("a payment cannot be reviewed by its submitter")};
     const Text approvers = users.who_may(Right::approve);
-    const auto is_submitter = [&](const view::Person& user) { return user.name == submitter; };
-    if (!caller.owner || users.practises() || approvers.empty() || std::ranges::any_of(users.seen_by(caller).people, is_submitter))
-        return base::Ok{};
+    if (!caller.owner || users.practises() || approvers.empty() || payment.by_authenticated) return base::Ok{};
     return base::Error{base::ErrorCode::permission_denied,
                        msg("the owner cannot review a payment that was submitted with the owner's token; ask %1", approvers)};
 }
@@ -136,7 +134,7 @@ Result<DecidedPayment> decide_review(Host& host, const Users& users, const Calle
         return base::failed_precondition(
             msg("a held payment with this reference was cancelled; check the new one, and release it by its key: %1", row->key()));
     if (row->in_review())
-        if (auto allowed = check_reviewer(users, caller, by.actor, row->payment()->by); !allowed) return allowed.error();
+        if (auto allowed = check_reviewer(users, caller, by.actor, *row->payment()); !allowed) return allowed.error();
     return send_decision(host, *row, *note);
 }
 

@@ -43,6 +43,7 @@ Result<> validate_and_sign(PaymentRequest& request) {
     // A payment with a malformed date would be paid at once.
     if (const std::string& date = payment.execution_date; !date.empty() && !events::day_of(date))
         return base::invalid_argument(msg("payment.execution_date: \"%1\" is not a valid date; use YYYY-MM-DD, such as 2026-12-31", date));
+    payment.by_authenticated = request.user.has_value();
     if (request.user) payment.by = std::move(*request.user);
     return start_series(payment);
 }

@@ -85,6 +85,7 @@ events::PaymentPtr with_rejection(const QueuedPayment& queued, const Progress& a
     marker.rejection = unusable ? msg("the request is invalid") : cut_to(answer.text, base::limits::reason_bytes_max);
     auto payment = std::make_shared<events::Payment>(queued.request.payment);
     payment->by = queued.request.user.value_or(payment->by);
+    payment->by_authenticated = queued.request.user.has_value();
     payment->recurrence.reset();
     payment->assessment.reset();
     payment->queued = std::make_shared<const events::QueuedRequest>(std::move(marker));

@@ -69,10 +69,20 @@ def reviewers_need_their_own_token_and_the_permission(bank):
     matches("owner's token; ask chen", decide(bank, "release", "owners", (1, 2)))
     matches("approve permission", bank.error("--token-file", "clerk", "review", "release", "owners", "--reason", "fine"))
     matches("submitter", bank.error("--token-file", "chen", "--as", "ben", "review", "release", "chens", "--reason", "fine"))
+    for name in "clerk", "chen", "later":
+        assert bank.pay(f"as-{name}", 300, "--as", name)["held"]
+    bank("user", "add", "later", "--permissions", "act", "--token-file", "later")
+    bank("--token-file", "clerk", "submit", "--type", "transfer", "--from", "PAYER", "--to", "PAYEE", "--key", "typed", "--amount", 200)
+    bank.restart()
+    eventually(lambda: equal(len(bank("review", "list")["held"]), 6))
+    for key in "as-clerk", "as-chen", "as-later":
+        matches("owner's token; ask chen", decide(bank, "release", key, (1, 2)))
+    matches("submitter", bank.error("--token-file", "chen", "review", "release", "as-chen", "--reason", "fine"))
+    decide(bank, "release", "typed")
     decide(bank, "release", "chens")
     bank("--token-file", "chen", "review", "release", "owners", "--reason", "fine", codes=(0, 1))
     bank.expect_scheduled("rejected", [("owners", TODAY)])  # for lack of funds
-    bank.expect_balances({"PAYEE": 20000})
+    bank.expect_balances({"PAYEE": 40000})
 
 
 def a_cancelled_payment_cannot_be_replaced_under_its_key(bank):
