@@ -68,7 +68,7 @@ void sum_up(Cause& cause, std::vector<const Transaction*>& payments) {
     if (!payments.empty() && due(payments.front()) != INT64_MAX) cause.first_due_ns = due(payments.front());
     for (const Transaction* tx : payments) {
         cause.payments.push_back(tx->xid);
-        for (const auto& [currency, minor] : cause.kind == Kind::damage ? tx->damages() : tx->held())
+        for (const auto& [currency, minor] : cause.kind == Kind::damage ? known_damage_sums(*tx) : tx->held())
             if (minor != 0) events::add(cause.held_minor, currency, minor);
     }
 }
@@ -245,7 +245,7 @@ Counters View::counters(std::int64_t now_hlc) const {
     }
     for (const auto slot : state.payments.forced()) {
         const Transaction& tx = *state.payments.get(slot);
-        if (tx.damage_open()) ++counters.damage;
+        if (damage_known(tx)) ++counters.damage;
         else if (tx.forced_open()) ++counters.heuristic;
     }
     return counters;

@@ -25,6 +25,23 @@ bool contradicts(const Transaction& tx, const Branch& branch) {
     return branch.heuristic != Heuristic::none && tx.decision != Outcome::none && posted(branch) != (tx.decision == Outcome::commit);
 }
 
+bool damage_known(const Transaction& tx, const Branch& branch) {
+    const bool contrary = (tx.decision == Outcome::commit && branch.heuristic == Heuristic::rollback) ||
+                          (tx.decision == Outcome::abort && branch.heuristic == Heuristic::commit);
+    return forced_open(tx, branch) && (branch.damage || (tx.decision_durable && contrary));
+}
+
+bool damage_known(const Transaction& tx) {
+    return std::ranges::any_of(tx.branches, [&](const Branch& branch) { return damage_known(tx, branch); });
+}
+
+events::Sums known_damage_sums(const Transaction& tx) {
+    events::Stake stake;
+    for (const Branch& branch : tx.branches)
+        if (tx.payment && (branch.damage || damage_known(tx, branch))) stake.add_branch(*tx.payment, branch.node);
+    return stake.sums();
+}
+
 namespace {
 
 template <class Which>

@@ -17,6 +17,10 @@ bool forced_open(const Transaction& tx, const Branch& branch);
 bool damage_open(const Transaction& tx, const Branch& branch);
 // It was forced against the decision and still stands so, whether or not its node has heard the decision and written the damage down.
 bool contradicts(const Transaction& tx, const Branch& branch);
+// Open damage, including a contradiction of a durable decision that has not reached the branch, as when the coordinator is down.
+bool damage_known(const Transaction& tx, const Branch& branch);
+bool damage_known(const Transaction& tx);
+events::Sums known_damage_sums(const Transaction& tx);
 // The branch's legs are in the balances of its accounts: by the decision, by force, or by what made damage good.
 bool posted(const Branch& branch);
 // Of every branch that did the opposite of `stands`, what it would have to book so that its accounts say that.

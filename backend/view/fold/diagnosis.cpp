@@ -179,9 +179,9 @@ std::optional<Reason> Diagnosis::why_open(Slot slot, const Transaction& tx, std:
 }
 
 std::optional<Reason> why_forced(const Transaction& tx) {
-    const bool damage = tx.damage_open();  // Damage takes precedence, in whichever branch it is.
+    const bool damage = damage_known(tx);  // Damage takes precedence, in whichever branch it is.
     for (const Branch& branch : tx.branches)
-        if (branch.heuristic != Heuristic::none && branch.phase != BranchPhase::forgotten && view::damage_open(tx, branch) == damage)
+        if (branch.heuristic != Heuristic::none && branch.phase != BranchPhase::forgotten && damage_known(tx, branch) == damage)
             return Reason{damage ? Cause::Kind::damage : Cause::Kind::heuristic, branch.node, branch.decided_hlc};
     return std::nullopt;
 }

@@ -392,6 +392,10 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             words.setRemark({});
             words.detail.clear();
             words.steps = settle(Causes::tr("Compensate"));
+            if (const auto damaged = cause.payments.empty() ? nullptr : view.find(cause.payments.front()); damaged && damaged->forced_open() && !damaged->damage_open()) {
+                words.best = Causes::tr("Next step: compensate once the branch has received the decision.");
+                words.steps = settle(Causes::tr("Compare"));
+            }
             break;
         case Kind::lost_records:
             words.glyph = theme::Glyph::Undetermined;

@@ -10,6 +10,7 @@
 #include "places/desk/request_box.h"
 #include "feed/filter/cause_filter.h"
 #include "feed/text/wording.h"
+#include "view/fold/damage.h"
 #include "view/fold/why.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/roles.h"
@@ -194,8 +195,8 @@ bool QueueModel::belongs(Queue queue, const view::Transaction& t, std::int64_t n
         case Queue::Stuck: return t.stuck(now);
         case Queue::Undelivered: return view::undelivered(t, now);  // what was forced is no decision; one on disk counts while its coordinator is down
         case Queue::Waiting: return t.open() && t.waiting();
-        case Queue::Heuristic: return t.forced_open() && !t.damage_open();  // as Watch counts them: each once
-        case Queue::Damage: return t.damage_open();
+        case Queue::Heuristic: return t.forced_open() && !view::damage_known(t);  // as Watch counts them: each once
+        case Queue::Damage: return view::damage_known(t);
         case Queue::Watched: return m_context.session->watches(t.xid);
         case Queue::ToApprove: return t.to_approve() && !askedMyself(*m_context.session, *t.request) && m_context.session->whyNot(&view::Person::approve).isEmpty();
         case Queue::PastDue: return view::past_due(t, now);
