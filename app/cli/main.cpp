@@ -17,6 +17,7 @@
 #include "arguments/decimal_integers.h"
 #include "base/utf8.h"
 #include "cli/accounts/statement_commands.h"
+#include "cli/admin/silence_commands.h"
 #include "cli/common/context.h"
 #include "cli/payments/business_commands.h"
 #include "client/api/running.h"
@@ -90,6 +91,7 @@ int main(int argc, char** argv) {
     add_participant_commands(app, context);
     add_alerts_command(app, context);
     add_rule_commands(app, context);
+    add_silence_commands(app, context);
     add_audit_command(app, context);
     add_person_commands(app, context);
     add_report_commands(app, context);

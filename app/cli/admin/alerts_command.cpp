@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <memory>
 
+#include "alerts/rules/built_in.h"
+#include "cli/admin/silence_commands.h"
 #include "cli/common/event_queue.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
@@ -123,6 +125,30 @@ base::Result<client::WhatIsWrong> what_is_wrong(Context& context, client::Operat
     return wrong;
 }
 
+Json acknowledgement_json(const rules::Acknowledgement& acknowledgement) {
+    return {{"at", acknowledgement.at_ns}, {"actor", acknowledgement.actor}, {"reason", acknowledgement.reason}};
+}
+
+std::string severity_text(const base::Result<client::RuleList>& list, const view::Cause& cause) {
+    if (!list && cause.kind == view::Cause::Kind::rule) return "unknown";
+    return std::string(rules::word(list ? list->severity_of(cause) : client::RuleList().severity_of(cause)));
+}
+
+void print_alert_status(const base::Result<client::RuleList>& list, const std::vector<view::Cause>& causes) {
+    const auto author = [](const auto& one) { return " by " + one.actor + (one.reason.empty() ? "" : ": " + one.reason); };
+    const std::string absent = list ? "no" : "unknown";
+    Table table({{"ALERT", Align::left, 0}, {"SEVERITY"}, {"ACKNOWLEDGED", Align::left, 0}, {"SILENCED", Align::left, 0}});
+    for (const auto& cause : causes) {
+        if (cause.over() || view::settles_itself(cause.node)) continue;
+        const auto* acknowledgement = list ? list->acknowledgement_of(cause) : nullptr;
+        const auto* silence = list ? list->silence_of(cause) : nullptr;
+        table.row({rules::alert_name(cause), severity_text(list, cause),
+                   acknowledgement ? local_time(acknowledgement->at_ns) + author(*acknowledgement) : absent,
+                   silence ? "until " + local_time(silence->until_ns) + author(*silence) : absent});
+    }
+    table.print_section();
+}
+
 void show_alerts(Context& context, client::OperatorClient& client) {
     const auto info = client.info();  // an unreachable cluster is an error now, not a silence
     if (!info) return context.fail(info.error());
@@ -130,7 +156,21 @@ void show_alerts(Context& context, client::OperatorClient& client) {
     if (!wrong) return context.fail(wrong.error());
     const auto& [causes, view] = *wrong;
     if (!std::all_of(causes.begin(), causes.end(), [](const auto& cause) { return cause.over(); })) context.fail_expectation();
-    const auto json_of = [&](const view::Cause& cause) { return alert_json(wrong->known, cause, context.actor); };
+    // The causes are shown even if the rules are unavailable, for example while no gateway is primary.
+    const auto list = causes.empty() ? base::Result<client::RuleList>(client::RuleList()) : client.rules().list();
+    if (!list && list.error().code != base::ErrorCode::unimplemented)
+        context.message("acknowledgements and silences are unknown: " + list.error().message);
+    const auto json_of = [&](const view::Cause& cause) {
+        Json json = alert_json(wrong->known, cause, context.actor);
+        json["name"] = rules::alert_name(cause);
+        json["severity"] = severity_text(list, cause);
+        if (!list) return json;
+        const auto* acknowledgement = list->acknowledgement_of(cause);
+        const auto* silence = list->silence_of(cause);
+        json["acknowledgement"] = acknowledgement ? acknowledgement_json(*acknowledgement) : Json();
+        json["silence"] = silence ? silence_json(*silence) : Json();
+        return json;
+    };
     if (context.json) return context.print(with_coverage({{"alerts", list_of(causes, json_of)}}, info->coverage));
     if (causes.empty()) return say("No alerts.\n");
     Table table({{"SINCE"},
@@ -148,14 +188,14 @@ void show_alerts(Context& context, client::OperatorClient& client) {
             table.row(
                 {since, description, count_text(cause.payments.size()), cause.held_minor.empty() ? "-" : amounts(cause.held_minor), next});
     }
-    if (table.empty()) return alert_rules.print();
-    table.print();
-    alert_rules.print_section();
+    (table.empty() ? alert_rules : table).print();
+    if (!table.empty()) alert_rules.print_section();
+    print_alert_status(list, causes);
 }
 
 struct AlertsOptions {
     bool acknowledge = false;
-    std::string reason;
+    std::string alert, reason;
 };
 
 void acknowledge_failed_payments(Context& context, client::OperatorClient& client, const std::string& reason) {
@@ -163,6 +203,13 @@ void acknowledge_failed_payments(Context& context, client::OperatorClient& clien
         return context.fail(done.error());
     if (context.json) return context.print({{"acknowledged", events::schedule_alert_rule}});
     say("The alert \"{}\" is acknowledged. It fires again when another scheduled payment fails.\n", events::schedule_alert_rule);
+}
+
+void acknowledge_alert(Context& context, client::OperatorClient& client, const AlertsOptions& options) {
+    const auto done = client.rules().acknowledge(options.alert, {context.actor, options.reason});
+    if (!context.take(done)) return;
+    if (context.json) return context.print({{"acknowledged", options.alert}, {"acknowledgement", acknowledgement_json(*done)}});
+    say("The alert \"{}\" is acknowledged by {}.\n", options.alert, done->actor);
 }
 
 }  // namespace
@@ -173,9 +220,14 @@ void add_alerts_command(CLI::App& app, Context& context) {
         "In --json, an alert keeps its id until it is resolved, and gets a new id if it fires again.\n"
         "Exit code 1: an alert is firing. Resolved alerts stay in the list for a few seconds.");
     auto options = std::make_shared<AlertsOptions>();
-    auto* acknowledge = command->add_flag("--acknowledge", options->acknowledge, "clear the alert about scheduled payments that failed");
+    auto* acknowledge = command->add_flag("--acknowledge", options->acknowledge, "record in the audit log that you are handling an alert");
+    auto* alert = command
+                      ->add_option("alert", options->alert,
+                                   "the name or id of the alert to acknowledge (default: clear the alert about failed scheduled payments)")
+                      ->needs(acknowledge);
     command->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT")->needs(acknowledge);
-    command->callback([&context, options] {
+    command->callback([&context, options, alert] {
+        if (alert->count() > 0) return context.connected(acknowledge_alert, *options);
         options->acknowledge ? context.connected(acknowledge_failed_payments, options->reason) : context.connected(show_alerts);
     });
 }

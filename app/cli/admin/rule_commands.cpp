@@ -20,7 +20,7 @@ namespace {
 
 struct RuleOptions {
     rules::Rule rule;
-    std::string within = "5m", since, reason, channel_kind;
+    std::string within = "5m", severity = "warning", since, reason, channel_kind;
     std::vector<std::string> notify_via;
 };
 
@@ -54,6 +54,7 @@ Json rule_json(const rules::Rule& rule) {
             {"filter", rule.filter},
             {"when", rule.when},
             {"within_s", rule.within_s},
+            {"severity", rules::word(rule.severity)},
             {"ring", words_of(rule.notify_via)}};
 }
 
@@ -75,7 +76,19 @@ base::Result<rules::Rule> rule_given(const RuleOptions& options, const std::stri
         if (!channel_kind) return base::invalid_argument("--notify: " + channel_kind.error().message);
         rule.notify_via.push_back(*channel_kind);
     }
+    const auto severity = rules::severity_of(options.severity);
+    if (!severity) return base::invalid_argument("--severity: " + severity.error().message);
+    rule.severity = *severity;
     return rules::valid(std::move(rule));
+}
+
+Coloured firing_cell(std::int64_t since) { return since == 0 ? Coloured("no") : Coloured("since " + local_time(since), "1;31"); }
+
+void print_built_in_rules(const client::RuleList& list) {
+    Table table({{"BUILT-IN RULE"}, {"FIRING"}, {"SEVERITY"}, {"CHANNELS"}, {"CONDITION", Align::left, 0}});
+    for (const auto& [rule, since, says] : list.built_in)
+        table.row({rule.name, firing_cell(since), std::string(rules::word(rule.severity)), join(words_of(rule.notify_via), ", "), says});
+    table.print_section();
 }
 
 void list_rules(Context& context, client::OperatorClient& client) {
@@ -91,25 +104,31 @@ void list_rules(Context& context, client::OperatorClient& client) {
             json["says"] = state.says;
             return json;
         };
-        return context.print(with_coverage(
-            {{"rules", list_of(list->rules, one)}, {"ways", channels_json(list->channels)}, {"trouble", list->trouble}}, list->coverage));
+        return context.print(with_coverage({{"rules", list_of(list->rules, one)},
+                                            {"built_in", list_of(list->built_in, one)},
+                                            {"ways", channels_json(list->channels)},
+                                            {"trouble", list->trouble}},
+                                           list->coverage));
     }
-    if (list->rules.empty())
-        return say(
-            "No alert rules. See `indoubtctl alert-rule suggest` for common rules, or `indoubtctl alert-rule add --help` to write your "
-            "own.\n");
+    if (list->rules.empty()) {
+        say("No alert rules of your own. See `indoubtctl alert-rule suggest` for common rules, or `indoubtctl alert-rule add --help` to "
+            "write one.\n");
+        return print_built_in_rules(*list);
+    }
     Table table({{"RULE", Align::left, 40},
                  {"FIRING"},
+                 {"SEVERITY"},
                  {"CONDITION"},
                  {"WITHIN", Align::right},
                  {"FILTER", Align::left, 40},
                  {"CHANNELS"},
                  {"STATUS", Align::left, 0}});
     for (const auto& [rule, since, says] : list->rules)
-        table.row({rule.name, since == 0 ? Coloured("no") : Coloured("since " + local_time(since), "1;31"), rule.when,
+        table.row({rule.name, firing_cell(since), std::string(rules::word(rule.severity)), rule.when,
                    has_window(rule) ? within_literal(rule) : "-", rule.filter.empty() ? "all payments" : rule.filter,
                    join(words_of(rule.notify_via), ", "), says});
     table.print();
+    print_built_in_rules(*list);
 }
 
 // A rule may name a way that leads nowhere yet.
@@ -357,6 +376,7 @@ void add_rule_commands(CLI::App& app, Context& context) {
     add->add_option("name", options->rule.name, "the name of the rule")->required();
     add->add_option("--when", options->rule.when, limits)->type_name("CONDITION")->required();
     describe_rule(*add, *options);
+    add->add_option("--severity", options->severity, "info, warning or critical")->type_name("LEVEL")->capture_default_str();
     add->add_option("--notify", options->notify_via,
                     "comma-separated channels to notify in addition to the console: desktop, webhook, mail")
         ->type_name("CHANNELS")

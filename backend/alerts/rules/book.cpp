@@ -20,7 +20,8 @@ base::Error damaged(const Text& why) { return base::data_loss(msg("cannot read %
 Json to_json(const Rule& rule) {
     Json notify_via = Json::array();
     for (const ChannelKind channel : rule.notify_via) notify_via.push_back(std::string(word(channel)));
-    return {{"name", rule.name}, {"filter", rule.filter}, {"when", rule.when}, {"within_s", rule.within_s}, {"ring", notify_via}};
+    return {{"name", rule.name},         {"filter", rule.filter}, {"when", rule.when},
+            {"within_s", rule.within_s}, {"ring", notify_via},    {"severity", word(rule.severity)}};
 }
 
 // Throws what nlohmann's library throws for a member that is missing or of another type.
@@ -47,8 +48,18 @@ base::Result<Book> book_of(const Json& json) {
             if (auto channel = channel_of(name.get<std::string>()); !channel) return damaged(channel.error().message);
         auto rule = valid(rule_of(one));
         if (!rule) return damaged(msg("rule \"%1\": %2", one.at("name").get<std::string>(), rule.error().message));
+        const auto severity = severity_of(one.value("severity", std::string()));
+        if (!severity) return damaged(severity.error().message);
+        rule->severity = *severity;
         if (auto kept = set(book, std::move(rule).value()); !kept) return kept.error();
     }
+    for (const auto& one : json.value("silences", Json::array()))
+        book.silences.push_back({one.at("alert").get<std::string>(), one.at("since_ns").get<std::int64_t>(),
+                                 one.at("until_ns").get<std::int64_t>(), one.at("actor").get<std::string>(),
+                                 one.at("reason").get<std::string>()});
+    for (const auto& one : json.value("acknowledgements", Json::array()))
+        book.acknowledgements.push_back({one.at("cause").get<std::string>(), one.at("at_ns").get<std::int64_t>(),
+                                         one.at("actor").get<std::string>(), one.at("reason").get<std::string>()});
     book.channels.webhook = json.value("webhook", std::string());
     book.channels.mail = json.value("mail", std::vector<std::string>());
     book.channels.off = json.value(off_key, false);
@@ -73,7 +84,12 @@ std::string written(const Book& book) {
     if (!book.channels.smtp.empty()) all["smtp"] = book.channels.smtp;
     if (!book.channels.mail_from.empty()) all["mail_from"] = book.channels.mail_from;
     if (book.channels.off) all[off_key] = true;
-    return all.dump(2) + "\n";
+    for (const Silence& one : book.silences)
+        all["silences"].push_back(
+            {{"alert", one.alert}, {"since_ns", one.since_ns}, {"until_ns", one.until_ns}, {"actor", one.actor}, {"reason", one.reason}});
+    for (const Acknowledgement& one : book.acknowledgements)
+        all["acknowledgements"].push_back({{"cause", one.cause}, {"at_ns", one.at_ns}, {"actor", one.actor}, {"reason", one.reason}});
+    return all.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 std::string with_channels_off(const std::string& text) {

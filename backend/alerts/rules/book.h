@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "alerts/rules/rule.h"
+#include "alerts/rules/silence.h"
 
 namespace indoubt::rules {
 
@@ -16,6 +17,8 @@ inline constexpr int book_format = 1;  // counted up by whoever changes what the
 struct Book {
     std::vector<Rule> rules;  // by name
     ChannelSettings channels;
+    std::vector<Silence> silences = {};                  // may include some that have ended
+    std::vector<Acknowledgement> acknowledgements = {};  // oldest first
     friend bool operator==(const Book&, const Book&) = default;
 };
 

@@ -10,6 +10,7 @@ void to_message(const Rule& rule, v1::AlertRule& out) {
     out.set_name(rule.name);
     out.set_filter(rule.filter);
     out.set_when(rule.when);
+    out.set_severity(std::string(word(rule.severity)));
     out.set_within_s(static_cast<std::uint32_t>(rule.within_s));
     for (const ChannelKind channel : rule.notify_via) out.add_ring(std::string(word(channel)));
 }
@@ -21,7 +22,33 @@ base::Result<Rule> from_message(const v1::AlertRule& message) {
         if (!channel) return base::invalid_argument(msg("notify: %1", channel.error().message));
         rule.notify_via.push_back(*channel);
     }
+    const auto severity = severity_of(message.severity());
+    if (!severity) return severity.error();
+    rule.severity = *severity;
     return rule;
+}
+
+void to_message(const Silence& silence, v1::AlertSilence& out) {
+    out.set_alert(silence.alert);
+    out.set_since_ns(silence.since_ns);
+    out.set_until_ns(silence.until_ns);
+    out.set_actor(silence.actor);
+    out.set_reason(silence.reason);
+}
+
+Silence from_message(const v1::AlertSilence& message) {
+    return {message.alert(), message.since_ns(), message.until_ns(), message.actor(), message.reason()};
+}
+
+void to_message(const Acknowledgement& acknowledgement, v1::AlertAcknowledgement& out) {
+    out.set_cause(acknowledgement.cause);
+    out.set_at_ns(acknowledgement.at_ns);
+    out.set_actor(acknowledgement.actor);
+    out.set_reason(acknowledgement.reason);
+}
+
+Acknowledgement from_message(const v1::AlertAcknowledgement& message) {
+    return {message.cause(), message.at_ns(), message.actor(), message.reason()};
 }
 
 void to_message(const ChannelSettings& channels, v1::AlertWays& out) {

@@ -16,6 +16,7 @@ std::vector<ChannelKind> NotifiedChannels::channels(const std::string& rule, std
 void NotifiedChannels::heard(const std::string& rule, std::int64_t since_ns, ChannelKind channel) {
     Alert& alert = m_alerts[rule];
     if (alert.since_ns != since_ns) alert = {since_ns, {}};
+    alert.silenced = false;
     if (std::find(alert.channels.begin(), alert.channels.end(), channel) == alert.channels.end()) alert.channels.push_back(channel);
 }
 
@@ -26,12 +27,23 @@ void NotifiedChannels::heard_end(const std::string& rule, ChannelKind channel) {
     if (alert->second.channels.empty()) m_alerts.erase(alert);
 }
 
+std::map<std::string, std::int64_t> NotifiedChannels::alerts() const {
+    std::map<std::string, std::int64_t> starts;
+    for (const auto& [rule, alert] : m_alerts) starts.emplace(rule, alert.since_ns);
+    return starts;
+}
+
+void NotifiedChannels::mark_silenced(const std::string& rule) {
+    if (const auto alert = m_alerts.find(rule); alert != m_alerts.end()) alert->second.silenced = true;
+}
+
 std::string NotifiedChannels::written() const {
     NotifiedJson alerts = NotifiedJson::array();
     for (const auto& [rule, alert] : m_alerts) {
         NotifiedJson channels = NotifiedJson::array();
         for (const ChannelKind channel : alert.channels) channels.push_back(std::string(word(channel)));
         alerts.push_back({{"rule", rule}, {"since_ns", alert.since_ns}, {"told", channels}});
+        if (alert.silenced) alerts.back()["silenced"] = true;
     }
     return NotifiedJson{{"alerts", alerts}}.dump(2, ' ', false, NotifiedJson::error_handler_t::replace) + "\n";
 }
@@ -40,10 +52,12 @@ NotifiedChannels NotifiedChannels::read(std::string_view text) {
     NotifiedChannels notified;
     try {
         const NotifiedJson all = NotifiedJson::parse(text);
-        for (const auto& one : all.at("alerts"))
+        for (const auto& one : all.at("alerts")) {
             for (const auto& name : one.at("told"))
                 if (const auto channel = channel_of(name.get<std::string>()); channel)
                     notified.heard(one.at("rule").get<std::string>(), one.at("since_ns").get<std::int64_t>(), *channel);
+            if (one.value("silenced", false)) notified.mark_silenced(one.at("rule").get<std::string>());
+        }
     } catch (const NotifiedJson::exception&) {  // its library knows no other way to say so
         return {};
     }

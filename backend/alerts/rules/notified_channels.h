@@ -21,6 +21,10 @@ class NotifiedChannels {
     std::vector<ChannelKind> channels(const std::string& rule, std::int64_t since_ns) const;
     void heard(const std::string& rule, std::int64_t since_ns, ChannelKind channel);
     void heard_end(const std::string& rule, ChannelKind channel);
+    std::map<std::string, std::int64_t> alerts() const;  // the start of each, by rule
+    // An alert that was silenced after its notification is notified again, even if the silence ends while the cluster is stopped.
+    void mark_silenced(const std::string& rule);
+    bool was_silenced(const std::string& rule) const { return m_alerts.contains(rule) && m_alerts.at(rule).silenced; }
 
     std::string written() const;
     static NotifiedChannels read(std::string_view text);  // of what cannot be read nobody has heard: twice is better than never
@@ -29,6 +33,7 @@ class NotifiedChannels {
     struct Alert {
         std::int64_t since_ns = 0;
         std::vector<ChannelKind> channels;
+        bool silenced = false;
     };
     std::map<std::string, Alert> m_alerts;  // by rule
 };

@@ -81,6 +81,13 @@ base::Result<ChannelKind> channel_of(std::string_view text) {
     return static_cast<ChannelKind>(found - std::begin(channels));
 }
 
+base::Result<Severity> severity_of(std::string_view text) {
+    if (text.empty()) return Severity::warning;
+    for (const Severity severity : {Severity::info, Severity::warning, Severity::critical})
+        if (word(severity) == text) return severity;
+    return base::invalid_argument(msg("unknown severity \"%1\"; use info, warning or critical", text));
+}
+
 std::string Limit::text() const {
     std::string start = std::string(word(measure)) + ">";
     switch (measure) {

@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "alerts/rules/severity.h"
 #include "base/money.h"
 #include "base/result.h"
 
@@ -23,6 +24,7 @@ enum class ChannelKind : std::uint8_t { window, desktop, webhook, mail };  // th
 std::string_view word(Measure measure);
 std::string_view word(ChannelKind channel);
 base::Result<ChannelKind> channel_of(std::string_view word);
+base::Result<Severity> severity_of(std::string_view word);  // An empty word means warning.
 
 struct Limit {
     Measure measure = Measure::count;
@@ -40,6 +42,7 @@ struct Rule {
     std::string when;                     // a limit
     std::int64_t within_s = 300;          // over payments that ended in so many seconds; not of an age
     std::vector<ChannelKind> notify_via;  // beside the window
+    Severity severity = Severity::warning;
     friend bool operator==(const Rule&, const Rule&) = default;
 };
 // As it is kept: each part in its canonical spelling. INVALID_ARGUMENT names the part that is wrong, and says what would be right.

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "alerts/rules/built_in.h"
 #include "alerts/rules/codec.h"
 #include "client/api/channel.h"
 #include "client/api/convert.h"
@@ -48,11 +49,14 @@ class GrpcRules final : public RuleCalls {
         const auto reply = m_target->ask(&Stub::ListRules, v1::ListRulesRequest(), rule_question_most);
         if (!reply) return reply.error();
         RuleList list;
-        for (const auto& one : reply->rules()) {
-            auto rule = rules::from_message(one.rule());
-            if (!rule) return rule.error();
-            list.rules.push_back({std::move(rule).value(), one.since_hlc(), Text::decoded(one.says(), one.says_ids())});
-        }
+        for (const auto& [from, to] : {std::pair(&reply->rules(), &list.rules), std::pair(&reply->built_in(), &list.built_in)})
+            for (const auto& one : *from) {
+                auto rule = rules::from_message(one.rule());
+                if (!rule) return rule.error();
+                to->push_back({std::move(rule).value(), one.since_hlc(), Text::decoded(one.says(), one.says_ids())});
+            }
+        for (const auto& one : reply->silences()) list.silences.push_back(rules::from_message(one));
+        for (const auto& one : reply->acknowledgements()) list.acknowledgements.push_back(rules::from_message(one));
         list.channels = rules::from_message(reply->ways());
         list.trouble = Text::decoded(reply->trouble(), reply->trouble_ids());
         list.coverage = from_message(reply->coverage());
@@ -79,6 +83,22 @@ class GrpcRules final : public RuleCalls {
         sign(request, by);
         const auto reply = m_target->ask(&Stub::RemoveRule, request, rule_act_most);
         return reply ? Result<>(base::Ok{}) : reply.error();
+    }
+    Result<rules::Silence> add_silence(const std::string& alert, std::int64_t duration_s, const By& by) override {
+        auto request = alert_request<v1::AddSilenceRequest>(alert, by);
+        request.set_duration_s(duration_s);
+        const auto reply = m_target->ask(&Stub::AddSilence, request, rule_act_most);
+        if (!reply) return reply.error();
+        return rules::from_message(reply->silence());
+    }
+    Result<> remove_silence(const std::string& alert, const By& by) override {
+        const auto reply = m_target->ask(&Stub::RemoveSilence, alert_request<v1::RemoveSilenceRequest>(alert, by), rule_act_most);
+        return reply ? Result<>(base::Ok{}) : reply.error();
+    }
+    Result<rules::Acknowledgement> acknowledge(const std::string& alert, const By& by) override {
+        const auto reply = m_target->ask(&Stub::AcknowledgeAlert, alert_request<v1::AcknowledgeAlertRequest>(alert, by), rule_act_most);
+        if (!reply) return reply.error();
+        return rules::from_message(reply->acknowledgement());
     }
     Result<RuleTrial> attempt(const rules::Rule& rule, std::int64_t from_hlc, const std::function<void(double)>& progress,
                               std::stop_token stop) override {
@@ -137,6 +157,14 @@ class GrpcRules final : public RuleCalls {
         request.set_actor(by.actor);
         request.set_idempotency_key(key_or_fresh(by.idempotency_key, "rule-"));
     }
+    template <class Request>
+    static Request alert_request(const std::string& alert, const By& by) {
+        Request request;
+        request.set_alert(alert);
+        request.set_reason(by.reason);
+        sign(request, by);
+        return request;
+    }
     Result<v1::SetRuleReply> set(v1::SetRuleRequest& request, const By& by) {
         request.set_reason(by.reason);
         sign(request, by);
@@ -153,6 +181,9 @@ class NoRules final : public RuleCalls {
     Result<rules::Rule> set(const rules::Rule&, const By&) override { return none(); }
     Result<rules::ChannelSettings> set(const rules::ChannelsChange&, const By&) override { return none(); }
     Result<> remove(const std::string&, const By&) override { return none(); }
+    Result<rules::Silence> add_silence(const std::string&, std::int64_t, const By&) override { return none(); }
+    Result<> remove_silence(const std::string&, const By&) override { return none(); }
+    Result<rules::Acknowledgement> acknowledge(const std::string&, const By&) override { return none(); }
     Result<RuleTrial> attempt(const rules::Rule&, std::int64_t, const std::function<void(double)>&, std::stop_token) override {
         return none();
     }
@@ -163,6 +194,25 @@ class NoRules final : public RuleCalls {
 };
 
 }  // namespace
+
+rules::Severity RuleList::severity_of(const view::Cause& cause) const {
+    for (const RuleState& state : rules)
+        if (state.rule.name == cause.rule) return state.rule.severity;
+    for (const rules::BuiltInRule& rule : rules::built_in_rules)
+        if (rule.kind == cause.kind && cause.repaired_hlc == 0) return rule.severity;
+    return cause.over() ? rules::Severity::info : rules::Severity::warning;
+}
+
+const rules::Silence* RuleList::silence_of(const view::Cause& cause) const {
+    return rules::last_silence(silences, rules::alert_name(cause));
+}
+
+const rules::Acknowledgement* RuleList::acknowledgement_of(const view::Cause& cause) const {
+    const std::string place = cause.place();
+    for (const rules::Acknowledgement& one : acknowledgements)
+        if (one.cause == place && cause.since_hlc <= one.at_ns) return &one;
+    return nullptr;
+}
 
 std::unique_ptr<RuleCalls> make_rule_calls(std::shared_ptr<Target> target) { return std::make_unique<GrpcRules>(std::move(target)); }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "alerts/rules/rule.h"
+#include "alerts/rules/silence.h"
 #include "base/text.h"
 #include "client/api/operator_client.h"
 
@@ -24,6 +25,14 @@ struct RuleList {
     rules::ChannelSettings channels;
     Text trouble;  // the last notification that failed, and why; empty: none
     Coverages coverage;
+    std::vector<RuleState> built_in = {};       // `says` describes the condition
+    std::vector<rules::Silence> silences = {};  // those that have not ended
+    std::vector<rules::Acknowledgement> acknowledgements = {};
+
+    rules::Severity severity_of(const view::Cause& cause) const;
+    // Null if there is none.
+    const rules::Silence* silence_of(const view::Cause& cause) const;
+    const rules::Acknowledgement* acknowledgement_of(const view::Cause& cause) const;
 };
 
 struct PastAlert {
@@ -61,6 +70,9 @@ class RuleCalls {
     virtual Result<rules::Rule> set(const rules::Rule& rule, const By& by) = 0;
     virtual Result<rules::ChannelSettings> set(const rules::ChannelsChange& channels, const By& by) = 0;  // as they are kept
     virtual Result<> remove(const std::string& name, const By& by) = 0;
+    virtual Result<rules::Silence> add_silence(const std::string& alert, std::int64_t duration_s, const By& by) = 0;
+    virtual Result<> remove_silence(const std::string& alert, const By& by) = 0;
+    virtual Result<rules::Acknowledgement> acknowledge(const std::string& alert, const By& by) = 0;
     // What it would have said since then (0: of the last seven days). `progress` hears 0 to 1 on the caller's thread; `stop` ends it with
     // UNAVAILABLE.
     virtual Result<RuleTrial> attempt(const rules::Rule& rule, std::int64_t from_hlc, const std::function<void(double)>& progress = {},

@@ -26,22 +26,16 @@ constexpr std::size_t at_the_door_most = 10'000;  // some 15 MB
 using events::schedule_alert_rule;
 using events::test_alert_rule;
 
-// A built-in alert has no rule that names its channels, so it uses those that are configured.
-std::vector<rules::ChannelKind> configured_channels(const rules::ChannelSettings& settings) {
-    std::vector<rules::ChannelKind> channels;
-    if (!settings.webhook.empty()) channels.push_back(rules::ChannelKind::webhook);
-    if (!settings.mail.empty()) channels.push_back(rules::ChannelKind::mail);
-    return channels;
-}
-
 bool is_built_in_alert(const std::string& name) { return name == schedule_alert_rule || events::is_subscription_alert(name); }
 
 // For the audit: all that a rule says. It reads the same whatever the limit.
 Text written_rule(const rules::Rule& rule) {
     std::vector<Text> channels{base::term(rules::word(rules::ChannelKind::window))};
     for (const rules::ChannelKind channel : rule.notify_via) channels.push_back(base::term(rules::word(channel)));
-    return msg("set rule \"%1\": %2 within %3 s, payments: %4, ways: %5", rule.name, rule.when, rule.within_s,
-               rule.filter.empty() ? "*" : rule.filter, base::join(channels));
+    Text text = msg("set rule \"%1\": %2 within %3 s, payments: %4, ways: %5", rule.name, rule.when, rule.within_s,
+                    rule.filter.empty() ? "*" : rule.filter, base::join(channels));
+    if (rule.severity == rules::Severity::warning) return text;
+    return msg("%1, severity: %2", text, rules::word(rule.severity));
 }
 
 // A webhook's address may hold a secret, and everybody may read the audit.
@@ -79,6 +73,8 @@ AlertEvaluator::AlertEvaluator(Host& host, const LagMonitor* lag)
             if (const auto notified = security::read_private_file(m_notified_path, rules::notified_bytes_max, security::Holds::settings))
                 m_notified = rules::NotifiedChannels::read(*notified);
         (void)load();
+        for (const auto& [name, since_ns] : m_notified.alerts())
+            if (!m_gauges.contains(name)) m_node_alerts.resume(name, since_ns);
     }
     m_task.wake();
 }
@@ -114,7 +110,11 @@ Result<> AlertEvaluator::load() {
 }
 
 Result<> AlertEvaluator::keep(rules::Book book) {
-    if (auto kept = m_host.save_setting(rules::book_file, rules::written(book)); !kept) return kept;
+    const std::string text = rules::written(book);
+    if (text.size() > rules::book_bytes_max)
+        return base::Error{base::ErrorCode::resource_exhausted,
+                           msg("%1 would be too large; remove some rules or silences first", rules::book_file)};
+    if (auto kept = m_host.save_setting(rules::book_file, text); !kept) return kept;
     m_book = std::move(book);
     m_alert_notifier.use(m_book.channels);
     return base::Ok{};
@@ -151,6 +151,7 @@ void AlertEvaluator::run() {
         }
     }
     judge();
+    judge_nodes();
     if (m_schedule) {
         judge_schedule();
         judge_subscriptions();
@@ -208,21 +209,32 @@ void AlertEvaluator::judge() {
     }
 }
 
+void AlertEvaluator::judge_nodes() {
+    const view::View view = m_host.hub().snapshot();
+    std::lock_guard lock(m_mutex);
+    for (const events::Alert& alert : m_node_alerts.update(view, m_host.clock().now())) {
+        notify(alert, configured_channels());
+        // Damage is dated by the forced outcome, so damage that is found later can be older than this alert's acknowledgement.
+        if (alert.firing || rules::built_in_name(alert.rule).rule->kind != view::Cause::Kind::damage) continue;
+        rules::Book book = m_book;
+        if (std::erase_if(book.acknowledgements, [&](const auto& one) { return one.cause == alert.rule; }) > 0) (void)keep(std::move(book));
+    }
+}
+
 void AlertEvaluator::judge_schedule() {
     const view::View view = m_host.hub().snapshot();
     std::lock_guard lock(m_mutex);
     const bool fired_before = m_schedule->since_ns() != 0;
     // Notifications are sent when it fires. Further failures only update its text.
     if (auto alert = m_schedule->update(view, m_host.clock().now()))
-        m_turns.push_back({std::move(*alert), configured_channels(m_book.channels), fired_before});
+        m_turns.push_back({std::move(*alert), configured_channels(), fired_before});
 }
 
 void AlertEvaluator::judge_subscriptions() {
     const auto list = m_lag ? m_lag->latest() : std::nullopt;
     if (!list) return;
     std::lock_guard lock(m_mutex);
-    for (auto& alert : m_subscription_alerts.update(*list, m_host.now_ns()))
-        m_turns.push_back({std::move(alert), configured_channels(m_book.channels)});
+    for (auto& alert : m_subscription_alerts.update(*list, m_host.now_ns())) m_turns.push_back({std::move(alert), configured_channels()});
 }
 
 Result<> AlertEvaluator::acknowledge_schedule(const events::OperatorNote& by) {
@@ -303,37 +315,18 @@ void AlertEvaluator::resume_firing(std::chrono::milliseconds patience) {
 // The last process may have ended before everybody had heard of it.
 void AlertEvaluator::take_up() {
     for (const auto& [name, alert] : std::exchange(m_last, {})) {
-        std::vector<rules::ChannelKind> heard = m_notified.channels(name, alert.since_ns), notify_via;
         const auto kept = m_gauges.find(name);
         if (!alert.firing) {
-            notify_via = heard;
-        } else if (kept == m_gauges.end() && !is_built_in_alert(name)) {
-            end_alert(name, alert.since_ns, msg("the rule no longer exists"));
+            if (!m_notified.channels(name, alert.since_ns).empty()) notify(alert, {});
+        } else if (kept != m_gauges.end()) {
+            kept->second.gauge.resume(alert.since_ns);
+            notify(alert, kept->second.rule.notify_via);
+        } else if (is_built_in_alert(name)) {
+            notify(alert, configured_channels());
         } else {
-            if (kept != m_gauges.end()) kept->second.gauge.resume(alert.since_ns);
-            for (const rules::ChannelKind channel :
-                 kept != m_gauges.end() ? kept->second.rule.notify_via : configured_channels(m_book.channels))
-                if (std::find(heard.begin(), heard.end(), channel) == heard.end()) notify_via.push_back(channel);
+            end_alert(name, alert.since_ns, msg("the rule no longer exists"));
         }
-        if (!notify_via.empty()) m_alert_notifier.dispatch({alert, m_host.facts().shape.name}, notify_via);
     }
-}
-
-void AlertEvaluator::arrived(const events::Alert& alert, rules::ChannelKind channel) {
-    {
-        std::lock_guard lock(m_mutex);
-        if (alert.firing)
-            m_notified.heard(alert.rule, alert.since_ns, channel);
-        else
-            m_notified.heard_end(alert.rule, channel);
-    }
-    if (m_notified_path.empty()) return;
-    m_keeper.run([this] {
-        std::unique_lock lock(m_mutex);
-        const std::string text = m_notified.written();
-        lock.unlock();
-        (void)m_host.save_setting(rules::notified_file, text);  // without it people hear it twice
-    });
 }
 
 bool AlertEvaluator::write(const Record& note, Repeat repeat) {
@@ -358,21 +351,6 @@ bool AlertEvaluator::write(const Record& note, Repeat repeat) {
     return comes;
 }
 
-// Runs before the transitions are logged, because logging waits while no node is up, which is when an operator is needed most. A channel
-// that was notified that an alert fires is also notified when it resolves.
-void AlertEvaluator::notify_transitions() {
-    std::lock_guard lock(m_mutex);
-    for (Turn& turn : m_turns) {
-        if (std::exchange(turn.dispatched, true)) continue;
-        if (!m_resumed) m_changed_early.insert(turn.alert.rule);
-        std::vector<rules::ChannelKind> channels = turn.notify_via;
-        if (!turn.alert.firing)
-            for (const rules::ChannelKind channel : m_notified.channels(turn.alert.rule, turn.alert.since_ns))
-                if (std::find(channels.begin(), channels.end(), channel) == channels.end()) channels.push_back(channel);
-        m_alert_notifier.dispatch({turn.alert, m_host.facts().shape.name}, channels);
-    }
-}
-
 void AlertEvaluator::write_turns() {
     const auto until = m_host.clock().now() + alert_written_most;  // the payments of that time are to be judged, too
     while (!m_task.stopping() && m_host.clock().now() < until) {
@@ -394,6 +372,11 @@ Result<AlertEvaluator::List> AlertEvaluator::list() {
         if (auto read = load(); !read) return read.error();
     List list{{}, m_book.channels, m_alert_notifier.trouble()};
     for (const auto& [name, kept] : m_gauges) list.rules.push_back({kept.rule, kept.gauge.firing_since_ns(), kept.gauge.reading()});
+    for (const rules::BuiltInRule& rule : rules::built_in_rules)
+        list.built_in.push_back(
+            {{rule.name(), {}, {}, 0, configured_channels(), rule.severity}, m_node_alerts.firing_since_ns(rule), rule.condition()});
+    list.silences = active_silences();
+    list.acknowledgements = m_book.acknowledgements;
     return list;
 }
 
@@ -421,6 +404,9 @@ Result<rules::Rule> AlertEvaluator::set(rules::Rule given, const events::Operato
     if (auto read = list(); !read) return read.error();
     {
         std::lock_guard lock(m_mutex);
+        // A rule that had such a name before it was reserved can still be changed.
+        if ((rules::built_in_name(rule->name).rule || rule->name == rules::all_alerts) && !m_gauges.contains(rule->name))
+            return base::invalid_argument(msg("name: \"%1\" is a built-in alert; choose another", rule->name));
         rules::Book tried = m_book;
         if (auto fits = rules::set(tried, *rule); !fits) return fits.error();
     }
@@ -459,8 +445,12 @@ Result<> AlertEvaluator::remove(const std::string& name, const events::OperatorN
     const auto known = list();
     if (!known) return known.error();
     const auto named = [&name](const auto& one) { return one.name == name; };
-    if (std::ranges::none_of(known->rules, [&](const Standing& one) { return named(one.rule); }))
+    if (std::ranges::none_of(known->rules, [&](const Standing& one) { return named(one.rule); })) {
+        if (rules::built_in_name(name).rule)
+            return base::invalid_argument(
+                msg("\"%1\" is built in and cannot be removed; use `indoubtctl silence add` to suppress it", name));
         return base::not_found(msg("alert rule \"%1\" does not exist; `indoubtctl alert-rule list` shows all rules", name));
+    }
     if (auto written = record_change(by, msg("remove rule \"%1\"", name)); !written) return written;
     std::lock_guard lock(m_mutex);
     rules::Book book = m_book;

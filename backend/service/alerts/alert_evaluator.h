@@ -14,6 +14,7 @@
 #include "alerts/channels/notifier.h"
 #include "alerts/rules/book.h"
 #include "alerts/rules/gauge.h"
+#include "alerts/rules/node_alerts.h"
 #include "alerts/rules/notified_channels.h"
 #include "alerts/rules/payments.h"
 #include "alerts/rules/totals.h"
@@ -45,6 +46,9 @@ class AlertEvaluator {
         std::vector<Standing> rules;  // by name
         rules::ChannelSettings channels;
         Text trouble;  // the last notification that failed
+        std::vector<Standing> built_in = {};
+        std::vector<rules::Silence> silences = {};  // those that have not ended
+        std::vector<rules::Acknowledgement> acknowledgements = {};
     };
     // All calls return DATA_LOSS while the file cannot be read. Each call retries it, so repairing the file is enough.
     Result<List> list();
@@ -53,6 +57,9 @@ class AlertEvaluator {
     // Removing events::schedule_alert_rule, which is built in, acknowledges its alert.
     Result<> remove(const std::string& name, const events::OperatorNote& by);
     Result<Text> test(rules::ChannelKind channel, const std::string& actor);
+    Result<rules::Silence> add_silence(const std::string& alert, std::int64_t duration_s, const events::OperatorNote& by);
+    Result<> remove_silence(const std::string& alert, const events::OperatorNote& by);
+    Result<rules::Acknowledgement> acknowledge(const std::string& alert, const events::OperatorNote& by);
     Text unreadable();  // why the file cannot be read; empty: it can
 
     rules::Totals totals() const;  // since this process began
@@ -67,11 +74,17 @@ class AlertEvaluator {
         std::vector<rules::ChannelKind> notify_via;
         bool dispatched = false;
     };
+    struct Firing {
+        channels::Message message;
+        std::vector<rules::ChannelKind> notify_via;
+        bool silenced = false;
+    };
     enum class Repeat : std::uint8_t { no, yes };
     using Record = std::shared_ptr<const events::OperatorNote>;
 
     void run();
     void judge();
+    void judge_nodes();
     void judge_schedule();
     void judge_subscriptions();
     Result<> acknowledge_schedule(const events::OperatorNote& by);
@@ -89,6 +102,16 @@ class AlertEvaluator {
     Result<> record(const events::OperatorNote& by, Text action);
     Result<> record_change(const events::OperatorNote& by, Text action);  // only if the settings can be saved
 
+    // These require m_mutex.
+    Result<> check_silence_target(const std::string& alert) const;
+    std::vector<rules::Silence> active_silences() const;
+    channels::Message message_of(const events::Alert& alert) const;
+    void notify(const events::Alert& alert, std::vector<rules::ChannelKind> notify_via);
+    void send_firing(Firing& firing);
+    void review_firing();
+    void save_notified();
+    std::vector<rules::ChannelKind> configured_channels() const;
+
     Host& m_host;
     const LagMonitor* const m_lag;
     const std::string m_path, m_notified_path;  // empty: no file
@@ -104,6 +127,8 @@ class AlertEvaluator {
     ApprovalExpirer m_expirer{m_host};        // beside the rules: only one can ask the hub what has changed
     std::optional<ScheduleAlert> m_schedule;  // empty until the logs have shown whether it was firing
     SubscriptionAlerts m_subscription_alerts;
+    rules::NodeAlerts m_node_alerts;
+    std::map<std::string, Firing> m_firing;  // by name
     rules::Totals m_totals;
     std::deque<events::Event> m_rejections;          // that tell of payments which were; as long as a rule may ask for them
     std::deque<view::TransactionPtr> m_at_the_door;  // the last of these payments, for a rule for some of them that comes later

@@ -47,6 +47,10 @@ grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& cal
 Result<> authorise_webhook(AlertEvaluator& evaluator, const Caller& caller, const v1::SetRuleRequest& request);
 grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply);
 grpc::Status remove_rule(Host& host, AlertEvaluator& evaluator, const v1::RemoveRuleRequest& request, v1::RemoveRuleReply& reply);
+grpc::Status add_silence(Host& host, AlertEvaluator& evaluator, const v1::AddSilenceRequest& request, v1::AddSilenceReply& reply);
+grpc::Status remove_silence(Host& host, AlertEvaluator& evaluator, const v1::RemoveSilenceRequest& request, v1::RemoveSilenceReply& reply);
+grpc::Status acknowledge_alert(Host& host, AlertEvaluator& evaluator, const v1::AcknowledgeAlertRequest& request,
+                               v1::AcknowledgeAlertReply& reply);
 grpc::Status test_channel(Host& host, AlertEvaluator& evaluator, const v1::TestWayRequest& request, v1::TestWayReply& reply);
 grpc::ServerWriteReactor<v1::TryRuleReply>* make_trial_stream(Host& host, Worker& worker, const v1::TryRuleRequest& request);
 

@@ -108,13 +108,16 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
 grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& caller, v1::ListRulesReply& reply) {
     const auto list = evaluator.list();
     if (!list) return to_status(list.error());
-    for (const auto& one : list->rules) {
-        auto& out = *reply.add_rules();
+    const auto fill = [](const AlertEvaluator::Standing& one, v1::AlertRuleState& out) {
         rules::to_message(one.rule, *out.mutable_rule());
         out.set_rings(one.since_ns != 0);
         out.set_since_hlc(one.since_ns);
         to_fields(one.reading, out.mutable_says(), out.mutable_says_ids());
-    }
+    };
+    for (const auto& one : list->rules) fill(one, *reply.add_rules());
+    for (const auto& one : list->built_in) fill(one, *reply.add_built_in());
+    for (const auto& one : list->silences) rules::to_message(one, *reply.add_silences());
+    for (const auto& one : list->acknowledgements) rules::to_message(one, *reply.add_acknowledgements());
     rules::ChannelSettings channels = list->channels;
     if (!has(caller.person, Right::act)) channels.webhook = rules::server_of(channels.webhook);
     rules::to_message(channels, *reply.mutable_ways());
@@ -163,6 +166,32 @@ grpc::Status remove_rule(Host& host, AlertEvaluator& evaluator, const v1::Remove
     const auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
     if (const auto gone = evaluator.remove(request.name(), *by); !gone) return to_status(gone.error());
+    return covered(host, reply);
+}
+
+grpc::Status add_silence(Host& host, AlertEvaluator& evaluator, const v1::AddSilenceRequest& request, v1::AddSilenceReply& reply) {
+    const auto by = signed_note_of(requester_of(request), {});
+    if (!by) return to_status(by.error());
+    const auto silence = evaluator.add_silence(request.alert(), request.duration_s(), *by);
+    if (!silence) return to_status(silence.error());
+    rules::to_message(*silence, *reply.mutable_silence());
+    return covered(host, reply);
+}
+
+grpc::Status remove_silence(Host& host, AlertEvaluator& evaluator, const v1::RemoveSilenceRequest& request, v1::RemoveSilenceReply& reply) {
+    const auto by = signed_note_of(requester_of(request), {});
+    if (!by) return to_status(by.error());
+    if (const auto removed = evaluator.remove_silence(request.alert(), *by); !removed) return to_status(removed.error());
+    return covered(host, reply);
+}
+
+grpc::Status acknowledge_alert(Host& host, AlertEvaluator& evaluator, const v1::AcknowledgeAlertRequest& request,
+                               v1::AcknowledgeAlertReply& reply) {
+    const auto by = signed_note_of(requester_of(request), {});
+    if (!by) return to_status(by.error());
+    const auto acknowledgement = evaluator.acknowledge(request.alert(), *by);
+    if (!acknowledgement) return to_status(acknowledgement.error());
+    rules::to_message(*acknowledgement, *reply.mutable_acknowledgement());
     return covered(host, reply);
 }
 

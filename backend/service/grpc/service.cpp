@@ -290,6 +290,15 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     ServerUnaryReactor* RemoveRule(CallbackServerContext* context, const v1::RemoveRuleRequest* request, v1::RemoveRuleReply* reply) override {
         return once(m_rule_calls, "remove-rule", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return remove_rule(host, *m_rules, asked, answer); });
     }
+    ServerUnaryReactor* AddSilence(CallbackServerContext* context, const v1::AddSilenceRequest* request, v1::AddSilenceReply* reply) override {
+        return once(m_rule_calls, "add-silence", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return add_silence(host, *m_rules, asked, answer); });
+    }
+    ServerUnaryReactor* RemoveSilence(CallbackServerContext* context, const v1::RemoveSilenceRequest* request, v1::RemoveSilenceReply* reply) override {
+        return once(m_rule_calls, "remove-silence", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return remove_silence(host, *m_rules, asked, answer); });
+    }
+    ServerUnaryReactor* AcknowledgeAlert(CallbackServerContext* context, const v1::AcknowledgeAlertRequest* request, v1::AcknowledgeAlertReply* reply) override {
+        return once(m_rule_calls, "acknowledge-alert", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return acknowledge_alert(host, *m_rules, asked, answer); });
+    }
     ServerUnaryReactor* TestWay(CallbackServerContext* context, const v1::TestWayRequest* request, v1::TestWayReply* reply) override {
         return once(m_rule_calls, "way", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return test_channel(host, *m_rules, asked, answer); });
     }
