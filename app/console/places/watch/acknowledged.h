@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which causes somebody has acknowledged here: of each cluster, and after a new start as well. What comes back after it was over is another
-// cause, and alerts again. GUI thread.
+// Alerts that are hidden only in this console, because the user may not acknowledge them or the source cannot record it. They are saved for
+// each cluster. A cause that recurs alerts again. GUI thread.
 #pragma once
 #include <QString>
 #include <cstdint>

@@ -97,6 +97,12 @@ QWidget* RuleEditor::makeForm() {
     m_within->setObjectName(QStringLiteral("rule.within"));
     m_within->setAccessibleName(tr("Time window for finished payments"));
     form->addRow(tr("Within"), m_within);
+    m_severity = new QComboBox(box);
+    m_severity->setObjectName(QStringLiteral("rule.severity"));
+    m_severity->setAccessibleName(tr("Severity"));
+    for (const auto severity : {rules::Severity::info, rules::Severity::warning, rules::Severity::critical})
+        m_severity->addItem(severityName(severity));
+    form->addRow(tr("Severity"), m_severity);
     for (const rules::ChannelKind channel : optionalChannels) {
         auto* check = new QCheckBox(box);
         check->setObjectName(QStringLiteral("rule.way.") + QString::fromLatin1(rules::word(channel).data()));
@@ -162,6 +168,7 @@ void RuleEditor::begin(const rules::Rule& rule, bool isKept) {
     std::vector<std::int64_t> spans(std::begin(spansOffered), std::end(spansOffered));
     if (std::ranges::find(spans, rule.within_s) == spans.end()) spans.push_back(rule.within_s);
     std::ranges::sort(spans);
+    m_severity->setCurrentIndex(static_cast<int>(rule.severity));
     m_within->clear();
     for (const std::int64_t span : spans) m_within->addItem(spanText(span), static_cast<qlonglong>(span));
     m_within->setCurrentIndex(m_within->findData(static_cast<qlonglong>(rule.within_s)));
@@ -199,6 +206,7 @@ base::Result<rules::Rule> RuleEditor::ruleNamed(const QString& name) const {
     rule.name = name.toStdString();
     rule.filter = m_filter->text().toStdString();
     rule.when = std::string(rules::word(measure)) + '>' + limit.toStdString();
+    rule.severity = static_cast<rules::Severity>(m_severity->currentIndex());
     rule.within_s = m_within->currentData().toLongLong();
     for (qsizetype i = 0; i < m_channels.size(); ++i)
         if (m_channels[i]->isChecked()) rule.notify_via.push_back(optionalChannels[i]);

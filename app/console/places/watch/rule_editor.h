@@ -52,7 +52,7 @@ class RuleEditor : public widgets::Surface {
     widgets::PaneHead* m_head;
     QLineEdit *m_name, *m_limit;
     widgets::FilterField* m_filter;
-    QComboBox *m_measure, *m_within;
+    QComboBox *m_measure, *m_within, *m_severity;
     QList<QCheckBox*> m_channels;  // by optionalChannels
     widgets::TextLabel* m_note;
     QPushButton *m_try, *m_keep, *m_cancel;

@@ -43,6 +43,11 @@ QString channelName(rules::ChannelKind channel) {
     return names.value(static_cast<int>(channel));
 }
 
+QString severityName(rules::Severity severity) {
+    if (severity == rules::Severity::critical) return Rules::tr("Critical");
+    return severity == rules::Severity::warning ? Rules::tr("Warning") : Rules::tr("Info");
+}
+
 QString whoWatches(const feed::Context& context) {
     return context.session->endsWithWindow()
                ? Rules::tr("Rules are evaluated only while this window is open. For continuous monitoring, run the cluster with indoubtd.")

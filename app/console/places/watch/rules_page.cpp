@@ -10,6 +10,7 @@
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/watch/alerts_page.h"
 #include "places/watch/channels_pane.h"
 #include "places/watch/rule_editor.h"
 #include "places/watch/rule_words.h"
@@ -30,6 +31,8 @@ RulesPage::RulesPage(const feed::Context& context, QWidget* parent) : QWidget(pa
     m_stack->addWidget(makeList());
     m_editor = new RuleEditor(context, this);
     m_stack->addWidget(m_editor);
+    m_alerts = new AlertsPage(context, this);
+    m_stack->addWidget(m_alerts);
     theme::tight<QVBoxLayout>(this)->addWidget(m_stack);
 
     connect(m_editor, &RuleEditor::closed, this, [this] {
@@ -42,6 +45,8 @@ RulesPage::RulesPage(const feed::Context& context, QWidget* parent) : QWidget(pa
         m_context.navigator->say(tr("Saved the rule \"%1\": %2.").arg(feed::qs(rule.name), limitText(rule)));
         choose(rule.name);
     });
+    connect(m_alerts, &AlertsPage::changed, this, &RulesPage::refresh);
+    connect(m_alerts, &AlertsPage::closed, this, [this] { showAlerts(false); });
     connect(m_channels, &ChannelsPane::changed, this, &RulesPage::refresh);
     connect(context.feed, &feed::Feed::secondPassed, this, [this] {
         if (isVisible()) refresh();
@@ -61,13 +66,16 @@ RulesPage::RulesPage(const feed::Context& context, QWidget* parent) : QWidget(pa
 QWidget* RulesPage::makeList() {
     auto* page = new QWidget(this);
     m_head = new widgets::PaneHead(tr("Rules"), page);
+    auto* alerts = widgets::secondaryButton(tr("Alerts and silences"), page, true);
+    alerts->setObjectName(QStringLiteral("rules.alerts"));
+    connect(alerts, &QPushButton::clicked, this, [this] { showAlerts(true); });
     m_remove = widgets::secondaryButton(tr("Remove..."), page, true);
     m_remove->setObjectName(QStringLiteral("rules.remove"));
     m_edit = widgets::secondaryButton(tr("Edit"), page, true);
     m_edit->setObjectName(QStringLiteral("rules.edit"));
     m_new = widgets::secondaryButton(tr("New rule"), page, true);
     m_new->setObjectName(QStringLiteral("rules.new"));
-    for (auto* button : {m_remove, m_edit, m_new}) m_head->addRight(button);
+    for (auto* button : {alerts, m_remove, m_edit, m_new}) m_head->addRight(button);
     makeTable();
     m_suggested = new SuggestedRules(page);
     m_channels = new ChannelsPane(m_context, page);
@@ -92,12 +100,13 @@ void RulesPage::makeTable() {
                                       {"rings", tr("Firing"), 130, Qt::AlignLeft},
                                       {"now", tr("Current value"), -1, Qt::AlignLeft},
                                       {"when", tr("Condition"), 270, Qt::AlignLeft},
+                                      {"severity", tr("Severity"), 90, Qt::AlignLeft},
                                       {"of", tr("Payments"), 140, Qt::AlignLeft},
                                       {"ways", tr("Notify by"), 130, Qt::AlignLeft}},
                                      this);
     m_table = new widgets::DataTable("rulesTable", tr("Rules"), m_rows, this);
     m_table->setStretchMinimum(220);
-    m_table->setGivingWay({m_table->columnOf("ways"), m_table->columnOf("of")});
+    m_table->setGivingWay({m_table->columnOf("ways"), m_table->columnOf("of"), m_table->columnOf("severity")});
     m_table->sortByHead();
     m_empty = new widgets::EmptyState(m_table->viewport());
     m_empty->setObjectName(QStringLiteral("rules.empty"));
@@ -157,6 +166,7 @@ void RulesPage::showList() {
                                        .number = since},
                                       {feed::localized(says)},
                                       {limitText(rule)},
+                                      {.text = severityName(rule.severity), .number = static_cast<qint64>(rule.severity)},
                                       {rule.filter.empty() ? tr("all", "payments") : feed::qs(rule.filter),
                                        rule.filter.empty() ? widgets::Tone::Muted : widgets::Tone::Mono},
                                       {feed::listed(channels)}},
@@ -164,6 +174,7 @@ void RulesPage::showList() {
                                      feed::qs(rule.name)};
         }
     m_rows->setRows(rows);
+    m_alerts->setList(m_list, m_problem);
     current = m_rows->shown(current);
     if (current >= 0 && m_table->currentIndex().row() != current)
         m_table->selectionModel()->setCurrentIndex(m_rows->index(current, 0),
@@ -176,7 +187,7 @@ void RulesPage::showList() {
     m_suggested->offer(m_list ? rules::suggested_beside(kept) : std::vector<rules::Rule>());
     if (m_list)
         m_empty->setText(
-            tr("No alert rules."),
+            tr("No alert rules of your own."),
             tr("Stuck payments are always shown on Watch. Add a rule to alert on abort rate, latency, payment age, amount or count.") +
                 u' ' + whoWatches(m_context));
     else
@@ -199,6 +210,7 @@ void RulesPage::showActions() {
     feed::allow(m_remove, none);
     m_channels->showActions();
     m_editor->showActions();
+    m_alerts->showActions();
 }
 
 void RulesPage::choose(const std::string& rule) {
@@ -210,6 +222,13 @@ void RulesPage::choose(const std::string& rule) {
 void RulesPage::write(const rules::Rule& rule, bool isKept) {
     m_stack->setCurrentWidget(m_editor);
     m_editor->begin(rule, isKept);
+}
+
+void RulesPage::showAlerts(bool shown) {
+    if (shown == (m_stack->currentWidget() == m_alerts)) return;
+    m_stack->setCurrentIndex(shown ? m_stack->indexOf(m_alerts) : 0);
+    showList();
+    regions().constFirst()->setFocus();
 }
 
 void RulesPage::writeNew() {
@@ -265,6 +284,7 @@ bool RulesPage::focusFilter() {
 
 QList<QWidget*> RulesPage::regions() const {
     if (m_stack->currentWidget() == m_editor) return m_editor->regions();
+    if (m_stack->currentWidget() == m_alerts) return m_alerts->regions();
     return {m_table, m_new, m_channels};
 }
 

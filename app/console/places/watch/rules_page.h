@@ -14,6 +14,7 @@ class QStackedWidget;
 
 namespace indoubt::console::watch {
 
+class AlertsPage;
 class RuleEditor;
 class SuggestedRules;
 class ChannelsPane;
@@ -26,6 +27,7 @@ class RulesPage : public QWidget {
     void choose(const std::string& rule);  // by its name; also one that is not listed yet
     void write(const rules::Rule& rule, bool isKept = false);
     void writeNew();
+    void showAlerts(bool shown);  // in place of the rules
     bool focusFilter();
     QList<QWidget*> regions() const;
     // Its lists take what room there is. With wrapped words in it the window would ask for all that they would like, and scroll.
@@ -55,6 +57,7 @@ class RulesPage : public QWidget {
     SuggestedRules* m_suggested;
     ChannelsPane* m_channels;
     RuleEditor* m_editor;
+    AlertsPage* m_alerts;
 };
 
 }  // namespace indoubt::console::watch

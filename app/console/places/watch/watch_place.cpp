@@ -17,6 +17,7 @@
 #include "places/imports/file_run.h"
 #include "ui/theme/metrics.h"
 #include "view/fold/rejections.h"
+#include "places/watch/acknowledgements.h"
 #include "places/watch/causes_pane.h"
 #include "places/watch/cluster_map.h"
 #include "places/watch/cluster_pane.h"
@@ -41,6 +42,7 @@ constexpr int top_height = 300, top_least = 240, causes_width = 320, causes_widt
 WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::FileRun* file) : Place(context, parent), m_file(file) {
     setObjectName(QStringLiteral("watchPlace"));
     setProperty("leastWidth", half_least);
+    m_acknowledgements = new Acknowledgements(context, this);
     m_alert = new widgets::AlertBar(this);
     m_alert->setObjectName(QStringLiteral("alertBar"));
     m_alert->setCalm({});
@@ -104,9 +106,10 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
     connect(context.feed, &feed::Feed::connectionChanged, this, [this] {
         if (isVisible()) activate();
     });
+    connect(m_acknowledgements, &Acknowledgements::changed, this, &WatchPlace::showAlert);
     connect(m_alert, &widgets::AlertBar::acknowledged, this, [this] {
         for (const auto& cause : feed().newestCauses())
-            if (feed::keyOf(cause) == m_alerted) m_acknowledged.add(feed().newest(), cause);
+            if (feed::keyOf(cause) == m_alerted) m_acknowledgements->add(cause);
         feed().countAnew();
     });
     connect(m_alert, &widgets::AlertBar::opened, this, [this] {
@@ -118,6 +121,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
     });
 }
 
+bool WatchPlace::acknowledged(const view::Cause& cause) { return m_acknowledgements->has(cause); }
 const LastIncident& WatchPlace::lastIncident() const { return m_causes->lastIncident(); }
 void WatchPlace::goOnWith(const LastIncident& last) { m_causes->goOnWith(last); }
 
@@ -146,6 +150,11 @@ void WatchPlace::addRules() {
     const auto openRules = [this] {
         this->context().navigator->open(id());
         openPage(Rules);
+        m_rules->showAlerts(false);
+    };
+    const auto openAlerts = [this, openRules] {
+        openRules();
+        m_rules->showAlerts(true);
     };
     feed::Command rules{QStringLiteral("watch.rules"), tr("Alert rules and notification channels"), tr("Watch, Rules"), {}, theme::Glyph::Bell, openRules, {}};
     feed::Command added{QStringLiteral("rule.new"), tr("New alert rule"), tr("Watch, Rules"), {}, theme::Glyph::Bell,
@@ -156,6 +165,7 @@ void WatchPlace::addRules() {
                         [this] { return feed::whyNotNow(this->context()); }};
     context().commands->add(this, std::move(rules));
     context().commands->add(this, std::move(added));
+    context().commands->add(this, {QStringLiteral("watch.alerts"), tr("Alerts and silences"), tr("Watch, Rules"), {}, theme::Glyph::Bell, openAlerts, {}});
     connect(context().navigator, &feed::Navigator::remedyRequested, this, [this](const QString& command, const QString& cause) {
         if (command != QLatin1String("watch.rules")) return;
         for (const auto& one : feed().newestCauses())
@@ -212,7 +222,7 @@ void WatchPlace::showAlert() {
     std::vector<view::Cause> open;
     int quiet = 0;
     for (auto& cause : feed().newestCauses()) {
-        if (m_acknowledged.has(view, cause)) quiet += cause.over() ? 0 : 1;
+        if (acknowledged(cause)) quiet += cause.over() ? 0 : 1;
         else open.push_back(std::move(cause));
     }
     if (open.empty()) return showCalm(quiet);
@@ -263,6 +273,7 @@ void WatchPlace::showCalm(int quiet) {
     if (feed().reading()) return m_alert->setCalm(feed().notKnown(), theme::Glyph::Undetermined);  // a tick would say that all is well
     if (feed().newest().last_hlc() == 0 || feed().outOfTouch()) return m_alert->setCalm({});
     QString words = quiet == 0 ? tr("No alerts.") : quiet == 1 ? tr("No new alerts. 1 acknowledged alert is still active.") : tr("No new alerts. %1 acknowledged alerts are still active.").arg(quiet);
+    if (const QStringList names = m_acknowledgements->names(); !names.isEmpty()) words = feed::withSentenceSpacing(words + u' ' + tr("Acknowledged by %1.").arg(feed::listed(names)));
     if (feed().isPast()) {
         words = tr("Now: %1").arg(words);
         const std::int64_t then = feed().nowHlc();

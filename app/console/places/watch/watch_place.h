@@ -3,7 +3,6 @@
 // while it is open: chosen beside the alert, which stands above all of them.
 #pragma once
 #include "feed/stream/place.h"
-#include "places/watch/acknowledged.h"
 #include "ui/widgets/fwd.h"
 
 class QStackedWidget;
@@ -15,6 +14,7 @@ class FileRun;
 
 namespace indoubt::console::watch {
 
+class Acknowledgements;
 class CausesPane;
 class ClusterPane;
 class DayPage;
@@ -38,7 +38,7 @@ class WatchPlace : public feed::Place {
     PaymentsPane* payments() const { return m_payments; }
     QString alerted();  // the key of the cause that the alert bar names now; empty: none that nobody has acknowledged
 
-    bool acknowledged(const view::Cause& cause) { return m_acknowledged.has(feed().newest(), cause); }
+    bool acknowledged(const view::Cause& cause);
 
     // What was wrong last, as far as it was seen here: the place that comes after this one goes on with it.
     const LastIncident& lastIncident() const;
@@ -73,7 +73,7 @@ class WatchPlace : public feed::Place {
     RulesPage* m_rules;
     SubscriptionsPage* m_subscriptions = nullptr;
     DayPage* m_day = nullptr;  // created when it is first opened
-    Acknowledged m_acknowledged;
+    Acknowledgements* m_acknowledgements;
     QString m_alerted;
 };
 
