@@ -29,12 +29,12 @@ WindowCommands::WindowCommands(const feed::Context& context, const ClusterConnec
 void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files) {
     auto& commands = *m_context.commands;
     const auto live = [this] { return m_cluster.live() ? QString() : tr("not connected"); };
-    const auto submit = [this, live] { return m_cluster.live() ? feed::insideSentence(m_context.session->whyNot(&view::Person::submit)) : live(); };
+    const auto needs = [this, live](view::Permission permission) { return m_cluster.live() ? feed::insideSentence(m_context.session->whyNot(permission)) : live(); };
     int number = 0;
     for (const QString& id : m_workspace.placeIds())
         commands.add(this, {QStringLiteral("open.") + id, tr("Open %1").arg(m_workspace.places()->place(id)->title()), {}, QStringLiteral("Ctrl+%1").arg(++number), theme::Glyph::None, [this, id] { m_workspace.openPlace(id); }, live});
     commands.add(this, {QStringLiteral("payment.new"), tr("New payment"), {}, QStringLiteral("Ctrl+N"), theme::Glyph::Send, [this, payments] { payments->open(m_cluster.host()->info().shape.protocol); }, [this, live] { return m_cluster.live() ? feed::whyNotNow(m_context, &view::Person::submit) : live(); }});
-    commands.add(this, {QStringLiteral("payment.file"), tr("Import a payment file"), tr("pain.001, CSV or Excel, with a preview"), QStringLiteral("Ctrl+O"), theme::Glyph::Receive, [files] { files->chooseFile(); }, submit});
+    commands.add(this, {QStringLiteral("payment.file"), tr("Import a payment file"), tr("pain.001, CSV or Excel, with a preview"), QStringLiteral("Ctrl+O"), theme::Glyph::Receive, [files] { files->chooseFile(); }, [needs] { return needs(&view::Person::submit); }});
     commands.add(this, {QStringLiteral("payment.file.show"), tr("Show the open payment file"), {}, {}, theme::Glyph::Watch, [this] { m_workspace.showFile(); }, [files] { return files->hasFile() ? QString() : tr("no file is open"); }});
     commands.add(this, {QStringLiteral("time.pause"), tr("Pause or resume the view"), tr("the cluster keeps running"), QStringLiteral("F8"), theme::Glyph::Pause, [this] { m_context.feed->togglePause(); }, live});
     commands.add(this, {QStringLiteral("time.live"), tr("Back to live"), {}, QStringLiteral("End"), theme::Glyph::StepLast, [this] { m_context.feed->setLive(); }, live});
@@ -59,7 +59,7 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files) {
                             if (m_workspace.firstRun()->unfinished() && m_workspace.places()->current() != QLatin1String("story")) m_workspace.places()->setCurrent(QStringLiteral("story"));
                             else m_workspace.firstRun()->begin();
                         },
-                        [this, act] { return m_context.session->environment() == theme::Environment::Sandbox ? act() : tr("available only in the sandbox"); }});
+                        [this, needs] { return m_context.session->environment() == theme::Environment::Sandbox ? needs(&view::Person::act) : tr("available only in the sandbox"); }});
     for (const auto& [choice, label] : {std::pair{theme::ThemeChoice::System, tr("Theme: system")}, {theme::ThemeChoice::Light, tr("Theme: light")}, {theme::ThemeChoice::Dark, tr("Theme: dark")}})
         commands.add(this, {QStringLiteral("theme.") + nameOf(choice), label, {}, {}, theme::Glyph::None, [choice = choice] { chooseTheme(choice); }, {}});
     commands.add(this, {QStringLiteral("view.larger"), tr("Zoom in"), {}, QStringLiteral("Ctrl++"), theme::Glyph::None, [this] { zoom(1); }, {}});

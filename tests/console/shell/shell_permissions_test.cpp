@@ -16,21 +16,21 @@ class ShellPermissionsTest : public QObject {
     struct Control {
         const char* place;
         const char* name;
-        view::Permission permission = &view::Person::act;
+        view::Permission permission;
     };
     static constexpr Control controls[] = {
-        {"watch", "step.node.restart.T"},
+        {"watch", "step.node.restart.T", &view::Person::act},
         {"watch", "watch.pay", &view::Person::submit},
-        {"desk", "deskStep.node.restart.T"},
+        {"desk", "deskStep.node.restart.T", &view::Person::act},
         {"desk", "note", &view::Person::resolve},
         {"money", "alone", &view::Person::accounts},
-        {"lab", "lab.restart"},
-        {"lab", "recipe.2"},
-        {"lab", "addFault"},
-        {"lab", "healAll"},
-        {"lab", "lab.traffic"},
+        {"lab", "lab.restart", &view::Person::act},
+        {"lab", "recipe.2", &view::Person::act},
+        {"lab", "addFault", &view::Person::act},
+        {"lab", "healAll", &view::Person::act},
+        {"lab", "lab.traffic", &view::Person::act},
         {"lab", "lab.pay", &view::Person::submit},
-        {"lab", "link.A to T"},
+        {"lab", "link.A to T", &view::Person::act},
     };
 
     // Those that are not as they should be.
