@@ -78,6 +78,10 @@
 <context>
     <name>Causes</name>
     <message>
+        <source>Next step: compensate once the branch has received the decision.</source>
+        <translation>下一步：待分支收到决定后补偿。</translation>
+    </message>
+    <message>
         <source>Next step: check the subscription and its publisher.</source>
         <translation>下一步：检查该订阅及其发布程序。</translation>
     </message>
@@ -2091,6 +2095,18 @@
 </context>
 <context>
     <name>Rules</name>
+    <message>
+        <source>Critical</source>
+        <translation>严重</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Info</source>
+        <translation>提示</translation>
+    </message>
     <message>
         <source>over %1 aborted within %2</source>
         <translation>%2内中止率超过 %1</translation>
@@ -13992,6 +14008,160 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::watch::Acknowledgements</name>
+    <message>
+        <source>acknowledge an alert</source>
+        <translation>确认告警</translation>
+    </message>
+    <message>
+        <source>The alert is hidden only in this console. %1</source>
+        <translation>该告警仅在此控制台中隐藏。%1</translation>
+    </message>
+    <message>
+        <source>Cannot acknowledge the alert. %1</source>
+        <translation>无法确认告警。%1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::AlertsPage</name>
+    <message>
+        <source>Alerts</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>级别</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Acknowledged by</source>
+        <translation>确认人</translation>
+    </message>
+    <message>
+        <source>Silenced until</source>
+        <translation>静默至</translation>
+    </message>
+    <message>
+        <source>Silences</source>
+        <translation>静默</translation>
+    </message>
+    <message>
+        <source>Added by</source>
+        <translation>添加人</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Built-in rules</source>
+        <translation>内置规则</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Condition</source>
+        <translation>条件</translation>
+    </message>
+    <message>
+        <source>Notify by</source>
+        <translation>通知渠道</translation>
+    </message>
+    <message>
+        <source>Acknowledge...</source>
+        <translation>确认…</translation>
+    </message>
+    <message>
+        <source>Add silence...</source>
+        <translation>添加静默…</translation>
+    </message>
+    <message>
+        <source>Back to rules</source>
+        <translation>返回规则</translation>
+    </message>
+    <message>
+        <source>End silence...</source>
+        <translation>结束静默…</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>current state</source>
+        <translation>当前状态</translation>
+    </message>
+    <message>
+        <source>No alert is selected</source>
+        <translation>未选择告警</translation>
+    </message>
+    <message>
+        <source>No silence is selected</source>
+        <translation>未选择静默</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Acknowledge &quot;%1&quot;</source>
+        <translation>确认“%1”</translation>
+    </message>
+    <message>
+        <source>Every console and the audit log will show that you are handling this alert.</source>
+        <translation>其他操作员将看到你正在处理此告警，此操作会记入审计日志。</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <translation>确认</translation>
+    </message>
+    <message>
+        <source>Reason (for the audit log)</source>
+        <translation>理由（记入审计日志）</translation>
+    </message>
+    <message>
+        <source>Add silence</source>
+        <translation>添加静默</translation>
+    </message>
+    <message>
+        <source>The alert stays visible, but sends no notifications until the silence ends.</source>
+        <translation>告警仍会显示，但在静默结束前不发送通知。</translation>
+    </message>
+    <message>
+        <source>All alerts</source>
+        <translation>所有告警</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>持续时间</translation>
+    </message>
+    <message>
+        <source>End the silence of &quot;%1&quot;</source>
+        <translation>结束“%1”的静默</translation>
+    </message>
+    <message>
+        <source>If the alert is still firing, a notification will be sent.</source>
+        <translation>如果告警仍在触发，将发送通知。</translation>
+    </message>
+    <message>
+        <source>End silence</source>
+        <translation>结束静默</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::watch::CausesPane</name>
     <message>
         <source>Stuck</source>
@@ -15025,6 +15195,10 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::watch::RuleEditor</name>
     <message>
+        <source>Severity</source>
+        <translation>级别</translation>
+    </message>
+    <message>
         <source>Name</source>
         <translation>名称</translation>
     </message>
@@ -15239,6 +15413,18 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::watch::RulesPage</name>
     <message>
+        <source>Alerts and silences</source>
+        <translation>告警与静默</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>级别</translation>
+    </message>
+    <message>
+        <source>No alert rules of your own.</source>
+        <translation>没有自定义告警规则。</translation>
+    </message>
+    <message>
         <source>Saved the rule &quot;%1&quot;: %2.</source>
         <translation>已保存规则“%1”：%2。</translation>
     </message>
@@ -15298,10 +15484,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 firing</source>
         <translation>%1 条触发中</translation>
-    </message>
-    <message>
-        <source>No alert rules.</source>
-        <translation>没有告警规则。</translation>
     </message>
     <message>
         <source>Stuck payments are always shown on Watch. Add a rule to alert on abort rate, latency, payment age, amount or count.</source>
@@ -15449,6 +15631,14 @@ All views will show that point in time. The history starts at %1.</source>
 </context>
 <context>
     <name>indoubt::console::watch::WatchPlace</name>
+    <message>
+        <source>Alerts and silences</source>
+        <translation>告警与静默</translation>
+    </message>
+    <message>
+        <source>Acknowledged by %1.</source>
+        <translation>确认人：%1。</translation>
+    </message>
     <message>
         <source>Subscriptions</source>
         <translation>订阅</translation>

@@ -163,7 +163,7 @@ void AlertsPage::submit(widgets::DialogFrame* dialog, const QLineEdit* reason, c
 void AlertsPage::askAcknowledge() {
     const std::string alert = m_alerts.selected().toStdString();
     auto* dialog = makeDialog(tr("Acknowledge \"%1\"").arg(feed::qs(alert)),
-                              tr("Other operators and the audit log will show that you are handling this alert."), tr("Acknowledge"));
+                              tr("Every console and the audit log will show that you are handling this alert."), tr("Acknowledge"));
     const auto* reason = dialog->addField(tr("Reason (for the audit log)"), false);
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, alert] {
         submit(dialog, reason, [alert](client::RuleCalls& calls, const client::By& by) {
