@@ -29,7 +29,8 @@ indoubt_library(subscriptions COMPILE_SOON ARROWS outbox PRIVATE_LIBRARIES nlohm
 indoubt_library(payments/types    ARROWS events base)
 indoubt_library(payments/clearing ARROWS view events base)
 indoubt_library(payments/risk     RUN_FAST ARROWS types view events base)
-indoubt_library(payments/files    COMPILE_SOON ARROWS events base LIBRARIES pugixml::pugixml fmt::fmt)
+indoubt_library(payments/workbook RUN_FAST ARROWS base LIBRARIES pugixml::pugixml PRIVATE_LIBRARIES PkgConfig::LIBZIP fmt::fmt)
+indoubt_library(payments/files    COMPILE_SOON ARROWS workbook events base LIBRARIES pugixml::pugixml fmt::fmt)
 indoubt_library(payments/statements ARROWS events base)
 indoubt_library(payments/camt     ARROWS statements files view)
 

@@ -22,7 +22,9 @@
 #include "payments/files/execution_time.h"
 #include "payments/files/letters.h"
 #include "payments/files/payment_file.h"
+#include "payments/files/sheet_cells.h"
 #include "payments/files/text.h"
+#include "payments/files/xlsx.h"
 
 namespace indoubt::workload {
 
@@ -88,6 +90,8 @@ class CsvReader {
 
     Result<> read(const Readings& readings) {
         m_file.remarks.insert(m_file.remarks.end(), m_header.remarks.begin(), m_header.remarks.end());
+        if (m_table.sheet())
+            if (auto checked = m_cells.emplace(*m_table.sheet(), m_header, readings).check_header(m_file.remarks); !checked) return checked;
         while (!m_table.done()) {
             auto row = m_table.next();
             if (!row) return row.error();
@@ -116,6 +120,10 @@ class CsvReader {
                 row.line, m_table.separator() == ',' ? msg("%1; a field that contains a comma must be quoted", counted(fields)) : counted(fields));
         row.fields.resize(width);
         if (is_header_again(row)) return base::Ok{};
+        if (m_cells) {
+            if (auto prepared = m_cells->prepare(row, m_file.remarks); !prepared) return prepared;
+            if (is_empty(row)) return base::Ok{};
+        }
         const bool account = names_account(row), empty = cell(row, amount).empty();
         const bool surely = account && !empty && cell(row, creditor_account).size() >= kAccountLeast;  // "Total;2;370.00"
         if (!surely && take_footer(row)) return base::Ok{};
@@ -307,7 +315,7 @@ class CsvReader {
             refs.end_to_end_id = kNoId;
         }
         if (open.amount_written.empty()) return fail(row, amount, msg("is empty"), "AM12");
-        open.amount = read_amount(open.amount_written, m_header.chinese);
+        open.amount = m_cells ? m_cells->amount_of(row) : read_amount(open.amount_written, m_header.chinese);
         if (!open.amount.fault.empty()) return fail(row, amount, open.amount.fault, "AM12");
         for (const std::size_t at : m_header.rival_amounts)
             if (const AmountReadings other = read_amount(row.fields[at], m_header.chinese);
@@ -325,6 +333,7 @@ class CsvReader {
         refs.file = fitted(m_file.name, limits::text_bytes_max);
         order.position = static_cast<std::uint32_t>(m_file.orders.size() + 1);
         order.where = msg("line %1", row.line);
+        if (m_cells) order.withheld = m_cells->withheld(row);
         if (const auto column = marked_in(m_header, row)) {
             order.withheld = msg("column \"%1\" contains \"%2\"; clear the cell to import this payment", fitted(m_header.written[*column], 60), fitted(tidy(row.fields[*column]), 40));
             m_marking.insert(*column);
@@ -396,6 +405,7 @@ class CsvReader {
 
     const CsvHeader m_header;
     CsvRows m_table;
+    std::optional<SheetCells> m_cells;
     PaymentFile& m_file;
     FileRefusal& m_refusal;
     CsvRowsRead m_rows;
@@ -405,14 +415,14 @@ class CsvReader {
     bool m_gap = false;                  // an empty row or a sum was seen
 };
 
-Result<PaymentFile> read_text(std::string_view text, PaymentFile file, FileRefusal& why, const Readings& readings) {
-    auto table = find_table(text, readings);
-    file.sample = why.sample = sample_of(text, table ? &*table : nullptr);
-    why.needs_mapping = !table && (readings.maps_columns() || !has_known_header(text)) &&
+Result<PaymentFile> read_table(TableSource input, PaymentFile file, FileRefusal& why, const Readings& readings) {
+    auto table = find_table(input, readings);
+    file.sample = why.sample = sample_of(input, table ? &*table : nullptr);
+    why.needs_mapping = !table && (readings.maps_columns() || !has_known_header(input)) &&
                         std::ranges::any_of(why.sample.rows, [](const TableSample::Row& row) { return row.cells.size() > 1; });
     if (!table) return table.error();
     if (auto read = CsvReader(std::move(*table), file, why).read(readings); !read) return read.error();
-    events::SourceRow source{table_digest(text), static_cast<std::uint32_t>(file.orders.size()), map_digest(readings)};
+    events::SourceRow source{table_digest(input.text), static_cast<std::uint32_t>(file.orders.size()), map_digest(readings)};
     for (PaymentOrder& order : file.orders) {
         order.source_row = source;
         --source.row;
@@ -436,6 +446,13 @@ std::string with_plain_separators(std::string_view text) {
 
 }  // namespace
 
+Result<PaymentFile> read_sheet(const workbook::Sheet& sheet, const std::string& name, FileRefusal& refusal, const Readings& readings) {
+    PaymentFile file;
+    file.name = name;
+    file.message_id = refusal.message_id = message_id_of(sheet.content);
+    return read_table(sheet, std::move(file), refusal, readings);
+}
+
 Result<PaymentFile> read_csv(std::string_view bytes, const std::string& name, FileRefusal* refusal, const Readings& readings) {
     FileRefusal unwanted;
     FileRefusal& why = refusal ? *refusal : unwanted;
@@ -450,11 +467,11 @@ Result<PaymentFile> read_csv(std::string_view bytes, const std::string& name, Fi
     if (!text->guessed_by.empty())
         file.remarks.push_back(msg("the file does not declare an encoding; read as %1, based on \"%2\"", text->encoding, text->guessed_by));
     FileRefusal before = why;
-    auto read = read_text(content, file, why, readings);
+    auto read = read_table(content, file, why, readings);
     if (read || why.question) return read;
     const std::string plain = with_plain_separators(content);
     if (plain == content) return read;
-    auto again = read_text(plain, std::move(file), before, readings);
+    auto again = read_table(std::string_view(plain), std::move(file), before, readings);
     if (!again && !before.question && find_table(content, readings)) return read;  // its fields were found, and something else is wrong
     why = std::move(before);
     return again;

@@ -278,7 +278,9 @@ std::optional<char> said_separator(std::string_view& text) {
     return separator;
 }
 
-Search search_header(std::string_view text) {
+Search search_header(TableSource source) {
+    if (source.sheet) return search_with(CsvRows(*source.sheet));
+    std::string_view text = source.text;
     std::size_t line = 1;
     const auto said = said_separator(text);
     if (said) ++line;
@@ -326,7 +328,9 @@ Result<> read_titles(const std::vector<CsvRow>& above, CsvHeader& header) {
 }
 
 // Without known names, the separator is the one that splits the most rows, and then gives the most fields that contain no other one.
-CsvRows rows_by_shape(std::string_view text) {
+CsvRows rows_by_shape(TableSource source) {
+    if (source.sheet) return CsvRows(*source.sheet);
+    std::string_view text = source.text;
     if (const auto said = said_separator(text)) return {text, *said, 2};
     const auto score = [text](char separator) {
         std::pair<std::size_t, std::ptrdiff_t> sum;
@@ -371,7 +375,7 @@ Result<CsvTable> find_mapped_table(CsvRows rows, const Readings& readings) {
     if (top == first.end()) return error_at(*line, msg("cannot be the header, because it is empty or missing"));
     CsvRow names = *top;
     if (absent) names.fields.assign(names.fields.size(), {});
-    // The rows of a sheet end with their last filled cell, and a title may stand in for the header.
+    // Tab-separated rows may end with their last filled cell, and a title may stand in for the header.
     if ((absent && rows.separator() == '\t') || names.fields.size() == 1)
         for (CsvRows all = rows; !all.done();) {
             const auto row = all.next();
@@ -387,7 +391,9 @@ Result<CsvTable> find_mapped_table(CsvRows rows, const Readings& readings) {
         if (!header->has(column)) return error_at(names.line, msg("no column is mapped to %1 (%2)", own_name(column), meant_by(column)));
     const std::size_t after_amount = header->at[amount].front() + 1;
     for (std::size_t i = 0; i < names.fields.size(); ++i) {
-        if (!header->written[i].empty() || (!absent && top->fields.size() > 1 && !choices->contains(i))) continue;
+        if (!header->written[i].empty() ||
+            (!absent && (top->source ? top->source->cells : top->fields.size()) > 1 && !choices->contains(i)))
+            continue;
         header->written[i] = "#" + std::to_string(i + 1);
         if (!HeaderRow::is_used(*header, i)) header->unused.push_back(i);
         if (i == after_amount) header->cents_may_follow = !choices->contains(i);
@@ -407,13 +413,13 @@ std::string CsvHeader::name_of(CsvColumn column) const {
     return has(column) ? fitted(written[at[column].front()], 60) : std::string(own_name(column));
 }
 
-bool has_known_header(std::string_view text) { return search_header(text).whole; }
+bool has_known_header(TableSource source) { return search_header(source).whole; }
 
-TableSample sample_of(std::string_view text, const CsvTable* table) {
-    const std::string_view whole = text;
+TableSample sample_of(TableSource source, const CsvTable* table) {
+    std::string_view text = source.text;
     const std::size_t line = said_separator(text) ? 2 : 1;
     TableSample sample;
-    for (CsvRow& row : first_rows(table ? CsvRows(text, table->rows.separator(), line) : rows_by_shape(whole))) {
+    for (CsvRow& row : first_rows(table && !source.sheet ? CsvRows(text, table->rows.separator(), line) : rows_by_shape(source))) {
         for (std::string& field : row.fields) field = tidy(fitted(field, 1000));
         sample.rows.push_back({row.line, std::move(row.fields)});
     }
@@ -431,9 +437,9 @@ TableSample sample_of(std::string_view text, const CsvTable* table) {
     return sample;
 }
 
-Result<CsvTable> find_table(std::string_view text, const Readings& readings) {
-    if (readings.maps_columns()) return find_mapped_table(rows_by_shape(text), readings);
-    const Search best = search_header(text);
+Result<CsvTable> find_table(TableSource source, const Readings& readings) {
+    if (readings.maps_columns()) return find_mapped_table(rows_by_shape(source), readings);
+    const Search best = search_header(source);
     if (!best.whole) return nothing_found(best);
     auto header = HeaderRow(*best.header).read(next_row(*best.rows));
     if (!header) return header.error();

@@ -48,11 +48,18 @@ struct CsvTable {
     CsvHeader header;
     CsvRows rows;
 };
-base::Result<CsvTable> find_table(std::string_view text, const Readings& readings = {});
+
+struct TableSource {
+    TableSource(std::string_view csv) : text(csv) {}
+    TableSource(const workbook::Sheet& cells) : text(cells.content), sheet(&cells) {}
+    std::string_view text;
+    const workbook::Sheet* sheet = nullptr;
+};
+base::Result<CsvTable> find_table(TableSource source, const Readings& readings = {});
 
 // Whether a row names both the creditor's account and the amount.
-bool has_known_header(std::string_view text);
+bool has_known_header(TableSource source);
 // `table` is null if none was found.
-TableSample sample_of(std::string_view text, const CsvTable* table);
+TableSample sample_of(TableSource source, const CsvTable* table);
 
 }  // namespace indoubt::workload

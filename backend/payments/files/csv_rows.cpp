@@ -18,7 +18,20 @@ bool is_empty(const CsvRow& row) {
                        [](const std::string& field) { return field.find_first_not_of(" \t\r\n-=_+:") == field.npos; });
 }
 
+CsvRow CsvRows::next_of_sheet() {
+    const workbook::Row& source = m_sheet->rows[m_at];
+    CsvRow row{m_line, std::vector<std::string>(m_sheet->width)};
+    m_line = source.number;
+    if (row.line < source.number) return row;
+    row.source = &source;
+    for (const workbook::Cell& cell : m_sheet->cells_of(source)) row.fields[cell.column] = m_sheet->text(cell);
+    ++m_at;
+    ++m_line;
+    return row;
+}
+
 base::Result<CsvRow> CsvRows::next() {
+    if (m_sheet) return next_of_sheet();
     CsvRow row{m_line, {}};
     const char stops[] = {m_separator, '\n', '\r'};
     const auto skip_blanks = [this] { return std::min(m_text.find_first_not_of(' ', m_at), m_text.size()); };

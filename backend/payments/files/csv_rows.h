@@ -10,30 +10,37 @@
 #include <vector>
 
 #include "base/result.h"
+#include "payments/workbook/sheet.h"
 
 namespace indoubt::workload {
 
 struct CsvRow {
     std::size_t line = 0;  // on which it begins, from 1
     std::vector<std::string> fields;
+    const workbook::Row* source = nullptr;  // if it is a row of a sheet
 };
 bool is_empty(const CsvRow& row);  // nothing but blanks, separators and lines drawn with signs
 
 class CsvRows {
   public:
     CsvRows(std::string_view text, char separator, std::size_t line = 1) : m_text(text), m_line(line), m_separator(separator) {}
+    // All rows of a sheet have its full width, and one empty row stands for each gap.
+    explicit CsvRows(const workbook::Sheet& sheet) : m_sheet(&sheet), m_line(1), m_separator('\t') {}
 
-    bool done() const { return m_at >= m_text.size(); }
+    const workbook::Sheet* sheet() const { return m_sheet; }
+    bool done() const { return m_at >= (m_sheet ? m_sheet->rows.size() : m_text.size()); }
     char separator() const { return m_separator; }
     base::Result<CsvRow> next();
 
   private:
     bool at_line_end() const { return m_text[m_at] == '\n' || m_text[m_at] == '\r'; }
+    CsvRow next_of_sheet();
     void take_line_end();
     base::Result<> read_quoted(std::string& field);
     void read_again(CsvRow& row) const;
 
     std::string_view m_text;
+    const workbook::Sheet* m_sheet = nullptr;
     std::size_t m_at = 0, m_line;
     char m_separator;
 };

@@ -1,0 +1,197 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A workbook gives the same payments as the clean CSV, or a message that names the cause."""
+import datetime
+import json
+import random
+import struct
+import zipfile
+from decimal import Decimal
+from pathlib import Path
+
+from writers import SHEET, Importer, as_csv, by_openpyxl, by_xlsxwriter, openpyxl, packed, patched, unpacked
+from harness import argument_parser, report
+from process import equal, eventually, matches
+
+DAY = datetime.date(datetime.date.today().year + 1, 3, 4)
+HEADER = ["Name", "IBAN", "Amount", "Execution date", "Reference"]
+ROWS = [HEADER, ["Müller & <Söhne>", "LU289990000000471200", 1234.56, DAY, 'Invoice "7",\npart 2'],
+        ["李明", "0012345678", 0.3, DAY, "4711"], ["Ida Berg", "123456789012345", 2400, DAY, "Rent"]]
+
+
+def changed(rows=ROWS, **cells):
+    rows = [list(row) for row in rows]
+    for name, value in cells.items():
+        rows[int(name[1:]) - 1][ord(name[0]) - ord("A")] = value
+    return rows
+
+
+def second_sheet(rows, hidden=False):
+    def edit(sheet):
+        other = sheet.parent.create_sheet("Other", 0)
+        other.sheet_state = "hidden" if hidden else "visible"
+        sheet.parent.active = 1
+        for row in rows:
+            other.append(row)
+    return edit
+
+
+class Checker(Importer):
+    def preview(self, data, *options):
+        done = self.run(data, "--check", *options)
+        assert done.returncode == 0, done.stderr
+        return json.loads(done.stdout)
+
+    def payments(self, data, *options):
+        """The message ID of a list without IDs is the digest of its accounts, names, amounts, dates and references."""
+        preview = self.preview(data, *options)
+        return preview["message_id"], [(row["creditor_account"], row["amount_minor"], row["currency"], row["code"]) for row in preview["rows"]]
+
+    def same(self, rows, *workbooks, options=()):
+        expected = self.payments(as_csv(rows))
+        for number, data in enumerate(workbooks):
+            equal((number, self.payments(data, *options)), (number, expected))
+
+    def rejects(self, cause, data, *options):
+        done = self.run(data, *options)
+        matches(cause, done.stderr)
+        equal(done.returncode, 2)
+
+
+def layouts_and_strings(check):
+    plain = by_xlsxwriter(ROWS)
+    titled = [["Payroll"], [], *ROWS, []]
+    check.same(ROWS, plain, by_openpyxl(ROWS), by_xlsxwriter(ROWS, constant_memory=True), by_openpyxl([[], *([None, None, *row] for row in ROWS)]),
+               by_openpyxl([*titled, ["Total", None, 3634.86000001]], edit=lambda sheet: sheet.merge_cells("A1:E2")),
+               by_openpyxl([*ROWS[:3], [*ROWS[3], None, "ask Anna"]]), by_openpyxl(ROWS, edit=lambda sheet: sheet.merge_cells("D2:D4")),
+               by_xlsxwriter(ROWS, lambda sheet, book: sheet.write_rich_string("A4", "Ida", book.add_format({"bold": True}), " ", "Berg")),
+               patched(plain, "Ida Berg</t>", "Ida_x000D_<![CDATA[Berg]]></t><rPh><t>イダ</t></rPh>", "xl/sharedStrings.xml"),
+               patched(plain, r' r="\w+"', ""), patched(patched(plain, r"<(/?)(?=\w)", r"<\1x:"), "xmlns=", "xmlns:x="))
+    check.same(changed(E4="_x0041_ a_xb"), by_xlsxwriter(changed(E4="_x0041_ a_xb")))
+    twice = [HEADER, ROWS[1], ROWS[1]]
+    check.same(twice, by_openpyxl(twice, edit=lambda sheet: [sheet.merge_cells(f"{c}2:{c}3") for c in "ABDE"]))
+    check.rejects("line 3: Amount: is empty", by_openpyxl(twice, edit=lambda sheet: sheet.merge_cells("C2:C3")))
+    check.rejects("C3: is merged", patched(plain, "</sheetData>", '</sheetData><mergeCells><mergeCell ref="C2:C3"/></mergeCells>'))
+    check.rejects("line 8: Amount: the total is", by_openpyxl([*titled, ["Total", None, 3634.87]]))
+    check.same(ROWS, by_openpyxl(changed(C2=123456, C3=30, C4=240000)[1:]),
+               options=["--map", "1=creditor_name,2=creditor_account,3=amount,4=execution_date,5=reference", "--minor-units"])
+
+
+def dates(check):
+    from_1900, from_1904 = datetime.datetime(1899, 12, 30), datetime.datetime(1904, 1, 1)
+    check.same(ROWS, by_xlsxwriter(ROWS, date_1904=True), by_openpyxl(ROWS, iso_dates=True),
+               by_openpyxl(changed(D2=f"{DAY:%d.%m.%Y}", D3=int(f"{DAY:%Y%m%d}"))),
+               *(by_openpyxl(changed(D2=(DAY - epoch.date()).days), epoch=epoch) for epoch in (from_1900, from_1904)),
+               *(by_openpyxl(ROWS, {"D": code}, epoch=from_1904) for code in ("mm-dd-yy", 'yyyy"年"m"月"d"日"', "[$-F800]dddd, mmmm dd", "DD.MMM.YY")))
+    check.same(changed(E2=f"{DAY} 09:30:00"), by_openpyxl(changed(E2=datetime.datetime.combine(DAY, datetime.time(9, 30)))))
+    check.rejects("--dates", by_openpyxl(changed(D2=f"{DAY:%d/%m/%Y}")))
+
+
+def amounts_and_accounts(check):
+    check.same(ROWS, by_openpyxl(changed(C2="1.234,56 €", C4="2.400", B4=123456789012345, E3=4711)), by_openpyxl(changed(B3=12345678), {"B": "0" * 10}),
+               patched(patched(by_openpyxl(ROWS), ">0.3<", ">0.30000000000000004<"), ">1234.56<", ">1.2345599999999999E3<"),
+               *(by_openpyxl(ROWS, {"C": code}) for code in ("0", "0.00E+00", "[Red]#,##0.00 [$€-407]", '_-* #,##0.00\\ "€"_-;-0', "0.00 EUR")))
+    one = [HEADER[:3], ROWS[1][:3]]
+    check.same(changed(one, C2="1234.56 USD"), *(by_openpyxl(one, {"C": code}) for code in ('"$"#,##0.00', "[$USD] 0.00", "0.00 USD")))
+    equal(check.payments(by_openpyxl(changed(one, C2=1.234), {"C": "0.000 [$KWD]"}), "--decimal", "comma")[1][0][1:3], (1234, "KWD"))
+    for cause, cells in [("more decimals", {"C2": 1.234}), ("more decimals", {"C2": 10.0000000001}), ("more decimals", {"C2": 999999999999.9996}),
+                         ("negative", {"C2": -5}), ("--decimal", {"C4": "2.400"}), ("C2.*15 digits", {"C2": 12345678901234.56}),
+                         ("B3.*15 digits", {"B3": 6222020200112230}), ("E3.*15 digits", {"E3": 2.1e26}), ("B3.*not an account", {"B3": 1234.567}),
+                         ("C2.*as a date", {"C2": DAY}), ("B2.*as a date", {"B2": DAY}), ("TRUE.*not a valid amount", {"C2": True})]:
+        check.rejects(cause, by_openpyxl(changed(**cells), {"C": "0.00"} if cause == "more decimals" else {}))
+    for cause, code in [("percentage", "0%"), ("thousands", "#,##0,"), ('shows "kr"', '0.00 "kr"'), ('shows "TEUR"', '0 "TEUR"')]:
+        check.rejects(cause, by_openpyxl(ROWS, {"C": code}))
+
+
+def random_amounts_stay_exact(check):
+    """The sheet and its strings are long enough to be parsed in several pieces."""
+    generator = random.Random(1)
+    cents = [generator.randrange(1, 10 ** generator.randint(1, 14)) for _ in range(2000)]
+    rows = [HEADER[:3], *([f"The payee of the invoice number {i}", "OTHER", Decimal(cent).scaleb(-2)] for i, cent in enumerate(cents))]
+    like_excel = patched(by_xlsxwriter(rows), r"(?<=<v>)\d+\.\d+", lambda number: f"{float(number[0]):.17g}")
+    check.same(rows, like_excel)
+    equal([row[1] for row in check.payments(like_excel)[1]], cents)
+
+
+def formulas(check):
+    def calculated(sheet, _):
+        sheet.write_formula("C3", "=5000.3-5000", None, 5000.3 - 5000)
+        sheet.write_formula("A4", '="Ida "&"Berg"', None, "Ida Berg")
+        sheet.write_formula("F2", "=1/0", None, "#DIV/0!")
+    check.same(ROWS, by_xlsxwriter(ROWS, calculated))
+    check.rejects("more decimals", by_xlsxwriter(ROWS, lambda sheet, _: sheet.write_formula("C3", "=9.99*1.19", None, 9.99 * 1.19)))
+    for writer in (by_openpyxl, by_xlsxwriter):
+        total = writer([*ROWS, ["Total", None, "=SUM(C2:C4)"]])
+        check.same(ROWS, total)
+        matches("C5 was not checked", check.run(total, "--check").stderr)
+        for cell in ("B3", "C3", "D3", "D1"):
+            check.rejects(f"cell {cell}.*result of this formula", writer(changed(**{cell: "=Z1"})))
+    for cell in ("A2", "C2", "D2"):
+        check.rejects(f"cell {cell}.*error #N/A", by_openpyxl(changed(**{cell: "#N/A"})))
+
+
+def sheets_and_hidden_rows(check):
+    two, hidden = (by_openpyxl(ROWS, edit=second_sheet(ROWS[:2], state)) for state in (False, True))
+    check.same(ROWS, hidden, by_openpyxl(ROWS, edit=second_sheet([])), by_openpyxl(ROWS, edit=second_sheet([["Notes"], ["Rate", 19]])))
+    matches('not imported: "Other"', check.run(hidden, "--check").stderr)
+    check.same(ROWS[:2], two, hidden, options=["--sheet", "Other"])
+    check.rejects('several sheets.*--sheet: "Other", "Sheet"', two)
+    check.rejects("several sheets", by_openpyxl(ROWS, edit=second_sheet(changed(C1="Amuont"))))
+    check.rejects('no sheet "May"', two, "--sheet", "May")
+    check.rejects("empty or hidden", by_openpyxl([], edit=second_sheet(ROWS, True)))
+    check.rejects("workbook is empty", by_openpyxl([]))
+
+    def hide(sheet):
+        sheet.row_dimensions[2].hidden = True
+        sheet["C3"].font = openpyxl.styles.Font(strike=True)
+    for total in (2400, 3634.86):
+        rows = check.preview(by_openpyxl([*ROWS, ["Total", None, total]], edit=hide))["rows"]
+        equal([row["code"] == "DS02" for row in rows], [True, True, False])
+        matches("hidden or filtered.*C3 is struck through", rows)
+
+
+def other_files_and_limits(check):
+    plain = by_xlsxwriter(ROWS)
+    stored = packed(unpacked(plain), zipfile.ZIP_STORED)
+    compound = bytes.fromhex("d0cf11e0a1b11ae1") + bytes(504)
+
+    def declaring(size):
+        data = bytearray(plain)
+        struct.pack_into("<I", data, data.rindex(SHEET.encode()) - 22, size)
+        return data
+    for cause, data in [
+            (r"\(xls\)", compound), ("encrypted", compound + "EncryptedPackage".encode("utf-16-le")), (r"\.ods", packed({"META-INF/manifest.xml": ""})),
+            (r"\.xlsb", packed({"xl/workbook.bin": ""})), ("unpack it", packed({"list.csv": "a"})), ("incomplete download", plain[:-100]),
+            ("CRC", stored.replace(b"1234.56", b"9234.56")), ("DOCTYPE", patched(plain, "<worksheet", "<!DOCTYPE a><worksheet")),
+            ("well-formed", patched(plain, "</sheetData>.*", "")), ("out of order", patched(plain, '<row r="3"', '<row r="2"')),
+            ("A1 is invalid", patched(plain, "<v>0<", "<v>99<")), ("C2 is invalid", patched(plain, "1234.56", "NaN")),
+            ("500 columns", patched(plain, '"E4"', '"XFD4"')), ("more than 256 MiB", declaring(257 << 20)), ("declared size", declaring(100)),
+            ("more than 16 MiB", patched(plain, "</sheetData>", lambda end: " " * (17 << 20) + end[0])),
+            ("more than 64 MiB", by_xlsxwriter([["x" * 32_000] * 100] * 22))]:
+        check.rejects(cause, data)
+
+
+def a_list_is_paid_once(check):
+    for number, (column, first) in enumerate([("Reference", as_csv), ("Reference", by_openpyxl), ("end_to_end_id", as_csv), ("end_to_end_id", by_openpyxl)]):
+        rows = [["IBAN", "Amount", column], ["OTHER", number + 0.25, 9001], ["OTHER", number + 0.5, "R-2"]]
+        eventually(lambda: check.run(first(rows)).returncode == 0)
+        for data in (as_csv(rows), by_xlsxwriter([["Copy"], *rows])):
+            eventually(lambda: equal([row["fate"] for row in check.preview(data)["rows"]], ["paid_before"] * 2))
+            equal(check.run(data, "--allow-duplicates").returncode, 0)
+    eventually(lambda: matches("1,000,015.00", check.ctl("account", "show", "OTHER")))
+
+
+def saved_by_libreoffice(check):
+    samples = Path(__file__).with_name("samples")
+    equal(check.payments((samples / "libreoffice.xlsx").read_bytes())[0], check.payments(as_csv(changed(D2="2027-03-04", D3="2027-03-04", D4="2027-03-04")))[0])
+
+
+def main():
+    with Checker(argument_parser(__doc__).parse_args().bin) as check:
+        for case in (layouts_and_strings, dates, amounts_and_accounts, random_amounts_stay_exact, formulas, sheets_and_hidden_rows,
+                     other_files_and_limits, a_list_is_paid_once, saved_by_libreoffice):
+            report(case.__name__)
+            case(check)
+
+
+if __name__ == "__main__":
+    main()
