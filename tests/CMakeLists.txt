@@ -126,7 +126,6 @@ foreach(part daemon slow hosts)
   set_tests_properties(notifications.${part} PROPERTIES LABELS notifications TIMEOUT 900 SKIP_RETURN_CODE 77)
 endforeach()
 set_tests_properties(notifications.slow notifications.hosts PROPERTIES LABELS "notifications;nightly" RESOURCE_LOCK hosts)
-<<<<<<< HEAD
 foreach(name permissions.daemon permissions.hosts metrics.daemon metrics.hosts metrics.prometheus)
   string(REPLACE "." "_test.py;" script_and_part ${name})
   add_test(NAME access.${name}
@@ -134,13 +133,11 @@ foreach(name permissions.daemon permissions.hosts metrics.daemon metrics.hosts m
   set_tests_properties(access.${name} PROPERTIES LABELS access TIMEOUT 900 SKIP_RETURN_CODE 77)
 endforeach()
 set_tests_properties(access.permissions.hosts access.metrics.hosts access.metrics.prometheus PROPERTIES LABELS "access;nightly" RESOURCE_LOCK hosts)
-=======
 foreach(part daemon restarts hosts)
   add_test(NAME on_call.${part} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/alerts/on_call_test.py --bin ${PROJECT_BINARY_DIR}/bin ${part})
   set_tests_properties(on_call.${part} PROPERTIES LABELS rules TIMEOUT 900 SKIP_RETURN_CODE 77)
 endforeach()
 set_tests_properties(on_call.restarts on_call.hosts PROPERTIES LABELS "rules;nightly" RESOURCE_LOCK hosts)
->>>>>>> ceb66a54 (Alerts: test and describe built-in rules, silences and acknowledgements)
 indoubt_tests(service/gateway LINK service simulation)
 target_sources(test_gateway PRIVATE view/script.cpp view/script_outcomes.cpp)
 indoubt_tests(client/api LINK client cluster)

@@ -14078,11 +14078,11 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Acknowledge...</source>
-        <translation>确认…</translation>
+        <translation>确认……</translation>
     </message>
     <message>
         <source>Add silence...</source>
-        <translation>添加静默…</translation>
+        <translation>添加静默……</translation>
     </message>
     <message>
         <source>Back to rules</source>
@@ -14090,7 +14090,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>End silence...</source>
-        <translation>结束静默…</translation>
+        <translation>结束静默……</translation>
     </message>
     <message>
         <source>none</source>
