@@ -6275,6 +6275,10 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>你的决定适用于整个定期支付（%1）。</translation>
     </message>
     <message>
+        <source>It expires unless it is released by %1.</source>
+        <translation>若在 %1 前未放行，将会过期。</translation>
+    </message>
+    <message>
         <source>It is due on %1, and expires unless it is released by the end of %2.</source>
         <translation>执行日期为 %1；若在 %2 结束前未放行，将会过期。</translation>
     </message>

@@ -181,9 +181,13 @@ QString ReviewList::summaryOf(const view::ScheduledRow& held) const {
             .arg(feed::amountText(payment.amount.minor, payment.amount.currency), party(payment.debtor), party(payment.creditor))};
     if (payment.recurrence)
         lines << tr("Your decision applies to the whole standing order (%1).").arg(feed::seriesText(*payment.recurrence));
-    const std::string lastDay = events::date_text(events::day_of(held.due()).value_or(0) + events::review_days);
-    lines << tr("It is due on %1, and expires unless it is released by the end of %2.")
-                 .arg(feed::dayText(held.due()), feed::dayText(lastDay));
+    const events::Day lastDay = events::day_of(held.due()).value_or(0) + events::review_days;
+    if (const std::int64_t expiry = payment.queued ? payment.queued->expires_at_ns : 0; expiry != 0 && events::day_of_ns(expiry) <= lastDay)
+        lines << tr("It expires unless it is released by %1.")
+                     .arg(feed::timeText(expiry, m_context.session->zone(), feed::Precision::Seconds));
+    else
+        lines << tr("It is due on %1, and expires unless it is released by the end of %2.")
+                     .arg(feed::dayText(held.due()), feed::dayText(events::date_text(lastDay)));
     return lines.join(u'\n');
 }
 
