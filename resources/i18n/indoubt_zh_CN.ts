@@ -11780,7 +11780,7 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>导入文件…</translation>
     </message>
     <message>
-        <source>Import payments from a pain.001 or CSV file. A preview is shown first</source>
+        <source>Import payments from a pain.001, CSV or Excel file. A preview is shown first</source>
         <translation>从 pain.001、CSV 或 Excel 文件导入支付，执行前先显示预览</translation>
     </message>
     <message>
@@ -12939,7 +12939,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>pain.001, CSV or Excel, with a preview</source>
-        <translation>pain.001 或 CSV，执行前可预览</translation>
+        <translation>pain.001、CSV 或 Excel，执行前可预览</translation>
     </message>
     <message>
         <source>no file is open</source>

@@ -385,7 +385,7 @@ void add_import(CLI::App& app, Context& context) {
                     ->type_name("COLUMN=FIELD,...")->join(',');
     command->add_flag("--minor-units", options->minor_units, "amounts are in minor units: 1250 means 12.50 EUR");
     command->add_option("--header-line", options->header_line, "the line that names the columns, or 0 if there is none")
-        ->type_name("LINE")->check(CLI::Range(0, static_cast<int>(workload::header_line_max)));
+        ->type_name("N")->check(CLI::Range(0, static_cast<int>(workload::header_line_max)));
     command->add_option("--currency", options->currency, "the currency of all rows, if the file has none")->type_name("CODE");
     command->add_option("--sheet", options->sheet, "the sheet of a workbook to import")->type_name("NAME");
     command->add_option("--save-map", options->save_map, "save the column mapping and the format options to this file; add --check to pay nothing")->type_name("OUT");

@@ -418,7 +418,7 @@ class CsvReader {
 Result<PaymentFile> read_table(TableSource input, PaymentFile file, FileRefusal& why, const Readings& readings) {
     auto table = find_table(input, readings);
     file.sample = why.sample = sample_of(input, table ? &*table : nullptr);
-    why.needs_mapping = !table && (readings.maps_columns() || !has_known_header(input)) &&
+    why.needs_mapping = !table && !has_known_header(input) &&
                         std::ranges::any_of(why.sample.rows, [](const TableSample::Row& row) { return row.cells.size() > 1; });
     if (!table) return table.error();
     if (auto read = CsvReader(std::move(*table), file, why).read(readings); !read) return read.error();

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/plain_text.h"
 #include "payments/files/csv_amounts.h"
 #include "payments/files/csv_footers.h"
 #include "payments/files/letters.h"
@@ -12,7 +13,7 @@ namespace indoubt::workload {
 
 namespace {
 
-std::string text_at(const CsvRow& row, std::size_t at) { return at < row.fields.size() ? tidy(row.fields[at]) : std::string(); }
+std::string text_at(const CsvRow& row, std::size_t at) { return at < row.fields.size() ? base::plain_text(row.fields[at]) : std::string(); }
 
 std::ptrdiff_t digit_count(std::string_view text) {
     return std::ranges::count_if(text, [](char c) { return c >= '0' && c <= '9'; });
@@ -87,6 +88,7 @@ Result<std::size_t> find_header_line(const std::vector<CsvRow>& rows, const Read
         !fits)
         return fits.error();
     const std::string account = text_at(first, account_position - 1), sum = text_at(first, amount_position - 1);
+    if (base::is_iban(base::account_number(account))) return std::size_t{0};
     if (digit_count(account) >= digits_of_account && digit_count(sum) > 0) return std::size_t{0};
     if (!account.empty() && !sum.empty() && digit_count(account + sum) == 0) return first.line;
     return error_at(first.line, msg("cannot tell whether \"%1\" is a payment; specify the line of the header with --header-line, or "

@@ -31,7 +31,7 @@ def rejected(bank, cause, text, *options):
 
 def random_layouts(bank):
     chance = random.Random(48)
-    names = {"creditor_account": 'Fund "A" = #1', "amount": "Payout, net", "currency": "2028", "reference": "Erzählung", "ignore": "Amount"}
+    names = {"creditor_account": 'Fund "A" = #', "amount": "Payout, net", "currency": "2028", "reference": "Erzählung", "ignore": "Amount"}
     for number in range(12):
         minor, header, separator = number % 2, number % 3, ",;\t|"[number // 3]
         fields = chance.sample(list(names), len(names))
@@ -58,8 +58,10 @@ def first_rows(bank):
         preview = check(bank, text, *BY_POSITION, *options)
         equal(payments(preview), [(IBAN, 500, "EUR")])
         assert remark in str(preview["remarks"]) and "5 is 5.00 EUR" in str(preview["remarks"]), preview
-    for first in ["Who;2028", "0;1", "PAYEE;7", f"{IBAN};", f"{IBAN};unknown", ";7", "March"]:
+    for first in ["Who;2028", "0;1", "PAYEE;7", "1234567890;", "1234567890;unknown", ";7", "March"]:
         rejected(bank, "--header-line", f"{first}\n{row}", *BY_POSITION)
+    rejected(bank, "line 1: #2: is empty", f"{IBAN};\n{row}", *BY_POSITION)
+    equal(payments(check(bank, "1234567890;５\n", *BY_POSITION)), [("1234567890", 500, "EUR")])
     rejected(bank, "looks like a payment", row * 2, *BY_POSITION, "--header-line", 1)
     rejected(bank, "looks like a payment", "PAYEE;7.50\n" + row, *BY_POSITION, "--header-line", 1)
     rejected(bank, "looks like a payment", row + "Who;What\n" + row, "--map", "Who=creditor_account,What=amount")

@@ -173,7 +173,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     outer->addWidget(m_problem);
     auto* file = widgets::secondaryButton(tr("Import a file..."), this);
     file->setObjectName(QStringLiteral("newPayment.file"));
-    file->setToolTip(tr("Import payments from a pain.001 or CSV file. A preview is shown first"));
+    file->setToolTip(tr("Import payments from a pain.001, CSV or Excel file. A preview is shown first"));
     file->setAutoDefault(false);
     connect(file, &QPushButton::clicked, this, [this] {
         reject();
