@@ -12,7 +12,7 @@ namespace {
 // CLI11 exposes only the name of an option's type. tests/cli/decimal_options_test.py finds a name that is missing here.
 bool takes_integers(const CLI::Option* option) {
     constexpr auto names =
-        std::to_array<std::string_view>({"INT", "UINT", "B", "F", "G", "K", "N", "R", "COUNT", "MB", "POINTS", "SECONDS", "SEED"});
+        std::to_array<std::string_view>({"INT", "UINT", "B", "F", "G", "K", "N", "R", "COUNT", "LINE", "MB", "POINTS", "SECONDS", "SEED"});
     const std::string type = option->get_type_name();
     return std::ranges::find(names, type.substr(0, type.find(':'))) != names.end();
 }
