@@ -7,6 +7,8 @@ import sys
 from decimal import Decimal
 from pathlib import Path
 
+import openpyxl
+
 sys.path.append(str(Path(__file__).resolve().parents[1] / "series"))
 from bank import run
 from process import equal
@@ -97,13 +99,14 @@ def another_mapping(bank):
         report = bank("import", "again.csv", "--map", columns, "--currency", "EUR", *options, codes=(0, 1))
         return {key: report[key] for key in ("committed", "duplicates", "suspected", "parked", "unknown") if report[key]}
 
+    bank.open("SECOND", "B", "0")
     bank.open("THIRD", "C", "0")
-    text = "a,b,c,d,e,f\nPAYER,PAYEE,THIRD,100,3,2028-06-01\nPAYER,PAYEE,THIRD,200,4,2028-06-01\n"
+    text = "a,b,c,d,e,f\nPAYER,SECOND,THIRD,100,3,2028-06-01\nPAYER,SECOND,THIRD,200,4,2028-06-01\n"
     (bank.directory / "again.csv").write_text(text)
     first = "a=debtor_account,b=creditor_account,d=amount"
     equal(counts(first, "--minor-units"), {"committed": 2})
     equal(counts(first), {"suspected": 2})
-    bank.expect_balances({"PAYEE": 300})
+    bank.expect_balances({"SECOND": 300})
     bank.restart("2028-03-01")
     (bank.directory / "again.csv").write_text(text.replace(",", ";").replace("\n", "\r\n"), encoding="utf-16")
     equal(counts("1=debtor_account,2=creditor_account,4=amount", "--minor-units"), {"duplicates": 2})
@@ -125,8 +128,22 @@ def another_mapping(bank):
     (bank.directory / "again.csv").write_text("debtor_account,creditor_account,amount,currency\nPAYER,THIRD,500,EUR\n")
     equal(bank("import", "again.csv")["committed"], 1)
     equal(counts("amount=amount", "--minor-units"), {"suspected": 1})
-    bank.expect_balances({"PAYER": 946700, "PAYEE": 1000, "THIRD": 52300})
+    bank.expect_balances({"PAYER": 946700, "SECOND": 1000, "THIRD": 52300})
+
+
+def sheets(bank):
+    book = openpyxl.Workbook()
+    for name, amount in [("March", 1250), ('Week "#2"', 7)]:
+        book.create_sheet(name).append(["PAYEE", amount])
+    book.save(bank.directory / "book.xlsx")
+    command, mapping = ("import", "book.xlsx", "--from", "PAYER"), (*BY_POSITION, "--header-line", 0)
+    equal(bank(*command, *mapping, codes=(2,))["error"]["question"]["about"], "sheet")
+    bank(*command, *mapping, "--minor-units", "--sheet", 'Week "#2"', "--save-map", "book.map", "--check")
+    equal(bank(*command, "--map-file", "book.map")["results"][0]["amount_minor"], 7)
+    equal(bank(*command, "--map-file", "book.map", "--sheet", "March")["committed"], 1)
+    equal(bank(*command, *mapping, "--sheet", "March", codes=(1,))["suspected"], 1)
+    bank.expect_balances({"PAYEE": 1257})
 
 
 if __name__ == "__main__":
-    run(__doc__, [random_layouts, first_rows, mistakes, another_mapping])
+    run(__doc__, [random_layouts, first_rows, mistakes, another_mapping, sheets])
