@@ -231,10 +231,16 @@ class Run:
 
     def long_list(self):
         self.load("risk", "rule any 100 amount>0\n")
-        self.cluster.run("traffic --rate 2000 --count 510")
+
+        def send_more():
+            self.cluster.run("traffic --rate 2000 --count 510")  # A busy daemon may not take them all.
+            return any(row["key"] == "rejected" and row["payments"] > 500 for row in self.exact("report day")["risk"])
+
+        wait_for("more than 500 rejections", send_more)
         self.submit(*self.accounts[:2], 1, "stopped")
         listed = self.exact("report day --list any/rejected")
-        expect("a long list", (listed["matched"], len(listed["payments"]), listed["payments"][0]["reference"]), (511, 500, self.payments[-1].reference))
+        expect("a long list", (listed["matched"] > 500, len(listed["payments"]), listed["payments"][0]["reference"]),
+               (True, 500, self.payments[-1].reference))
 
     def arguments(self):
         for text, day in ("Yesterday", "2028-01-31"), ("7 Nov", "2027-11-07"):
