@@ -107,6 +107,7 @@ if(INDOUBT_SANITIZE)
 endif()
 if(INDOUBT_FUZZ)  # what is fuzzed must be instrumented, or the fuzzer is blind there
   add_compile_options(-fsanitize=fuzzer-no-link -fno-sanitize-recover=undefined)
+  add_compile_options(-Wno-undefined-var-template)  # events/field_count.h uses such a variable on purpose, only at compile time.
 endif()
 
 foreach(target backend_std backend_std_soon)

@@ -342,7 +342,7 @@ CsvRows rows_by_shape(TableSource source) {
         }
         return sum;
     };
-    return {text, std::ranges::max({'\t', ';', '|', ','}, {}, score)};
+    return {text, std::max({'\t', ';', '|', ','}, [&](char a, char b) { return score(a) < score(b); })};
 }
 
 // Reports the rows that a mapping leaves out, and rejects the file if one of them looks like a payment.

@@ -142,7 +142,7 @@ std::string without_details(const std::string& plain, ColumnName& out) {
         }
         return kept;
     };
-    rest = each(plain, " ()[],:", [&out, chinese](std::string_view word) {
+    rest = each(plain, " ()[],:", [&out](std::string_view word) {
         const auto order = order_of_dates(word);
         if (order) out.dates = *order;
         return !order;
