@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "payments/files/sheet_cells.h"
 
-#include <fmt/format.h>
-
-#include <algorithm>
+#include <cmath>
 
 #include "base/plain_text.h"
 #include "payments/files/csv_footers.h"
@@ -31,7 +29,7 @@ Text missing_result() {
 // The binary errors of a long column add up in its total, which is only compared and never paid.
 void round_total(std::string& total) {
     if (const std::size_t point = total.find('.'); point != total.npos && total.size() - point > 5)
-        total = fmt::format("{:.3f}", *workbook::parse_number(total));
+        total = workbook::decimal_of(std::round(*workbook::parse_number(total) * 1000) / 1000, true);
 }
 
 }  // namespace

@@ -118,7 +118,8 @@ class Workbook::SheetReader {
         }
         const bool is_text = type == "str" || type == "inlineStr";
         // Libraries that cannot calculate write no result, or write 0 and ask for a calculation when the file is opened.
-        if (formula && (!has_value || (m_value.empty() && !is_text) || (m_book.m_needs_calculation && type == "n" && m_value == "0"))) {
+        const bool placeholder = m_book.m_needs_calculation && (m_value.empty() || (type == "n" && m_value == "0"));
+        if (formula && (!has_value || (m_value.empty() && !is_text) || placeholder)) {
             cell.kind = Cell::Kind::uncalculated;
             m_value = "=?";
             return true;

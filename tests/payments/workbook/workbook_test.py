@@ -119,6 +119,9 @@ def formulas(check):
         sheet.write_formula("F2", "=1/0", None, "#DIV/0!")
     check.same(ROWS, by_xlsxwriter(ROWS, calculated))
     check.rejects("more decimals", by_xlsxwriter(ROWS, lambda sheet, _: sheet.write_formula("C3", "=9.99*1.19", None, 9.99 * 1.19)))
+    empty = patched(by_xlsxwriter(changed(D3="=Z1")), "><f>Z1</f><v>0", ' t="str"><f>Z1</f><v>')
+    check.rejects("D3.*result of this formula", empty)
+    check.same(changed(D3=""), patched(empty, 'fullCalcOnLoad="1"', "", "xl/workbook.xml"))
     for writer in (by_openpyxl, by_xlsxwriter):
         total = writer([*ROWS, ["Total", None, "=SUM(C2:C4)"]])
         check.same(ROWS, total)
