@@ -153,6 +153,17 @@ def a_rule_is_silenced_after_its_notification(daemon, receiver):
     equal(daemon.json("silence", "list")["silences"], silences)
 
 
+def a_rule_is_changed_during_its_silence(daemon, receiver):
+    rule = "alert-rule", "add", "Any", "--when", "count>0", "--within", "1h"
+    daemon.ctl(*rule)
+    silence(daemon, "Any")
+    daemon.pay("one")
+    alert(daemon, "Any")
+    daemon.ctl(*rule, "--notify", "webhook", "--severity", "critical")
+    daemon.ctl("silence", "remove", "Any")
+    equal(receiver.expect("Any", "firing")["severity"], "critical")
+
+
 def a_lost_host_is_unreachable_and_the_state_survives_a_failover(cluster, receiver):
     primary, standby = cluster.primary(), cluster.standby()
     node = next(host for host in cluster.hosts.values() if not host.gateway).nodes[0]
@@ -173,7 +184,8 @@ def a_lost_host_is_unreachable_and_the_state_survives_a_failover(cluster, receiv
 
 def main():
     cases = {"daemon": [damage_is_notified_while_the_coordinator_is_down, a_silence_survives_a_crash_and_its_end_notifies, bad_input_changes_nothing],
-             "restarts": [a_file_of_the_previous_release_gets_the_built_in_rules, a_rule_is_silenced_after_its_notification],
+             "restarts": [a_file_of_the_previous_release_gets_the_built_in_rules, a_rule_is_silenced_after_its_notification,
+                          a_rule_is_changed_during_its_silence],
              "hosts": [a_lost_host_is_unreachable_and_the_state_survives_a_failover]}
     parser = argument_parser(__doc__)
     parser.add_argument("part", choices=cases)

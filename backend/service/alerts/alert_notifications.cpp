@@ -43,7 +43,10 @@ void AlertEvaluator::send_firing(Firing& firing) {
     const events::Alert& alert = firing.message.alert;
     const bool was_silenced = firing.silenced || m_notified.was_silenced(alert.rule);
     firing.silenced = rules::last_silence(active_silences(), alert.rule) != nullptr;
-    if (was_silenced && !firing.silenced) return m_alert_notifier.dispatch(firing.message, firing.notify_via);
+    if (was_silenced && !firing.silenced) {
+        firing.message.severity = message_of(alert).severity;  // The rule may have changed during the silence.
+        return m_alert_notifier.dispatch(firing.message, firing.notify_via);
+    }
 
     const auto notified = m_notified.channels(alert.rule, alert.since_ns);
     auto due = firing.notify_via;
@@ -56,11 +59,11 @@ void AlertEvaluator::send_firing(Firing& firing) {
     save_notified();
 }
 
-// Applies silences that have begun or ended, and channels that were configured after a built-in alert fired.
+// Applies silences that have begun or ended, and channels that were added after an alert fired.
 void AlertEvaluator::review_firing() {
     const auto silences = active_silences();
     for (auto& [name, firing] : m_firing) {
-        const auto notify_via = m_gauges.contains(name) ? firing.notify_via : configured_channels();
+        const auto notify_via = m_gauges.contains(name) ? m_gauges.at(name).rule.notify_via : configured_channels();
         if (notify_via == firing.notify_via && firing.silenced == (rules::last_silence(silences, name) != nullptr)) continue;
         firing.notify_via = notify_via;
         send_firing(firing);
