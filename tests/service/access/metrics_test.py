@@ -76,9 +76,9 @@ def leave_in_doubt(daemon, number, node, amount, currency):
     daemon.ctl(f"submit --from FROM-{number} --to TO-{number} --currency {currency} --amount {amount}")
 
 
-def drop_decisions(ctl):
+def drop_decisions(daemon):
     for node in "AB":
-        ctl(f"fault add drop COMMIT from T to {node} always")
+        daemon.ctl(f"fault add drop COMMIT from T to {node} always")
 
 
 def the_values_match_and_unknown_is_not_zero(daemon):
@@ -94,7 +94,7 @@ def the_values_match_and_unknown_is_not_zero(daemon):
     equal((read()[AGE], holds(read())["B EUR"]), ("NaN", "NaN"))
     daemon.ctl("node restart B")
 
-    drop_decisions(daemon.ctl)
+    drop_decisions(daemon)
     earliest = time.time()
     leave_in_doubt(daemon, 0, "A", "0.10", "EUR")
     latest = time.time()
@@ -163,7 +163,7 @@ def prometheus_scrapes_across_a_restart(daemon):
         euros = 'sum(indoubt_money_on_hold_minor_units{currency="EUR"})'
         eventually(lambda: equal(query(euros), ["0"]))
         daemon.restart(metrics=target)
-        drop_decisions(daemon.ctl)
+        drop_decisions(daemon)
         leave_in_doubt(daemon, 0, "A", "999999999.21", "EUR")
         eventually(lambda: equal(query(euros), ["99999999921"]))
         daemon.ctl("node crash B")
@@ -183,7 +183,8 @@ def every_gateway_accepts_the_token_and_measures_its_host(cluster):
         ready = json.loads(gateway.launch("--metrics", "127.0.0.1:0").wait_for_line("{"))
         readers[gateway] = lambda ready=ready: samples(ready, token)
         cluster.wait_until_healthy()
-    drop_decisions(lambda command: cluster.retry(*command.split()))
+    for coordinator in "T", "T2", "T3":
+        cluster.retry(*f"fault add drop COMMIT from {coordinator} to A always".split())
     earliest = time.time()
     transfer = Transfer("held", {("A", "A-000001"): -123, ("B", "B-000001"): 123})
     eventually(lambda: equal(transfer.submit(cluster.primary().client).outcome, "commit"))

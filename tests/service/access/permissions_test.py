@@ -145,7 +145,7 @@ def work_that_pays_and_changes_accounts_needs_both(daemon):
 
 def resolving_keeps_approvals_and_reviews(daemon):
     def stuck():
-        return len(daemon.client.call("ListTransactions", filter="is:in-doubt").transactions)
+        return len(daemon.client.call("ListTransactions", filter="is:blocked").transactions)
 
     for user in "resolve", "submit", "approve":
         daemon.add_user(user)
