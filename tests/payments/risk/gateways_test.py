@@ -44,8 +44,7 @@ def main():
         (cluster.directory / "rules").write_text("rule all 50 amount>0\n")
         ctl("risk", "load", "rules", "--reason", "a test")
         assert ctl("submit", "--from", "A-000001", "--to", "B-000001", "--amount", "1", "--key", "mistake")["held"]
-        ctl("user", "add", "reviewer", "--permissions", "approve", "--token-file", "reviewer.token")
-        ctl("--token-file", "reviewer.token", "review", "reject", "mistake", "--reason", "not ordered")
+        ctl("--as", "reviewer", "review", "reject", "mistake", "--reason", "not ordered")
         ctl("tx", "mark", "mistake", "good")
         eventually(lambda: equal(ctl("risk", "try")["all"]["good"], 1))
 
