@@ -80,7 +80,7 @@ ChannelsPane::ChannelsPane(const feed::Context& context, QWidget* parent) : QWid
     addFormat(lines);
     addLine(lines, rules::ChannelKind::mail, {});
     m_smtp = addMailField(lines, QStringLiteral("channels.smtp"), tr("SMTP server"));
-    m_smtp->setPlaceholderText(QStringLiteral("smtp://localhost"));
+    m_smtp->setPlaceholderText(QStringLiteral("smtp://mail.example.org"));
     m_smtp->setToolTip(tr("Enter smtp[s]://[USER:PASSWORD@]HOST[:PORT], or leave this empty to use sendmail."));
     m_sender = addMailField(lines, QStringLiteral("channels.sender"), tr("Sender address"));
     m_sender->setPlaceholderText(QStringLiteral("indoubt@example.org"));
