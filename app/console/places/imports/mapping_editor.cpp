@@ -196,6 +196,7 @@ void MappingEditor::showColumns(const QStringList& fields) {
     layout->setContentsMargins({});
     layout->setHorizontalSpacing(16);
     layout->setVerticalSpacing(4);
+    layout->setColumnMinimumWidth(0, headerLine().value_or(0) != 0 ? 200 : 60);  // Long values must not squeeze the names.
     const auto addText = [&](const QString& text, int row, int column) {
         layout->addWidget(new widgets::ElidedLabel(text, theme::TextRole::Body, row == 0 ? widgets::Ink::Muted : widgets::Ink::Text, list),
                           row, column);
