@@ -99,9 +99,9 @@ void RulesPage::makeTable() {
     m_rows = new widgets::CellsModel({{"rule", tr("Rule"), 170, Qt::AlignLeft},
                                       {"rings", tr("Firing"), 130, Qt::AlignLeft},
                                       {"now", tr("Current value"), -1, Qt::AlignLeft},
-                                      {"when", tr("Condition"), 270, Qt::AlignLeft},
-                                      {"severity", tr("Severity"), 90, Qt::AlignLeft},
-                                      {"of", tr("Payments"), 140, Qt::AlignLeft},
+                                      {"when", tr("Condition"), 240, Qt::AlignLeft},
+                                      {"severity", tr("Severity"), 80, Qt::AlignLeft},
+                                      {"of", tr("Payments"), 110, Qt::AlignLeft},
                                       {"ways", tr("Notify by"), 130, Qt::AlignLeft}},
                                      this);
     m_table = new widgets::DataTable("rulesTable", tr("Rules"), m_rows, this);
