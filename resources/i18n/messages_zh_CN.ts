@@ -372,16 +372,12 @@
         <translation>desktop：没有可用的通知服务（%1）</translation>
     </message>
     <message>
-        <source>mail: sendmail not found; install a mail transfer agent, such as the package msmtp-mta</source>
-        <translation>mail：找不到 sendmail；请安装邮件传输代理，例如 msmtp-mta 软件包</translation>
+        <source>mail: %1 failed with exit code %2</source>
+        <translation>mail：%1 执行失败，退出码 %2</translation>
     </message>
     <message>
-        <source>mail: %1</source>
-        <translation>mail：%1</translation>
-    </message>
-    <message>
-        <source>mail: cannot start %1</source>
-        <translation>mail：无法启动 %1</translation>
+        <source>mail: %1 was terminated by a signal</source>
+        <translation>mail：%1 被信号终止</translation>
     </message>
     <message>
         <source>mail: the cluster is stopping</source>
@@ -392,16 +388,24 @@
         <translation>mail：%1 在 %2 秒后超时</translation>
     </message>
     <message>
-        <source>mail: %1 failed with exit code %2</source>
-        <translation>mail：%1 执行失败，退出码 %2</translation>
+        <source>mail: sendmail not found; set an SMTP server with `indoubtctl channel set --smtp`, or install a mail transfer agent</source>
+        <translation>邮件：未找到 sendmail；请用 `indoubtctl channel set --smtp` 设置 SMTP 服务器，或安装邮件传输代理</translation>
     </message>
     <message>
-        <source>mail: %1 was terminated by a signal</source>
-        <translation>mail：%1 被信号终止</translation>
+        <source>mail: %1</source>
+        <translation>mail：%1</translation>
+    </message>
+    <message>
+        <source>mail: cannot start %1</source>
+        <translation>mail：无法启动 %1</translation>
     </message>
     <message>
         <source>mail: %1 did not read the complete message</source>
         <translation>mail：%1 未读取完整的邮件</translation>
+    </message>
+    <message>
+        <source>%1. The cluster runs with NoNewPrivileges, which blocks the sendmail of Postfix and Exim; use `indoubtctl channel set --smtp smtp://localhost`</source>
+        <translation>%1。集群在 NoNewPrivileges 限制下运行，Postfix 和 Exim 的 sendmail 因此无法工作；请使用 `indoubtctl channel set --smtp smtp://localhost`</translation>
     </message>
     <message>
         <source>webhook: no URL is configured; set one with `indoubtctl channel set --webhook`</source>
@@ -428,6 +432,10 @@
         <translation>Webhook 已接收通知</translation>
     </message>
     <message>
+        <source>the SMTP server accepted the message; check the mailbox to confirm delivery</source>
+        <translation>SMTP 服务器已接受邮件；请查看邮箱确认是否送达</translation>
+    </message>
+    <message>
         <source>sendmail accepted the message; check the mailbox to confirm delivery</source>
         <translation>sendmail 已接收邮件；请查看邮箱确认是否送达</translation>
     </message>
@@ -440,8 +448,16 @@
         <translation>“%1”的通知未送达。%2</translation>
     </message>
     <message>
-        <source>webhook: cannot initialise the HTTP library</source>
-        <translation>webhook：无法初始化 HTTP 库</translation>
+        <source>mail: %1 accepted the message, but possibly not for every recipient: %2</source>
+        <translation>邮件：%1 已接受邮件，但可能未接受全部收件人：%2</translation>
+    </message>
+    <message>
+        <source>mail: %1 does not offer STARTTLS, and a password is sent only over TLS</source>
+        <translation>邮件：%1 不支持 STARTTLS，而密码只通过 TLS 发送</translation>
+    </message>
+    <message>
+        <source>mail: cannot send through %1: %2</source>
+        <translation>邮件：无法通过 %1 发送：%2</translation>
     </message>
     <message>
         <source>webhook: the cluster is stopping</source>
@@ -454,6 +470,10 @@
     <message>
         <source>webhook: the server returned HTTP status %1</source>
         <translation>webhook：服务器返回 HTTP 状态码 %1</translation>
+    </message>
+    <message>
+        <source>webhook: the server returned HTTP status %1 and asked for a retry after %2 s</source>
+        <translation>Webhook：服务器返回 HTTP 状态 %1，并要求 %2 秒后重试</translation>
     </message>
     <message>
         <source>cannot read %1: %2</source>
@@ -472,12 +492,24 @@
         <translation>告警规则已达 %1 条上限；请先移除一条</translation>
     </message>
     <message>
+        <source>a node has been down for %1 s</source>
+        <translation>节点已宕机 %1 秒</translation>
+    </message>
+    <message>
+        <source>a node has been unreachable for %1 s</source>
+        <translation>节点已不可达 %1 秒</translation>
+    </message>
+    <message>
+        <source>a forced outcome contradicts the decision</source>
+        <translation>强制结果与决定不一致</translation>
+    </message>
+    <message>
         <source>notify: %1</source>
         <translation>notify：%1</translation>
     </message>
     <message>
-        <source>changes: "%1" is not one of webhook, mail and off</source>
-        <translation>changes：“%1”不是 webhook、mail 或 off</translation>
+        <source>changes: "%1" is not one of webhook, webhook_format, mail, mail_from, smtp and off</source>
+        <translation>changes：“%1”不是 webhook、webhook_format、mail、mail_from、smtp 或 off</translation>
     </message>
     <message>
         <source>no payments finished within %1</source>
@@ -520,12 +552,28 @@
         <translation>有支付超过 %1 仍未结束</translation>
     </message>
     <message>
+        <source>no heuristic damage remains at node %1</source>
+        <translation>节点 %1 已没有启发式不一致</translation>
+    </message>
+    <message>
+        <source>node %1 is no longer down</source>
+        <translation>节点 %1 已不再宕机</translation>
+    </message>
+    <message>
+        <source>node %1 is reachable again</source>
+        <translation>节点 %1 已恢复可达</translation>
+    </message>
+    <message>
         <source>when: "%1" %2</source>
         <translation>when：“%1”%2</translation>
     </message>
     <message>
         <source>unknown notification channel "%1"; use window, desktop, webhook or mail</source>
         <translation>未知的通知渠道“%1”；可用值为 window、desktop、webhook 和 mail</translation>
+    </message>
+    <message>
+        <source>unknown severity "%1"; use info, warning or critical</source>
+        <translation>未知的级别“%1”；请使用 info、warning 或 critical</translation>
     </message>
     <message>
         <source>is not a valid condition; examples: refused&gt;20%, took&gt;2s, age&gt;10m, amount&gt;100000 EUR, count&gt;1000</source>
@@ -584,6 +632,10 @@
         <translation>within：必须在 10 秒到 24 小时之间，当前为 %1 秒</translation>
     </message>
     <message>
+        <source>webhook format: "%1" is not one of json, slack and alertmanager</source>
+        <translation>Webhook 格式：“%1”不是 json、slack 或 alertmanager</translation>
+    </message>
+    <message>
         <source>webhook: the URL must start with http:// or https:// and contain no spaces</source>
         <translation>webhook：URL 必须以 http:// 或 https:// 开头，且不含空格</translation>
     </message>
@@ -594,6 +646,26 @@
     <message>
         <source>mail: at most 20 recipients are allowed; use a mailing list for more</source>
         <translation>mail：最多 20 个收件人；如需更多，请使用邮件列表</translation>
+    </message>
+    <message>
+        <source>sender: "%1" is not a valid address; example: indoubt@example.org</source>
+        <translation>发件人：“%1”不是有效地址；示例：indoubt@example.org</translation>
+    </message>
+    <message>
+        <source>smtp: the URL must be one line of text of at most %1 bytes</source>
+        <translation>SMTP：URL 必须是不超过 %1 字节的单行文本</translation>
+    </message>
+    <message>
+        <source>smtp: the URL must start with smtp:// or smtps://; example: smtp://mail.example.org:587</source>
+        <translation>SMTP：URL 必须以 smtp:// 或 smtps:// 开头；示例：smtp://mail.example.org:587</translation>
+    </message>
+    <message>
+        <source>smtp: write the login as USER:PASSWORD@ before the host</source>
+        <translation>SMTP：请在主机前以“用户:密码@”的形式填写登录信息</translation>
+    </message>
+    <message>
+        <source>smtp: the URL must end with a host and an optional port from 1 to 65535</source>
+        <translation>SMTP：URL 必须以主机和可选的端口（1 到 65535）结尾</translation>
     </message>
     <message>
         <source>High abort rate</source>
@@ -978,6 +1050,10 @@
     <message>
         <source>account %1 has a balance of %2; specify an account to transfer it to</source>
         <translation>账户 %1 尚有余额 %2；请指定转入账户</translation>
+    </message>
+    <message>
+        <source>permission denied: transferring the remaining balance requires the submit permission; the account is unchanged</source>
+        <translation>权限不足：转出剩余余额需要发起权限；账户未作更改</translation>
     </message>
     <message>
         <source>the remaining balance could not be transferred to %1: %2; the account stays in the closing state and accepts no other payments</source>
@@ -1716,6 +1792,14 @@
         <translation>支付数</translation>
     </message>
     <message>
+        <source>%1 (shadow)</source>
+        <translation>%1（影子模式）</translation>
+    </message>
+    <message>
+        <source>%1 (history unavailable)</source>
+        <translation>%1（历史记录不可用）</translation>
+    </message>
+    <message>
         <source>Amount</source>
         <translation>金额</translation>
     </message>
@@ -1766,6 +1850,14 @@
     <message>
         <source>Payments: %1 committed, %2 aborted, %3 in progress.</source>
         <translation>支付：已提交 %1 笔，已中止 %2 笔，进行中 %3 笔。</translation>
+    </message>
+    <message>
+        <source>In addition, risk control rejected %1 and holds %2 for review.</source>
+        <translation>另有 %1 笔被风控拒绝，%2 笔待审核。</translation>
+    </message>
+    <message>
+        <source>Open statement differences: %1.</source>
+        <translation>未处理的对账差异：%1 项。</translation>
     </message>
     <message>
         <source>The day is not over.</source>
@@ -1840,8 +1932,8 @@
         <translation>未审核，已取消</translation>
     </message>
     <message>
-        <source>accepted, then marked as fraud</source>
-        <translation>通过后被标记为欺诈</translation>
+        <source>passed, then marked as fraud</source>
+        <translation>通过或放行后被标记为欺诈</translation>
     </message>
     <message>
         <source>shadow rules would hold</source>
@@ -1974,6 +2066,38 @@
     <message>
         <source>%1 is short of %2.</source>
         <translation>%1 缺少 %2。</translation>
+    </message>
+    <message>
+        <source>Statement differences open now</source>
+        <translation>当前未处理的对账差异</translation>
+    </message>
+    <message>
+        <source>Open for</source>
+        <translation>未处理时长</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>差异数</translation>
+    </message>
+    <message>
+        <source>less than a day</source>
+        <translation>不足 1 天</translation>
+    </message>
+    <message>
+        <source>1 to 7 days</source>
+        <translation>1 至 7 天</translation>
+    </message>
+    <message>
+        <source>more than 7 days</source>
+        <translation>超过 7 天</translation>
+    </message>
+    <message>
+        <source>Differences may be missing: %1.</source>
+        <translation>差异可能不完整：%1。</translation>
+    </message>
+    <message>
+        <source>No difference is open.</source>
+        <translation>没有未处理的差异。</translation>
     </message>
     <message>
         <source>Risk control</source>
@@ -5884,10 +6008,6 @@
         <translation>启发式不一致</translation>
     </message>
     <message>
-        <source>a forced outcome contradicts the decision</source>
-        <translation>强制结果与决定不一致</translation>
-    </message>
-    <message>
         <source>forget</source>
         <translation>清除</translation>
     </message>
@@ -7304,12 +7424,24 @@
         <translation>该文件是借贷通知（camt.054），不是对账单（camt.053）</translation>
     </message>
     <message>
+        <source>the message in the file is empty: it has no statement (Stmt)</source>
+        <translation>文件中的报文为空：没有对账单（Stmt）</translation>
+    </message>
+    <message>
         <source>the file has no camt.053 statement (Stmt); it contains &lt;%1&gt;</source>
         <translation>文件中没有 camt.053 对账单（Stmt）；其内容为 &lt;%1&gt;</translation>
     </message>
     <message>
-        <source>the file has only some pages of the statement; all pages must be in one file</source>
-        <translation>文件只包含对账单的部分页；所有页必须在同一个文件中</translation>
+        <source>page %1 of the statement is missing; pass the files of all pages together</source>
+        <translation>缺少对账单的第 %1 页；请同时提供所有页的文件</translation>
+    </message>
+    <message>
+        <source>the statement names no account (Acct/Id)</source>
+        <translation>对账单未指明账户（Acct/Id）</translation>
+    </message>
+    <message>
+        <source>statement %1 appears twice</source>
+        <translation>对账单 %1 出现了两次</translation>
     </message>
     <message>
         <source>statement %1 opens with %2, but the one before it closes with %3; a statement is missing or repeated</source>
@@ -7320,12 +7452,8 @@
         <translation>对账单有 %1 条记录；上限为 %2</translation>
     </message>
     <message>
-        <source>the statement names no account (Acct/Id)</source>
-        <translation>对账单未指明账户（Acct/Id）</translation>
-    </message>
-    <message>
-        <source>the file has statements only for %1</source>
-        <translation>文件中只有 %1 的对账单</translation>
+        <source>there are statements only for %1</source>
+        <translation>只有 %1 的对账单</translation>
     </message>
     <message>
         <source>an amount has more than the 18 digits that camt.053 allows; use CSV instead</source>
@@ -7368,6 +7496,42 @@
         <translation>%1，且未能识别出其他编码；请将文件另存为 UTF-8</translation>
     </message>
     <message>
+        <source>unknown field "%1"; the fields are %2</source>
+        <translation>未知字段“%1”；可用字段：%2</translation>
+    </message>
+    <message>
+        <source>"%1" is neither a column name nor a position from 1 to %2; put a numeric name in double quotes</source>
+        <translation>“%1”既不是列名，也不是 1 到 %2 之间的列号；纯数字的列名请加双引号</translation>
+    </message>
+    <message>
+        <source>%1 cannot be "%2" (allowed: %3)</source>
+        <translation>%1 不能为“%2”（允许的值：%3）</translation>
+    </message>
+    <message>
+        <source>unknown setting "%1"; the settings are units, header-line, sheet, currency, dates and decimal, and columns follow a line [columns]</source>
+        <translation>未知设置“%1”；可用设置为 units、header-line、sheet、currency、dates 和 decimal，各列应写在 [columns] 行之后</translation>
+    </message>
+    <message>
+        <source>the mapping is not valid UTF-8</source>
+        <translation>映射不是有效的 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>expected COLUMN=FIELD, found "%1"</source>
+        <translation>应为 COLUMN=FIELD，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>expected NAME = VALUE, found "%1"</source>
+        <translation>应为 NAME = VALUE，实际为“%1”</translation>
+    </message>
+    <message>
+        <source>%1 is set twice</source>
+        <translation>%1 被设置了两次</translation>
+    </message>
+    <message>
+        <source>a mapping needs the line "units = major" or "units = minor"</source>
+        <translation>映射必须包含“units = major”或“units = minor”这一行</translation>
+    </message>
+    <message>
         <source>the file has no payments below its header</source>
         <translation>文件的表头下没有支付</translation>
     </message>
@@ -7390,6 +7554,10 @@
     <message>
         <source>a file can contain at most %1 payments; split it</source>
         <translation>单个文件最多包含 %1 笔支付；请拆分文件</translation>
+    </message>
+    <message>
+        <source>the number of fields is %1, but line %2 has %3</source>
+        <translation>字段数为 %1，但第 %2 行有 %3 个字段</translation>
     </message>
     <message>
         <source>has %1 field, the header has %2</source>
@@ -7434,6 +7602,14 @@
     <message>
         <source>column "%1" contains "%2", but only credit transfers can be imported; if this is one, change the value to "transfer"</source>
         <translation>“%1”列的值为“%2”，但只能导入贷记转账；若确为转账，请将该值改为“transfer”</translation>
+    </message>
+    <message>
+        <source>amounts are read as minor units: %1 is %2</source>
+        <translation>金额按最小单位读取：%1 即 %2</translation>
+    </message>
+    <message>
+        <source>no amount has decimals; they are read as major units, not minor units: %1 is %2</source>
+        <translation>所有金额均无小数；按主单位而非最小单位读取：%1 即 %2</translation>
     </message>
     <message>
         <source>ignored column: %1</source>
@@ -7556,12 +7732,20 @@
         <translation>表头至少须包含收款账号和金额（creditor_account、amount 等）</translation>
     </message>
     <message>
+        <source>otherwise, map the columns with --map</source>
+        <translation>否则请用 --map 映射各列</translation>
+    </message>
+    <message>
         <source>no header line found; %1</source>
         <translation>未找到表头行；%1</translation>
     </message>
     <message>
         <source>unknown column %1; %2</source>
         <translation>未知的列 %1；%2</translation>
+    </message>
+    <message>
+        <source>%1 (the line has: %2)</source>
+        <translation>%1（该行内容：%2）</translation>
     </message>
     <message>
         <source>the column %1 is missing: %2</source>
@@ -7576,6 +7760,54 @@
         <translation>标题 %1</translation>
     </message>
     <message>
+        <source>"%1" looks like a payment, but would be skipped as a header or title; correct the header line of the mapping, or delete this line</source>
+        <translation>“%1”看起来是一笔支付，却会被当作表头或标题跳过；请更正映射的表头行，或删除此行</translation>
+    </message>
+    <message>
+        <source>line %1 is read as the header: "%2"</source>
+        <translation>第 %1 行按表头读取：“%2”</translation>
+    </message>
+    <message>
+        <source>the file has no table of at most %1 columns</source>
+        <translation>文件中没有列数不超过 %1 的表格</translation>
+    </message>
+    <message>
+        <source>cannot be the header, because it is empty or missing</source>
+        <translation>该行为空或不存在，不能作为表头</translation>
+    </message>
+    <message>
+        <source>no column is mapped to %1 (%2)</source>
+        <translation>没有列映射到 %1（%2）</translation>
+    </message>
+    <message>
+        <source>the file has no header; line %1 is read as a payment</source>
+        <translation>文件没有表头；第 %1 行按支付读取</translation>
+    </message>
+    <message>
+        <source>the mapping names the column "%1", which the file does not have</source>
+        <translation>文件中没有映射所指定的列“%1”</translation>
+    </message>
+    <message>
+        <source>several columns are named "%1"; map them by position</source>
+        <translation>有多列名为“%1”；请按列号映射</translation>
+    </message>
+    <message>
+        <source>the mapping names column %1, but the last column is %2</source>
+        <translation>映射指定了第 %1 列，但最后一列是第 %2 列</translation>
+    </message>
+    <message>
+        <source>column %1 is mapped twice</source>
+        <translation>第 %1 列被映射了两次</translation>
+    </message>
+    <message>
+        <source>several columns are mapped to %1</source>
+        <translation>有多列映射到 %1</translation>
+    </message>
+    <message>
+        <source>cannot tell whether "%1" is a payment; specify the line of the header with --header-line, or --header-line 0 if there is none</source>
+        <translation>无法判断“%1”是否为支付；请用 --header-line 指定表头所在行，没有表头则用 --header-line 0</translation>
+    </message>
+    <message>
         <source>unexpected text after a closing quote</source>
         <translation>结束引号后有多余文本</translation>
     </message>
@@ -7586,6 +7818,10 @@
     <message>
         <source>unterminated quoted field</source>
         <translation>带引号的字段缺少结束引号</translation>
+    </message>
+    <message>
+        <source>%1 has decimals, but amounts in minor units must be whole numbers</source>
+        <translation>%1 带有小数，但以最小单位表示的金额必须是整数</translation>
     </message>
     <message>
         <source>debtor account %1 taken from line %2</source>
@@ -7608,8 +7844,16 @@
         <translation>“%1”的币种为 %2，而列 %3 指定的是 %4</translation>
     </message>
     <message>
+        <source>no currency specified; map a column to currency, or specify it with --currency</source>
+        <translation>未指定币种；请将一列映射到 currency，或用 --currency 指定</translation>
+    </message>
+    <message>
         <source>no currency specified; add it to the header, as in "Amount (EUR)", or add a "currency" column</source>
         <translation>未指定币种；请写入表头（如“Amount (EUR)”），或添加“currency”列</translation>
+    </message>
+    <message>
+        <source>is in %1, but the mapping specifies %2</source>
+        <translation>币种为 %1，但映射指定的是 %2</translation>
     </message>
     <message>
         <source>the amount is zero</source>
@@ -7748,10 +7992,6 @@
         <translation>EqvtAmt 需要货币兑换，不受支持；请使用 InstdAmt</translation>
     </message>
     <message>
-        <source>a workbook (xlsx, ods, numbers) or another zip file</source>
-        <translation>工作簿（xlsx、ods、numbers）或其他 zip 文件</translation>
-    </message>
-    <message>
         <source>an Excel workbook (xls)</source>
         <translation>Excel 工作簿（xls）</translation>
     </message>
@@ -7768,8 +8008,64 @@
         <translation>%1：文件指定的付款账户是 %2，而非 %3；请去掉 --from 或更正文件</translation>
     </message>
     <message>
-        <source>the file is %1, not text; export it as CSV and import the CSV file</source>
-        <translation>该文件是%1，不是文本；请导出为 CSV 后再导入</translation>
+        <source>the workbook is encrypted; save a copy without a password</source>
+        <translation>工作簿已加密；请另存一份不带密码的副本</translation>
+    </message>
+    <message>
+        <source>the file is %1; save the payments as an Excel workbook (.xlsx) or as CSV</source>
+        <translation>该文件是%1；请将付款另存为 Excel 工作簿（.xlsx）或 CSV</translation>
+    </message>
+    <message>
+        <source>a column mapping applies only to CSV files and workbooks, but this file is XML</source>
+        <translation>列映射仅适用于 CSV 文件和工作簿，而此文件是 XML</translation>
+    </message>
+    <message>
+        <source>cell %1: %2</source>
+        <translation>单元格 %1：%2</translation>
+    </message>
+    <message>
+        <source>contains the error %1; correct its formula</source>
+        <translation>包含错误 %1；请更正其公式</translation>
+    </message>
+    <message>
+        <source>the file does not contain the result of this formula; recalculate the workbook in a spreadsheet program and save it</source>
+        <translation>文件中没有此公式的结果；请在电子表格程序中重新计算工作簿并保存</translation>
+    </message>
+    <message>
+        <source>the column "%1" is used although it is hidden</source>
+        <translation>列“%1”已隐藏，但仍被使用</translation>
+    </message>
+    <message>
+        <source>the number %1 may have been rounded, because spreadsheets keep only 15 digits; format the cell as text and enter it again</source>
+        <translation>电子表格只保留 15 位数字，因此数字 %1 可能已被舍入；请将单元格设为文本格式并重新输入</translation>
+    </message>
+    <message>
+        <source>"%1" is formatted as a date or time; correct the format and the value</source>
+        <translation>“%1”是日期或时间格式；请更正格式和值</translation>
+    </message>
+    <message>
+        <source>%1 is shown as a percentage or in thousands; correct the format and the value</source>
+        <translation>%1 以百分比或千为单位显示；请更正格式和值</translation>
+    </message>
+    <message>
+        <source>is merged with the amount above it; unmerge the cells</source>
+        <translation>与上方的金额合并；请取消合并单元格</translation>
+    </message>
+    <message>
+        <source>cell %1 was not checked, because the file does not contain the result of its formula</source>
+        <translation>未核对单元格 %1，因为文件中没有其公式的结果</translation>
+    </message>
+    <message>
+        <source>the format of the cell shows "%1", which does not identify a single currency; use a plain number format and a currency column</source>
+        <translation>单元格格式显示“%1”，无法据此确定唯一的币种；请使用普通数字格式和币种列</translation>
+    </message>
+    <message>
+        <source>the row is hidden or filtered out; show it to import this payment</source>
+        <translation>该行已隐藏或被筛选掉；要导入这笔付款，请显示该行</translation>
+    </message>
+    <message>
+        <source>cell %1 is struck through; remove that format to import this payment</source>
+        <translation>单元格 %1 带有删除线；要导入这笔付款，请清除该格式</translation>
     </message>
     <message>
         <source>contains a control character</source>
@@ -7778,6 +8074,42 @@
     <message>
         <source>has %1 characters, at most %2 are allowed</source>
         <translation>有 %1 个字符，最多允许 %2 个</translation>
+    </message>
+    <message>
+        <source>sheet "%1": %2</source>
+        <translation>工作表“%1”：%2</translation>
+    </message>
+    <message>
+        <source>%1; choose one with --sheet: %2</source>
+        <translation>%1；请用 --sheet 选择一个：%2</translation>
+    </message>
+    <message>
+        <source>the sheet "%1" is empty</source>
+        <translation>工作表“%1”为空</translation>
+    </message>
+    <message>
+        <source>the workbook is empty</source>
+        <translation>工作簿为空</translation>
+    </message>
+    <message>
+        <source>all sheets are empty or hidden</source>
+        <translation>所有工作表均为空或已隐藏</translation>
+    </message>
+    <message>
+        <source>the workbook has no sheet "%1"</source>
+        <translation>工作簿中没有工作表“%1”</translation>
+    </message>
+    <message>
+        <source>no sheet has a known header</source>
+        <translation>所有工作表均无可识别的表头</translation>
+    </message>
+    <message>
+        <source>several sheets may contain payments</source>
+        <translation>多个工作表可能包含付款</translation>
+    </message>
+    <message>
+        <source>read the sheet "%1"; not imported: %2</source>
+        <translation>已读取工作表“%1”；未导入：%2</translation>
     </message>
     <message>
         <source>%1. The encoding is probably %2, in which the file contains the word "%3". Save it as UTF-8, or declare that encoding in the first line</source>
@@ -8124,6 +8456,90 @@
         <translation>监管要求</translation>
     </message>
     <message>
+        <source>%1 is not well-formed XML in UTF-8</source>
+        <translation>%1 不是格式正确的 UTF-8 XML</translation>
+    </message>
+    <message>
+        <source>%1 has a DOCTYPE or several root elements</source>
+        <translation>%1 含有 DOCTYPE 或多个根元素</translation>
+    </message>
+    <message>
+        <source>the workbook is damaged: %1</source>
+        <translation>工作簿已损坏：%1</translation>
+    </message>
+    <message>
+        <source>its zip directory is missing or invalid, as after an incomplete download</source>
+        <translation>其 zip 目录缺失或无效，可能是下载不完整</translation>
+    </message>
+    <message>
+        <source>it contains %1 twice</source>
+        <translation>其中 %1 出现了两次</translation>
+    </message>
+    <message>
+        <source>the part %1 is missing</source>
+        <translation>缺少部件 %1</translation>
+    </message>
+    <message>
+        <source>the workbook unpacks to more than %1 MiB; split it</source>
+        <translation>工作簿解压后超过 %1 MiB；请拆分</translation>
+    </message>
+    <message>
+        <source>%1 unpacks to more than its declared size</source>
+        <translation>%1 解压后超过其声明的大小</translation>
+    </message>
+    <message>
+        <source>%1 has more than %2 MiB in one row or in formatting; copy the values to a new workbook</source>
+        <translation>%1 的单行数据或格式信息超过 %2 MiB；请将值复制到新工作簿</translation>
+    </message>
+    <message>
+        <source>the cells of the workbook hold more than %1 MiB; split it</source>
+        <translation>工作簿的单元格内容超过 %1 MiB；请拆分</translation>
+    </message>
+    <message>
+        <source>the row after row %1 is out of order</source>
+        <translation>第 %1 行之后的行顺序有误</translation>
+    </message>
+    <message>
+        <source>cell %1 is invalid</source>
+        <translation>单元格 %1 无效</translation>
+    </message>
+    <message>
+        <source>cell %1 is beyond the limit of %2 columns</source>
+        <translation>单元格 %1 超出了 %2 列的上限</translation>
+    </message>
+    <message>
+        <source>an OpenDocument file (.ods)</source>
+        <translation>OpenDocument 文件（.ods）</translation>
+    </message>
+    <message>
+        <source>an Apple Numbers document</source>
+        <translation>Apple Numbers 文档</translation>
+    </message>
+    <message>
+        <source>a binary Excel workbook (.xlsb)</source>
+        <translation>Excel 二进制工作簿（.xlsb）</translation>
+    </message>
+    <message>
+        <source>a Word document</source>
+        <translation>Word 文档</translation>
+    </message>
+    <message>
+        <source>the file is a zip archive, not a workbook; unpack it first</source>
+        <translation>该文件是 zip 压缩包，不是工作簿；请先解压</translation>
+    </message>
+    <message>
+        <source>its list of sheets is invalid</source>
+        <translation>其工作表列表无效</translation>
+    </message>
+    <message>
+        <source>the workbook has more than %1 sheets</source>
+        <translation>工作簿的工作表超过 %1 个</translation>
+    </message>
+    <message>
+        <source>its cell formats are invalid</source>
+        <translation>其单元格格式无效</translation>
+    </message>
+    <message>
         <source>kill the host of node %1</source>
         <translation>终止节点 %1 所在的主机</translation>
     </message>
@@ -8140,6 +8556,14 @@
         <translation>权限不足：%2 没有“%1”权限；请联系 %3 或集群所有者</translation>
     </message>
     <message>
+        <source>%1. For a loan, the submit and accounts permissions together are also sufficient</source>
+        <translation>%1。对于贷款，同时拥有发起和账户权限也可以</translation>
+    </message>
+    <message>
+        <source>%1. The narrower %2 permission is also sufficient</source>
+        <translation>%1。拥有范围更小的%2权限也可以</translation>
+    </message>
+    <message>
         <source>clear faults</source>
         <translation>移除故障</translation>
     </message>
@@ -8154,6 +8578,14 @@
     <message>
         <source>set rule</source>
         <translation>设置告警规则</translation>
+    </message>
+    <message>
+        <source>change silence</source>
+        <translation>更改静默</translation>
+    </message>
+    <message>
+        <source>acknowledge alert</source>
+        <translation>确认告警</translation>
     </message>
     <message>
         <source>test alerts</source>
@@ -8218,6 +8650,14 @@
     <message>
         <source>act</source>
         <translation>操作</translation>
+    </message>
+    <message>
+        <source>resolve</source>
+        <translation>处置</translation>
+    </message>
+    <message>
+        <source>accounts</source>
+        <translation>账户</translation>
     </message>
     <message>
         <source>administer</source>
@@ -9072,12 +9512,20 @@
         <translation>设置告警规则“%1”：%2，%3 秒内，支付：%4，通知渠道：%5</translation>
     </message>
     <message>
+        <source>%1, severity: %2</source>
+        <translation>%1，级别：%2</translation>
+    </message>
+    <message>
         <source>set where alerts go: %1</source>
         <translation>设置通知渠道：%1</translation>
     </message>
     <message>
         <source>%1. No alert rule can fire until %2 is repaired or removed</source>
         <translation>%1。在修复或移除 %2 之前，告警规则不会触发</translation>
+    </message>
+    <message>
+        <source>%1 would be too large; remove some rules or silences first</source>
+        <translation>%1 将超出大小上限；请先移除部分规则或静默</translation>
     </message>
     <message>
         <source>the test has finished</source>
@@ -9112,6 +9560,10 @@
         <translation>name：“%1”是内置告警；请换一个名称</translation>
     </message>
     <message>
+        <source>"%1" is built in and cannot be removed; use `indoubtctl silence add` to suppress it</source>
+        <translation>“%1”是内置规则，无法移除；可用 `indoubtctl silence add` 将其静默</translation>
+    </message>
+    <message>
         <source>alert rule "%1" does not exist; `indoubtctl alert-rule list` shows all rules</source>
         <translation>告警规则“%1”不存在；`indoubtctl alert-rule list` 可列出所有规则</translation>
     </message>
@@ -9130,6 +9582,34 @@
     <message>
         <source>no node is up to notify the consoles</source>
         <translation>没有运行中的节点可以通知控制台</translation>
+    </message>
+    <message>
+        <source>cannot silence "%1": the cluster has no node %2</source>
+        <translation>无法静默“%1”：集群中没有节点 %2</translation>
+    </message>
+    <message>
+        <source>a silence must last between 1 second and %1 days</source>
+        <translation>静默时长必须在 1 秒到 %1 天之间</translation>
+    </message>
+    <message>
+        <source>a silence requires a reason</source>
+        <translation>静默需要填写理由</translation>
+    </message>
+    <message>
+        <source>the limit of %1 silences is reached; remove one first</source>
+        <translation>已达到 %1 条静默的上限；请先移除一条</translation>
+    </message>
+    <message>
+        <source>silence alert "%1" for %2</source>
+        <translation>将告警“%1”静默 %2</translation>
+    </message>
+    <message>
+        <source>there is no silence for "%1"; `indoubtctl silence list` shows all silences</source>
+        <translation>“%1”没有静默；`indoubtctl silence list` 可列出所有静默</translation>
+    </message>
+    <message>
+        <source>end the silence of alert "%1"</source>
+        <translation>结束告警“%1”的静默</translation>
     </message>
     <message>
         <source>payments that were rejected before they began are excluded, because only their count is stored: %1</source>
@@ -9462,6 +9942,14 @@
     <message>
         <source>label: must be fraud or good</source>
         <translation>label：必须为欺诈或正常</translation>
+    </message>
+    <message>
+        <source>rejected_key: cannot be combined with an XID</source>
+        <translation>rejected_key：不能与 XID 同时使用</translation>
+    </message>
+    <message>
+        <source>permission denied: changing the SMTP server of a cluster on several hosts requires the administer permission</source>
+        <translation>权限不足：更改多主机集群的 SMTP 服务器需要管理权限</translation>
     </message>
     <message>
         <source>permission denied: changing the webhook of a cluster on several hosts requires the administer permission</source>
@@ -9840,6 +10328,10 @@
         <translation>疑似与 %2 支付的 %1 重复（来自 %3）：%4</translation>
     </message>
     <message>
+        <source>the same row of the same file, imported with another column mapping</source>
+        <translation>同一文件的同一行，曾以另一种列映射导入</translation>
+    </message>
+    <message>
         <source>the coordinator has not confirmed that the request is stored</source>
         <translation>协调者尚未确认请求已保存</translation>
     </message>
@@ -9890,6 +10382,10 @@
     <message>
         <source>risk rules do not apply to this payment; instead of a follow-up, mark the original payment</source>
         <translation>风控规则不适用于这笔支付；如果它是后续支付，请标记原支付</translation>
+    </message>
+    <message>
+        <source>a payment that has not started can be marked only after a reviewer has rejected it</source>
+        <translation>尚未开始的支付只有在被审核人拒绝后才能标记</translation>
     </message>
     <message>
         <source>only the latest %1 payments are used, which go back to %2</source>
@@ -12540,10 +13036,6 @@
         <translation>时间需要指定字段：%1</translation>
     </message>
     <message>
-        <source>unknown field "%1"; the fields are %2</source>
-        <translation>未知字段“%1”；可用字段：%2</translation>
-    </message>
-    <message>
         <source>unknown field "%1"; did you mean %2? The fields are %3</source>
         <translation>未知字段“%1”；是否想输入 %2？可用字段：%3</translation>
     </message>
@@ -14430,6 +14922,38 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>mail: sendmail not found; install a mail transfer agent, such as the package msmtp-mta</source>
+        <translation type="vanished">mail：找不到 sendmail；请安装邮件传输代理，例如 msmtp-mta 软件包</translation>
+    </message>
+    <message>
+        <source>webhook: cannot initialise the HTTP library</source>
+        <translation type="vanished">webhook：无法初始化 HTTP 库</translation>
+    </message>
+    <message>
+        <source>changes: "%1" is not one of webhook, mail and off</source>
+        <translation type="vanished">changes：“%1”不是 webhook、mail 或 off</translation>
+    </message>
+    <message>
+        <source>accepted, then marked as fraud</source>
+        <translation type="vanished">通过后被标记为欺诈</translation>
+    </message>
+    <message>
+        <source>the file has only some pages of the statement; all pages must be in one file</source>
+        <translation type="vanished">文件只包含对账单的部分页；所有页必须在同一个文件中</translation>
+    </message>
+    <message>
+        <source>the file has statements only for %1</source>
+        <translation type="vanished">文件中只有 %1 的对账单</translation>
+    </message>
+    <message>
+        <source>a workbook (xlsx, ods, numbers) or another zip file</source>
+        <translation type="vanished">工作簿（xlsx、ods、numbers）或其他 zip 文件</translation>
+    </message>
+    <message>
+        <source>the file is %1, not text; export it as CSV and import the CSV file</source>
+        <translation type="vanished">该文件是%1，不是文本；请导出为 CSV 后再导入</translation>
     </message>
     <message>
         <source>filter: the state of a scheduled payment is waiting, started, rejected, cancelled or expired</source>
