@@ -8044,8 +8044,8 @@
         <translation>“%1”是日期或时间格式；请更正格式和值</translation>
     </message>
     <message>
-        <source>%1 is shown as a percentage or in thousands; correct the format and the value</source>
-        <translation>%1 以百分比或千为单位显示；请更正格式和值</translation>
+        <source>%1 is shown as a percentage, in thousands or with a shifted decimal point; correct the format and the value</source>
+        <translation>%1 以百分比或千为单位显示，或显示时移动了小数点；请更正格式和值</translation>
     </message>
     <message>
         <source>is merged with the amount above it; unmerge the cells</source>

@@ -73,7 +73,7 @@ Text SheetCells::fault_of(const workbook::Cell& cell) const {
     if (cell.kind == CellKind::date)
         return msg("\"%1\" is formatted as a date or time; correct the format and the value", fitted(text, 40));
     if (number && cell.style->format.kind == workbook::NumberFormat::Kind::scaled)
-        return msg("%1 is shown as a percentage or in thousands; correct the format and the value", text);
+        return msg("%1 is shown as a percentage, in thousands or with a shifted decimal point; correct the format and the value", text);
     if (number && field != amount && text.find_first_of("-.") != text.npos) return msg("\"%1\" is not an account", text);
     return {};
 }

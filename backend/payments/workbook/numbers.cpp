@@ -22,6 +22,7 @@ NumberFormat built_in_format(unsigned id) {
 NumberFormat parse_format(std::string_view code) {
     NumberFormat format;
     std::string symbols;
+    std::size_t literal_start = 0, symbols_before_separator = 0;
     const auto take = [&code](std::size_t size) {
         const std::string_view taken = code.substr(0, size);
         code.remove_prefix(taken.size());
@@ -58,8 +59,10 @@ NumberFormat parse_format(std::string_view code) {
         } else if (next == "[") {
             if (const auto inside = until(']'); inside.starts_with('$')) format.pattern += inside.substr(0, inside.find('-')).substr(1);
         } else if (next.find_first_of("0#?.,%@EeYyMmDdHhSs") == 0) {
+            if (format.pattern.find_first_of(".,", literal_start) != std::string::npos) symbols_before_separator = symbols.size();
             symbols += next;
             if (next == "0") format.pattern += '\0';
+            literal_start = format.pattern.size();
         } else {
             format.pattern += next;
         }
@@ -70,6 +73,9 @@ NumberFormat parse_format(std::string_view code) {
     format.unit = format.pattern;
     std::erase_if(format.unit, [](char c) { return c == '\0' || std::string_view(" ()+-/.,'").find(c) != std::string_view::npos; });
     if (symbols.size() < 2 || symbols.find_first_not_of('0') != symbols.npos) format.pattern.clear();
+    // A literal separator imitates a decimal point: #"."00 shows 1250 as 12.50.
+    if (format.pattern.empty() && symbols_before_separator > 0 && symbols.size() - symbols_before_separator < 3)
+        return {NumberFormat::Kind::scaled};
     return format;
 }
 

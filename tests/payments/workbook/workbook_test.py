@@ -89,7 +89,7 @@ def dates(check):
 def amounts_and_accounts(check):
     check.same(ROWS, by_openpyxl(changed(C2="1.234,56 €", C4="2.400", B4=123456789012345, E3=4711)), by_openpyxl(changed(B3=12345678), {"B": "0" * 10}),
                patched(patched(by_openpyxl(ROWS), ">0.3<", ">0.30000000000000004<"), ">1234.56<", ">1.2345599999999999E3<"),
-               *(by_openpyxl(ROWS, {"C": code}) for code in ("0", "0.00E+00", "[Red]#,##0.00 [$€-407]", '_-* #,##0.00\\ "€"_-;-0', "0.00 EUR")))
+               *(by_openpyxl(ROWS, {"C": code}) for code in ("0", "0.00E+00", "[Red]#,##0.00 [$€-407]", '_-* #,##0.00\\ "€"_-;-0', "0.00 EUR", r"#\,##\,##0")))
     one = [HEADER[:3], ROWS[1][:3]]
     check.same(changed(one, C2="1234.56 USD"), *(by_openpyxl(one, {"C": code}) for code in ('"$"#,##0.00', "[$USD] 0.00", "0.00 USD")))
     equal(check.payments(by_openpyxl(changed(one, C2=1.234), {"C": "0.000 [$KWD]"}), "--decimal", "comma")[1][0][1:3], (1234, "KWD"))
@@ -98,7 +98,8 @@ def amounts_and_accounts(check):
                          ("B3.*15 digits", {"B3": 6222020200112230}), ("E3.*15 digits", {"E3": 2.1e26}), ("B3.*not an account", {"B3": 1234.567}),
                          ("C2.*as a date", {"C2": DAY}), ("B2.*as a date", {"B2": DAY}), ("TRUE.*not a valid amount", {"C2": True})]:
         check.rejects(cause, by_openpyxl(changed(**cells), {"C": "0.00"} if cause == "more decimals" else {}))
-    for cause, code in [("percentage", "0%"), ("thousands", "#,##0,"), ('shows "kr"', '0.00 "kr"'), ('shows "TEUR"', '0 "TEUR"')]:
+    for cause, code in [("percentage", "0%"), ("thousands", "#,##0,"), ('shows "kr"', '0.00 "kr"'), ('shows "TEUR"', '0 "TEUR"'),
+                        ("shifted decimal point", '#"."00'), ("shifted decimal point", r"#\,##")]:
         check.rejects(cause, by_openpyxl(ROWS, {"C": code}))
 
 
