@@ -9612,6 +9612,10 @@
         <translation>结束告警“%1”的静默</translation>
     </message>
     <message>
+        <source>the rule "%1" has one alert per node; `indoubtctl alerts` shows their names</source>
+        <translation>规则“%1”按节点分别告警；`indoubtctl alerts` 可显示各告警的名称</translation>
+    </message>
+    <message>
         <source>payments that were rejected before they began are excluded, because only their count is stored: %1</source>
         <translation>未计入开始前即被拒绝的支付，因为只保存了笔数：%1</translation>
     </message>

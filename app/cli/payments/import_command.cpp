@@ -88,7 +88,14 @@ std::vector<Remedy> remedies_of(const workload::Question& question) {
 void tell_remedies(const Context& context, const workload::Question& question) {
     const auto remedies = remedies_of(question);
     std::string command;
-    for (const std::string& word : context.words) command += as_shell_word(word) + " ";
+    const bool replaces_sheet = question.about == workload::Question::About::sheet;  // --sheet may be given only once
+    for (std::size_t i = 0; i < context.words.size(); ++i) {
+        const std::string& word = context.words[i];
+        if (replaces_sheet && word == "--sheet")
+            ++i;
+        else if (!replaces_sheet || !word.starts_with("--sheet="))
+            command += as_shell_word(word) + " ";
+    }
     context.message(remedies.size() > 1 ? "Choose one of these commands:" : "Use this command:");
     for (const Remedy& remedy : remedies) context.message(fmt::format("  {}{}   # {}", command, remedy.words, remedy.reading));
 }

@@ -271,7 +271,10 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
         const bool refused = reply.error().code == base::ErrorCode::invalid_argument;
         result.outcome = refused ? OrderOutcome::rejected : OrderOutcome::unknown;
         result.code = refused ? "FF01" : "";
-        result.reason = refused ? reply.error().message : msg("no response (%1); importing the file again is safe", reply.error().message);
+        // After a denial the outcome stays unknown, because an earlier import may have paid the row.
+        const bool responded = refused || reply.error().code == base::ErrorCode::permission_denied;
+        result.reason =
+            responded ? reply.error().message : msg("no response (%1); importing the file again is safe", reply.error().message);
         return result;
     }
     result.xid = reply->xid;

@@ -80,6 +80,8 @@ Result<rules::Acknowledgement> AlertEvaluator::acknowledge(const std::string& al
     const auto causes = view.causes(now);
     const auto cause = std::ranges::find_if(
         causes, [&](const view::Cause& one) { return alert == one.id() || alert == one.place() || alert == rules::alert_name(one); });
+    if (const auto name = rules::built_in_name(alert); cause == causes.end() && name.rule != nullptr && name.node.empty())
+        return base::not_found(msg("the rule \"%1\" has one alert per node; `indoubtctl alerts` shows their names", alert));
     if (cause == causes.end()) return base::not_found(msg("the alert \"%1\" is not firing", alert));
     rules::Acknowledgement acknowledgement{cause->place(), std::max(now, cause->since_hlc), by.actor, by.reason.english()};
     if (cause->rule == events::schedule_alert_rule) {

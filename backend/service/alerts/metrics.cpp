@@ -151,7 +151,7 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     for (const auto& row : rows) page.value(label("node", row.node.name()), row.syncs);
     page.metric("indoubt_alert", "gauge", "1 for each alert rule that is firing.");
     for (const auto& name : alerts) page.value(label("rule", name), 1U);
-    page.gauge("indoubt_alerts", "Number of alert rules that are firing.", alerts.size());
+    page.gauge("indoubt_alerts", "Number of alert rules that are firing, except the built-in node and damage rules.", alerts.size());
     if (const auto list = lag ? lag->latest() : std::nullopt; list && list->ok()) add_subscription_metrics(page, **list);
     return page.take() + host.own_metrics();
 }

@@ -213,6 +213,7 @@ void MappingEditor::showColumns(const QStringList& fields) {
         box->setObjectName(QStringLiteral("mapping.field.%1").arg(position));
         box->setAccessibleName(tr("Field of column %1").arg(position));
         box->setCurrentIndex(std::max(0, box->findData(field)));
+        connect(box, &QComboBox::activated, this, [this] { showProblem(QString()); });
         m_fields << box;
         addText(QString::number(position) + QStringLiteral("  ") + cellText(names[i]), position, 0);
         layout->addWidget(box, position, 1);
