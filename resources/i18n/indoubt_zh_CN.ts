@@ -11334,8 +11334,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>打开支付文件</translation>
     </message>
     <message>
-        <source>Payment files, pain.001, CSV and Excel (*.xml *.xlsx *.csv *.txt *.tsv)</source>
-        <translation>支付文件，pain.001、CSV 和 Excel (*.xml *.xlsx *.csv *.txt *.tsv)</translation>
+        <source>Payment files, pain.001, CSV and Excel (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv)</source>
+        <translation>支付文件，pain.001、CSV 和 Excel (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv)</translation>
     </message>
     <message>
         <source>All files (*)</source>

@@ -1508,6 +1508,10 @@
         <translation>%1 秒无响应；可以安全地重新导入该文件</translation>
     </message>
     <message>
+        <source>the import was stopped, and nothing was paid: %1</source>
+        <translation>导入已停止，未支付任何款项：%1</translation>
+    </message>
+    <message>
         <source>no participant for an account without BIC; the mapping has default=refuse</source>
         <translation>没有 BIC 的账户没有对应的参与者；映射中为 default=refuse</translation>
     </message>
@@ -8548,6 +8552,10 @@
         <translation>节点 %2：%1</translation>
     </message>
     <message>
+        <source>%1 or %2</source>
+        <translation>%1 或 %2</translation>
+    </message>
+    <message>
         <source>permission denied: %2 does not have the %1 permission; ask the cluster owner</source>
         <translation>权限不足：%2 没有“%1”权限；请联系集群所有者</translation>
     </message>
@@ -8556,12 +8564,8 @@
         <translation>权限不足：%2 没有“%1”权限；请联系 %3 或集群所有者</translation>
     </message>
     <message>
-        <source>%1. For a loan, the submit and accounts permissions together are also sufficient</source>
-        <translation>%1。对于贷款，同时拥有发起和账户权限也可以</translation>
-    </message>
-    <message>
-        <source>%1. The narrower %2 permission is also sufficient</source>
-        <translation>%1。拥有范围更小的%2权限也可以</translation>
+        <source>%1. A loan requires both submit and accounts, or act</source>
+        <translation>%1。贷款需要同时拥有发起和账户权限，或拥有操作权限</translation>
     </message>
     <message>
         <source>clear faults</source>
@@ -8662,10 +8666,6 @@
     <message>
         <source>administer</source>
         <translation>管理</translation>
-    </message>
-    <message>
-        <source>%1 or %2</source>
-        <translation>%1 或 %2</translation>
     </message>
     <message>
         <source>look</source>

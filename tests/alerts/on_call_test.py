@@ -45,6 +45,13 @@ def alert(daemon, name):
     return eventually(lambda: [row for row in daemon.json("alerts", codes=(0, 1))["alerts"] if row["name"] == name])[0]
 
 
+def expect_metric(daemon, rule, firing):
+    lines = daemon.metrics().splitlines()
+    rules = [line for line in lines if line.startswith("indoubt_alert{")]
+    equal(rules.count(f'indoubt_alert{{rule="{rule}"}} 1'), int(firing))
+    assert f"indoubt_alerts {len(rules)}" in lines, lines
+
+
 def silence(daemon, name, duration="1h"):
     return daemon.json("silence", "add", name, "--for", duration, "--reason", "planned work")
 
@@ -65,6 +72,7 @@ def damage_is_notified_while_the_coordinator_is_down(daemon, receiver):
     eventually(lambda: matches("contradicts the decision +1 +120.00 EUR", daemon.ctl("alerts", codes=(1,))))
     fired = receiver.expect("damage.A", "firing")
     equal([fired["severity"], fired["cause"], fired["node"]], ["critical", "damage", "A"])
+    expect_metric(daemon, "damage", True)
     matches("WRONG", daemon.ctl("tx", "list", "--filter", fired["filter"]))
     daemon.ctl("--as", "Ana", "alerts", "--acknowledge", "damage.A", "--reason", "calling the bank")
     wait_for_saved(daemon, "damage.A")
@@ -73,6 +81,7 @@ def damage_is_notified_while_the_coordinator_is_down(daemon, receiver):
     eventually(lambda: matches('Ana .*acknowledge alert "damage.A".*calling the bank', daemon.ctl("audit")))
     eventually(lambda: daemon.ctl("tx", "compensate", "WRONG", "--reason", "T had committed"))
     equal(receiver.expect("damage.A", "firing", "resolved")["since_ns"], fired["since_ns"])
+    expect_metric(daemon, "damage", False)
 
 
 def a_silence_survives_a_crash_and_its_end_notifies(daemon, receiver):
@@ -83,6 +92,7 @@ def a_silence_survives_a_crash_and_its_end_notifies(daemon, receiver):
         daemon.ctl("node", "crash", node)
     receiver.expect("node-down.C", "firing")  # A failed first, so its notification would have come before this one.
     equal([receiver.of("node-down.A"), alert(daemon, "node-down.A")["silence"]], [[], added])
+    expect_metric(daemon, "node-down", True)
     shortened = silence(daemon, "node-down.A", "1s")
     assert receiver.expect("node-down.A", "firing")["received_ns"] >= shortened["until"]
     equal(daemon.json("silence", "list")["silences"], [])
@@ -199,7 +209,7 @@ def main():
                 case(cluster, receiver)
             continue
         with tempfile.TemporaryDirectory(prefix="indoubt-") as directory:
-            daemon = Daemon(arguments.bin, Path(directory))
+            daemon = Daemon(arguments.bin, Path(directory), "--prepare-timeout-ms", 60_000)
             try:
                 daemon.ctl("channel", "set", "--webhook", receiver.url)
                 case(daemon, receiver)

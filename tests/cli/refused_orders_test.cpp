@@ -52,7 +52,7 @@ class RefusedOrdersTest : public QObject {
         const auto row = [](const char* name, const QStringList& words, const char* who, const char* action, const char* payment,
                             const char* why) { QTest::newRow(name) << words << who << action << payment << why; };
         row("missing right", {"tx", "note", "PAID-1", "hello", "--token-file", "chen"}, "Chen Li", "note", "PAID-1",
-            "does not have the act permission");
+            "does not have the resolve or act permission");
         row("a key that was used", {"tx", "note", "PAID-1", "something else", "--key", "note-1"}, "ana", "note", "PAID-1",
             "idempotency_key");
         row("decided already", {"tx", "abort", "PAID-1", "--as", "Ben"}, "Ben", "abort", "PAID-1", "committed");

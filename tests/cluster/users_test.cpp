@@ -131,8 +131,9 @@ class UsersTest : public QObject {
         QVERIFY(chen->show(paid->xid).ok());
         const auto noted = chen->order(UsersCluster::order(paid->xid, Action::note));
         QVERIFY(!noted && noted.error().code == ErrorCode::permission_denied);
-        QVERIFY2(noted.error().message.find("Chen Li does not have the act permission; ask Ana Ruiz, Ben Roth") != std::string::npos,
-                 noted.error().message.c_str());
+        QVERIFY2(
+            noted.error().message.find("Chen Li does not have the resolve or act permission; ask Ana Ruiz, Ben Roth") != std::string::npos,
+            noted.error().message.c_str());
         QVERIFY(chen->submit(tests::story_payment("NO"), std::nullopt, client::Wait::decided).error().code == ErrorCode::permission_denied);
         QTRY_COMPARE(fixture.refused(paid->xid), std::vector<std::string>{"Chen Li: note"});
 

@@ -39,7 +39,7 @@ void FileImport::chooseFile() {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFiles);
     widgets::widenColumns(*dialog);
-    dialog->setNameFilters({tr("Payment files, pain.001, CSV and Excel (*.xml *.xlsx *.csv *.txt *.tsv)"), tr("All files (*)")});
+    dialog->setNameFilters({tr("Payment files, pain.001, CSV and Excel (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv)"), tr("All files (*)")});
     const QString folder = QSettings().value(key).toString();
     dialog->setDirectory(!folder.isEmpty() && QDir(folder).exists() ? folder
                                                                     : QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation));

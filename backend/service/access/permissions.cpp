@@ -67,16 +67,14 @@ Result<> authorise(const Users& users, const Caller& caller, const Attempt& atte
     const unsigned right = right_for(attempt);
     if (has(caller.person, right) && (!attempt.loan || has(caller.person, Right::accounts))) return base::Ok{};
     const std::string& name = caller.person.name;
-    const unsigned narrow = right & (Right::resolve | Right::submit | Right::accounts);
-    const Text rights = words_of(narrow == 0 ? right : (right & ~narrow) | Right::act);
+    const unsigned missing = has(caller.person, right) ? unsigned{Right::accounts} : right;
+    const unsigned narrow = missing & (Right::resolve | Right::submit | Right::accounts);
+    const Text rights = narrow == 0 ? words_of(missing) : msg("%1 or %2", words_of(narrow), words_of((missing & ~narrow) | Right::act));
     const Text others = users.who_may(attempt.loan ? unsigned{Right::act} : right);
     Text why = others.empty()
                    ? msg("permission denied: %2 does not have the %1 permission; ask the cluster owner", rights, name)
                    : msg("permission denied: %2 does not have the %1 permission; ask %3 or the cluster owner", rights, name, others);
-    if (attempt.loan)
-        why = msg("%1. For a loan, the submit and accounts permissions together are also sufficient", why);
-    else if (narrow != 0)
-        why = msg("%1. The narrower %2 permission is also sufficient", why, words_of(narrow));
+    if (attempt.loan) why = msg("%1. A loan requires both submit and accounts, or act", why);
     return base::Error{base::ErrorCode::permission_denied, std::move(why)};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/alerts/metrics.h"
 
+#include <set>
 #include <string_view>
 
 #include "events/notes.h"
@@ -108,9 +109,19 @@ void add_subscription_metrics(Page& page, const std::vector<outbox::Subscription
     for (const auto& one : list) page.value(label("subscription", one.name) + "," + label("state", outbox::state_name(one.state)), 1U);
 }
 
+// These alerts are not logged, so the view does not list them.
+std::set<std::string> firing_built_in_rules(AlertEvaluator* evaluator) {
+    std::set<std::string> names;
+    if (!evaluator) return names;
+    if (const auto list = evaluator->list())
+        for (const auto& one : list->built_in)
+            if (one.since_ns != 0) names.insert(one.rule.name);
+    return names;
+}
+
 }  // namespace
 
-std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonitor* lag) {
+std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonitor* lag, AlertEvaluator* evaluator) {
     Hub& hub = host.hub();
     hub.catch_up();
     const std::int64_t now = hub.watermark();
@@ -118,12 +129,12 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     OpenPaymentFigures open;
     view::Counters counters;
     std::vector<view::NodeRow> rows;
-    std::vector<std::string> alerts;
+    std::set<std::string> alerts = firing_built_in_rules(evaluator);
     hub.with_view([&](const view::View& view) {
         counters = view.counters(now);
         open = measure_open_payments(view, nodes, now);
         rows = view.nodes();
-        for (const auto& row : view.alerts()) alerts.push_back(events::alert_of(*row.record->order)->rule);
+        for (const auto& row : view.alerts()) alerts.insert(events::alert_of(*row.record->order)->rule);
     });
     Page page;
     tell_payments(page, totals);
@@ -151,7 +162,7 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     for (const auto& row : rows) page.value(label("node", row.node.name()), row.syncs);
     page.metric("indoubt_alert", "gauge", "1 for each alert rule that is firing.");
     for (const auto& name : alerts) page.value(label("rule", name), 1U);
-    page.gauge("indoubt_alerts", "Number of alert rules that are firing, except the built-in node and damage rules.", alerts.size());
+    page.gauge("indoubt_alerts", "Number of alert rules that are firing.", alerts.size());
     if (const auto list = lag ? lag->latest() : std::nullopt; list && list->ok()) add_subscription_metrics(page, **list);
     return page.take() + host.own_metrics();
 }

@@ -7,6 +7,6 @@
 
 namespace indoubt::operators {
 
-std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonitor* lag = nullptr);
+std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonitor* lag = nullptr, AlertEvaluator* evaluator = nullptr);
 
 }  // namespace indoubt::operators

@@ -89,7 +89,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
 
     Result<std::string> serve_metrics(const std::string& listen) {
         const auto accepts = [this](std::string_view token) { return security::same_token(token, m_token) || m_users.with_token(token).has_value(); };
-        auto server = channels::MetricsServer::start(listen, accepts, [this] { return metrics_text(m_host, m_rules ? m_rules->totals() : rules::Totals(), m_lag ? &*m_lag : nullptr); });
+        auto server = channels::MetricsServer::start(listen, accepts, [this] { return metrics_text(m_host, m_rules ? m_rules->totals() : rules::Totals(), m_lag ? &*m_lag : nullptr, m_rules ? &*m_rules : nullptr); });
         if (!server) return server.error();
         m_metrics = std::move(server).value();
         return m_metrics->address();

@@ -131,7 +131,12 @@ def work_that_pays_and_changes_accounts_needs_both(daemon):
     for command in loan, close:
         for user in "submit", "accounts":
             denied(daemon, command, user)
-    matches("narrower accounts permission", denied(daemon, opening_import, "submit"))
+    matches("the accounts or act permission", denied(daemon, opening_import, "submit"))
+    matches("the accounts or act permission.*both submit and accounts", denied(daemon, loan, "submit"))
+    for command in "import known.csv", opening_import:
+        output = denied(daemon, command, "accounts")
+        matches("import was stopped, and nothing was paid.*the submit or act permission", output)
+        assert "not decided" not in output, output
     equal(accounts(daemon), before)
     for command in loan, close, opening_import:
         daemon.ctl(command, both)

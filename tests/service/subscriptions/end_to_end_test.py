@@ -56,13 +56,14 @@ class Reader:
 
 
 class Daemon:
-    def __init__(self, programs, directory):
-        self.programs, self.directory = programs, directory
+    def __init__(self, programs, directory, *arguments):
+        self.programs, self.directory, self.arguments = programs, directory, arguments
         self.options = {"cwd": directory, "env": {"PATH": PATH, "HOME": str(directory), "XDG_RUNTIME_DIR": str(directory), "INDOUBT_ACTOR": "Mara"}}
         self.start()
 
     def start(self, data="data"):
-        self.process = Process([self.programs / "indoubtd", "--data", data, "--json", "--metrics", "127.0.0.1:0"], self.directory / "log", **self.options)
+        self.process = Process([self.programs / "indoubtd", "--data", data, "--json", "--metrics", "127.0.0.1:0", *self.arguments],
+                               self.directory / "log", **self.options)
         self.ready = json.loads(self.process.wait_for_line("{"))
         self.client = self.connect(self.ready["token_file"])
 
