@@ -1508,10 +1508,6 @@
         <translation>%1 秒无响应；可以安全地重新导入该文件</translation>
     </message>
     <message>
-        <source>the import was stopped, and nothing was paid: %1</source>
-        <translation>导入已停止，未支付任何款项：%1</translation>
-    </message>
-    <message>
         <source>no participant for an account without BIC; the mapping has default=refuse</source>
         <translation>没有 BIC 的账户没有对应的参与者；映射中为 default=refuse</translation>
     </message>
@@ -14926,6 +14922,10 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>the import was stopped, and nothing was paid: %1</source>
+        <translation type="vanished">导入已停止，未支付任何款项：%1</translation>
     </message>
     <message>
         <source>mail: sendmail not found; install a mail transfer agent, such as the package msmtp-mta</source>

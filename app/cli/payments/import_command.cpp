@@ -269,10 +269,7 @@ void import(Context& context, const ImportWords& words) {
     auto report = workload::import_payments(*client, *file, *mapping, how);
     progress.clear();
     context.ended_by = ended_by();
-    if (!context.take(report)) {
-        if (report.error().code == base::ErrorCode::permission_denied) context.fail_expectation();
-        return;
-    }
+    if (!context.take(report)) return;
     finish(context, words, *file, *report, *report_file);
 }
 

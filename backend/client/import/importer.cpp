@@ -259,14 +259,6 @@ class Import {
     std::shared_ptr<Answers> m_answers = std::make_shared<Answers>();
 };
 
-// An empty batch makes the service explain the denial and record it in the audit log.
-base::Result<> check_import_permission(client::OperatorClient& client) {
-    if (const auto users = client.people(); !users || view::allows(users->you, &view::Person::submit)) return base::Ok{};
-    const auto reply = client.enqueue({}, {});
-    if (reply || reply.error().code != base::ErrorCode::permission_denied) return base::Ok{};
-    return base::Error{reply.error().code, msg("the import was stopped, and nothing was paid: %1", reply.error().message)};
-}
-
 }  // namespace
 
 std::string_view word(OrderOutcome outcome) {
@@ -351,7 +343,6 @@ base::Result<Mapping> mapping_of(client::OperatorClient& client) {
 
 base::Result<ImportReport> import_payments(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping,
                                            const ImportOptions& options) {
-    if (auto allowed = check_import_permission(client); !allowed) return allowed.error();
     if (options.stage) options.stage(ImportStage::accounts, file.orders.size());
     auto plan = plan_of(client, file, mapping, options);
     if (!plan) return plan.error();

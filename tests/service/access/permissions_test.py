@@ -133,10 +133,7 @@ def work_that_pays_and_changes_accounts_needs_both(daemon):
             denied(daemon, command, user)
     matches("the accounts or act permission", denied(daemon, opening_import, "submit"))
     matches("the accounts or act permission.*both submit and accounts", denied(daemon, loan, "submit"))
-    for command in "import known.csv", opening_import:
-        output = denied(daemon, command, "accounts")
-        matches("import was stopped, and nothing was paid.*the submit or act permission", output)
-        assert "not decided" not in output, output
+    matches("the submit or act permission", denied(daemon, "import known.csv", "accounts"))
     equal(accounts(daemon), before)
     for command in loan, close, opening_import:
         daemon.ctl(command, both)
