@@ -268,6 +268,7 @@ void Hub::fold(const events::Event& event) {
     const bool away = view::turned_away(event) != 0;
     if ((away || only_delivered_once(event)) && m_node_events.size() < node_events_max) m_node_events.push_back(event);
     if (away && m_rejections.size() < node_events_max) m_rejections.push_back(event);
+    m_scheduled_seen.store(m_view.scheduled_version() != 0, std::memory_order_release);
     m_other_names.store(m_view.has_other_account_names(), std::memory_order_release);
 }
 

@@ -70,6 +70,7 @@ class Hub {
     // then, for what would end them may be on its way.
     std::int64_t watermark() const { return m_edge_done; }
     bool has_other_account_names() const { return m_other_names; }  // as the view says, without waiting for a fold
+    bool has_seen_scheduled_payments() const { return m_scheduled_seen; }  // likewise
     // Reads the view as of the last fold. `read` must be quick and must not call the hub.
     template <class Read>
     auto with_view(Read&& read) const {
@@ -164,7 +165,7 @@ class Hub {
 
     mutable std::mutex m_view_mutex;
     view::View m_view;
-    std::atomic<bool> m_other_names{false};
+    std::atomic<bool> m_other_names{false}, m_scheduled_seen{false};
     std::vector<events::Event> m_node_events;           // m_view_mutex; taken by one reader, else its beginning stays
     std::vector<events::Event> m_rejections;           // m_view_mutex
     std::vector<events::Event> m_lost_records;          // m_view_mutex

@@ -52,6 +52,7 @@ events::PaymentPtr take_payment(PaymentRequest& request) { return std::make_shar
 
 // Step 2 for a payment that is not from a file. Returns the answer if a scheduled payment with its key was withdrawn.
 std::optional<Progress> withdrawn_before(Host& host, const events::Payment& payment) {
+    if (!host.hub().has_seen_scheduled_payments()) return std::nullopt;
     const auto row = host.hub().with_view([&](const view::View& view) { return view.scheduled(payment.idempotency_key); });
     if (!row || row->end() != events::ParkedEnd::withdrawn) return std::nullopt;
     // The key of a held payment stays taken even without a date, so that a reviewer does not release a replacement unseen.
