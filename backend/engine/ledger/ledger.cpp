@@ -26,6 +26,10 @@ bool takes_lock(const Leg& leg) { return debits(leg) || credits(leg) || checks(l
 
 bool names_bank(const std::string& name, const Account& account) { return !account.bank.empty() && name.ends_with("@" + account.bank); }
 
+AccountLine line_of(const std::string& name, const Account& account) {
+    return account.line(names_bank(name, account) ? name.substr(0, name.size() - account.bank.size() - 1) : name);
+}
+
 // Of an account without a bank in its name: payments have named this bank for it, perhaps among others.
 bool may_be_at(const Account& account, const std::string& bank) { return (" " + account.bank + " ").find(" " + bank + " ") != std::string::npos; }
 
@@ -446,18 +450,21 @@ std::size_t Ledger::waiting(const std::string& account) const { return locks_of(
 std::optional<AccountLine> Ledger::line(const std::string& name) const {
     const Account* account = find(name);
     if (!account) return std::nullopt;
-    const std::string number = names_bank(name, *account) ? name.substr(0, name.size() - account->bank.size() - 1) : name;  // as account_name() joined them
-    return account->line(number);
+    return line_of(name, *account);
 }
 
 std::vector<AccountLine> Ledger::lines() const {
+    // The node handles no payments during a snapshot. Sorting copies of the names is much faster than sorting whole lines.
+    std::vector<std::pair<std::string, const Account*>> by_name;
+    by_name.reserve(m_accounts.size());
+    for (const auto& [name, account] : m_accounts) by_name.emplace_back(name, &account);
+    std::sort(by_name.begin(), by_name.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
     std::vector<AccountLine> lines;
-    lines.reserve(m_accounts.size());
-    for (const auto& [name, account] : m_accounts) {
-        lines.push_back(*line(name));
-        if (!names_bank(name, account)) lines.back().bank.clear();  // it would be another name
+    lines.reserve(by_name.size());
+    for (const auto& [name, account] : by_name) {
+        lines.push_back(line_of(name, *account));
+        if (!names_bank(name, *account)) lines.back().bank.clear();
     }
-    std::sort(lines.begin(), lines.end(), [](const AccountLine& a, const AccountLine& b) { return a.name() < b.name(); });
     return lines;
 }
 
