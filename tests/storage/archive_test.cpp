@@ -2,6 +2,7 @@
 // The indexes over a log: what is found through them, that they follow by themselves, and that they never hold what the log has not.
 #include <sqlite3.h>
 
+#include <QElapsedTimer>
 #include <QTemporaryDir>
 #include <algorithm>
 #include <set>
@@ -115,6 +116,17 @@ class ArchiveTest : public QObject {
         QVERIFY(again.log().stats().indexed_lsn <= archived);
         QVERIFY(again.log().catch_up(20000));
         QCOMPARE(lsns(again.log().payment(sample_record(1)->xid)->events), lsns_of(sample_record(1)->xid));
+    }
+
+    void a_short_pause_after_heavy_load_does_not_start_indexing() {
+        storage::LogOptions options;
+        options.settle_ms = 0;
+        WaitedLog log(path("pause.db"), options);
+        QElapsedTimer clock;
+        clock.start();
+        log.append_samples(archived);
+        QTRY_COMPARE_WITH_TIMEOUT(log.log().stats().indexed_lsn, archived, 20000);
+        QVERIFY(clock.elapsed() >= 3 * options.index_quiet_ms);
     }
 
     void under_steady_load_they_wait_until_they_are_far_behind() {

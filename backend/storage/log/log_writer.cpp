@@ -23,6 +23,11 @@ namespace indoubt::storage {
 
 namespace {
 
+// A large commit group indicates heavy load. A pause after it is usually a stall, such as another node's snapshot, and maintenance would
+// prolong that stall. The log therefore waits longer before it counts as quiet.
+constexpr std::size_t large_group_records = 8;
+constexpr int pause_factor_after_load = 4;
+
 base::Error records_lost(const Text& what, const std::string& path) { return base::data_loss(msg("%1; %2", what, put_back(path))); }
 
 // SQLite makes files as the umask says, and its write-ahead log with the rights of the database: so the database is made here
@@ -166,7 +171,8 @@ void SqliteLog::Writer::snapshot(std::uint64_t lsn, std::vector<events::RecordPt
 }
 
 LogActivity SqliteLog::Writer::activity() const {
-    const auto quiet_at = m_oldest_queued + std::chrono::milliseconds(m_options.index_quiet_ms);
+    const auto pause = std::chrono::milliseconds(m_options.index_quiet_ms);
+    const auto quiet_at = std::max(m_oldest_queued + pause, m_last_large_group + pause_factor_after_load * pause);
     return {m_stats.synced_lsn, m_queue.empty(), m_settled_at, quiet_at, m_index_wanted, m_late_wanted};
 }
 
@@ -206,6 +212,7 @@ void SqliteLog::Writer::run() {
             due = maintenance_due();
             group.clear();
             group.swap(m_queue);
+            if (group.size() >= large_group_records) m_last_large_group = Clock::now();
             m_forced_queued = false;
             // One under way is finished first: under a load that asks for the next too soon, none would ever be.
             if (snapshot_due() && !m_snapshots.writing() && m_new_snapshot->lsn <= m_stats.synced_lsn + group.size()) {

@@ -84,7 +84,7 @@ class SqliteLog::Writer {
     mutable std::mutex m_mutex;          // guards this block
     std::condition_variable m_wake, m_index_changed;
     std::vector<ports::AppendPtr> m_queue;
-    Clock::time_point m_oldest_queued;
+    Clock::time_point m_oldest_queued, m_last_large_group;
     bool m_forced_queued = false;
     std::optional<NewSnapshot> m_new_snapshot;
     std::vector<PaidJob> m_new_paid;
