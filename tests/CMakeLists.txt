@@ -245,7 +245,7 @@ if(INDOUBT_CONSOLE)
   # The console's tests are a fifth of what the compiler has to do. They share so many headers that larger batches save a sixth of that, and
   # -Og, where they only drive what is compiled elsewhere, another sixth.
   set_target_properties(test_console PROPERTIES UNITY_BUILD_BATCH_SIZE 18)
-  target_link_libraries(test_console PRIVATE indoubt_compile_soon)
+  target_link_libraries(test_console PRIVATE indoubt_compile_soon indoubt_allocator)  # The benchmarks need the allocator of the real console.
   # Events by hand, as the view's own tests write them; a webhook's other end; and the load of `bench commit`.
   target_sources(test_console PRIVATE view/script.cpp view/script_outcomes.cpp alerts/channels/alert_server.cpp ${PROJECT_SOURCE_DIR}/app/cli/lab/closed_loop.cpp)
   target_include_directories(test_console PRIVATE ${PROJECT_SOURCE_DIR}/app)

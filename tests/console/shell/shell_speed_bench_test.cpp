@@ -7,6 +7,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
+#include <QTestEventLoop>
 #include <future>
 
 #include "cli/lab/closed_loop.h"
@@ -68,14 +69,15 @@ class ShellSpeedBenchTest : public QObject {
                 console.context().navigator->open(QString::fromLatin1(place));
                 QCoreApplication::processEvents();
                 switchMs = std::max(switchMs, static_cast<double>(one.nsecsElapsed()) / 1e6);
-                QTest::qWait(600);
+                QTestEventLoop().enterLoopMSecs(600);  // QTest::qWait() sleeps for 10 ms at a time, which would count as busy.
             }
             QElapsedTimer one;
-            bool answered = false;
-            const auto once = connect(&console.feed(), &console::feed::Feed::advanced, this, [&](const console::feed::FeedDelta& delta) { answered = answered || delta.reset; });
+            QTestEventLoop answer;
+            const auto once = connect(&console.feed(), &console::feed::Feed::advanced, this, [&](const console::feed::FeedDelta& delta) { if (delta.reset) answer.exitLoop(); });
             one.start();
             console.feed().scrubTo(console.feed().totalEvents() / 2);
-            QVERIFY(QTest::qWaitFor([&] { return answered; }, 2000));
+            answer.enterLoop(2);
+            QVERIFY(!answer.timeout());
             scrubMs = std::max(scrubMs, static_cast<double>(one.nsecsElapsed()) / 1e6);
             disconnect(once);
             console.feed().setLive();
