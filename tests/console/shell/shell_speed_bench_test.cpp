@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=300 serial
 // The speed a person feels, on a quiet machine: the window's start, and how long the GUI thread is busy at a stretch while the window's
-// cluster carries the load of `bench commit` and somebody walks through every place, selects, filters and scrubs. Prints the figures of
-// console.md, beside what `bench commit` does here without a window.
+// cluster carries the load of `bench commit` and somebody walks through six places and scrubs. Prints the figures of
+// benchmarks.md, beside what `bench commit` does here without a window.
 #include <QElapsedTimer>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -94,7 +94,7 @@ class ShellSpeedBenchTest : public QObject {
               busy.cpuWorstMs);
         qInfo("place switch worst %.1f ms, scrub worst %.1f ms (wanted 50)", switchMs, scrubMs);
         QCOMPARE(carried.failed, std::uint64_t{0});
-        QVERIFY(carried.committed > 0 && shown > 0);
+        QVERIFY(carried.committed > 1000 && shown > 1000);
         QVERIFY(busy.knocks > 1000);
     }
 };
