@@ -33,7 +33,7 @@ struct LogOptions {
     bool synchronous_full = true;                       // false: only for the test that must see the loss
     std::shared_ptr<VfsShim> vfs;                       // null: its own
     // The indexes follow when nothing was appended for so long, or when so many records are not indexed yet: a burst of some ten thousand
-    // payments passes first. Whoever asks has them brought up at once. After heavy load, the pause must be four times as long.
+    // payments passes first. catch_up() updates them at once. After heavy load, the pause must be four times as long.
     std::int64_t index_quiet_ms = 250;
     std::uint64_t index_lag_records = 100'000;
     // What was behind at the start waits so long, until the cluster is up, unless somebody asks.
