@@ -463,7 +463,7 @@ std::vector<AccountLine> Ledger::lines() const {
     lines.reserve(by_name.size());
     for (const auto& [name, account] : by_name) {
         lines.push_back(line_of(name, *account));
-        if (!names_bank(name, *account)) lines.back().bank.clear();
+        if (!names_bank(name, *account)) lines.back().bank.clear();  // With the bank, the line would name another account.
     }
     return lines;
 }
