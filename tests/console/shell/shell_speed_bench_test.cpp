@@ -2,7 +2,7 @@
 // ctest: label=bench timeout=300 serial
 // The speed a person feels, on a quiet machine: the window's start, and how long the GUI thread is busy at a stretch while the window's
 // cluster carries the load of `bench commit` and somebody walks through six places and scrubs. Prints the figures of
-// benchmarks.md, beside what `bench commit` does here without a window.
+// resources/docs/reference/benchmarks.md, beside what `bench commit` does here without a window.
 #include <QElapsedTimer>
 #include <QJsonDocument>
 #include <QJsonObject>
