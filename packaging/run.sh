@@ -11,12 +11,12 @@ install_packages
 configure_release -DINDOUBT_TESTS=OFF -DINDOUBT_WERROR=OFF
 
 if [ -z "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
-  build_targets "indoubtd and indoubtctl" 18 indoubtd indoubtctl
+  build_targets "indoubtd and indoubtctl" 14 indoubtd indoubtctl
   step "No display (neither DISPLAY nor WAYLAND_DISPLAY is set): the first payment runs here, without the window"
   exec bash "$root/packaging/lib/first_payment.sh" "$build/bin"
 fi
 
-build_targets "the console" 24 indoubt
+build_targets "the console" 15 indoubt
 step "Console"
 note "indoubtd and indoubtctl are built in the background; the output is in $build.tools.log"
 nice cmake --build "$build" --parallel "$(nproc)" --target indoubtd indoubtctl >"$build.tools.log" 2>&1 &

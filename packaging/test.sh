@@ -16,7 +16,7 @@ install_packages
 install_test_servers
 install_node_example
 configure_release -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=ON
-build_targets "the programs and the tests" 60 all
+build_targets "the programs and the tests" 36 all
 
 # Most tests wait, for disks, clocks and processes: twice as many as there are cores keep these busy.
 at_once=$((2 * $(nproc)))
