@@ -8,6 +8,7 @@
 #include <QAbstractItemView>
 #include <QSettings>
 #include <QSignalSpy>
+#include <QTestEventLoop>
 #include <future>
 #include <random>
 
@@ -37,9 +38,10 @@ class ShellShiftBenchTest : public QObject {
         openWindow("directly after the daemon's start");
         const console::feed::PaymentsBegun begun(m_window->context());
         (void)QTest::qWaitFor([&] { return begun.count().has_value(); }, 60'000);
-        qInfo("%ld processors, %.0f GB of memory; %llu payments before it began; then %d a second for %d s", sysconf(_SC_NPROCESSORS_ONLN),
+        const auto earlier = begun.count();
+        qInfo("%ld processors, %.0f GB of memory; earlier payments: %s; then %d a second for %d s", sysconf(_SC_NPROCESSORS_ONLN),
               static_cast<double>(sysconf(_SC_PHYS_PAGES)) * static_cast<double>(sysconf(_SC_PAGESIZE)) / 1e9,
-              static_cast<unsigned long long>(begun.count().value_or(0)), rate(), seconds());
+              earlier ? std::to_string(*earlier).c_str() : "unknown", rate(), seconds());
     }
 
     void an_export_of_everything_stays_within_the_memory_limit() {
@@ -211,9 +213,9 @@ class ShellShiftBenchTest : public QObject {
                                                   QStringLiteral("4711")}[at % 4]) {
                 if (clock.elapsed() >= ms) break;
                 QTest::keyClick(field, letter.toLatin1());
-                QTest::qWait(120);
+                QTestEventLoop().enterLoopMSecs(120);  // QTest::qWait() sleeps, which would count as busy.
             }
-            QTest::qWait(std::max(0, static_cast<int>(std::min<qint64>(1500, ms - clock.elapsed()))));
+            QTestEventLoop().enterLoopMSecs(std::max(0, static_cast<int>(std::min<qint64>(1500, ms - clock.elapsed()))));
         }
         field->clear();
     }
