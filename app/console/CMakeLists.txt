@@ -4,7 +4,7 @@
 include(IndoubtConsole)
 include(IndoubtTranslations)
 indoubt_console_library(ui/theme)
-indoubt_console_library(ui/widgets ARROWS theme)
+indoubt_console_library(ui/widgets ARROWS theme BACKEND base)
 indoubt_console_library(ui/plots   ARROWS theme widgets PRIVATE_LIBRARIES QCustomPlotQt6::QCustomPlotQt6)
 
 indoubt_console_library(feed LAYERS session text stream queries filter invariants actions

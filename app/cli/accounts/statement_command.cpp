@@ -33,11 +33,11 @@ base::Result<statements::LedgerStatement> statement_of_day(client::OperatorClien
 }
 
 void export_statement(Context& context, client::OperatorClient& client, const StatementOptions& options) {
-    auto file = ReportFile::open(options.output == "-" ? "" : options.output, "--output");
+    const bool csv = options.format.empty() ? base::spelled(options.output).ends_with(".csv") : options.format == "csv";
+    auto file = ReportFile::open(options.output == "-" ? "" : options.output, "--output", csv ? OutputFormat::csv : OutputFormat::xml);
     if (!context.take(file)) return;
     const auto statement = statement_of_day(client, options);
     if (!context.take(statement)) return;
-    const bool csv = options.format.empty() ? base::spelled(options.output).ends_with(".csv") : options.format == "csv";
     const int version = options.format.empty() ? 8 : options.format.back() - '0';
     const auto content = csv ? camt::statement_csv(*statement) : camt::statement_xml(*statement, version, now_ns());
     if (!context.take(content) || (file->wanted() && !context.take(file->write(*content)))) return;

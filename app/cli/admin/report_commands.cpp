@@ -27,6 +27,7 @@ struct ReportOptions {
     bool html = false, csv = false;
 
     bool output_is(std::string_view extension) const { return view::lower(output).ends_with(extension); }
+    OutputFormat format() const { return html || output_is(".html") || output_is(".htm") ? OutputFormat::html : OutputFormat::text; }
 };
 
 Json report_json(const report::Report& report) {
@@ -65,15 +66,14 @@ report::Reader reader_of(const Context& context, client::OperatorClient& client)
     return {now_ns_of(client), view::local_zone, context.actor};
 }
 
-base::Result<ReportFile> open_report_file(const ReportOptions& options) {
+base::Result<ReportFile> open_report_file(const ReportOptions& options, OutputFormat format) {
     if (options.output_is(".pdf"))
         return base::invalid_argument("--output: PDF is not supported here; write HTML and print it, or save the PDF from the console");
-    return ReportFile::open(options.output, "--output");
+    return ReportFile::open(options.output, "--output", format);
 }
 
 std::string rendered_report(const report::Report& report, const ReportOptions& options) {
-    const bool html = options.html || options.output_is(".html") || options.output_is(".htm");
-    return html ? report::html(report) : report::plain_text(report);
+    return options.format() == OutputFormat::html ? report::html(report) : report::plain_text(report);
 }
 
 void save_report(Context& context, ReportFile& file, const std::string& text, const view::CompleteUntil* complete_until) {
@@ -89,7 +89,7 @@ void save_report(Context& context, ReportFile& file, const std::string& text, co
 
 template <class Make>
 void write_report(Context& context, const ReportOptions& options, Make&& make) {
-    auto file = open_report_file(options);
+    auto file = open_report_file(options, options.format());
     if (!context.take(file)) return;
     auto* client = context.client();
     if (!client) return;
@@ -101,14 +101,14 @@ void write_report(Context& context, const ReportOptions& options, Make&& make) {
 }
 
 void report_day(Context& context, const ReportOptions& options) {
-    auto file = open_report_file(options);
+    const bool csv = options.csv || (!options.html && options.output_is(".csv"));
+    auto file = open_report_file(options, csv ? OutputFormat::csv : options.format());
     if (!context.take(file)) return;
     auto* client = context.client();
     if (!client) return;
     auto day = report::read_day(*client, options.day, reader_of(context, *client));
     if (!context.take(day)) return;
     if (!options.list.empty()) return list_day_row(context, *client, *day, options.list);
-    const bool csv = options.csv || (!options.html && options.output_is(".csv"));
     const std::string text = csv ? report::day_csv(*day) : rendered_report(report::day_document(*day), options);
     if (file->wanted()) return save_report(context, *file, text, &day->complete_until);
     if (context.json) return context.print(day_json(*day));

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The user commands: users, their tokens and permissions, and the four-eyes approval threshold.
 #include <algorithm>
-#include <filesystem>
 
 #include "base/money.h"
 #include "cli/common/context.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
-#include "net/security/token.h"
+#include "cli/common/report_file.h"
 
 namespace indoubt::cli {
 
@@ -76,16 +75,6 @@ base::Result<view::Person> person_of(const PersonOptions& options) {
     return person;
 }
 
-// Before the token is made: it is shown only once.
-base::Result<> can_be_written(const std::filesystem::path& file) {
-    std::error_code code;
-    if (std::filesystem::exists(std::filesystem::symlink_status(file, code)))
-        return base::failed_precondition("the file " + file.string() + " already exists; choose another name");
-    const auto directory = file.has_parent_path() ? file.parent_path() : std::filesystem::path(".");
-    if (!std::filesystem::is_directory(directory, code)) return base::invalid_argument("no such directory: " + directory.string());
-    return base::Ok{};
-}
-
 // An earlier version of the daemon ignores the permissions that it does not know.
 base::Result<> check_granted(client::OperatorClient& client, const view::Person& wanted) {
     const auto has_narrow = [](const view::Person& user) { return user.resolve || user.submit || user.accounts; };
@@ -100,18 +89,17 @@ base::Result<> check_granted(client::OperatorClient& client, const view::Person&
 
 void change_person(Context& context, client::OperatorClient& client, const PersonOptions& options, PeopleChange what) {
     const bool makes_token = what == PeopleChange::add || what == PeopleChange::token;
-    if (makes_token)
-        if (auto can = can_be_written(options.token_file); !can) return context.fail(can.error());
+    if (makes_token && options.token_file.empty()) return context.fail(base::invalid_argument("--token-file: a file name is required"));
+    auto file = ReportFile::open(makes_token ? options.token_file : "", "--token-file", OutputFormat::token);
+    if (!context.take(file)) return;
     auto person = person_of(options);
     if (!context.take(person)) return;
     view::UserChange order{what, *person, {}, context.actor, options.reason, Context::new_key()};
     const auto token = client.change_users(order);
     if (!token) return context.fail(token.error());
-    if (makes_token)
-        if (auto written = security::write_token_file(options.token_file, *token); !written)
-            return context.fail(
-                {written.error().code,
-                 written.error().message + ". The token was not saved; create another with `indoubtctl user rotate-token`"});
+    if (auto written = file->write(*token + "\n"); !written)
+        return context.fail({written.error().code,
+                             written.error().message + ". The token was not saved; create another with `indoubtctl user rotate-token`"});
     if (!context.take(check_granted(client, *person))) return;
     if (context.json)
         return context.print({{"person", person_json(*person)}, {"token_file", makes_token ? Json(options.token_file) : Json()}});

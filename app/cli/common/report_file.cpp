@@ -1,50 +1,76 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/report_file.h"
 
-#include <cerrno>
-#include <cstring>
+#include <cstdio>
 #include <filesystem>
-#include <fstream>
 #include <utility>
+
+#include "base/spelling.h"
+#include "cli/common/say.h"
 
 namespace indoubt::cli {
 
-base::Result<ReportFile> ReportFile::open(const std::string& name, std::string option) {
+namespace {
+
+struct FormatNames {
+    std::string_view title, extensions;  // Each extension is followed by a space.
+};
+
+FormatNames names_of(OutputFormat format) {
+    switch (format) {
+        case OutputFormat::csv:
+            return {"CSV", ".csv "};
+        case OutputFormat::html:
+            return {"HTML", ".htm .html "};
+        case OutputFormat::json:
+            return {"JSON lines", ".json .jsonl .ndjson "};
+        case OutputFormat::xml:
+            return {"XML", ".xml "};
+        case OutputFormat::text:
+        case OutputFormat::token:
+            break;
+    }
+    return {"plain text", ""};
+}
+
+// Other extensions, such as .txt, .tmp or a date, promise no format.
+constexpr std::string_view format_extensions =
+    ".csv .tsv .htm .html .json .jsonl .ndjson .xml .yaml .yml .toml .md .pdf .ps .rtf .doc .docx .odt .xls .xlsx .xlsm .ods .ppt .pptx "
+    ".odp .epub .png .jpg .jpeg .gif .svg .webp .zip .gz .tgz .bz2 .xz .zst .7z .tar .gpg .pgp .parquet .sqlite .sta .mt940 .ofx .qif ";
+
+void warn_about_extension(const std::string& name, const std::string& option, OutputFormat format) {
+    const std::string extension = base::spelled(std::filesystem::path(name).extension().string());
+    const auto listed_in = [&](std::string_view list) { return list.find(extension + ' ') != std::string_view::npos; };
+    if (const FormatNames written = names_of(format); !extension.empty() && listed_in(format_extensions) && !listed_in(written.extensions))
+        tell("warning: {} writes {} to {}, although the name ends in {}\n", option, written.title, name, extension);
+}
+
+}  // namespace
+
+base::Result<ReportFile> ReportFile::open(const std::string& name, std::string option, OutputFormat format) {
     ReportFile file(name, std::move(option));
     if (name.empty()) return file;
-    std::error_code error;
-    if (std::filesystem::is_directory(name, error)) return file.failed("is a directory");
-    {
-        std::ofstream out(file.part(), std::ios::binary | std::ios::trunc);
-        if (!out) return file.failed(std::strerror(errno));
-    }
-    std::filesystem::remove(file.part(), error);  // whatever ends the import before the report leaves nothing behind
+    auto opened = base::OutputFile::open(name, {.secret = format == OutputFormat::token});
+    if (!opened) return file.failed(opened.error());
+    file.m_file = std::move(*opened);
+    warn_about_extension(name, file.m_option, format);
     return file;
 }
 
-ReportFile::ReportFile(ReportFile&& other) noexcept : m_name(std::exchange(other.m_name, {})), m_option(std::move(other.m_option)) {}
-
-ReportFile::~ReportFile() {
-    std::error_code ignored;
-    if (!m_name.empty()) std::filesystem::remove(part(), ignored);  // if it was not renamed
+void ReportFile::append(std::string_view text) {
+    std::fflush(stdout);  // The file may be standard output.
+    if (wanted()) m_file->append(text);
 }
 
-base::Result<> ReportFile::write(const std::string& text) {
+base::Result<> ReportFile::write(std::string_view text) {
     if (!wanted()) return base::Ok{};
-    {
-        std::ofstream out(part(), std::ios::binary | std::ios::trunc);
-        out << text;
-        out.flush();
-        if (!out) return failed(std::strerror(errno));
-    }
-    std::error_code error;
-    std::filesystem::rename(part(), m_name, error);
-    if (error) return failed(error.message());
+    append(text);
+    if (const auto written = m_file->commit(); !written) return failed(written.error());
     return base::Ok{};
 }
 
-base::Error ReportFile::failed(const std::string& why) const {
-    return base::invalid_argument("cannot write the report " + m_name + ": " + why + "; choose another path with " + m_option);
+base::Error ReportFile::failed(const base::Error& cause) const {
+    return {cause.code, "cannot write " + m_name + ": " + cause.message.english() + "; choose another path with " + m_option};
 }
 
 }  // namespace indoubt::cli

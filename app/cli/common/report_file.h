@@ -1,31 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where a report is written: whole or not at all.
+// The file that an output option names.
 #pragma once
+#include <memory>
 #include <string>
 
-#include "base/result.h"
+#include "base/output_file.h"
 
 namespace indoubt::cli {
 
-// Written beside its place and renamed, so that it is whole or not there. The place is tried before anything is paid: afterwards it would
-// be too late to choose another.
+enum class OutputFormat { text, csv, html, json, xml, token };
+
+// Open it before the command changes anything: afterwards it would be too late to choose another path.
 class ReportFile {
   public:
-    // An empty name: no report is wanted. `option` is the one that named it, for errors.
-    static base::Result<ReportFile> open(const std::string& name, std::string option = "--report");
-    ReportFile(ReportFile&& other) noexcept;
-    ReportFile& operator=(ReportFile&&) = delete;
-    ~ReportFile();
+    // An empty name means that no file is wanted. Warns if the name has the extension of another format.
+    static base::Result<ReportFile> open(const std::string& name, std::string option, OutputFormat format);
 
     bool wanted() const { return !m_name.empty(); }
     const std::string& name() const { return m_name; }
-    base::Result<> write(const std::string& text);
+    void append(std::string_view text);
+    base::Result<> write(std::string_view text);  // Appends the text and completes the file.
 
   private:
     ReportFile(std::string name, std::string option) : m_name(std::move(name)), m_option(std::move(option)) {}
-    std::string part() const { return m_name + ".part"; }
-    base::Error failed(const std::string& why) const;
+    base::Error failed(const base::Error& cause) const;
     std::string m_name, m_option;
+    std::unique_ptr<base::OutputFile> m_file;
 };
 
 }  // namespace indoubt::cli

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <chrono>
-#include <fstream>
 
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "cli/common/report_file.h"
 #include "verify/simulation/explore/run.h"
 
 namespace indoubt::cli {
@@ -62,10 +62,10 @@ void print(const simulation::explore::AdvisorReport& advisor) {
 }
 
 // One file for the first violation; there is more than one only in a way of looking that ends with the first.
-bool write_scenario(Context& context, const ExploreFlags& options, const Exploration& found) {
-    if (options.out.empty()) return true;
+bool write_scenario(Context& context, ReportFile& file, const Exploration& found) {
+    if (!file.wanted()) return true;
     if (found.violations.empty()) {
-        tell("no violation found; {} was not written\n", options.out);
+        tell("no violation found; {} was not written\n", file.name());
         return true;
     }
     if (found.violations.front().scenario.empty()) {
@@ -73,18 +73,15 @@ bool write_scenario(Context& context, const ExploreFlags& options, const Explora
                                                "bounds"));
         return false;
     }
-    std::ofstream file(options.out, std::ios::binary | std::ios::trunc);
-    file << found.violations.front().scenario;
-    file.flush();
-    if (file) return true;
-    context.fail(base::invalid_argument("--out: cannot write " + options.out));
-    return false;
+    return context.take(file.write(found.violations.front().scenario));
 }
 
 void run(Context& context, ExploreFlags options) {
     if (options.detector != "none" && options.detector != "perfect") return context.fail(base::invalid_argument("--detector: \"" + options.detector + "\" is invalid; use perfect or none"));
     options.explore.setup.accurate_detector = options.detector == "perfect";
     options.explore.walks.memory_bytes_max = options.explore.bounds.memory_bytes_max = static_cast<std::uint64_t>(options.memory_gib * 1024 * 1024 * 1024);
+    auto file = ReportFile::open(options.out, "--out", OutputFormat::text);
+    if (!context.take(file)) return;
     auto asked = options.explore;
     asked.ways = context.json;  // the text has no room for them
     const bool watched = ::isatty(STDERR_FILENO) == 1;
@@ -99,7 +96,7 @@ void run(Context& context, ExploreFlags options) {
     if (watched) tell("\r{:60}\r", "");
     if (!context.take(result)) return;
     const Exploration& found = *result;
-    if (!write_scenario(context, options, found)) return;
+    if (!write_scenario(context, *file, found)) return;
     if (!found.violations.empty() || found.advisor.unsound > 0) context.fail_expectation();
     const auto& walks = found.walks;
     if (context.json) {

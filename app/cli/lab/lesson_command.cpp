@@ -110,7 +110,7 @@ void export_lesson(Context& context, const LessonOptions& options) {
     if (!context.take(lesson)) return;
     const auto html = lessons::lesson_html(*lesson, lessons::built_in_catalog(lesson->language));
     if (!context.take(html)) return;
-    auto file = ReportFile::open(options.output, "--output");
+    auto file = ReportFile::open(options.output, "--output", OutputFormat::html);
     if (!context.take(file) || !context.take(file->write(*html))) return;
     if (context.json) return context.print({{"name", lesson->name}, {"pages", lesson->pages.size()}, {"output", options.output}});
     say("wrote {} to {}\n", counted(lesson->pages.size(), "page"), options.output);

@@ -2,11 +2,10 @@
 // simulate FILE: a scenario in virtual time. simulate --seed N: the whole random life that one number decides, as the tests run it.
 #include <fmt/format.h>
 
-#include <fstream>
-
 #include "engine/commit/machine.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "cli/common/report_file.h"
 #include "verify/simulation/scenario.h"
 #include "verify/simulation/seed.h"
 #include "verify/simulation/transcript.h"
@@ -39,16 +38,12 @@ void print_invariants(const std::vector<checks::CheckResult>& invariants) {
 // Text for people, or one JSON document per line where the name ends in .json.
 bool write_trace(Context& context, const std::string& path, const std::vector<events::Event>& trace) {
     if (path.empty()) return true;
-    std::ofstream out(path, std::ios::binary | std::ios::trunc);
-    if (path.ends_with(".json")) {
-        for (const auto& event : trace) out << cli::to_json(event).dump(-1, ' ', false, Json::error_handler_t::replace) << '\n';
-    } else {
-        out << simulation::transcript(trace);
-    }
-    out.flush();
-    if (out) return true;
-    context.fail(base::invalid_argument("--trace: cannot write " + path));
-    return false;
+    const bool json = path.ends_with(".json");
+    auto file = ReportFile::open(path, "--trace", json ? OutputFormat::json : OutputFormat::text);
+    if (!context.take(file)) return false;
+    if (!json) return context.take(file->write(simulation::transcript(trace)));
+    for (const auto& event : trace) file->append(cli::to_json(event).dump(-1, ' ', false, Json::error_handler_t::replace) + '\n');
+    return context.take(file->write(""));
 }
 
 void print_money(const simulation::Situation& situation) {

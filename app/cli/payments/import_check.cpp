@@ -120,7 +120,7 @@ base::Result<workload::Preview> ask(Context& context, const ImportWords& words, 
 }  // namespace
 
 void check_file(Context& context, const ImportWords& words) {
-    auto report_file = ReportFile::open(words.report);
+    auto report_file = ReportFile::open(words.report, "--report", OutputFormat::xml);
     if (!context.take(report_file)) return;
     const auto file = read_file(context, words, *report_file);
     if (!file) return;

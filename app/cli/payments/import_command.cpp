@@ -161,7 +161,7 @@ base::Result<> write_map(const std::string& path, const Readings& readings) {
     std::error_code unreadable;
     if (std::filesystem::is_regular_file(path, unreadable) && !std::filesystem::is_empty(path, unreadable) && !workload::load_map(path))
         return base::invalid_argument("--save-map: " + path + " exists and is not a column mapping; choose another name");
-    auto file = ReportFile::open(path, "--save-map");
+    auto file = ReportFile::open(path, "--save-map", OutputFormat::text);
     if (!file) return file.error();
     return file->write(workload::map_text(readings));
 }
@@ -235,7 +235,7 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
 }
 
 void import(Context& context, const ImportWords& words) {
-    auto report_file = ReportFile::open(words.report);
+    auto report_file = ReportFile::open(words.report, "--report", OutputFormat::xml);
     if (!context.take(report_file)) return;
     const auto file = read_file(context, words, *report_file);
     if (!file) return;

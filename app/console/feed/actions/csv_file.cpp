@@ -4,10 +4,10 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QProgressDialog>
-#include <QSaveFile>
 #include <QTimer>
 #include <atomic>
 
+#include "base/output_file.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/export_dialog.h"
@@ -30,25 +30,27 @@ struct Saved {
 };
 
 Saved writeCsv(const QString& path, const CsvTable& table, client::OperatorClient* client, Saving& saving) {
-    QSaveFile file(path);
-    const auto unwritten = [&] { return Saved{CsvFile::tr("Cannot write %1: %2").arg(path, file.errorString()), {}}; };
-    if (!file.open(QIODevice::WriteOnly)) return unwritten();
+    const auto unwritten = [&](const base::Error& error) {
+        return Saved{CsvFile::tr("Cannot write %1: %2").arg(path, errorText(error)), {}};
+    };
+    const auto opened = base::OutputFile::open(path.toStdString(), {.interactive = true});
+    if (!opened) return unwritten(opened.error());
+    base::OutputFile& file = **opened;
     bool written = true;
     const auto line = [&](const view::CsvCells& cells) {
-        const std::string text = view::csv_row(cells) + "\r\n";
-        written = written && file.write(text.data(), static_cast<qint64>(text.size())) == static_cast<qint64>(text.size());
+        written = file.append(view::csv_row(cells) + "\r\n");
         if (!written) saving.stop.request_stop();
     };
-    file.write("\xEF\xBB\xBF");  // else Excel takes it for an older encoding
+    file.append("\xEF\xBB\xBF");  // else Excel takes it for an older encoding
     line(table.heads);
     const auto missing = table.rows(client, saving.stop.get_token(), [&](const view::CsvCells& cells) {
         line(cells);
         ++saving.rows;
     });
-    if (!written) return unwritten();
+    if (!written) return unwritten(file.commit().error());
     if (saving.stop.stop_requested()) return {CsvFile::tr("Export cancelled. No file was saved."), {}};
     if (!missing) return {CsvFile::tr("Not saved. %1").arg(errorText(missing.error())), {}};
-    if (!file.commit()) return unwritten();
+    if (const auto saved = file.commit(); !saved) return unwritten(saved.error());
     return {{}, *missing};
 }
 

@@ -3,12 +3,12 @@
 
 #include <QFile>
 #include <QFileInfo>
-#include <QSaveFile>
 #include <QThreadPool>
 #include <chrono>
 #include <mutex>
 #include <thread>
 
+#include "base/output_file.h"
 #include "client/import/status_report.h"
 #include "feed/text/wording.h"
 #include "view/queries/iso_status.h"
@@ -349,10 +349,8 @@ void FileRun::saveReport(const QString& path) {
     if (!canReport()) return;
     using Answer = base::Result<QString>;  // what went wrong
     const auto write = [path](const std::string& text) {
-        QSaveFile out(path);
-        const bool good = out.open(QIODevice::WriteOnly) &&
-                          out.write(text.data(), static_cast<qint64>(text.size())) == static_cast<qint64>(text.size()) && out.commit();
-        return good ? QString() : out.errorString();
+        const auto saved = base::write_output(path.toStdString(), text, {.interactive = true});
+        return saved ? QString() : feed::errorText(saved.error());
     };
     const auto done = [this, path](const QString& problem) { emit reportSaved(path, problem); };
     if (m_stage == Stage::Refused)

@@ -4,12 +4,12 @@
 #include <QComboBox>
 #include <QGridLayout>
 #include <QLineEdit>
-#include <QSaveFile>
 #include <QScrollArea>
 #include <QVBoxLayout>
 #include <algorithm>
 
 #include "base/account_number.h"
+#include "base/output_file.h"
 #include "feed/text/wording.h"
 #include "payments/files/column_map.h"
 #include "places/imports/file_run.h"
@@ -313,14 +313,12 @@ void MappingEditor::save() {
     auto* dialog = new widgets::ExportDialog(tr("Save the column mapping"), m_run.name().section(u'.', 0, 0),
                                              {{tr("Column mapping"), QStringLiteral("map")}}, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &widgets::ExportDialog::chosen, this,
-            [this, text = QByteArray::fromStdString(workload::map_text(*readings))](const QString& path) {
-                QSaveFile out(path);
-                if (out.open(QIODevice::WriteOnly) && out.write(text) == text.size() && out.commit())
-                    m_context.navigator->say(tr("The mapping was saved to %1.").arg(path));
-                else
-                    showProblem(tr("The mapping could not be saved: %1").arg(out.errorString()));
-            });
+    connect(dialog, &widgets::ExportDialog::chosen, this, [this, text = workload::map_text(*readings)](const QString& path) {
+        if (const auto saved = base::write_output(path.toStdString(), text, {.interactive = true}))
+            m_context.navigator->say(tr("The mapping was saved to %1.").arg(path));
+        else
+            showProblem(tr("The mapping could not be saved: %1").arg(feed::errorText(saved.error())));
+    });
     dialog->open();
 }
 

@@ -5,13 +5,13 @@
 #include <QDir>
 #include <QHBoxLayout>
 #include <QKeyEvent>
-#include <QSaveFile>
 #include <QScreen>
 #include <QShortcut>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
 
+#include "base/output_file.h"
 #include "engine/commit/machine.h"
 #include "feed/invariants/invariants_badge.h"
 #include "feed/text/localized.h"
@@ -333,11 +333,10 @@ void LessonWindow::exportHtml() {
 void LessonWindow::askToSave(const QString& title, const QString& kind, const QString& ending, const std::string& contents) {
     auto* dialog = new widgets::ExportDialog(title, feed::exact(m_player.lesson().name), {{kind, ending}}, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &widgets::ExportDialog::chosen, this, [this, bytes = QByteArray::fromStdString(contents)](const QString& path) {
-        QSaveFile file(path);
-        const bool saved = file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit();
+    connect(dialog, &widgets::ExportDialog::chosen, this, [this, contents](const QString& path) {
+        const auto saved = base::write_output(path.toStdString(), contents, {.interactive = true});
         const QString name = QDir::toNativeSeparators(path);
-        m_notice->announce(saved ? tr("Saved %1").arg(name) : tr("Cannot write %1: %2").arg(name, file.errorString()), !saved);
+        m_notice->announce(saved ? tr("Saved %1").arg(name) : tr("Cannot write %1: %2").arg(name, feed::errorText(saved.error())), !saved);
     });
     dialog->open();
 }

@@ -6,9 +6,9 @@
 #include <QPageSize>
 #include <QPainter>
 #include <QPdfWriter>
-#include <QSaveFile>
 #include <QSvgGenerator>
 
+#include "base/output_file.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/typed_text.h"
 
@@ -19,9 +19,9 @@ QString tr(const char* text) { return QCoreApplication::translate("indoubt::cons
 
 // Whole or not at all: a half-written picture in a case file is worse than none.
 ExportResult save(const QString& path, const QByteArray& bytes) {
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
-        return {false, tr("Cannot write %1: %2").arg(path, file.errorString())};
+    const auto saved = base::write_output(path.toStdString(), {bytes.constData(), static_cast<std::size_t>(bytes.size())}, {.interactive = true});
+    if (!saved && saved.error().code == base::ErrorCode::unavailable) return {false, tr("No program is reading from the pipe %1").arg(path)};
+    if (!saved) return {false, tr("Cannot write %1: %2").arg(path, QString::fromStdString(saved.error().message.english()))};
     return {true, {}};
 }
 

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How the parts behave under the hand. With INDOUBT_SHOTS=<directory> pictures of popups and dialogs are written there.
+#include <fcntl.h>
+#include <sys/stat.h>
+
 #include <QAbstractItemModelTester>
 #include <QApplication>
 #include <QClipboard>
@@ -339,6 +342,14 @@ void WidgetsPartsTest::exports_are_written_whole_or_not_at_all() {
     QVERIFY(!exportByName(folder.filePath("a.docx"), {200, 40}, "INV-2042", paint).ok);
     const ExportResult nowhere = exportByName(folder.filePath("no/such/folder/a.svg"), {200, 40}, "INV-2042", paint);
     QVERIFY(!nowhere.ok && nowhere.message.contains("a.svg"));
+
+    const QString pipe = folder.filePath("pipe.csv");
+    QCOMPARE(::mkfifo(qPrintable(pipe), 0600), 0);
+    QVERIFY(exportText(pipe, "a,b").message.contains("No program is reading"));
+    QFile reader;
+    QVERIFY(reader.open(::open(qPrintable(pipe), O_RDONLY | O_NONBLOCK), QIODevice::ReadOnly, QFile::AutoCloseHandle));
+    QVERIFY(exportText(pipe, "a,b").ok);
+    QCOMPARE(reader.readAll(), QByteArray("a,b"));
 }
 
 void WidgetsPartsTest::a_notice_is_never_cut_short() {
