@@ -7,12 +7,19 @@
 #include <string_view>
 #include <vector>
 
-#include "events/payment.h"
+#include "events/record.h"
 
 namespace indoubt::events {
 
 inline constexpr std::string_view loan_payout_type = "loan-pay-out", loan_instalment_type = "loan-repay";
 inline std::string loan_key(const std::string& name) { return "loan/" + name; }  // the idempotency key of the payout
+
+inline std::string loan_account_name(NodeId node, const std::string& name) { return node.name() + "/loan-" + name; }
+// Only the payout may draw on the floor of such an account. Other accounts of this kind are credit lines that a client has opened.
+inline bool is_loan_account(NodeId node, std::string_view account, AccountKind kind) {
+    return kind == AccountKind::loan && account.starts_with(loan_account_name(node, ""));
+}
+inline bool is_of_loan(const Payment& payment) { return payment.recurrence && payment.recurrence->is_loan(); }
 
 struct Instalment {
     std::int64_t interest_minor = 0, principal_minor = 0;

@@ -8,6 +8,8 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "events/clearing_leg.h"
+#include "events/loan.h"
+#include "events/series.h"
 #include "engine/ledger/wording.h"
 
 namespace indoubt::ledger {
@@ -42,6 +44,21 @@ Verdict state_refusal(const std::string& name, const Account& account, std::int6
     if (account.state != AccountState::closing) return {};
     const bool takes_all = debit_minor != 0 && debit_minor == account.posted_minor && credit_minor == 0 && account.held_minor == 0 && account.expected_minor == 0;
     return takes_all ? Verdict{} : wording::account_closed(name, true);
+}
+
+// The principal of a loan is paid out once, so what has been repaid is not available again.
+std::int64_t withheld_from(const Payment& branch, const Leg& debit, const Account* account) {
+    if (!account || !events::is_loan_account(debit.node, debit.account, account->kind) || events::is_of_loan(branch)) return 0;
+    return std::max<std::int64_t>(-account->least_minor(), 0);
+}
+
+// A payout that is not posted yet is still on hold.
+bool collects_repaid_loan(const Payment& branch, const Leg& leg, const Account& account) {
+    return events::is_instalment(branch) && events::is_loan_account(leg.node, leg.account, account.kind) && account.posted_minor >= account.held_minor;
+}
+
+std::int64_t usable_minor(const Account& account, std::int64_t withheld_minor) {
+    return withheld_minor == 0 ? account.available_minor() : std::max<std::int64_t>(account.available_minor() - withheld_minor, 0);
 }
 
 // Capped, so that a hostile sum cannot wrap.
@@ -141,7 +158,7 @@ void Ledger::Locks::forget_passed() {
     passed_minor = 0;
 }
 
-std::vector<Ledger::Want> Ledger::wants(const Payment& branch) {
+std::vector<Ledger::Want> Ledger::wants(const Payment& branch, bool limited) const {
     std::vector<Want> list;
     std::int64_t paid_minor = 0;
     for (const Leg& leg : branch.legs) {
@@ -150,7 +167,8 @@ std::vector<Ledger::Want> Ledger::wants(const Payment& branch) {
         if (want == list.end()) want = list.insert(list.end(), Want{std::move(name)});
         if (debits(leg)) add_capped(want->debit_minor, leg.amount.minor);
         if (credits(leg)) add_capped(want->credit_minor, leg.amount.minor);
-        if (spends(leg)) add_capped(want->limited_debit_minor, leg.amount.minor);
+        if (limited && debits(leg)) want->withheld_minor = withheld_from(branch, leg, find(want->name));
+        if (spends(leg) && !events::is_instalment(branch)) add_capped(want->limited_debit_minor, leg.amount.minor);
         if (credits(leg) && !leg.exempt) add_capped(want->limited_credit_minor, leg.amount.minor);
         want->checks = want->checks || checks(leg);
         want->position = want->position || events::keeps_position(leg);
@@ -162,9 +180,10 @@ std::vector<Ledger::Want> Ledger::wants(const Payment& branch) {
 }
 
 // The rules at the head of ledger.h. Whoever is in `waiters` came before.
-Ledger::Answer Ledger::answer(const Account& account, const Locks& locks, std::int64_t debit_minor, bool checks) {
+Ledger::Answer Ledger::answer(const Account& account, const Locks& locks, std::int64_t debit_minor, std::int64_t withheld_minor, bool checks) {
     if (debit_minor == 0 && !(checks && account.alone)) return Answer::yes;
     if (account.alone && (!locks.debits.empty() || !locks.waiters.empty() || (debit_minor != 0 && !locks.checks.empty()))) return Answer::waits;
+    add_capped(debit_minor, withheld_minor);
     if (debit_minor > account.reachable_minor()) return Answer::no;
     if (debit_minor > account.available_minor()) return Answer::waits;
     if (!locks.waiters.empty() && debit_minor > account.reachable_minor() - locks.passed_minor - locks.waiters.front().asked_minor) return Answer::waits;
@@ -195,6 +214,7 @@ Verdict Ledger::refusal(const Payment& branch, const std::vector<Want>& wants, b
             return alone && may_be_at(*alone, leg.bank) ? wording::bank_unclear(leg.account, alone->bank) : wording::unknown_account(name);
         }
         if (account->currency != leg.amount.currency) return wording::wrong_currency(name, account->currency, leg.amount.currency);
+        if (limited && collects_repaid_loan(branch, leg, *account)) return wording::loan_repaid(name);
         const auto want = std::find_if(wants.begin(), wants.end(), [&](const Want& one) { return one.name == name; });
         const bool restricted = limited && !(leg.exempt && credits(leg));
         if (account->state != AccountState::open && takes_lock(leg))
@@ -211,9 +231,10 @@ Verdict Ledger::judge(const std::vector<Want>& wants, bool limited) const {
     const Want* waits = nullptr;
     for (const Want& want : wants) {
         const Account& account = m_accounts.at(want.name);
-        const Answer found = answer(account, locks_of(want.name), want.debit_minor, want.checks);
+        const Answer found = answer(account, locks_of(want.name), want.debit_minor, want.withheld_minor, want.checks);
         if (found == Answer::no) {
-            Verdict verdict = wording::insufficient_funds(want.name, account.available_minor(), want.debit_minor, account.currency);
+            Verdict verdict = wording::insufficient_funds(want.name, usable_minor(account, want.withheld_minor), want.debit_minor, account.currency);
+            if (want.withheld_minor != 0) verdict.text = msg("%1; only an overpayment can be transferred from the account of a loan", verdict.text);
             if (!limited) verdict.text = funds_for_compensation(want.name, account, want.debit_minor);
             return verdict;
         }
@@ -232,7 +253,7 @@ Verdict Ledger::judge(const std::vector<Want>& wants, bool limited) const {
     Verdict verdict;
     if (!waits) return verdict;
     verdict.account = waits->name;
-    name_blockers(m_accounts.at(waits->name), locks_of(waits->name), waits->debit_minor, verdict);
+    name_blockers(m_accounts.at(waits->name), locks_of(waits->name), waits->debit_minor + waits->withheld_minor, verdict);
     return verdict;
 }
 
@@ -254,12 +275,14 @@ events::Day Ledger::counts_on(const Xid& xid) const {
 }
 
 events::Day Ledger::day_of(const Payment& branch) const {
+    // Earlier versions counted instalments. Their PREPARED records name a day, so a replay still counts those.
+    if (events::is_instalment(branch)) return 0;
     const bool counts = std::any_of(branch.legs.begin(), branch.legs.end(), [this](const Leg& leg) { return spends(leg) && find(leg.name())->day_limit_minor != 0; });
     return counts ? m_today.day : 0;
 }
 
 Verdict Ledger::decide(const Xid& xid, const PaymentPtr& branch, std::vector<Touch>& touched) {
-    const std::vector<Want> all = wants(*branch);
+    const std::vector<Want> all = wants(*branch, true);
     if (Verdict verdict = refusal(*branch, all, true); verdict.vote != Vote::none) return verdict;
     Verdict verdict = judge(all, true);
     if (verdict.vote == Vote::no || !verdict.account.empty()) return verdict;
@@ -279,7 +302,7 @@ Verdict Ledger::prepare(const Xid& xid, const PaymentPtr& branch, std::vector<To
 
 Verdict Ledger::hold_owed(const Xid& xid, const PaymentPtr& branch) {
     INDOUBT_CHECK(branch && !m_branches.contains(xid), "a damaged branch holds nothing any more");
-    const std::vector<Want> all = wants(*branch);
+    const std::vector<Want> all = wants(*branch, false);
     if (Verdict verdict = refusal(*branch, all, false); verdict.vote != Vote::none) return verdict;
     Verdict verdict = judge(all, false);
     if (verdict.vote == Vote::no || !verdict.account.empty()) return verdict;
@@ -295,10 +318,8 @@ void Ledger::enqueue(const Xid& xid, const Payment& branch, Verdict& verdict) {
         verdict = wording::too_many_waiters(verdict.account, waiters.size());
         return;
     }
-    Waiter waiter{xid, 0};
-    for (const Leg& leg : branch.legs)
-        if (debits(leg) && leg.name() == verdict.account) add_capped(waiter.asked_minor, leg.amount.minor);
-    waiters.push_back(waiter);
+    for (const Want& want : wants(branch, true))
+        if (want.name == verdict.account) waiters.push_back({xid, want.debit_minor, want.withheld_minor});
 }
 
 Verdict Ledger::waited(const Xid& xid, std::int64_t ms) const {
@@ -308,7 +329,7 @@ Verdict Ledger::waited(const Xid& xid, std::int64_t ms) const {
     const Account& account = m_accounts.at(name);
     const std::vector<Waiter>& waiters = locks_of(name).waiters;
     const auto own = std::find_if(waiters.begin(), waiters.end(), [&](const Waiter& waiter) { return waiter.xid == xid; });
-    const std::int64_t available = account.available_minor();
+    const std::int64_t available = usable_minor(account, own->withheld_minor);
     if (own->asked_minor <= available) return wording::not_its_turn(name, ms);
     return wording::money_on_hold(name, available, own->asked_minor, account.held_minor, account.currency, ms);
 }
@@ -413,7 +434,7 @@ void Ledger::grant_waiters(const std::string& name, std::vector<Granted>& grante
         const std::vector<Waiter> queue = std::exchange(locks.waiters, {});  // those who stay are put back: each has before it who came before
         for (auto waiter = queue.begin(); waiter != queue.end(); ++waiter) {
             if (locks.waiters.empty() && waiter != queue.begin()) locks.forget_passed();  // another is the first now
-            if (account.state == AccountState::open && answer(account, locks, waiter->asked_minor, waiter->asked_minor == 0) == Answer::waits) {
+            if (account.state == AccountState::open && answer(account, locks, waiter->asked_minor, waiter->withheld_minor, waiter->asked_minor == 0) == Answer::waits) {
                 if (account.alone) {  // and so does everybody behind it
                     locks.waiters.assign(waiter, queue.end());
                     break;

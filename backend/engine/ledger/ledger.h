@@ -11,6 +11,9 @@
 // A ceiling and the limit of a day count what is undecided as if it were committed, and say NO at once: so no outcome of any payment
 // passes them, and nobody waits for money to come or to stay. Whoever was refused only for that may try again.
 //
+// The floor of a loan's account is for its payout and for compensations. Any other debit can take only an overpayment. An instalment is
+// outside the borrower's payment limit and daily limit, and is refused once the loan is repaid.
+//
 // Bounds and states are asked at the vote, once. A branch that is prepared ends as decided, whatever became of its accounts since. Whoever
 // queues has no vote yet: if its account is frozen, it has its NO at once.
 //
@@ -132,6 +135,7 @@ class Ledger {
     struct Waiter {
         Xid xid;
         std::int64_t asked_minor = 0;  // its debits here together; 0: it only checks
+        std::int64_t withheld_minor = 0;  // as in Want
         friend bool operator==(const Waiter&, const Waiter&) = default;
     };
     // Who has an account or waits for it. There is one while somebody does: thousands of payments may have one account on hold, and
@@ -154,6 +158,7 @@ class Ledger {
         bool checks = false;
         bool position = false;       // what the bank owes the others (events/clearing_leg.h)
         std::int64_t paid_minor = 0;  // of that, what it is paid at the agent: no cap is in the way of it
+        std::int64_t withheld_minor = 0;  // the part of the account's available funds that this branch may not use
     };
     enum class Answer : std::uint8_t { yes, no, waits };
     struct Today {
@@ -161,8 +166,8 @@ class Ledger {
         friend bool operator==(const Today&, const Today&) { return true; }
     };
 
-    static std::vector<Want> wants(const Payment& branch);
-    static Answer answer(const Account& account, const Locks& locks, std::int64_t debit_minor, bool checks);
+    std::vector<Want> wants(const Payment& branch, bool limited) const;
+    static Answer answer(const Account& account, const Locks& locks, std::int64_t debit_minor, std::int64_t withheld_minor, bool checks);
     static void name_blockers(const Account& account, const Locks& locks, std::int64_t debit_minor, Verdict& verdict);
     Verdict refusal(const Payment& branch, const std::vector<Want>& wants, bool limited) const;
     Verdict judge(const std::vector<Want>& wants, bool limited) const;

@@ -70,6 +70,8 @@ Verdict account_closed(const std::string& account, bool closing) {
     return no(Refusal::account_closed, closing ? msg("account %1 is being closed", tail(account)) : msg("account %1 is closed", tail(account)));
 }
 
+Verdict loan_repaid(const std::string& account) { return no(Refusal::account_closed, msg("the loan of account %1 is already repaid", account)); }
+
 Verdict account_frozen(const std::string& account, bool only_out) {
     return no(Refusal::account_frozen, only_out ? msg("account %1 is frozen for outgoing payments", tail(account)) : msg("account %1 is frozen", tail(account)));
 }

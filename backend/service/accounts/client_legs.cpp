@@ -9,14 +9,13 @@
 namespace indoubt::operators {
 
 // The schedule repays exactly the principal, so other payments may only settle the balance of a loan that is no longer collected.
-static Result<> check_loan_leg(Host& host, const view::AccountRow& account, const std::string& name, const events::Leg& leg) {
+// The ledger limits debits to an overpayment.
+static Result<> check_loan_leg(Host& host, const std::string& name, const events::Leg& leg) {
     const std::string key = events::loan_key(name);
     for (const view::ScheduledRow& row : host.hub().snapshot().scheduled())
         if (!row.over && events::series_key(row.key()) == key)
             return base::invalid_argument(
                 msg("%1 is repaid by instalments; to repay it early, first cancel the scheduled payment %2", leg.account, key));
-    if (events::takes(leg.kind) && (leg.amount.minor == 0 || leg.amount.minor > account.posted_minor))
-        return base::invalid_argument(msg("%1 is the account of a loan; only an overpayment can be transferred from it", leg.account));
     return base::Ok{};
 }
 
@@ -27,8 +26,8 @@ Result<> client_may_book(Host& host, const events::Leg& leg) {
         auto named = view.account(leg.node, leg.name());
         return named ? named : view.account(leg.node, leg.account);
     });
-    if (constexpr std::string_view prefix = "loan-"; row && row->kind == events::AccountKind::loan && purpose.starts_with(prefix))
-        return check_loan_leg(host, *row, std::string(purpose.substr(prefix.size())), leg);
+    if (row && events::is_loan_account(leg.node, leg.account, row->kind))
+        return check_loan_leg(host, leg.account.substr(events::loan_account_name(leg.node, "").size()), leg);
     // What the view does not know may have been opened this very moment.
     const bool internal =
         row ? is_of_bank(row->kind) : types::is_usual_purpose(purpose) || host.facts().shape.has_external_accounts(leg.node);

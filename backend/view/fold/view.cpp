@@ -6,6 +6,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "events/loan.h"
 #include "view/fold/state.h"
 
 namespace indoubt::view {
@@ -34,6 +35,12 @@ void find_begun(const View& view, std::span<ScheduledRow> rows) {
     }
 }
 }  // namespace
+
+std::int64_t AccountRow::available_minor() const {
+    const std::int64_t unheld = posted_minor - held_minor;
+    if (floor_minor < 0 && events::is_loan_account(node, account, kind)) return std::max<std::int64_t>(unheld, 0);
+    return unheld - (events::has_floor(kind) ? floor_minor : 0);
+}
 
 std::string_view word(NodeState state) {
     switch (state) {

@@ -72,7 +72,7 @@ struct AccountRow {
     std::int64_t floor_minor = 0, ceiling_minor = 0, day_limit_minor = 0;  // as in events::AccountLine
     std::string aliases = {};                 // other names, with a blank between them
     // What could go out now, if that is bounded at all (events::has_floor).
-    std::int64_t available_minor() const { return posted_minor - held_minor - (events::has_floor(kind) ? floor_minor : 0); }
+    std::int64_t available_minor() const;
 };
 
 struct Posting {                              // one line of an account's history

@@ -53,6 +53,42 @@ class BoundsTest : public QObject {
         m_next = 0;
     }
 
+    void only_an_overpayment_leaves_the_account_of_a_loan() {
+        AccountLine loan = line(100);
+        loan.account = "A/loan-CAR";
+        loan.kind = AccountKind::loan;
+        loan.floor_minor = -1000;
+        Ledger ledger = with(loan);
+        const auto debit = [&](std::int64_t minor) {
+            return ledger.prepare(xid(++m_next), branch(LegKind::debit, minor, loan.account), m_touched);
+        };
+        QCOMPARE(debit(100).vote, Vote::yes);
+        QCOMPARE(debit(100).vote, Vote::none);
+        QCOMPARE(debit(1).vote, Vote::none);
+        QCOMPARE(debit(101).refusal, Refusal::insufficient_funds);
+        ledger.undo(xid(1), m_granted);
+        QCOMPARE(m_granted.size(), std::size_t{1});
+        QCOMPARE(m_granted.at(0).verdict.vote, Vote::yes);
+        commit(ledger, 2);
+        QCOMPARE(m_granted.at(1).verdict.refusal, Refusal::insufficient_funds);
+        QCOMPARE(ledger.hold_owed(xid(9), branch(LegKind::debit, 1000, loan.account)).vote, Vote::yes);  // a compensation
+    }
+    void an_instalment_counts_only_if_an_earlier_version_prepared_it() {
+        AccountLine limited = line(1000);
+        limited.day_limit_minor = limited.limit_minor = 100;
+        Ledger ledger = with(limited);
+        const auto instalment = [](std::int64_t minor) {
+            auto payment = std::make_shared<Payment>(*branch(LegKind::debit, minor));
+            payment->recurrence =
+                std::make_shared<indoubt::events::Recurrence>(indoubt::events::Recurrence{.number = 1, .loan = {.principal_minor = 900}});
+            return payment;
+        };
+        ledger.restore(xid(++m_next), instalment(30), monday);
+        QCOMPARE(ledger.prepare(xid(++m_next), instalment(300), m_touched).vote, Vote::yes);
+        QCOMPARE(out(ledger, 60).vote, Vote::yes);
+        for (std::uint64_t number = 1; number <= 3; ++number) commit(ledger, number);
+        QCOMPARE(ledger.find("it")->spent_on(monday), std::int64_t{90});
+    }
     void a_credit_line_can_be_used_and_no_more() {
         AccountLine card = line(100);
         card.floor_minor = -500;
