@@ -29,7 +29,7 @@ std::string paletteFilter(const view::View& view, const std::string& text, const
     std::size_t holders = 0;
     if (const view::Needle name(text); text.size() >= name_least)
         view.visit_accounts({}, {}, [&](const view::AccountRow& row) {
-            if (name.within(row.holder) && !view::account_key(row.account).empty()) {
+            if (row.kind != events::AccountKind::loan && name.within(row.holder) && !view::account_key(row.account).empty()) {
                 filter += " or " + view::SearchQuery::as_filter(view::account_key(row.account));
                 ++holders;
             }

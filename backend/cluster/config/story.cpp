@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/account_number.h"
+#include "base/demo_accounts.h"
 #include "base/text.h"
 #include "base/utf8.h"
 #include "cluster/config/memory.h"
@@ -22,21 +23,6 @@ constexpr std::array<Bank, base::limits::participants_max> banks{{
     {"Banco Tejo", "BTEJPTP0XXX"},    {"Alpenkasse", "ALPKATW0XXX"},     {"Cassa Ligure", "CLIGITG0XXX"},  {"Isla Credit", "ISLCESM0XXX"},
     {"Baltic Trust", "BLTTEEH0XXX"},  {"Wisla Bank", "WISLPLP0XXX"},     {"Moravska", "MORACZB0XXX"},      {"Duna Bank", "DUNAHUB0XXX"},
     {"Aegean Pay", "AEGPGRA0XXX"},    {"Shannon Union", "SHANIED0XXX"},  {"Helvetia Zahl", "HELZCHZ0XXX"}, {"Saimaa", "SAIMFIH0XXX"},
-}};
-
-struct StoryAccount {
-    const char* node;
-    const char* account;
-    const char* holder;
-    const char* currency;
-    std::int64_t posted_minor;
-};
-constexpr std::array<StoryAccount, 5> story{{
-    {"A", "DE37900000010000471108", "Mara Lindholm", "EUR", 248000},
-    {"B", "LU289990000000471200", "Velo Atelier", "EUR", 31075},
-    {"B", "LU449990000000471300", "Sakura Import", "JPY", 1250000},
-    {"C", "NL36KSTL0000471300", "Kestrel Pay fees", "EUR", 0},
-    {"C", "NL52KSTL0000471400", "Al Noor", "KWD", 812450},
 }};
 
 constexpr std::int64_t bench_balance_minor = 100'000'000;
@@ -93,7 +79,7 @@ std::vector<events::AccountLine> first_accounts(const ClusterOptions& options, b
     const std::string name = participant.name();
     const int index = name[0] - 'A';
     if (options.story_accounts) {
-        for (const auto& entry : story)
+        for (const auto& entry : base::demo_accounts)
             if (name == entry.node) lines.push_back({entry.account, entry.holder, base::Currency::of(entry.currency), entry.posted_minor, -1});
         if (index >= 3) {
             const Bank& bank = banks[static_cast<std::size_t>(index)];

@@ -4,6 +4,7 @@
 #include <QMenu>
 #include <QTimer>
 
+#include "base/demo_accounts.h"
 #include "console/support/barriers.h"
 #include "console/support/story_support.h"
 #include "places/desk/advice_words.h"
@@ -62,6 +63,26 @@ class StoryTest : public QObject {
     }
 
   private slots:
+    void the_tour_ignores_other_accounts_of_its_holders() {
+        const auto euro = base::Currency::of("EUR");
+        view::View view;
+        std::uint64_t sequence = 0;
+        for (const base::DemoAccount& demo : base::demo_accounts) {
+            auto record = std::make_shared<events::Record>();
+            record->kind = events::RecordKind::account;
+            record->accounts = {{demo.account, demo.holder, euro}, {std::string(demo.node) + "/loan-CAR", demo.holder, euro}};
+            events::Event event;
+            event.kind = events::EventKind::balance;
+            event.node = base::NodeId::of(demo.node);
+            event.seq = ++sequence;
+            event.payload = events::RecordPtr(record);
+            view.fold(event);
+        }
+        const auto found = console::shell::storyAccounts(view).value_or(console::shell::StoryAccounts{});
+        QCOMPARE(found.mara.account, std::string("DE37900000010000471108"));
+        QCOMPARE(found.velo.account, std::string("LU289990000000471200"));
+        QCOMPARE(found.fees.account, std::string("NL36KSTL0000471300"));
+    }
     // Start, pay, three YES and the commit; crash with the decision on disk and untold; three in doubt, money held; restart; commit.
     void first_payment_is_told_step_by_step_and_every_step_is_the_clusters_own() {
         QElapsedTimer clock;

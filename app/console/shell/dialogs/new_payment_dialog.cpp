@@ -227,7 +227,7 @@ static std::vector<view::AccountRow> accountsForFault(const view::View& view, co
         if (found.size() == 2) break;
         if (bank == payer.node || (!found.empty() && bank == found.front().node)) continue;
         view.visit_accounts(bank, {}, [&](const view::AccountRow& row) {
-            if (row.node == bank && row.currency != payer.currency) return true;
+            if (row.node == bank && (row.currency != payer.currency || row.kind >= events::AccountKind::loan)) return true;
             if (row.node == bank) found.push_back(row);
             return false;
         });
@@ -240,10 +240,13 @@ static bool isUsableWallet(const view::AccountRow& row) { return row.kind == eve
 void NewPaymentDialog::fillAccounts(const Accounts& last) {
     constexpr std::size_t most = 500;  // more than a person scrolls; the field finds by typing among these
     const auto& view = m_context.feed->newest();
-    view.visit_accounts({}, {}, [this](const view::AccountRow& row) {  // those of people: a bank's own are for payment types
-        if (row.kind <= events::AccountKind::loan && row.state != events::AccountState::closed) m_accounts.push_back(row);
+    std::vector<view::AccountRow> loans;  // They come last, so that none is proposed as the debtor or the creditor.
+    view.visit_accounts({}, {}, [this, &loans](const view::AccountRow& row) {  // those of people: a bank's own are for payment types
+        auto& rows = row.kind == events::AccountKind::loan ? loans : m_accounts;
+        if (row.kind <= events::AccountKind::loan && row.state != events::AccountState::closed && rows.size() < most) rows.push_back(row);
         return m_accounts.size() < most;
     });
+    m_accounts.insert(m_accounts.end(), loans.begin(), loans.end());
     const auto placeOf = [this](const auto& wanted) {
         const auto at = std::find_if(m_accounts.begin(), m_accounts.end(), [&](const auto& row) { return row.node == wanted.first && row.account == wanted.second; });
         return static_cast<int>(at - m_accounts.begin());

@@ -3,6 +3,7 @@
 
 #include <QCoreApplication>
 
+#include "base/demo_accounts.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::shell {
@@ -14,15 +15,12 @@ struct Story {
 }  // namespace
 
 std::optional<StoryAccounts> storyAccounts(const view::View& view) {
-    constexpr std::size_t look_most = 4000;  // they are the first of their participants
-    StoryAccounts found;
-    for (const auto& row : view.accounts(look_most)) {
-        if (row.holder == "Mara Lindholm" && row.currency == base::Currency::of("EUR") && found.mara.account.empty()) found.mara = row;
-        else if (row.holder == "Velo Atelier" && row.currency == base::Currency::of("EUR") && found.velo.account.empty()) found.velo = row;
-        else if (row.holder == "Kestrel Pay fees" && found.fees.account.empty()) found.fees = row;
-        else if ((row.holder == "Sakura Import" || row.holder == "Al Noor") && found.others.size() < 2) found.others.push_back(row);
-    }
-    if (found.mara.account.empty() || found.velo.account.empty() || found.fees.account.empty()) return std::nullopt;
+    const auto find = [&view](const base::DemoAccount& demo) { return view.account(base::NodeId::of(demo.node), demo.account); };
+    const auto mara = find(base::demo_payer), velo = find(base::demo_payee), fees = find(base::demo_fees);
+    if (!mara || !velo || !fees) return std::nullopt;
+    StoryAccounts found{*mara, *velo, *fees, {}};
+    for (const base::DemoAccount& demo : {base::demo_yen, base::demo_dinar})
+        if (const auto row = find(demo)) found.others.push_back(*row);
     return found;
 }
 

@@ -9,7 +9,7 @@
 
 namespace indoubt::console::shell {
 
-// The accounts of the story, found in the cluster by their holders; none: the cluster has fewer than three participants.
+// The accounts of the story, found in the cluster by their numbers; none: the cluster has fewer than three participants.
 struct StoryAccounts {
     view::AccountRow mara, velo, fees;
     std::vector<view::AccountRow> others;   // Sakura Import, Al Noor: they only look on
