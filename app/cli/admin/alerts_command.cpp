@@ -72,6 +72,7 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
             return "indoubtctl fault clear";
         case Kind::rule:
             if (events::is_subscription_alert(cause.rule)) return "indoubtctl subscription list";
+            if (cause.rule == events::arrears_alert_rule) return "indoubtctl loan list --overdue";
             if (cause.rule == events::schedule_alert_rule)
                 return "indoubtctl scheduled list --filter state:rejected,expired, then indoubtctl alerts --acknowledge";
             return "indoubtctl tx list" + (cause.filter.empty() ? "" : " --filter " + shell_quoted(cause.filter));

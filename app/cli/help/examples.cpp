@@ -107,6 +107,7 @@ const std::map<std::string, std::string>& examples() {
         {"review release", "review release INV-2050 --reason 'confirmed by phone'"},
         {"loan", "loan show CAR-7"},
         {"loan open", "loan open CAR-7 --account DE89370400440532013000 --amount 1000.00 --rate 10 --months 12"},
+        {"loan list", "loan list --overdue"},
         {"loan show", "loan show CAR-7"},
         {"settle", "settle positions"},
         {"settle agent", "settle agent C"},

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The loan commands. A loan is a series of scheduled payments, and each of them carries its terms.
-#include <limits>
+#include <algorithm>
 
 #include "base/limits.h"
 #include "base/written_amount.h"
+#include "cli/common/completeness.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/business_commands.h"
+#include "cli/payments/loan_book.h"
 #include "events/likeness.h"
 #include "events/loan.h"
 #include "events/series.h"
@@ -18,15 +20,10 @@ namespace {
 struct LoanOptions {
     std::string name, account, amount, currency, rate, date;
     std::uint32_t months = 0;
-    bool check = false;
+    bool check = false, overdue = false;
 };
 
-struct LoanStatus {
-    events::PaymentPtr payout;
-    std::string state;       // quoted, scheduled, failed, active, overdue, stopped or repaid
-    std::uint32_t made = 0;  // the payments of the series that have committed, including the payout
-    Text reason = {};
-};
+using view::LoanState;
 
 // Reads a percentage such as "4.25", "4,25" or "4.25 %" as millionths.
 base::Result<std::uint32_t> annual_rate_ppm(const std::string& typed) {
@@ -56,7 +53,9 @@ base::Result<events::PaymentPtr> loan_request(const Context& context, client::Op
     if (!amount) return base::invalid_argument("--amount: " + amount.error().message);
     const auto terms = events::annuity_terms(amount->minor, *rate, options.months);
     if (!terms) return terms.error();
-    const std::string today = workload::date_of_ns(now_ns()), date = options.date.empty() ? today : options.date;
+    const auto listed = client.scheduled("", 1);
+    if (!listed) return listed.error();
+    const std::string today = cluster_date(*listed), date = options.date.empty() ? today : options.date;
     if (!events::day_of(date) || date < today)
         return base::invalid_argument("--execution-date: specify today or a later date as YYYY-MM-DD, such as " + today);
     auto payout = std::make_shared<events::Payment>();
@@ -72,69 +71,43 @@ base::Result<events::PaymentPtr> loan_request(const Context& context, client::Op
     return events::PaymentPtr(payout);
 }
 
-// Null if no payment has committed under the key.
-base::Result<events::PaymentPtr> committed_loan_payment(client::OperatorClient& client, const std::string& key) {
-    const auto xids = client.exact_matches(key);
-    if (!xids && xids.error().code != base::ErrorCode::not_found) return xids.error();
-    for (const base::Xid& xid : xids ? *xids : std::vector<base::Xid>()) {
-        const auto found = client.show(xid);
-        if (!found) return found.error();
-        const view::Transaction& made = **found;
-        const bool committed = made.state == view::PaymentState::committed || made.state == view::PaymentState::committing;
-        if (committed && made.payment && made.payment->idempotency_key == key && made.payment->recurrence &&
-            made.payment->recurrence->is_loan())
-            return made.payment;
-    }
-    return events::PaymentPtr();
+std::string loan_rate_text(const view::Loan& loan) {
+    std::string rate = base::decimal_text(loan.series().loan.rate_ppm, 4);
+    if (rate.ends_with("00")) rate.resize(rate.size() - 2);
+    return rate + " %";
 }
 
-// A loan that has left the schedule is found in the history. Its instalments were paid in order.
-base::Result<std::uint32_t> count_loan_payments(client::OperatorClient& client, const events::PaymentPtr& payout) {
-    std::vector<std::string> keys;
-    for (events::PaymentPtr next = payout; next; next = events::next_in_series(*next)) keys.push_back(next->idempotency_key);
-    std::size_t low = 1, high = keys.size();
-    while (low < high) {
-        const std::size_t middle = (low + high) / 2;
-        const auto made = committed_loan_payment(client, keys[middle]);
-        if (!made) return made.error();
-        if (*made)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return static_cast<std::uint32_t>(low);
+Json loan_json(const view::Loan& loan) {
+    const events::Recurrence& series = loan.series();
+    const auto if_known = [&](std::int64_t value) { return loan.state == LoanState::unknown ? Json() : Json(value); };
+    return {{"name", loan.name()},
+            {"state", view::word(loan.state)},
+            {"reason", loan.reason},
+            {"account", loan.borrower().account},
+            {"loan_account", loan.account()},
+            {"currency", loan.currency().code()},
+            {"principal_minor", series.loan.principal_minor},
+            {"rate_ppm", series.loan.rate_ppm},
+            {"months", series.count},
+            {"payout_date", series.first_date},
+            {"outstanding_minor", if_known(loan.outstanding_minor)},
+            {"overpaid_minor", if_known(loan.overpaid_minor)},
+            {"arrears_minor", if_known(loan.arrears_minor)},
+            {"overdue_instalments", if_known(loan.overdue_instalments)},
+            {"overdue_since", loan.state == LoanState::overdue ? Json(loan.next_due()) : Json()},
+            {"next_due", loan.next != 0 ? Json(loan.next_due()) : Json()}};
 }
 
-base::Result<LoanStatus> loan_status(client::OperatorClient& client, const std::string& name) {
-    const std::string key = events::loan_key(name);
-    const auto listed = client.scheduled("type:loan-pay-out,loan-repay", std::numeric_limits<std::size_t>::max());
-    if (!listed) return listed.error();
-    const client::ParkedPayment* last = nullptr;  // The list is sorted by date.
-    for (const auto& row : listed->payments)
-        if (events::series_key(row.payment->idempotency_key) == key && row.payment->recurrence && row.payment->recurrence->is_loan())
-            last = &row;
-    const bool waits = last && last->state == "waiting";
-    if (const auto missing = missing_coverage(listed->coverage); !waits && !missing.empty()) return base::unavailable(missing);
-    const auto payout = committed_loan_payment(client, key);
-    if (!payout) return payout.error();
-    if (!*payout && last && !events::is_instalment(*last->payment))
-        return LoanStatus{last->payment, waits ? "scheduled" : "failed", 0, last->reason};
-    if (!*payout)
-        return base::not_found("there is no loan \"" + name + "\"; `indoubtctl account list --filter kind:loan` lists the loans' accounts");
-    if (waits)
-        return LoanStatus{*payout, last->due < workload::date_of_ns(now_ns()) ? "overdue" : "active",
-                          std::max(last->payment->recurrence->number, 1U)};
-    const auto made = count_loan_payments(client, *payout);
-    if (!made) return made.error();
-    return LoanStatus{*payout, *made > (*payout)->recurrence->count ? "repaid" : "stopped", *made, last ? last->reason : Text()};
+const char* instalment_state(const view::Loan& loan, std::uint32_t number, std::uint32_t paid) {
+    if (number <= paid) return "paid";
+    if (loan.state == LoanState::stopped || loan.state == LoanState::failed || loan.state == LoanState::repaid) return "cancelled";
+    return number < loan.next + loan.overdue_instalments ? "overdue" : "planned";
 }
 
-void print_loan(const Context& context, const LoanStatus& loan) {
-    const events::Payment& payout = *loan.payout;
-    const events::Recurrence& series = *payout.recurrence;
-    const base::Currency currency = payout.amount.currency;
+void print_loan(const Context& context, const view::Loan& loan, std::uint32_t paid = 0) {
+    const events::Recurrence& series = loan.series();
+    const base::Currency currency = loan.currency();
     const auto decimal = [&](std::int64_t minor) { return base::decimal_text(minor, currency.minor_digits(), true); };
-    const std::string today = workload::date_of_ns(now_ns());
     Table table({{"NO", Align::right},
                  {"DATE"},
                  {"INSTALMENT", Align::right},
@@ -143,16 +116,12 @@ void print_loan(const Context& context, const LoanStatus& loan) {
                  {"REMAINING", Align::right},
                  {"STATE"}});
     Json rows = Json::array();
-    std::int64_t interest = 0, outstanding = loan.made == 0 ? 0 : series.loan.principal_minor;
+    std::int64_t interest = 0;
     std::uint32_t number = 0;
     for (const events::Instalment& one : events::loan_schedule(series.loan, series.count)) {
         const std::string date = events::date_in_series(series, ++number);
-        const char* state = number < loan.made                                  ? "paid"
-                            : loan.state == "stopped" || loan.state == "failed" ? "cancelled"
-                            : date < today                                      ? "overdue"
-                                                                                : "planned";
+        const char* state = instalment_state(loan, number, paid);
         interest += one.interest_minor;
-        if (number < loan.made) outstanding = one.remaining_minor;
         rows.push_back({{"number", number},
                         {"date", date},
                         {"amount_minor", one.amount_minor()},
@@ -163,43 +132,74 @@ void print_loan(const Context& context, const LoanStatus& loan) {
         table.row({std::to_string(number), date, decimal(one.amount_minor()), decimal(one.interest_minor), decimal(one.principal_minor),
                    decimal(one.remaining_minor), state});
     }
-    if (context.json)
-        return context.print({{"name", payout.refs.reference},
-                              {"state", loan.state},
-                              {"reason", loan.reason},
-                              {"account", payout.creditor.account},
-                              {"loan_account", payout.debtor.account},
-                              {"currency", currency.code()},
-                              {"principal_minor", series.loan.principal_minor},
-                              {"rate_ppm", series.loan.rate_ppm},
-                              {"months", series.count},
-                              {"payout_date", series.first_date},
-                              {"interest_minor", interest},
-                              {"outstanding_minor", outstanding},
-                              {"instalments", rows}});
-    std::string rate = base::decimal_text(series.loan.rate_ppm, 4);
-    if (rate.ends_with("00")) rate.resize(rate.size() - 2);
-    say("{}  {} to {} at {} % a year  {}\n", payout.refs.reference, money(series.loan.principal_minor, currency),
-        party_name(payout.creditor), rate, loan.state);
+    if (context.json) {
+        Json document = loan_json(loan);
+        document["interest_minor"] = interest;
+        document["instalments"] = std::move(rows);
+        return context.print(document);
+    }
+    say("{}  {} to {} at {} a year  {}\n", loan.name(), money(series.loan.principal_minor, currency), party_name(loan.borrower()),
+        loan_rate_text(loan), view::word(loan.state));
     if (!loan.reason.empty()) say("{}\n", loan.reason);
     table.print();
     say("Payout on {}. Scheduled interest: {}.\n", series.first_date, money(interest, currency));
-    if (loan.made > 0) say("Principal not repaid by instalments: {} (account {}).\n", money(outstanding, currency), payout.debtor.account);
-    if (loan.made > 0 && loan.state == "stopped")
-        say("This omits other repayments; `indoubtctl account show {}` shows the debt.\n", payout.debtor.account);
+    if (loan.outstanding_minor != 0 || loan.state == LoanState::repaid)
+        say("Outstanding principal: {} (account {}).\n", money(loan.outstanding_minor, currency), loan.account());
+    if (loan.arrears_minor != 0) say("Arrears: {} since {}.\n", money(loan.arrears_minor, currency), loan.next_due());
+    if (loan.overpaid_minor != 0) say("Overpaid by {}, which can be transferred back.\n", money(loan.overpaid_minor, currency));
 }
 
 void show_loan(Context& context, client::OperatorClient& client, const LoanOptions& options) {
-    const auto loan = loan_status(client, options.name);
+    const auto loan = read_loan(client, options.name);
     if (!context.take(loan)) return;
-    if (loan->state == "failed") context.fail_expectation();
-    print_loan(context, *loan);
+    const auto paid = count_paid_instalments(client, *loan);
+    if (!context.take(paid)) return;
+    if (loan->state == LoanState::failed) context.fail_expectation();
+    print_loan(context, *loan, *paid);
+}
+
+void list_loans(Context& context, client::OperatorClient& client, const LoanOptions& options) {
+    auto book = read_loans(client);
+    if (!context.take(book)) return;
+    if (options.overdue)
+        std::erase_if(book->loans,
+                      [](const view::Loan& loan) { return loan.state != LoanState::overdue && loan.state != LoanState::unknown; });
+    warn_if_incomplete(context, book->complete_until);
+    const bool complete = book->missing.empty() && book->complete_until.exact();
+    if (context.json) {
+        Json rows = Json::array();
+        for (const view::Loan& loan : book->loans) rows.push_back(loan_json(loan));
+        return context.print({{"today", book->today}, {"complete", complete}, {"loans", std::move(rows)}});
+    }
+    Table table({{"NAME"},
+                 {"BORROWER"},
+                 {"PRINCIPAL", Align::right},
+                 {"RATE", Align::right},
+                 {"OUTSTANDING", Align::right},
+                 {"ARREARS", Align::right},
+                 {"DUE"},
+                 {"STATE"}});
+    for (const view::Loan& loan : book->loans) {
+        const auto if_known = [&](std::int64_t minor) {
+            return loan.state == LoanState::unknown ? "unknown" : money(minor, loan.currency());
+        };
+        table.row({loan.name(), party_name(loan.borrower()), money(loan.series().loan.principal_minor, loan.currency()),
+                   loan_rate_text(loan), if_known(loan.outstanding_minor), if_known(loan.arrears_minor),
+                   loan.next == 0 ? "-" : loan.next_due(), std::string(view::word(loan.state))});
+    }
+    if (!table.empty())
+        table.print();
+    else if (!complete)
+        say("No loan was found, but the search is incomplete.\n");
+    else
+        say("{}\n", options.overdue ? "No loan is in arrears." : "There are no loans. `indoubtctl loan open` pays one out.");
+    if (!book->missing.empty()) say("{}\n", book->missing);
 }
 
 void open_loan(Context& context, client::OperatorClient& client, const LoanOptions& options) {
     const auto payout = loan_request(context, client, options);
     if (!context.take(payout)) return;
-    if (options.check) return print_loan(context, {*payout, "quoted"});
+    if (options.check) return print_loan(context, {*payout, LoanState::quoted});
     if (!context.take(require_series(client))) return;
     const auto reply = client.submit(**payout, std::nullopt, client::Wait::applied);
     if (!context.take(reply)) return;
@@ -212,7 +212,7 @@ void open_loan(Context& context, client::OperatorClient& client, const LoanOptio
                 client,
                 {.payment = *payout, .why = {}, .due = reply->parked_until, .state = "waiting", .xid = {}, .actor = {}, .reason = {}})
                 .state == "waiting")
-            return print_loan(context, {*payout, "scheduled"});
+            return print_loan(context, {*payout, LoanState::scheduled});
     }
     show_loan(context, client, options);
 }
@@ -239,6 +239,10 @@ void add_loan_commands(CLI::App& app, Context& context) {
         ->type_name("DATE");
     open->add_flag("--check", options->check, "print the schedule without opening the loan");
     open->callback([&context, options] { context.connected(open_loan, *options); });
+
+    auto* list = loan->add_subcommand("list", "list loans with their outstanding principal and their arrears");
+    list->add_flag("--overdue", options->overdue, "list only the loans in arrears, and those whose state is unknown");
+    list->callback([&context, options] { context.connected(list_loans, *options); });
 
     auto* show = loan->add_subcommand("show", "show a loan's schedule and which instalments are paid");
     show->add_option("name", options->name, "the name of the loan")->required();

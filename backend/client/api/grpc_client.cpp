@@ -320,6 +320,7 @@ Result<ScheduledList> GrpcClient::scheduled(const std::string& filter, std::size
         if (request.page_token().empty()) list.matched = reply.matched();
         if (auto read = read_all(reply.payments(), list.payments); !read) return read.error();
         list.missing = missing_of(reply);
+        list.today = reply.today();
         list.coverage = from_message(reply.coverage());
         request.set_limit(limit - std::min(limit, list.payments.size()));
         return list.payments.size() < limit;

@@ -96,6 +96,7 @@ struct ScheduledList {                     // by day
     std::uint64_t matched = 0;          // before the limit
     Text missing;                // in words: what may not be in it, for records of whoever keeps them are lost
     Coverages coverage;
+    std::string today = {};             // the cluster's date; empty if the service is too old to report it
 };
 struct WithdrawOrder {
     std::string payment;                // its idempotency key, or a reference that fits one that waits

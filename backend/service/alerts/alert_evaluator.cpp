@@ -26,7 +26,9 @@ constexpr std::size_t at_the_door_most = 10'000;  // some 15 MB
 using events::schedule_alert_rule;
 using events::test_alert_rule;
 
-bool is_built_in_alert(const std::string& name) { return name == schedule_alert_rule || events::is_subscription_alert(name); }
+bool is_built_in_alert(const std::string& name) {
+    return name == schedule_alert_rule || name == events::arrears_alert_rule || events::is_subscription_alert(name);
+}
 
 // For the audit: all that a rule says. It reads the same whatever the limit.
 Text written_rule(const rules::Rule& rule) {
@@ -154,6 +156,7 @@ void AlertEvaluator::run() {
     judge_nodes();
     if (m_schedule) {
         judge_schedule();
+        judge_arrears();
         judge_subscriptions();
     }
     notify_transitions();
@@ -230,6 +233,15 @@ void AlertEvaluator::judge_schedule() {
         m_turns.push_back({std::move(*alert), configured_channels(), fired_before});
 }
 
+void AlertEvaluator::judge_arrears() {
+    const view::View view = m_host.hub().snapshot();
+    std::lock_guard lock(m_mutex);
+    if (m_gauges.contains(events::arrears_alert_rule)) return;  // A rule had this name before it was reserved.
+    const bool fired_before = m_arrears.firing();
+    if (auto alert = m_arrears.update(view, m_host.today(), m_host.clock().now(), m_host.now_ns()))
+        m_turns.push_back({std::move(*alert), configured_channels(), fired_before && m_arrears.firing()});
+}
+
 void AlertEvaluator::judge_subscriptions() {
     const auto list = m_lag ? m_lag->latest() : std::nullopt;
     if (!list) return;
@@ -303,6 +315,7 @@ void AlertEvaluator::resume_firing(std::chrono::milliseconds patience) {
             if (notified.first.firing && !known.contains(name)) again.push_back(notified.second);
             if (notified.first.firing && events::is_subscription_alert(name) && !m_gauges.contains(name))
                 m_subscription_alerts.resume(notified.first);
+            if (name == events::arrears_alert_rule && !m_gauges.contains(name)) m_arrears.resume(notified.first);
             m_last.emplace(name, notified.first);
         }
         m_resumed = true;
@@ -446,7 +459,7 @@ Result<> AlertEvaluator::remove(const std::string& name, const events::OperatorN
     if (!known) return known.error();
     const auto named = [&name](const auto& one) { return one.name == name; };
     if (std::ranges::none_of(known->rules, [&](const Standing& one) { return named(one.rule); })) {
-        if (rules::built_in_name(name).rule)
+        if (rules::built_in_name(name).rule || name == events::arrears_alert_rule)
             return base::invalid_argument(
                 msg("\"%1\" is built in and cannot be removed; use `indoubtctl silence add` to suppress it", name));
         return base::not_found(msg("alert rule \"%1\" does not exist; `indoubtctl alert-rule list` shows all rules", name));

@@ -21,6 +21,7 @@
 #include "base/periodic_task.h"
 #include "base/text.h"
 #include "service/actions/approval_expirer.h"
+#include "service/alerts/arrears_alert.h"
 #include "service/alerts/schedule_alert.h"
 #include "service/alerts/subscription_alerts.h"
 #include "service/host/host.h"
@@ -86,6 +87,7 @@ class AlertEvaluator {
     void judge();
     void judge_nodes();
     void judge_schedule();
+    void judge_arrears();
     void judge_subscriptions();
     Result<> acknowledge_schedule(const events::OperatorNote& by);
     void resume_firing(std::chrono::milliseconds patience);  // with the alerts that were firing when the last process ended
@@ -126,6 +128,7 @@ class AlertEvaluator {
     rules::PaymentEnds m_ends;
     ApprovalExpirer m_expirer{m_host};        // beside the rules: only one can ask the hub what has changed
     std::optional<ScheduleAlert> m_schedule;  // empty until the logs have shown whether it was firing
+    ArrearsAlert m_arrears;
     SubscriptionAlerts m_subscription_alerts;
     rules::NodeAlerts m_node_alerts;
     std::map<std::string, Firing> m_firing;  // by name

@@ -56,6 +56,7 @@ Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::List
         if (!request.page_token().empty()) break;  // nobody wants to know how many more
     }
     reply.set_matched(matched);
+    reply.set_today(events::date_text(host.today()));
     if (const std::int64_t lost_ns = view.scheduled_lost_ns(); lost_ns != 0)
         to_fields(
             msg("%1 has lost records: scheduled payments that it accepted since %2 may be missing; resubmit those that were not executed",

@@ -24,7 +24,7 @@ namespace {
 
 // Users name their own rules. Only the names of the built-in alerts are translated.
 QString ruleTitle(const std::string& rule) {
-    return rule == events::schedule_alert_rule || rule == events::test_alert_rule ? localized(base::term(rule)) : qs(rule);
+    return rule == events::schedule_alert_rule || rule == events::arrears_alert_rule || rule == events::test_alert_rule ? localized(base::term(rule)) : qs(rule);
 }
 
 struct Causes {
@@ -418,6 +418,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             words.best = Causes::tr("Next step: review the matching payments.");
             words.setRemark({});
             words.steps = {SafeStep{Causes::tr("List payments"), {}}, SafeStep{Causes::tr("Open rule"), QStringLiteral("watch.rules")}};
+            if (cause.rule == events::arrears_alert_rule) words.steps.pop_back();  // It has no rule to open.
             if (events::is_subscription_alert(cause.rule)) {
                 words.best = Causes::tr("Next step: check the subscription and its publisher.");
                 words.steps = {SafeStep{Causes::tr("Open subscriptions"), QStringLiteral("watch.subscriptions")}};

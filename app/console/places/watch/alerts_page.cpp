@@ -189,6 +189,7 @@ void AlertsPage::askSilence() {
         for (const view::NodeRow& row : m_context.feed->newest().nodes()) offer(rule.name() + "." + row.node.name());
     }
     offer(events::schedule_alert_rule);
+    offer(events::arrears_alert_rule);
     for (const view::Cause& cause : m_context.feed->newestCauses()) offer(cause.rule);
     target->addItem(tr("All alerts"), feed::exact(rules::all_alerts));
     target->setCurrentIndex(target->findData(m_alerts.selected()));

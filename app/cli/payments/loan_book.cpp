@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/payments/loan_book.h"
+
+#include <algorithm>
+#include <functional>
+#include <limits>
+#include <map>
+#include <utility>
+
+#include "cli/common/render.h"
+#include "cli/payments/business_commands.h"
+#include "events/loan.h"
+#include "events/series.h"
+
+namespace indoubt::cli {
+namespace {
+
+using TakePayout = std::function<void(const events::PaymentPtr&)>;
+using FindPayouts = std::function<base::Result<view::CompleteUntil>(const TakePayout&)>;
+
+// Null if no payment has committed under the key.
+base::Result<events::PaymentPtr> committed_loan_payment(client::OperatorClient& client, const std::string& key) {
+    const auto xids = client.exact_matches(key);
+    if (!xids && xids.error().code != base::ErrorCode::not_found) return xids.error();
+    for (const base::Xid& xid : xids ? *xids : std::vector<base::Xid>()) {
+        const auto found = client.show(xid);
+        if (!found) return found.error();
+        const view::Transaction& made = **found;
+        const bool committed = made.state == view::PaymentState::committed || made.state == view::PaymentState::committing;
+        if (committed && made.payment && made.payment->idempotency_key == key && made.payment->recurrence &&
+            made.payment->recurrence->is_loan())
+            return made.payment;
+    }
+    return events::PaymentPtr();
+}
+
+// The schedule forgets a loan some weeks after its end, so the history supplies the payouts. The balances are read last, so that they
+// include the payments that were seen.
+base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const FindPayouts& find_payouts) {
+    constexpr auto all = std::numeric_limits<std::size_t>::max();
+    std::map<std::string, view::LoanFacts> loans;
+    const auto complete_until = find_payouts([&](const events::PaymentPtr& payout) {
+        if (payout && events::is_of_loan(*payout)) loans[payout->refs.reference] = {.latest = payout, .paid = true};
+    });
+    if (!complete_until) return complete_until.error();
+    const auto listed = client.scheduled("type:loan-pay-out,loan-repay", all);
+    if (!listed) return listed.error();
+    for (const client::ParkedPayment& row : listed->payments) {  // The list is sorted by date.
+        if (!events::is_of_loan(*row.payment)) continue;
+        view::LoanFacts& facts = loans[row.payment->refs.reference];
+        const bool paid = row.state == "started" || (facts.paid && !events::is_instalment(*row.payment));
+        facts = {.latest = row.payment, .waits = row.state == "waiting", .paid = paid, .reason = row.reason};
+    }
+    const auto accounts = client.accounts("kind:loan", all);
+    if (!accounts) return accounts.error();
+    const auto info = client.info();
+    if (!info) return info.error();
+    const auto reached = [](const client::Coverages& coverage, base::NodeId node) {
+        return std::ranges::none_of(coverage, [&](const client::Coverage& one) { return one.node == node && !one.reached; });
+    };
+    std::map<std::string, const view::AccountRow*> balances;
+    for (const view::AccountRow& row : accounts->accounts)
+        if (events::is_loan_account(row.node, row.account, row.kind) && reached(accounts->coverage, row.node)) balances[row.account] = &row;
+    const bool schedule_known =
+        std::ranges::all_of(info->nodes, [&](const auto& one) { return !one.coordinator || reached(listed->coverage, one.node); });
+
+    LoanBook book{{}, cluster_date(*listed), missing_coverage(listed->coverage), *complete_until};
+    for (auto& [name, facts] : loans) {
+        facts.schedule_known = schedule_known;
+        if (const auto found = balances.find(view::Loan{facts.latest}.account()); found != balances.end()) facts.account = *found->second;
+        book.loans.push_back(view::loan_of(facts, book.today));
+    }
+    return book;
+}
+
+}  // namespace
+
+base::Result<LoanBook> read_loans(client::OperatorClient& client) {
+    return read_loan_book(client, [&](const TakePayout& take) -> base::Result<view::CompleteUntil> {
+        const auto found = client.export_payments({.filter = "type:loan-pay-out state:committing,committed"}, [&](const auto& rows) {
+            for (const view::TransactionPtr& row : rows) take(row->payment);
+            return true;
+        });
+        if (!found) return found.error();
+        return found->complete_until;
+    });
+}
+
+base::Result<view::Loan> read_loan(client::OperatorClient& client, const std::string& name) {
+    const auto book = read_loan_book(client, [&](const TakePayout& take) -> base::Result<view::CompleteUntil> {
+        const auto payout = committed_loan_payment(client, events::loan_key(name));
+        if (!payout) return payout.error();
+        take(*payout);
+        return view::CompleteUntil{};
+    });
+    if (!book) return book.error();
+    const auto loan = std::ranges::find(book->loans, name, &view::Loan::name);
+    if (loan != book->loans.end() && loan->state != view::LoanState::unknown) return *loan;
+    if (!book->missing.empty()) return base::unavailable(book->missing);
+    if (loan != book->loans.end()) return base::unavailable("the balance of the account " + loan->account() + " is unknown");
+    return base::not_found("there is no loan \"" + name + "\"; `indoubtctl loan list` shows all loans");
+}
+
+// Instalments are paid in order, so those of a loan that has ended are found in the history by bisection.
+base::Result<std::uint32_t> count_paid_instalments(client::OperatorClient& client, const view::Loan& loan) {
+    if (loan.state != view::LoanState::stopped && loan.state != view::LoanState::repaid) return std::max(loan.next, 1U) - 1;
+    std::vector<events::PaymentPtr> candidates;
+    for (events::PaymentPtr next = loan.payment; next; next = events::next_in_series(*next))
+        if (events::is_instalment(*next)) candidates.push_back(next);
+    std::size_t low = 0, high = candidates.size();
+    while (low < high) {
+        const std::size_t middle = (low + high) / 2;
+        const auto made = committed_loan_payment(client, candidates[middle]->idempotency_key);
+        if (!made) return made.error();
+        if (*made)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return std::max(loan.series().number, 1U) - 1 + static_cast<std::uint32_t>(low);
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The state of a loan. It is not stored, but follows from the loan's scheduled payments and from the balance of its account.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "view/fold/view.h"
+
+namespace indoubt::view {
+
+enum class LoanState : std::uint8_t { quoted, scheduled, failed, active, overdue, stopped, repaid, unknown };
+std::string_view word(LoanState state);
+
+struct LoanFacts {
+    events::PaymentPtr latest;               // the last payment that the schedule lists, or else the payout
+    bool waits = false;                      // `latest` is still scheduled
+    bool paid = false;                       // `latest` has committed
+    bool schedule_known = true;              // false if a coordinator that may hold a later payment cannot be asked
+    std::optional<AccountRow> account = {};  // empty if its balance is unknown
+    Text reason = {};                        // why `latest` was cancelled or has failed
+};
+
+struct Loan {
+    events::PaymentPtr payment;  // any of its payments, because each carries the terms
+    LoanState state = LoanState::quoted;
+    Text reason = {};
+    std::uint32_t next = 0;                                  // the number of the first unpaid instalment; 0: none is collected
+    std::int64_t outstanding_minor = 0, overpaid_minor = 0;  // of the principal
+    std::uint32_t overdue_instalments = 0;
+    std::int64_t arrears_minor = 0;  // their sum, including interest
+
+    const std::string& name() const { return payment->refs.reference; }
+    const events::Recurrence& series() const { return *payment->recurrence; }
+    Currency currency() const { return payment->amount.currency; }
+    const events::Party& borrower() const { return series().number == 0 ? payment->creditor : payment->debtor; }
+    const std::string& account() const { return (series().number == 0 ? payment->debtor : payment->creditor).account; }
+    std::string next_due() const;  // empty if no instalment is collected
+};
+
+// `today` is the cluster's date, as YYYY-MM-DD. An instalment is overdue from the day after its date.
+Loan loan_of(const LoanFacts& facts, const std::string& today);
+// The loan with the oldest overdue instalment comes first.
+std::vector<Loan> overdue_loans(const View& view, const std::string& today);
+
+}  // namespace indoubt::view
