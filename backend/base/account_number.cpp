@@ -52,9 +52,25 @@ std::string country_of(std::string_view bank) {
     return of_clearing_system(code) ? code.substr(0, 2) : "";  // they are named by country: USABA021000021
 }
 
-}  // namespace
+bool has_iban_shape(std::string_view number) {
+    if (!begins_like_iban(number)) return false;
+    const auto length = static_cast<std::size_t>(iban_length(number.substr(0, 2)));
+    if (length == 0 || number.size() < std::min(iban_least, length - 3)) return false;
+    return std::all_of(number.begin(), number.end(), [](char c) { return digit(c) || letter(c); });
+}
 
-std::string account_number(std::string_view written) {
+// The number has the shape of an IBAN, but no typing error explains its letters. X is not counted, because it masks digits.
+bool is_identifier(std::string_view number) {
+    constexpr std::size_t uuid_digits = 32, mistyped_letters_most = 2;
+    const std::string_view rest = number.substr(4);
+    const auto letters = static_cast<std::size_t>(std::ranges::count_if(rest, [](char c) { return letter(c) && c != 'X'; }));
+    const bool hexadecimal = number.find_first_not_of("0123456789ABCDEF") == std::string_view::npos;
+    if (hexadecimal ? number.size() != uuid_digits && letters <= mistyped_letters_most : 2 * letters <= rest.size()) return false;
+    return number.size() != static_cast<std::size_t>(iban_length(number.substr(0, 2))) || remainder_of(number) != 1;
+}
+
+// Earlier versions also joined identifiers that begin like an IBAN, and may have opened an account under that spelling.
+std::string joined_number(std::string_view written, bool keep_identifiers) {
     const std::string plain = plain_text(written);
     const std::string_view text = unguarded(plain);
     std::string joined;
@@ -68,9 +84,13 @@ std::string account_number(std::string_view written) {
             in_groups = in_groups && c == ' ';
     }
     const std::string_view bare = std::string_view(joined).substr(joined.starts_with("IBAN") ? 4 : 0);
-    if (looks_like_iban(bare)) return std::string(bare);
+    if (has_iban_shape(bare)) return std::string(keep_identifiers && is_identifier(bare) ? text : bare);
     return in_groups && begins_like_iban(joined) ? joined : std::string(text);
 }
+
+}  // namespace
+
+std::string account_number(std::string_view written) { return joined_number(written, true); }
 
 int iban_length(std::string_view country) {
     const auto found = std::find_if(std::begin(countries), std::end(countries), [&](const Country& one) { return one.code == country; });
@@ -92,12 +112,7 @@ bool shortened(std::string_view number) {
     return digits(number.substr(2, e - 2)) && digits(power);
 }
 
-bool looks_like_iban(std::string_view number) {
-    if (!begins_like_iban(number)) return false;
-    const auto length = static_cast<std::size_t>(iban_length(number.substr(0, 2)));
-    if (length == 0 || number.size() < std::min(iban_least, length - 3)) return false;
-    return std::all_of(number.begin(), number.end(), [](char c) { return digit(c) || letter(c); });
-}
+bool looks_like_iban(std::string_view number) { return has_iban_shape(number) && !is_identifier(number); }
 
 bool is_iban(std::string_view number) { return looks_like_iban(number) && number_fault(number).empty(); }
 
@@ -159,6 +174,26 @@ AccountName parts_of(std::string_view name) {
     const std::string_view bank = at == name.npos ? std::string_view() : name.substr(at + 1);
     const bool named = at != name.npos && at > 0 && !bank.empty() && bank_code(bank) == bank;  // pay.me@somewhere is a number
     return named ? AccountName{std::string(name.substr(0, at)), std::string(bank)} : AccountName{std::string(name), ""};
+}
+
+AccountName read_account(std::string_view written) {
+    const std::string plain = plain_text(written);
+    AccountName name = parts_of(unguarded(plain));
+    if (const std::size_t at = name.number.rfind('@'); name.bank.empty() && at != std::string::npos && at > 0)
+        if (const std::string bank = name.number.substr(at + 1); looks_like_bic(bank)) name = {name.number.substr(0, at), bank_code(bank)};
+    if (std::string iban = account_number(name.number); is_iban(iban) || means_iban(iban, name.bank)) name.number = std::move(iban);
+    return name;
+}
+
+std::vector<AccountName> readings_of(std::string_view written) {
+    std::vector<AccountName> readings;
+    const AccountName read = read_account(written);
+    for (AccountName name :
+         {parts_of(written), parts_of(account_number(written)), read, AccountName{joined_number(read.number, false), read.bank}}) {
+        if (is_iban(name.number)) name.bank.clear();
+        if (std::ranges::find(readings, name) == readings.end()) readings.push_back(std::move(name));
+    }
+    return readings;
 }
 
 }  // namespace indoubt::base

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/text.h"
 
@@ -19,6 +20,7 @@ namespace indoubt::base {
 std::string account_number(std::string_view written);
 
 // It can only be meant as an IBAN: of a country that has them, and about as long. Its length and check digits may be wrong all the same.
+// A UUID, another hexadecimal identifier or a name in words is no IBAN, however it begins.
 bool looks_like_iban(std::string_view number);
 bool is_iban(std::string_view number);
 // `bank`: where it is known. A number at a bank whose country has no IBANs is none, whatever it looks like.
@@ -41,7 +43,15 @@ bool looks_like_bank(std::string_view text);  // or the code of a clearing syste
 // The parts of a name in a participant's books. Without a bank: `bank` is empty.
 struct AccountName {
     std::string number, bank;
+    friend bool operator==(const AccountName&, const AccountName&) = default;
 };
 AccountName parts_of(std::string_view name);
+
+// Reads an account as a person writes it: NUMBER or NUMBER@BANK, with a BIC of 8 or 11 characters in either case. An IBAN and the bank
+// get their standard spelling. Any other number keeps its case and punctuation, and a mail address stays whole.
+AccountName read_account(std::string_view written);
+// Everything that the text can mean, the most literal reading first. For example, ravi@axisbank can be a whole name or an account at the
+// bank AXISBANK, and a built-in ledger stores ab12cd as AB12CD. An IBAN comes without a bank.
+std::vector<AccountName> readings_of(std::string_view written);
 
 }  // namespace indoubt::base

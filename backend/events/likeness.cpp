@@ -15,7 +15,7 @@ namespace indoubt::events {
 
 namespace {
 
-constexpr std::string_view row_prefix = "import-", undated = "undated";
+constexpr std::string_view row_prefix = "import-", undated = "undated", banks_prefix = "-at";
 constexpr std::size_t row_size = row_prefix.size() + 32;
 
 // An account as it is compared: nobody means another one with a hyphen or small letters. Older versions have stored it as it was spelt in
@@ -32,6 +32,24 @@ std::string plain(std::string_view account) {
 
 std::string bank_of(const Party& party, std::string_view plain_account) {
     return base::means_iban(plain_account, party.bic) ? std::string() : base::bank_code(party.bic);
+}
+
+Likeness::Account account_of(const Payment& payment, LegKind kind, const std::string& plain_account) {
+    const Party& party = kind == LegKind::debit ? payment.debtor : payment.creditor;
+    if (base::means_iban(plain_account, party.bic)) return {};
+    const std::string bank = base::bank_code(party.bic);
+    if (made_before_dates(payment.idempotency_key)) return {{}, {}, bank};  // those importers did not look accounts up
+    for (const auto* legs : {&payment.legs, &payment.elsewhere})
+        for (const Leg& leg : *legs)
+            if (leg.kind == kind && (leg.account == party.account || plain(leg.account) == plain_account))
+                return {leg.node, leg.account, bank.empty() ? base::bank_code(leg.bank) : bank};
+    return {{}, {}, bank};
+}
+
+std::string short_digest(const std::string& text) {
+    char digits[17];
+    std::snprintf(digits, sizeof digits, "%016llx", static_cast<unsigned long long>(base::digest128(text).high));
+    return digits;
 }
 
 std::string id_of(const std::string& id) { return id == "NOTPROVIDED" ? std::string() : id; }  // what ISO 20022 writes where there is none
@@ -90,8 +108,10 @@ Likeness likeness_of(const Payment& payment) {
     const std::string payer = plain(payment.debtor.account), payee = plain(payment.creditor.account);
     if (!payer.empty() && !payee.empty())
         like.money = payer + ' ' + payee + ' ' + std::to_string(payment.amount.minor) + payment.amount.currency.code();
-    like.payer_bank = bank_of(payment.debtor, payer);
-    like.payee_bank = bank_of(payment.creditor, payee);
+    like.payer = account_of(payment, LegKind::debit, payer);
+    like.payee = account_of(payment, LegKind::credit, payee);
+    if (const std::string from = bank_of(payment.debtor, payer), to = bank_of(payment.creditor, payee); !from.empty() || !to.empty())
+        like.written_banks = from + ' ' + to;
     like.end_to_end_id = id_of(payment.refs.end_to_end_id);
     like.instruction_id = id_of(payment.refs.instruction_id);
     like.reference =
@@ -120,6 +140,10 @@ std::string dated_key(std::string_view row, std::string_view execution_date) {
     return std::string(row) + '-' + std::string(execution_date.empty() ? undated : execution_date);
 }
 
+std::string_view key_without_banks(std::string_view key) {
+    return row_of(key).empty() ? key : key.substr(0, key.find(banks_prefix, row_size));
+}
+
 Payment with_date(const Payment& payment) {
     Payment dated = payment;
     if (!made_before_dates(payment.idempotency_key)) return dated;
@@ -127,10 +151,9 @@ Payment with_date(const Payment& payment) {
     if (dated.execution_date.empty() && payment.due_at_ns != 0) dated.execution_date = date_text(day_of_ns(payment.due_at_ns));
     dated.idempotency_key = dated_key(payment.idempotency_key, dated.execution_date);
     // Where no id names the payment its reference does: files of one message id may hold another invoice at the same place.
-    if (likeness_of(payment).has_ids() || payment.refs.reference.empty()) return dated;
-    char reference[18];
-    std::snprintf(reference, sizeof reference, "-%016llx", static_cast<unsigned long long>(base::digest128(payment.refs.reference).high));
-    dated.idempotency_key += reference;
+    const Likeness like = likeness_of(payment);
+    if (!like.has_ids() && !payment.refs.reference.empty()) dated.idempotency_key += '-' + short_digest(payment.refs.reference);
+    if (!like.written_banks.empty()) dated.idempotency_key += std::string(banks_prefix) + short_digest(like.written_banks);
     return dated;
 }
 

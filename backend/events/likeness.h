@@ -20,8 +20,14 @@ std::string date_text(Day day);                    // "2026-12-18"
 struct Likeness {
     // Who pays whom, and how much: payments that differ in it are never the same. Empty: the payment does not say it.
     std::string money;
-    // Where an account number is no IBAN it needs its bank; empty: an IBAN, or not said.
-    std::string payer_bank, payee_bank;
+    // `money` ignores banks, case and punctuation, because the stored index does. These tell apart accounts that are not IBANs.
+    struct Account {
+        NodeId node;       // empty: an IBAN, or the payment has no leg for this party
+        std::string name;  // as in that leg
+        std::string bank;  // empty: an IBAN, or not specified
+    };
+    Account payer, payee;
+    std::string written_banks;                  // the banks that the file gives beside these names; empty: none
     std::string end_to_end_id, instruction_id;  // "NOTPROVIDED" is none
     std::string reference, message_id, key;
     std::optional<Day> date;  // the execution date; nothing: none was named
@@ -54,6 +60,9 @@ bool comes_from_file(const Payment& payment);
 std::string_view row_of(std::string_view key);  // without the date; empty: no importer made it
 bool made_before_dates(std::string_view key);
 std::string dated_key(std::string_view row, std::string_view execution_date);
+// The digits do not cover the banks. A row that gives a bank beside a number that is not an IBAN has a suffix for them, which the keys of
+// earlier versions lack.
+std::string_view key_without_banks(std::string_view key);
 // The same payment as an importer of today sends it.
 Payment with_date(const Payment& payment);
 

@@ -85,6 +85,20 @@ class AccountNumberTest : public QObject {
         QVERIFY(!means_iban("DE12345678901234567890", "CHASUS33") && !means_iban("DE12345678901234567890", "USABA990000013"));
     }
 
+    void an_identifier_is_no_mistyped_iban() {
+        for (const char* name : {"de12f3a4-5b6c-4d7e-8f90-a1b2c3d4e5f6", "DE12F3A45B6C4D7E8F90A1B2C3D4E5F6",
+                                 "de123456-1234-4123-8123-123456789012", "be12f3a45b6c4d7e8f90a1b2", "no12-savings-account"}) {
+            QCOMPARE(account_number(name), std::string(name));
+            QVERIFY2(number_fault(name).empty(), name);
+        }
+        for (const char* mistyped : {"de89 3704 0044 0532 0130 0b", "DE8937O4OO44O532O13OOO", "DE89370400440532013000EUR",
+                                     "DE89XXXXXXXXXXXXXX3000", "MT84MALT011000012345MTLCAST002S"})
+            QVERIFY2(!number_fault(account_number(mistyped)).empty(), mistyped);
+        QVERIFY(is_iban(make_iban("AD", "00012030ABCDEFABCDEF")));
+        // Earlier versions opened accounts under this spelling.
+        QCOMPARE(readings_of("no12-savings-account").back().number, std::string("NO12SAVINGSACCOUNT"));
+    }
+
     void a_number_that_a_spreadsheet_has_shortened_is_none() {
         for (const char* number : {"6.22202E+18", "6,22202E+18", "6.2E+15", "6.22202e+18"})
             QVERIFY2(number_fault(number).find("spreadsheet") != std::string::npos, number);

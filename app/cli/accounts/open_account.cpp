@@ -6,6 +6,7 @@
 #include "base/written_amount.h"
 #include "cli/accounts/accounts.h"
 #include "cli/common/render.h"
+#include "client/api/named_account.h"
 
 namespace indoubt::cli {
 
@@ -38,8 +39,8 @@ bool take_life(Context& context, const OpenOptions& options, events::AccountLine
 }
 
 // What the cluster knows of the account whose opening was lost; nothing: none was.
-std::optional<view::AccountRow> known_row(client::OperatorClient& client, const OpenOptions& options) {
-    const auto found = client.accounts_of({base::parts_of(base::account_number(options.account)).number});
+std::optional<view::AccountRow> known_row(client::OperatorClient& client, const OpenOptions& options, const std::string& number) {
+    const auto found = client.accounts_of({number});
     if (!found) return std::nullopt;
     for (const auto& row : found->accounts)
         if (row.unopened && (options.node.empty() || row.node.name() == options.node)) return row;
@@ -47,7 +48,9 @@ std::optional<view::AccountRow> known_row(client::OperatorClient& client, const 
 }
 
 void open_account(Context& context, client::OperatorClient& client, OpenOptions options) {
-    const auto lost = known_row(client, options);
+    auto meant = client::meant_name(client, options.account, {}, options.bank);
+    if (!context.take(meant)) return;
+    const auto lost = known_row(client, options, meant->number);
     if (lost) {
         options.node = lost->node.name();
         if (options.currency.empty()) options.currency = lost->currency.code();
@@ -60,7 +63,7 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
     if (!context.take(currency)) return;
     auto balance = base::typed_amount(options.balance, *currency);
     if (!context.take(balance)) return;
-    const base::AccountName name = base::parts_of(base::account_number(lost ? lost->account : options.account));
+    const base::AccountName name = lost ? base::parts_of(lost->account) : *meant;
     events::AccountLine line{name.number, options.holder, *currency, balance->minor, -1};
     line.bank = options.bank.empty() ? name.bank : base::bank_code(options.bank);
     if (!take_life(context, options, line)) return;

@@ -228,9 +228,8 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
     if (held > 0) say("{} held for review; see `indoubtctl review list`\n", held);
     if (report.scheduled > held) say("{} scheduled for a later execution date; see `indoubtctl scheduled list`\n", report.scheduled - held);
     if (report.accounts_opened > 0) say("{} opened with {} each\n", counted(report.accounts_opened, "account"), words.open_accounts);
-    const auto strangers = std::count_if(report.results.begin(), report.results.end(), [](const workload::OrderResult& result) { return result.code == "AC01" && !result.xid.empty(); });
-    if (strangers > 0 && words.open_accounts.empty())
-        say("{} rejected because of an unknown account; use --open-accounts 0 to open unknown accounts\n", strangers);
+    if (report.strangers > 0 && words.open_accounts.empty())
+        say("{} rejected because of an unknown account; use --open-accounts 0 to open unknown accounts\n", report.strangers);
     if (written && report_file.wanted()) say("status report: {}\n", report_file.name());
 }
 

@@ -9,17 +9,19 @@
 
 #include "cli/common/json.h"
 #include "base/account_number.h"
+#include "base/demo_accounts.h"
 #include "base/written_amount.h"
 #include "cli/common/render.h"
 #include "cli/payments/business_commands.h"
 #include "cli/payments/typed_payment.h"
+#include "client/api/named_account.h"
 #include "events/series.h"
-#include "payments/types/external_accounts.h"
 #include "events/clearing_leg.h"
 #include "view/filter/written_due.h"
 #include "payments/files/csv_dates.h"
 #include "payments/files/text.h"
 #include "client/load/traffic_run.h"
+#include "view/fold/account_identity.h"
 
 namespace indoubt::cli {
 
@@ -64,37 +66,41 @@ base::Result<base::NodeId> owner_of(client::OperatorClient& client, const std::s
     if (found) return found->account.node;
     const auto info = client.info();
     const events::ClusterShape shape = info ? info->shape : events::ClusterShape{};
-    if (const auto* external = types::external_bank(shape, base::parts_of(account).bank)) return external->node;
+    if (const auto* external = view::external_bank(shape, base::parts_of(account).bank)) return external->node;
     if (found.error().code != base::ErrorCode::not_found) return found.error();
     if (auto up = all_are_up(client, account); !up) return up.error();
     if (const std::string fault = base::number_fault(account); !fault.empty()) return base::not_found("no participant has the account " + account + ": " + fault);
-    return base::not_found(types::with_external_hint(shape, account, "no participant has the account " + account +
+    return base::not_found(view::with_external_hint(shape, account, "no participant has the account " + account +
                            "; see `indoubtctl account list`, or name the participant with --from-node, --to-node or --fee-node"));
 }
 
-// `account`: its number, or as NUMBER@BANK.
-base::Result<> add_leg(client::OperatorClient& client, events::Payment& payment, events::LegKind kind, const std::string& account,
+base::Result<base::AccountName> name_of(client::OperatorClient& client, const std::string& written, const std::string& node) {
+    const auto at = base::NodeId::parse(node);  // owner_of() reports an invalid one
+    return client::meant_name(client, written, at ? *at : base::NodeId());
+}
+
+base::Result<> add_leg(client::OperatorClient& client, events::Payment& payment, events::LegKind kind, const base::AccountName& account,
                        const std::string& node, events::Amount amount, std::string* holder = nullptr) {
-    auto owner = owner_of(client, account, node, holder);
+    auto owner = owner_of(client, events::account_name(account.number, account.bank), node, holder);
     if (!owner) return owner.error();
-    const auto [number, bank] = base::parts_of(account);
-    payment.legs.push_back({*owner, kind, number, amount, bank});
+    payment.legs.push_back({*owner, kind, account.number, amount, account.bank});
     return base::Ok{};
 }
 
-// The accounts of the tour, found by whom they belong to.
+// The accounts of the tour.
 base::Result<> fill_first_payment(client::OperatorClient& client, SubmitOptions& options) {
-    const auto account_of = [&](const std::string& holder) -> base::Result<view::AccountRow> {
-        auto found = client.accounts(holder, 100);
-        if (!found) return found.error();
+    const auto found = client.accounts_of({base::demo_payer.account, base::demo_payee.account, base::demo_fees.account});
+    if (!found) return found.error();
+    const auto account_of = [&](const base::DemoAccount& demo) -> base::Result<view::AccountRow> {
         for (const auto& row : found->accounts)
-            if (row.holder == holder && row.currency == base::Currency::of("EUR")) return row;
+            if (row.node.name() == demo.node && row.account == demo.account) return row;
+        const std::string holder = demo.holder;
         if (auto up = all_are_up(client, "of " + holder); !up) return up.error();
-        return base::failed_precondition("--demo requires the demo accounts, and this cluster has no account of " + holder);
+        return base::failed_precondition("--demo requires the demo accounts, and this cluster has no account of " + holder + " with the number " + demo.account);
     };
-    auto mara = account_of("Mara Lindholm");
+    auto mara = account_of(base::demo_payer);
     if (!mara) return mara.error();
-    auto shop = account_of("Velo Atelier");
+    auto shop = account_of(base::demo_payee);
     if (!shop) return shop.error();
     options.payment.debtor.account = mara->account;
     options.payment.debtor.name = mara->holder;
@@ -103,15 +109,10 @@ base::Result<> fill_first_payment(client::OperatorClient& client, SubmitOptions&
     options.amount = "120.00";
     options.currency = "EUR";
     if (options.payment.refs.reference.empty()) options.payment.refs.reference = "INV-2042";
-    auto fees = client.accounts("fees", 100);
-    if (!fees) return fees.error();
-    for (const auto& row : fees->accounts)
-        if (row.node != mara->node && row.node != shop->node && row.holder.find("fees") != row.holder.npos &&
-            row.currency == base::Currency::of("EUR") && !events::is_own_name(row.account)) {
-            options.fee = "0.60";
-            options.fee_account = row.account;
-            break;
-        }
+    if (const auto fees = account_of(base::demo_fees)) {
+        options.fee = "0.60";
+        options.fee_account = fees->account;
+    }
     return base::Ok{};
 }
 
@@ -166,12 +167,12 @@ base::Result<> complete(const Context& context, client::OperatorClient& client, 
     if (payment.debtor.account.empty() || payment.creditor.account.empty() || options.amount.empty())
         return base::invalid_argument(
             "--from ACCOUNT, --to ACCOUNT and --amount 120.00 are required (or use --demo for the demo payment)");
-    const std::string from = base::account_number(payment.debtor.account), to = base::account_number(payment.creditor.account);
-    for (const auto& [party, name] : {std::pair(&payment.debtor, &from), std::pair(&payment.creditor, &to)}) {
-        const auto [number, bank] = base::parts_of(*name);
-        party->account = number;
-        party->bic = bank;
-    }
+    const auto from = name_of(client, payment.debtor.account, options.from_node);
+    if (!from) return from.error();
+    const auto to = name_of(client, payment.creditor.account, options.to_node);
+    if (!to) return to.error();
+    payment.debtor = {payment.debtor.name, from->number, from->bank};
+    payment.creditor = {payment.creditor.name, to->number, to->bank};
     auto currency = base::Currency::parse_any(options.currency);
     if (!currency) return base::invalid_argument("--currency: " + currency.error().message);
     auto amount = base::typed_amount(options.amount, *currency);
@@ -190,15 +191,14 @@ base::Result<> complete(const Context& context, client::OperatorClient& client, 
         fee = *parsed;
         credited.minor -= fee->minor;
     }
-    if (auto added = add_leg(client, payment, events::LegKind::debit, from, options.from_node, *amount, &payment.debtor.name); !added)
+    if (auto added = add_leg(client, payment, events::LegKind::debit, *from, options.from_node, *amount, &payment.debtor.name); !added)
         return added;
-    if (auto added = add_leg(client, payment, events::LegKind::credit, to, options.to_node, credited, &payment.creditor.name); !added)
+    if (auto added = add_leg(client, payment, events::LegKind::credit, *to, options.to_node, credited, &payment.creditor.name); !added)
         return added;
     if (fee) {
-        if (auto added =
-                add_leg(client, payment, events::LegKind::fee, base::account_number(options.fee_account), options.fee_node, *fee);
-            !added)
-            return added;
+        const auto account = name_of(client, options.fee_account, options.fee_node);
+        if (!account) return account.error();
+        if (auto added = add_leg(client, payment, events::LegKind::fee, *account, options.fee_node, *fee); !added) return added;
     }
     return events::validate(payment);
 }

@@ -8,6 +8,7 @@
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "client/api/named_account.h"
 #include "client/api/type_calls.h"
 #include "payments/types/bank_books.h"
 #include "payments/types/file.h"
@@ -103,9 +104,10 @@ base::Result<std::optional<client::ChainedPayment>> complete_typed(const Context
         currency = original;
     }
     for (events::Party* party : {&payment.debtor, &payment.creditor}) {
-        const auto [number, bank] = base::parts_of(base::account_number(party->account));
-        party->account = number;
-        party->bic = bank;
+        const auto name = client::meant_name(client, party->account);
+        if (!name) return name.error();
+        party->account = name->number;
+        party->bic = name->bank;
     }
     if (options.amount.empty() && !before) return base::invalid_argument("--amount is required, for example --amount 120.00");
     if (!options.amount.empty()) {

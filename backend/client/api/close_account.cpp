@@ -6,8 +6,8 @@
 #include <thread>
 
 #include "base/account_number.h"
-#include "payments/types/external_accounts.h"
-#include "view/fold/account_choice.h"
+#include "client/api/named_account.h"
+#include "view/fold/account_identity.h"
 
 namespace indoubt::client {
 namespace {
@@ -62,9 +62,11 @@ events::Payment rest_of(const view::AccountRow& row, const view::AccountRow& to,
 }  // namespace
 
 Result<view::AccountRow> one_account(OperatorClient& client, const std::string& text, std::optional<NodeId> node) {
-    const auto [number, bank] = base::parts_of(base::account_number(text));
+    const auto name = meant_name(client, text, node.value_or(NodeId()));
+    if (!name) return name.error();
+    const auto& [number, bank] = *name;
     if (const auto info = client.info();
-        info && (node ? info->shape.has_external_accounts(*node) : types::external_bank(info->shape, bank) != nullptr))
+        info && (node ? info->shape.has_external_accounts(*node) : view::external_bank(info->shape, bank) != nullptr))
         return base::failed_precondition(msg("this needs the built-in ledger, but %1 is an external account", text));
     auto found = client.accounts_of({number});
     if (!found) return found.error();

@@ -10,7 +10,7 @@
 
 #include "base/card_number.h"
 #include "payments/files/text.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/account_identity.h"
 #include "view/fold/account_line.h"
 
 namespace indoubt::workload {
@@ -81,7 +81,7 @@ std::vector<Named> parties_of(const PaymentFile& file) {
     for (const PaymentOrder& order : file.orders)
         for (const Named& one : {Named{&order.debtor, order.debtor_number}, Named{&order.creditor, order.creditor_number}})
             if (seen.insert({one.party->account, bank_code(one.party->bic)}).second)
-                (one.party->bic.empty() ? without : with_bank).push_back(one);
+                (one.party->bic.empty() && base::read_account(one.party->account).bank.empty() ? without : with_bank).push_back(one);
     with_bank.insert(with_bank.end(), without.begin(), without.end());
     return with_bank;
 }
@@ -92,7 +92,7 @@ base::Result<ByNumber> accounts_there_are(client::OperatorClient& client, const 
     std::set<std::string> numbers;
     for (const Named& one : parties) {
         for (std::string& name : spellings_of(one.party->account, one.kind)) numbers.insert(std::move(name));
-        numbers.insert(base::parts_of(one.party->account).number);
+        for (base::AccountName& name : base::readings_of(one.party->account)) numbers.insert(std::move(name.number));
         if (std::string digits = digits_of_groups(one.party->account); !digits.empty()) numbers.insert(std::move(digits));
     }
     ByNumber known;
@@ -132,34 +132,56 @@ class Places {
     }
 
     void settle(const Named& written) {
-        if (auto place = of_external(written)) return m_mapping.place(*written.party, std::move(*place));
-        events::Party party = *written.party;
-        party.account = number_in_books(party.account);
-        if (auto place = of_other_name(party, written.kind)) return m_mapping.place(*written.party, std::move(*place));
-        const Named one{&party, written.kind};
-        std::vector<view::AccountRow> rows;
-        if (const auto found = m_known.find(one.party->account); found != m_known.end()) rows = found->second;
-        // Earlier versions opened accounts by the rules alone, one of a number at each participant: where they say is looked first.
-        const auto by_rule = m_mapping.node_of(*one.party);
-        std::stable_partition(rows.begin(), rows.end(), [&](const view::AccountRow& row) { return by_rule && row.node == *by_rule; });
-        Mapping::Place place = is_meant_as_iban(*one.party, one.kind) ? of_iban(one, rows) : of_number(*one.party, rows);
-        if (!place.account && place.refusal.empty()) place.refusal = why_never_opened(party.account, written.kind);
-        if (party.account != written.party->account) {
-            place.number = party.account;
-            if (place.node.empty()) place.node = m_mapping.node_of(party).value_or(base::NodeId{});
-        }
-        m_mapping.place(*written.party, std::move(place));
+        const auto exists = [this](const std::string& number) { return m_known.contains(number); };
+        const events::Party& given = *written.party;
+        const auto by_rule = m_mapping.node_of(given);
+        const base::NodeId node = by_rule && m_mapping.is_external(*by_rule) ? *by_rule : base::NodeId();
+        const base::AccountName name = written.kind == NumberKind::alias
+                                           ? base::parts_of(given.account)
+                                           : view::meant_name(m_mapping.shape(), exists, {given.account, given.bic, node});
+        const events::Party party{{}, name.number, name.bank.empty() ? given.bic : name.bank};
+        // The BIC decides, even if a built-in ledger has an account with the same number.
+        std::optional<Mapping::Place> place;
+        if (m_mapping.has_external_bank(party))
+            place = of_external(party, written.kind);
+        else
+            place = of_other_name({{}, events::account_name(number_in_books(name.number), name.bank), given.bic}, written.kind);
+        if (!place) place = of_own_name(party, written.kind);
+        place->by_alias = place->by_alias || !name.bank.empty();
+        m_mapping.place(given, std::move(*place));
     }
 
   private:
-    // The BIC decides, even if a built-in ledger has an account with the same number.
-    std::optional<Mapping::Place> of_external(const Named& written) {
-        const auto [number, bank] = base::parts_of(written.party->account);
-        const events::Party party{{}, number, bank.empty() ? written.party->bic : bank};
-        if (!m_mapping.has_external_bank(party)) return std::nullopt;
-        Text refusal = fault_of(party, written.kind);
-        if (refusal.empty()) refusal = why_never_opened(number, written.kind);
-        return Mapping::Place{*m_mapping.node_of(party), bank_of(party, written.kind), std::move(refusal), nullptr, number, !bank.empty()};
+    Mapping::Place of_external(const events::Party& party, NumberKind kind) {
+        const base::NodeId node = m_mapping.node_of(party).value_or(base::NodeId{});
+        Text refusal = fault_of(party, kind);
+        if (refusal.empty()) refusal = why_never_opened(party.account, kind);
+        // Rows that give the same number without a bank follow this one.
+        m_new.insert_or_assign(party.account, node);
+        m_banks[party.account].emplace(bank_code(party.bic), node);
+        return {node, bank_of(party, kind), std::move(refusal), nullptr, party.account};
+    }
+
+    Mapping::Place of_own_name(const events::Party& written, NumberKind kind) {
+        const events::Party party{{}, number_in_books(written.account), written.bic};
+        std::vector<view::AccountRow> rows;
+        if (const auto found = m_known.find(party.account); found != m_known.end()) rows = found->second;
+        // Earlier versions opened accounts by the rules alone, one of a number at each participant: where they say is looked first.
+        const auto by_rule = m_mapping.node_of(party);
+        std::stable_partition(rows.begin(), rows.end(), [&](const view::AccountRow& row) { return by_rule && row.node == *by_rule; });
+        Mapping::Place place = is_meant_as_iban(party, kind) ? of_iban({&party, kind}, rows) : of_number(party, rows);
+        if (Text never = why_never_opened(party.account, kind); !place.account && !never.empty()) place.refusal = std::move(never);
+        if (place.node.empty()) place.node = by_rule.value_or(base::NodeId{});
+        place.number = m_mapping.is_external(place.node) ? written.account : party.account;
+        return place;
+    }
+
+    // A new account in a built-in ledger would receive the money that is meant for an external one.
+    std::optional<Mapping::Place> reject_if_perhaps_external(const events::Party& party) const {
+        const base::NodeId node = m_mapping.possible_external(party);
+        if (node.empty()) return std::nullopt;
+        const Text why = msg("no built-in ledger has it; to open it there, specify its participant with a BIC or a mapping file");
+        return Mapping::Place{node, "", view::with_external_hint(m_mapping.shape(), party.account, why)};
     }
 
     // Blanks between digits mean nothing. Hyphens may: they go only if somebody has the number without them.
@@ -195,6 +217,7 @@ class Places {
     Mapping::Place of_iban(const Named& one, const std::vector<view::AccountRow>& rows) {
         if (!rows.empty()) return {rows.front().node, "", {}, std::make_shared<const view::AccountRow>(rows.front())};
         if (const Text fault = fault_of(*one.party, one.kind); !fault.empty()) return {{}, "", fault};
+        if (auto rejected = reject_if_perhaps_external(*one.party); rejected && !m_new.contains(one.party->account)) return *rejected;
         const auto [first, is_new] = m_new.try_emplace(one.party->account, m_mapping.node_of(*one.party).value_or(base::NodeId{}));
         return {first->second, "", {}};
     }
@@ -211,6 +234,7 @@ class Places {
                     {},
                     std::make_shared<const view::AccountRow>(*chosen.row)};
         auto& banks = m_banks[party.account];
+        if (auto rejected = reject_if_perhaps_external(party); rejected && (banks.empty() || !bank.empty())) return *rejected;
         if (!bank.empty()) {
             const auto node = m_mapping.node_of(party);
             banks.emplace(bank, node.value_or(base::NodeId{}));
@@ -240,9 +264,10 @@ std::string shown_account(const std::string& name) {
 std::string bank_of(const events::Party& party, NumberKind kind) { return is_meant_as_iban(party, kind) ? "" : bank_code(party.bic); }
 
 base::Result<> place_accounts(client::OperatorClient& client, const PaymentFile& file, Mapping& mapping) {
-    const std::vector<Named> parties = parties_of(file);
+    std::vector<Named> parties = parties_of(file);
     const auto known = accounts_there_are(client, parties);
     if (!known) return known.error();
+    std::ranges::stable_partition(parties, [&](const Named& one) { return mapping.has_external_bank(*one.party); });
     Places places(mapping, *known, parties);
     for (const Named& one : parties) places.settle(one);
     return base::Ok{};

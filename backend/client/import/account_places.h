@@ -3,7 +3,8 @@
 //
 // An IBAN is one account, wherever the file says its bank is; one with wrong check digits is nobody's, unless it is there already. Any
 // other number is an account at the bank that the file names with it; where it names none, the only account of that number.
-// An alias means the account that has it. No account is ever opened for an alias or for a full card number.
+// An alias means the account that has it. No account is ever opened for an alias or for a full card number, or where a
+// participant with external accounts may already have it.
 // Blocking; any thread.
 #pragma once
 #include "base/text.h"

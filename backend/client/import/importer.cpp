@@ -231,6 +231,9 @@ class Import {
     void settle(std::size_t index, OrderResult result) {
         if (const auto allowed = m_plan.allowed.find(index); allowed != m_plan.allowed.end()) result.earlier = allowed->second.earlier;
         add_remarks(result.remark, m_plan, m_file, index, result.outcome == OrderOutcome::committed && !result.duplicate);
+        const auto can_be_opened = [this](const events::Leg& leg) { return !m_plan.mapping.is_external(leg.node) && !m_plan.account_of(leg); };
+        if (const auto& payment = m_plan.payments[index]; payment && result.code == events::iso_reason(events::Refusal::unknown_account))
+            m_report.strangers += std::ranges::any_of(payment->legs, can_be_opened);
         m_report.results[index] = std::move(result);
         if (m_options.progress) m_options.progress(m_file.orders[index], m_report.results[index]);
     }
@@ -301,7 +304,9 @@ std::optional<Payment> payment_of(const PaymentOrder& order, const Mapping& mapp
     }
     const auto leg = [&](base::NodeId node, LegKind kind, const events::Party& party, NumberKind number) {
         const Mapping::Place* known = mapping.placed(party);
-        const std::string& account = known && !known->number.empty() ? known->number : party.account;
+        std::string account = known && !known->number.empty() ? known->number : party.account;
+        if (const std::string& exact = kind == LegKind::debit ? order.debtor_exact : order.creditor_exact; !exact.empty() && mapping.is_external(node))
+            account = exact;
         return events::Leg{node, kind, account, order.amount, known ? known->bank : bank_of(party, number)};
     };
     for (const events::Party* party : {&order.debtor, &order.creditor})
@@ -319,6 +324,8 @@ std::optional<Payment> payment_of(const PaymentOrder& order, const Mapping& mapp
     // Earlier payments are stored, and so compared, under the account's number.
     for (events::Party* party : {&payment.debtor, &payment.creditor})
         if (const Mapping::Place* known = mapping.placed(*party); known && known->by_alias) party->account = known->number;
+    if (mapping.is_external(debit.node)) payment.debtor.account = debit.account;
+    if (mapping.is_external(credit.node)) payment.creditor.account = credit.account;
     payment.amount = order.amount;
     payment.execution_date = order.execution_date;
     payment.legs = {debit, credit};

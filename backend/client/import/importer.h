@@ -75,6 +75,7 @@ struct ImportReport {
     std::uint64_t suspected = 0;                                             // of the rejected: suspected duplicates
     std::size_t accounts_opened = 0;
     std::vector<OrderResult> results;  // by position
+    std::uint64_t strangers = 0;       // of the rejected: an account is unknown, and an import could open it
 };
 
 // Where the cluster's own rules put accounts. Errors: nobody answers, or an older version that cannot tell what other files have paid.

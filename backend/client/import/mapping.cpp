@@ -9,7 +9,7 @@
 
 namespace indoubt::workload {
 
-Mapping::Mapping(const events::ClusterShape& shape) {
+Mapping::Mapping(const events::ClusterShape& shape) : m_shape(shape) {
     for (const auto& member : shape.members) {
         if (!shape.participates(member.node)) continue;  // managers keep no accounts
         m_participants.push_back(member.node);
@@ -74,6 +74,16 @@ const Mapping::Place* Mapping::placed(const events::Party& party) const {
 bool Mapping::has_external_bank(const events::Party& party) const {
     const auto found = m_banks.find(bank_code(party.bic));
     return found != m_banks.end() && is_external(found->second);
+}
+
+base::NodeId Mapping::possible_external(const events::Party& party) const {
+    constexpr std::size_t without_branch = 8;
+    const std::string bank = bank_code(party.bic);
+    if (m_external.empty() || m_default != Default::hash || m_banks.contains(bank)) return {};
+    // A national bank code cannot be compared with the participants' BICs.
+    if (!base::looks_like_bic(bank)) return *m_external.begin();
+    const auto head_office = m_banks.find(bank.substr(0, without_branch));
+    return head_office != m_banks.end() && is_external(head_office->second) ? head_office->second : base::NodeId();
 }
 
 std::optional<base::NodeId> Mapping::node_of(const events::Party& party) const {

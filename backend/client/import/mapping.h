@@ -57,12 +57,16 @@ class Mapping {
     const std::vector<base::NodeId>& participants() const { return m_participants; }
     bool is_external(base::NodeId node) const { return m_external.contains(node); }
     bool has_external_bank(const events::Party& party) const;  // a rule maps its BIC to a participant with external accounts
+    // A participant with external accounts that may have the party's account although no rule says so; empty: there is none.
+    base::NodeId possible_external(const events::Party& party) const;
+    const events::ClusterShape& shape() const { return m_shape; }
 
   private:
     using Key = std::pair<std::string, std::string>;  // account, bank_code
     static Key key_of(const events::Party& party);
     base::Result<base::NodeId> participant(std::string_view name) const;
 
+    events::ClusterShape m_shape;
     std::vector<base::NodeId> m_participants, m_ledgers;
     std::set<base::NodeId> m_external;
     std::map<std::string, base::NodeId, std::less<>> m_banks;  // by bank_code

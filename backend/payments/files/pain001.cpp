@@ -171,7 +171,7 @@ class Pain001Reader {
         common.refs.payment_information_id = batch.id;
         common.refs.file = fitted(m_file.name, limits::text_bytes_max);
         common.batch = static_cast<std::uint32_t>(m_file.batches.size());
-        if (!read_date(node, common) || !read_party(node, "Dbtr", common.debtor, {common.debtor_number, common.debtor_currency, common.debtor_written, common.remark}) ||
+        if (!read_date(node, common) || !read_party(node, "Dbtr", common.debtor, {common.debtor_number, common.debtor_currency, common.debtor_written, common.debtor_exact, common.remark}) ||
             !optional(node, "ChrgBr", common.charge_bearer, 4))
             return false;
 
@@ -202,7 +202,7 @@ class Pain001Reader {
     struct AccountFacts {
         NumberKind& kind;
         events::Currency& currency;
-        std::string& written;
+        std::string &written, &exact;
         Text& remark;
     };
 
@@ -238,6 +238,7 @@ class Pain001Reader {
         std::string text;
         if (!(iban ? required(id, "IBAN", text, 42) : required(other, "Id", text, 34))) return false;
         out = base::account_number(text);
+        facts.exact = exact_account(text, out);
         facts.kind = iban ? NumberKind::iban : NumberKind::other;
         if (const std::string before = compact_account(text); before != out) facts.written = before;
         std::string code;
@@ -296,7 +297,7 @@ class Pain001Reader {
             !identifier(ids, "InstrId", order.refs.instruction_id, order.instruction_written) ||
             !optional(ids, "UETR", order.refs.uetr, 36) || !optional(node, "ChrgBr", order.charge_bearer, 4))
             return false;
-        if (!read_amount(node, order.amount) || !read_party(node, "Cdtr", order.creditor, {order.creditor_number, order.creditor_currency, order.creditor_written, order.remark})) return false;
+        if (!read_amount(node, order.amount) || !read_party(node, "Cdtr", order.creditor, {order.creditor_number, order.creditor_currency, order.creditor_written, order.creditor_exact, order.remark})) return false;
         Remittance remittance = remittance_of(node);
         order.refs.reference = std::move(remittance.text);
         if (!remittance.whole) remark_on_cut(msg("the reference"), order.refs.reference, order.remark);

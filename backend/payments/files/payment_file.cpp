@@ -39,10 +39,10 @@ bool is_xml(std::string_view bytes) {
 
 // A pain.001 file always names who pays. Whoever names another account beside it means another file.
 Result<PaymentFile> with_payer(Result<PaymentFile> file, const std::string& from) {
-    const std::string given = base::parts_of(base::account_number(from)).number;
+    const std::string given = bare_number(from);
     if (!file || given.empty()) return file;
     for (const PaymentOrder& order : file->orders)
-        if (order.debtor.account != given)
+        if (bare_number(order.debtor.account) != given)
             return base::invalid_argument(msg("%1: the file specifies the debtor account %2, not %3; omit --from or correct the file", order.where, order.debtor.account, given));
     return file;
 }

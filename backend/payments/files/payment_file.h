@@ -31,7 +31,7 @@ struct PaymentOrder {
     std::string execution_date;  // YYYY-MM-DD, or empty: today
     std::string execution_time;  // as written with the date, or empty (execution_time.h)
     std::string charge_bearer;   // DEBT, CRED, SHAR, SLEV, or empty
-    std::uint32_t position = 0;  // in the file, from 1
+    std::uint32_t position = 0;  // in the file, from 1; skipped subtotals leave gaps
     std::uint32_t batch = 0;     // index into PaymentFile::batches
     std::size_t line = 0;        // on which it begins
     Text where;                  // "line 14" or "line 60, PmtInf[1]/CdtTrfTxInf[2]"
@@ -39,6 +39,7 @@ struct PaymentOrder {
     Text withheld = {};          // why it is not to be paid, by the file itself: "Status is \"storniert\""; empty: it is
     std::string end_to_end_written, instruction_written;  // to the letter, if `refs` has them another way: "A  7" and "A 7"
     events::SourceRow source_row = {};
+    std::string debtor_exact = {}, creditor_exact = {};  // exact_account(), for a participant with external accounts
 };
 
 struct Batch {  // one PmtInf; a CSV file is one batch
@@ -118,6 +119,7 @@ struct FileRefusal {
     std::string message_id, version;
     std::optional<Question> question = {};  // with an answer to it in the readings the file can be read
     bool needs_mapping = false;             // the columns are unknown, or the mapping does not fit them
+    bool ambiguous_columns = false;         // with needs_mapping: the error names the columns to choose from
     TableSample sample = {};
     std::string sheet = {};  // as in PaymentFile
     std::vector<std::string> sheets = {};

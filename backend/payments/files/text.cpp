@@ -5,6 +5,7 @@
 #include <chrono>
 #include <ctime>
 
+#include "base/plain_text.h"
 #include "base/utf8.h"
 
 namespace indoubt::workload {
@@ -67,6 +68,14 @@ std::string compact_account(std::string_view text) {
     for (std::size_t i = 0; iban && i < out.size(); ++i) iban = i < 2 ? letter(out[i]) : i < 4 ? digit(out[i]) : letter(out[i]) || digit(out[i]);
     return iban ? out : collapse(text);
 }
+
+std::string exact_account(std::string_view text, const std::string& number) {
+    if (text == number || base::is_iban(number)) return {};
+    const std::string exact(base::unguarded(base::plain_text(text)));
+    return exact == number ? "" : exact;
+}
+
+std::string bare_number(std::string_view text) { return base::account_number(base::read_account(text).number); }
 
 std::optional<std::string> parse_date(std::string_view text) {
     if (text.size() < 10 || text[4] != '-' || text[7] != '-') return std::nullopt;

@@ -32,6 +32,10 @@ using base::looks_like_iban;
 // An account as earlier versions took it from a file: upper case without spaces where it begins like an IBAN, else as it was written.
 // The keys of payments rest on it, and a file that was paid must never get others.
 std::string compact_account(std::string_view text);
+// The name with its case and punctuation, if it is not an IBAN and differs from `number`, its base::account_number(); otherwise empty.
+std::string exact_account(std::string_view text, const std::string& number);
+// The number without its bank, in the spelling by which two accounts of a file are compared.
+std::string bare_number(std::string_view text);
 
 // "2010-11-25", with or without a zone or a time behind it -> "2010-11-25"; nothing if it is no day of the calendar.
 std::optional<std::string> parse_date(std::string_view text);

@@ -11,10 +11,9 @@
 #include "base/utf8.h"
 #include "engine/runtime/external_accounts.h"
 #include "payments/types/bank_books.h"
-#include "payments/types/external_accounts.h"
 #include "service/accounts/chain.h"
 #include "service/accounts/client_legs.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/account_identity.h"
 #include "view/fold/account_line.h"
 
 namespace indoubt::operators {
@@ -56,21 +55,20 @@ Result<> names_no_card(const std::string& aliases) {
 
 Result<view::AccountRow> account_named(const view::View& view, const std::string& account, const std::string& node) {
     const events::ClusterShape* shape = view.shape();
-    if (const auto at = NodeId::parse(node); at && shape && shape->has_external_accounts(*at)) return runtime::needs_ledger(*at);
-    if (const auto* bank = shape && node.empty() ? types::external_bank(*shape, base::parts_of(account).bank) : nullptr)
-        return runtime::needs_ledger(bank->node);
+    const auto parsed = NodeId::parse(node);
+    const NodeId at = parsed ? *parsed : NodeId();
+    auto chosen = view::find_account(view, {account, {}, at});
+    if (chosen.external) return runtime::needs_ledger(chosen.external->node);
     std::vector<view::AccountRow> found;
     for (const auto& known : view.nodes())
         if (node.empty() || known.node.name() == node)
             if (auto row = view.account(known.node, account)) found.push_back(std::move(*row));
-    if (found.empty()) {  // its number, perhaps with the bank that it was given since
-        const auto [number, bank] = base::parts_of(base::account_number(account));
-        auto rows = view::accounts_of(view, {}, number);
-        std::erase_if(rows, [&](const view::AccountRow& row) { return !node.empty() && row.node.name() != node; });
-        auto chosen = view::choose_account(rows, bank);
+    if (found.empty() && (parsed || node.empty())) {  // its number, perhaps with the bank that it was given since
         if (!chosen.unclear.empty())
-            return base::invalid_argument(msg("account: %1, as in %2", chosen.unclear, view::full_name(rows.front())));
-        if (chosen.row && (bank.empty() || !view::banks_of(*chosen.row).empty())) return std::move(*chosen.row);
+            return base::invalid_argument(
+                msg("account: %1, as in %2", chosen.unclear, view::full_name(view::accounts_of(view, at, chosen.name.number).front())));
+        if (chosen.row && (chosen.name.bank.empty() || base::is_iban(chosen.name.number) || !view::banks_of(*chosen.row).empty()))
+            return std::move(*chosen.row);
     }
     if (found.empty() && shape && std::ranges::any_of(shape->members, [](const auto& member) { return !member.accounts.empty(); }))
         return base::not_found(

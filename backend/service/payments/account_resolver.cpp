@@ -5,10 +5,10 @@
 
 #include "base/account_number.h"
 #include "base/text.h"
-#include "payments/types/external_accounts.h"
 #include "service/accounts/aliases.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
+#include "view/fold/account_identity.h"
 
 namespace indoubt::operators {
 namespace {
@@ -45,11 +45,15 @@ bool is_plain(const events::Leg& leg, const events::Payment& payment) {
     return !base::is_iban(base::account_number(leg.account));
 }
 
-void take_apart(std::string& number, std::string* bank) {
-    auto parts = base::parts_of(number);
-    if (parts.bank.empty()) return;
-    number = std::move(parts.number);
-    if (bank) *bank = std::move(parts.bank);
+// Splits NUMBER@BANK in a leg, and in the parties that write the account in the same way.
+void take_apart(const view::View& view, events::Leg& leg, events::Payment& payment) {
+    if (leg.account.find('@') == std::string::npos) return;
+    const base::AccountName name = view::find_account(view, {leg.account, leg.bank, leg.node}).name;
+    if (name.bank.empty()) return;
+    for (events::Party* party : {&payment.debtor, &payment.creditor})
+        if (party->account == leg.account) party->account = name.number;
+    leg.account = name.number;
+    leg.bank = name.bank;
 }
 
 Result<> pays_no_account_of_its_own(const events::Payment& payment) {
@@ -85,9 +89,9 @@ Result<NamedPayment> name_accounts(const view::View& view, const events::Cluster
     NamedPayment named;
     auto changed = std::make_shared<events::Payment>(*payment);
     // Whoever has an account's name from a list may give that as its number.
-    for (events::Party* party : {&changed->debtor, &changed->creditor}) take_apart(party->account, nullptr);
+    for (events::Leg& leg : changed->legs) take_apart(view, leg, *changed);
+    for (events::Party* party : {&changed->debtor, &changed->creditor}) party->account = base::parts_of(party->account).number;
     for (events::Leg& leg : changed->legs) {
-        take_apart(leg.account, &leg.bank);
         if (view::is_other_spelling(view, leg.node, leg.account)) leg.account = base::account_number(leg.account);
         if (is_settled(leg, *changed)) continue;
         if (base::is_iban(leg.account)) {
@@ -95,7 +99,8 @@ Result<NamedPayment> name_accounts(const view::View& view, const events::Cluster
             continue;
         }
         if (shape.has_external_accounts(leg.node)) {  // The bank is passed on only if it is not the participant's own.
-            if (const auto* own = types::external_bank(shape, leg.bank); own && own->node == leg.node) leg.bank.clear();
+            const auto* own = view::external_bank(shape, leg.bank);
+            leg.bank = own && own->node == leg.node ? "" : base::bank_code(leg.bank);
             continue;
         }
         const auto node = node_of_name(view, *changed, leg);

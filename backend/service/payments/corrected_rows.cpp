@@ -14,7 +14,9 @@ using events::Likeness;
 const std::string& name_of(const Likeness& like) { return like.reference.empty() ? like.end_to_end_id : like.reference; }
 
 // Who pays whom, for what.
-std::string purpose_of(const Likeness& like) { return like.money.substr(0, like.money.rfind(' ') + 1) + name_of(like); }
+std::string purpose_of(const Likeness& like) {
+    return like.money.substr(0, like.money.rfind(' ') + 1) + like.payer.node.name() + ' ' + like.payee.node.name() + ' ' + name_of(like);
+}
 
 }  // namespace
 

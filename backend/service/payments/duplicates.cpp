@@ -5,6 +5,7 @@
 #include <array>
 #include <functional>
 #include <limits>
+#include <map>
 #include <string_view>
 #include <tuple>
 #include <unordered_map>
@@ -28,7 +29,8 @@ class Pairing {
   public:
     Pairing(std::span<const Likeness> rows, std::span<const EarlierPayment> paid, Day today)
         : m_rows(rows), m_paid(paid), m_today(today), m_verdicts(rows.size()), m_taken(paid.size()) {
-        find_banks();
+        m_payers = survey(&Likeness::payer);
+        m_payees = survey(&Likeness::payee);
         std::unordered_set<std::string_view> money;
         for (const EarlierPayment& one : paid) {
             money.insert(one.like.money);
@@ -49,21 +51,32 @@ class Pairing {
         add_matched_files(0, files);
         for (const Made made : {Made::paid, Made::withdrawn}) {
             m_made = made;
-            m_at_any_bank = false;
-            suspect(files);
-            // One number at several banks, and one of the two does not say which is meant: whose money it was, nobody can tell from that.
-            m_at_any_bank = !m_several_payers.empty() || !m_several_payees.empty();
-            if (m_at_any_bank) suspect(files);
+            for (const Match match : {Match::exact, Match::any_spelling, Match::any_participant, Match::any_bank}) {
+                m_match = match;
+                if (m_payers.needs(match) || m_payees.needs(match)) suspect(files);
+            }
         }
         m_made = Made::in_vain;
-        m_at_any_bank = false;
+        m_match = Match::exact;
         find_the_same();
         return std::move(m_verdicts);
     }
 
   private:
-    enum class By : std::uint8_t { key, row, row_begun, ids, reference, end_to_end_id, money };
+    enum class By : std::uint8_t { key_and_banks, key, row, row_begun, ids, reference, end_to_end_id, money };
     enum class Made : std::uint8_t { paid, withdrawn, in_vain };  // the payments that are looked at: what became of them
+    enum class Match : std::uint8_t { exact, any_spelling, any_participant, any_bank };  // how accounts are compared
+    // What tells apart the payers, or the payees, of payments with the same Likeness::money.
+    struct Side {
+        std::unordered_set<std::string_view> unplaced;       // the participant is not known for all of them
+        std::unordered_set<std::string_view> several_banks;  // at one participant
+        bool several_names = false, several_nodes = false;
+
+        bool needs(Match match) const {
+            if (match == Match::any_bank) return !several_banks.empty();
+            return match == Match::exact || (match == Match::any_spelling ? several_names : several_nodes);
+        }
+    };
     struct Window {
         std::int64_t from, to;  // the payment's day less the row's
     };
@@ -89,7 +102,7 @@ class Pairing {
         };
         const auto recent_without_date = [&](const EarlierPayment& paid) { return recent(paid) && without_date(paid); };
 
-        step(DuplicateKind::paid_before, "", {-any, any}, By::key, all, all);
+        for (const By by : {By::key_and_banks, By::key}) step(DuplicateKind::paid_before, "", {-any, any}, by, all, all);
         for (const By by : {By::row, By::row_begun}) {
             step(DuplicateKind::paid_before, "", {0, any}, by, dated, stands_in);  // it paid nothing that was still to come
             step(DuplicateKind::paid_before, "", {-any, any}, by, undated, stands_in);
@@ -113,6 +126,7 @@ class Pairing {
                              *late = translatable("the same ids, accounts and amount, and it was due before that payment was made"),
                              *no_date = translatable("the same ids, accounts and amount, and no execution date to distinguish them"),
                              *same_row = translatable("the same row of the same file, and no execution date to distinguish them");
+        if (m_match != Match::exact) step(DuplicateKind::suspected, same_row, whenever, By::key, all, all);
         step(DuplicateKind::suspected, other_date, close, By::ids, dated, with_date);
         step(DuplicateKind::suspected, late, {1, any}, By::ids, dated, stands_in);
         step(DuplicateKind::suspected, no_date, whenever, By::ids, all, without_date);
@@ -159,33 +173,52 @@ class Pairing {
              [&](const EarlierPayment& one) { return files.contains(one.like.message_id) || messages.contains(one.like.message_id); });
     }
 
+    using Compared = std::tuple<events::NodeId, std::string_view, std::string_view>;  // the participant, name and bank of an account
     struct Item {
-        std::string_view money, payer_bank, payee_bank, label, label2;
+        std::string_view money;
+        Compared payer, payee;
+        std::string_view label, label2;
         std::int64_t day;
         std::size_t index;
-        auto who() const { return std::tie(money, payer_bank, payee_bank, label, label2); }
+        auto who() const { return std::tie(money, payer, payee, label, label2); }
     };
 
     static bool stands_in(const EarlierPayment& paid) { return !paid.like.date && events::made_before_dates(paid.like.key); }
 
     // One number can be two accounts, at two banks. Only where two banks are named with it does the bank tell payments apart: a file may
     // leave it out.
-    void find_banks() {
-        std::unordered_map<std::string_view, std::string_view> payers, payees;
-        const auto look = [&](const Likeness& like) {
-            const auto note = [&](auto& first, std::unordered_set<std::string_view>& several, std::string_view bank) {
-                if (!bank.empty() && first.try_emplace(like.money, bank).first->second != bank) several.insert(like.money);
-            };
-            note(payers, m_several_payers, like.payer_bank);
-            note(payees, m_several_payees, like.payee_bank);
+    Side survey(Likeness::Account Likeness::*account) const {
+        Side side;
+        const auto each = [&](const auto& look) {
+            for (const Likeness& row : m_rows) look(row.money, row.*account);
+            for (const EarlierPayment& paid : m_paid) look(paid.like.money, paid.like.*account);
         };
-        for (const Likeness& row : m_rows) look(row);
-        for (const EarlierPayment& paid : m_paid) look(paid.like);
+        std::unordered_map<std::string_view, const Likeness::Account*> first;
+        each([&](std::string_view money, const Likeness::Account& one) {
+            const Likeness::Account& other = *first.try_emplace(money, &one).first->second;
+            if (one.node.empty() != other.node.empty()) side.unplaced.insert(money);
+            side.several_names = side.several_names || one.name != other.name;
+            side.several_nodes = side.several_nodes || one.node != other.node;
+        });
+        std::map<std::pair<std::string_view, events::NodeId>, std::string_view> banks;
+        each([&](std::string_view money, const Likeness::Account& one) {
+            const events::NodeId node = side.unplaced.contains(money) ? events::NodeId() : one.node;
+            if (!one.bank.empty() && banks.try_emplace({money, node}, one.bank).first->second != one.bank) side.several_banks.insert(money);
+        });
+        return side;
+    }
+
+    Compared compared(const Side& side, std::string_view money, const Likeness::Account& account) const {
+        const bool placed = !side.unplaced.contains(money);
+        if (m_match == Match::any_participant && placed && !account.bank.empty()) return {events::NodeId(), "", account.bank};
+        const bool by_bank = m_match != Match::any_bank && side.several_banks.contains(money);
+        return {placed ? account.node : events::NodeId(), placed && m_match == Match::exact ? std::string_view(account.name) : "",
+                by_bank ? std::string_view(account.bank) : ""};
     }
 
     bool lacks_bank(const Likeness& like) const {
-        return (like.payer_bank.empty() && m_several_payers.contains(like.money)) ||
-               (like.payee_bank.empty() && m_several_payees.contains(like.money));
+        return (like.payer.bank.empty() && m_payers.several_banks.contains(like.money)) ||
+               (like.payee.bank.empty() && m_payees.several_banks.contains(like.money));
     }
 
     // What an older importer had read of this reference, if the same row was paid with it: nothing, or what stands before a comma.
@@ -202,11 +235,16 @@ class Pairing {
     // Nothing: it has no such label, and pairs with nobody.
     bool fill(Item& item, const Likeness& like, By by, bool made) const {
         item.money = like.money;
-        if (!m_at_any_bank && m_several_payers.contains(like.money)) item.payer_bank = like.payer_bank;
-        if (!m_at_any_bank && m_several_payees.contains(like.money)) item.payee_bank = like.payee_bank;
+        if (by != By::key_and_banks) {
+            item.payer = compared(m_payers, like.money, like.payer);
+            item.payee = compared(m_payees, like.money, like.payee);
+        }
         switch (by) {
+            case By::key_and_banks:
+                item.label2 = like.written_banks;
+                [[fallthrough]];
             case By::key:
-                item.label = like.key;
+                item.label = events::key_without_banks(like.key);
                 break;
             case By::row:
                 item.label = events::row_of(like.key);
@@ -235,7 +273,9 @@ class Pairing {
     // Pairs rows and payments with the same label whose days lie within the window: in the order of their days, which pairs as many as
     // can be paired.
     void step(DuplicateKind repeat, const char* why, Window window, By by, const RowTest& row_fits, const PaidTest& paid_fits) {
-        if (!m_at_any_bank) return pair(repeat, why, window, by, row_fits, paid_fits);
+        if (m_match == Match::any_spelling) why = translatable("the same amount, and account names that differ only in spelling");
+        if (m_match == Match::any_participant) why = translatable("the same account numbers, banks and amount, but another participant");
+        if (m_match != Match::any_bank) return pair(repeat, why, window, by, row_fits, paid_fits);
         constexpr const char* no_bank = translatable("the same account numbers and amount, and only one of the two specifies the bank");
         pair(repeat, no_bank, window, by, row_fits, [&](const EarlierPayment& paid) { return lacks_bank(paid.like) && paid_fits(paid); });
         pair(
@@ -286,8 +326,8 @@ class Pairing {
     std::array<bool, 3> m_there{};      // which kinds of payments there are
     Made m_made = Made::paid;
     std::vector<std::size_t> m_matched;  // payments, in the order in which they were paired
-    bool m_at_any_bank = false;          // from here on banks are not compared
-    std::unordered_set<std::string_view> m_several_payers, m_several_payees;
+    Match m_match = Match::exact;
+    Side m_payers, m_payees;
     std::unordered_multimap<std::string_view, std::string_view> m_references;  // of payments without ids, by the row that the key names
 };
 

@@ -14,6 +14,9 @@
 // for that is suspected. Each payment answers for one row only, and whoever fits best comes first. One that waits for its day answers like
 // one that was paid on it.
 //
+// A name that is not an IBAN means another account at each participant. A row is only suspected if a name differs in case or punctuation,
+// or if its bank was mapped to another participant. The same row of the same file was paid before, wherever it would go now.
+//
 // What waited for its day and was withdrawn was not paid: a row that would repeat it is suspected, never paid before. So is a row that
 // repeats one whose withdrawal may be among lost records. One that was refused on its day, or could not begin, holds back nothing: the same
 // row is a new try. All of these answer only for rows that repeat no other payment.

@@ -12,7 +12,7 @@
 #include "service/accounts/own_accounts.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/account_identity.h"
 
 namespace indoubt::operators {
 namespace {
@@ -38,11 +38,9 @@ Result<events::LoanTerms> requested_terms(const events::Payment& payment, const 
 }
 
 Result<view::AccountRow> borrower_of(const view::View& view, const events::Payment& payment) {
-    const auto name = base::parts_of(base::account_number(payment.creditor.account));
-    const auto rows = view::accounts_of(view, {}, name.number);
-    const auto chosen = view::choose_account(rows, name.bank.empty() ? base::bank_code(payment.creditor.bic) : name.bank);
+    const auto chosen = view::find_account(view, {payment.creditor.account, payment.creditor.bic});
     if (!chosen.unclear.empty()) return base::invalid_argument(chosen.unclear);
-    if (!chosen.row || (view.shape() && view.shape()->has_external_accounts(chosen.row->node)))
+    if (!chosen.row)
         return base::not_found(
             msg("no running participant has the account %1 in its built-in ledger, which a loan needs", payment.creditor.account));
     const view::AccountRow& row = *chosen.row;
@@ -55,7 +53,7 @@ Result<view::AccountRow> borrower_of(const view::View& view, const events::Payme
 
 // An account with the same terms may exist from an earlier attempt. The payout's idempotency key decides whether it is paid.
 Result<std::string> loan_account(Host& host, const events::Payment& payment, const view::AccountRow& borrower) {
-    const auto name_at = [&](NodeId node) { return node.name() + "/loan-" + payment.refs.reference; };
+    const auto name_at = [&](NodeId node) { return events::loan_account_name(node, payment.refs.reference); };
     events::AccountLine line{name_at(borrower.node), borrower.holder, borrower.currency};
     line.kind = events::AccountKind::loan;
     line.floor_minor = -payment.amount.minor;

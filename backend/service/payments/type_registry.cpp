@@ -13,7 +13,6 @@
 #include "events/references.h"
 #include "net/security/files.h"
 #include "payments/types/bank_books.h"
-#include "payments/types/external_accounts.h"
 #include "payments/types/request_limits.h"
 #include "service/accounts/client_legs.h"
 #include "service/accounts/own_accounts.h"
@@ -21,7 +20,7 @@
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
 #include "storage/disk/directory_files.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/account_identity.h"
 
 namespace indoubt::operators {
 
@@ -29,18 +28,14 @@ namespace {
 
 constexpr auto taken_most = std::chrono::seconds(5);
 
-Result<types::Account> account_at(const view::View& view, base::NodeId node, const events::Party& party, const char* field) {
-    const auto [number, in_name] = base::parts_of(base::account_number(party.account));
-    const std::string bank = in_name.empty() ? base::bank_code(party.bic) : in_name;
-    if (const auto* external = view.shape() ? types::external_bank(*view.shape(), bank) : nullptr)
-        return types::Account{external->node, {party.name, number, external->bic}, {}};
-    const auto rows = view::accounts_of(view, node, number);
-    auto chosen = view::choose_account(rows, bank);
-    if (!chosen.row && in_name.empty()) chosen = view::choose_account(rows, "");
+Result<types::Account> account_at(const view::View& view, const events::Party& party, const char* field) {
+    const auto chosen = view::find_party(view, party);
+    const std::string& number = chosen.name.number;
+    if (chosen.external) return types::Account{chosen.external->node, {party.name, number, chosen.external->bic}, {}};
     if (!chosen.unclear.empty()) return base::invalid_argument(std::string(field) + ": " + chosen.unclear);
     if (!chosen.row) {
         const Text unknown = msg("no participant has the account %1", party.account);
-        return base::not_found(view.shape() ? types::with_external_hint(*view.shape(), number, unknown) : unknown);
+        return base::not_found(view.shape() ? view::with_external_hint(*view.shape(), number, unknown) : unknown);
     }
     const auto name = base::parts_of(chosen.row->account);
     const view::NodeRow* keeper = view.node(chosen.row->node);
@@ -52,7 +47,7 @@ Result<types::Account> account_at(const view::View& view, base::NodeId node, con
 // Whoever took part in a payment has its account where that had it.
 Result<types::Account> account_of(const view::View& view, const events::Payment& payment, const events::Party& party) {
     if (auto known = types::account_in(payment, party)) return std::move(*known);
-    return account_at(view, {}, party, "follows");
+    return account_at(view, party, "follows");
 }
 
 // Asked for again, under the key that it has: its legs stay as they were then. Where a type adds a fee on top and that fee has
@@ -72,7 +67,7 @@ bool is_repeated(const types::Type& type, const events::Payment& asked, const vi
 
 // By whatever name it is called.
 bool is_party_of(const view::View& view, const events::Party& asked, const events::Payment& known, const events::Party& party) {
-    const auto account = account_at(view, {}, asked, "");
+    const auto account = account_at(view, asked, "");
     if (!account) return asked.account == party.account;  // its bank is away
     const auto then = types::account_in(known, party);
     return account->party.account == party.account && (!then || (then->node == account->node && then->bank == account->bank));
@@ -266,7 +261,7 @@ Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::Prot
     const auto person = [&](bool wanted, const events::Party& party, const char* field, std::optional<types::Account>& into) -> Result<> {
         if (!wanted) return base::Ok{};
         if (party.account.empty()) return base::invalid_argument(msg("%1: required for the type %2", field, type->name));
-        auto account = m_host.hub().with_view([&](const view::View& view) { return account_at(view, {}, party, field); });
+        auto account = m_host.hub().with_view([&](const view::View& view) { return account_at(view, party, field); });
         if (!account) return account.error();
         const auto kind = &party == &payment.debtor ? events::LegKind::debit : events::LegKind::credit;
         if (auto may = client_may_book(m_host, {account->node, kind, account->party.account, {}, account->bank}); !may) return may;

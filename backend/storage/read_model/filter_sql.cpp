@@ -333,8 +333,8 @@ class FilterCompiler {
         for (const FilterValue& value : node.values)
             if (node.field != FilterField::account)
                 queries.insert(m_grams.text(value.needle.text()));
-            else if (!value.account.empty())
-                queries.insert(m_grams.account(value.account));
+            else  // A stored name may lack its bank. For a name without a key, the empty query admits every payment.
+                queries.insert(m_grams.account(value.name.bank.empty() ? value.account : view::account_key(value.name.number)));
         return indexed(queries);
     }
 

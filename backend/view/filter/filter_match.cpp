@@ -5,6 +5,7 @@
 #include "events/clearing_leg.h"
 #include "events/display_text.h"
 #include "events/references.h"
+#include "view/fold/account_identity.h"
 #include "view/fold/damage.h"
 #include "view/filter/filter_node.h"
 #include "view/queries/iso_status.h"
@@ -54,16 +55,24 @@ bool names_rule_hit(const FilterNode& term, const events::Assessment& assessment
     });
 }
 
-bool account_matches(const FilterValue& value, const Transaction& tx) {
+// NUMBER@BANK also finds an account whose name does not contain its bank.
+bool is_at_bank(const base::AccountName& wanted, const events::Leg& leg, const View* view) {
+    if (wanted.bank.empty() || (!same_but_for_case(leg.account, wanted.number) && account_key(leg.account) != wanted.number)) return false;
+    if (!leg.bank.empty()) return base::bank_code(leg.bank) == wanted.bank;
+    if (!view || !view->shape()) return false;
+    return std::ranges::any_of(names_of(*view, *view->shape(), identity_of(leg)), [&](const base::AccountName& name) { return name.bank == wanted.bank; });
+}
+
+bool account_matches(const FilterValue& value, const Transaction& tx, const View* view) {
     const std::string& key = value.account;
-    if (key.empty()) return false;
     const auto one = [&](std::string_view account) {
+        if (key.empty()) return !value.needle.empty() && filter_text_matches(value, account);  // a name such as j.doe
         if (value.to_end) return account_ends_with(account, key);
         return value.from_start ? account_key(account).starts_with(key) : account_holds(account, key);
     };
     if (!tx.payment) return false;
     if (one(tx.payment->debtor.account) || one(tx.payment->creditor.account)) return true;
-    return std::any_of(tx.payment->legs.begin(), tx.payment->legs.end(), [&](const events::Leg& leg) { return one(leg.name()) || one(leg.account); });
+    return std::any_of(tx.payment->legs.begin(), tx.payment->legs.end(), [&](const events::Leg& leg) { return one(leg.name()) || one(leg.account) || is_at_bank(value.name, leg, view); });
 }
 
 bool xid_matches(const FilterValue& value, const Xid& xid) {
@@ -198,7 +207,7 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
         case FilterField::e2e: return payment && any_text(term, payment->refs.end_to_end_id);
         case FilterField::uetr: return payment && any_text(term, payment->refs.uetr);
         case FilterField::file: return payment && any_text(term, payment->refs.file);
-        case FilterField::account: return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return account_matches(value, tx); });
+        case FilterField::account: return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return account_matches(value, tx, context.view); });
         case FilterField::party: return payment && any_text(term, payment->debtor.name, payment->creditor.name);
         case FilterField::bic: return payment && any_text(term, payment->debtor.bic, payment->creditor.bic);
         case FilterField::reason:

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/account_number.h"
 #include "base/text.h"
 #include "view/filter/filter.h"
 #include "view/filter/search.h"
@@ -62,6 +63,7 @@ struct FilterValue {
     std::string text;                      // as written, without quotes
     Needle needle{""};                     // text fields
     std::string account;                   // account_key of it, of an account
+    base::AccountName name;                // of an account; the number is in the spelling of account_key, if it has one
     std::shared_ptr<const SearchWord> search;  // free text; null elsewhere
     bool from_start = false, to_end = false;  // INV-*: from the start; *2042: to the end; both: the whole text
     std::uint64_t bits = 0;                // choice: 1 << index

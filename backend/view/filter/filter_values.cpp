@@ -80,8 +80,12 @@ struct ValueReader {
         if (text.size() > 1 && text.back() == '*') open_end = true, text.remove_suffix(1);
         value.from_start = open_end && !open_start;
         value.to_end = open_start && !open_end;
-        value.needle = Needle(text);
+        const bool whole_bic = field.name == "bic" && !open_start && base::looks_like_bic(text);
+        value.needle = whole_bic ? Needle(base::bank_code(text)) : Needle(text);
         value.account = account_key(value.needle.text());
+        if (field.field != FilterField::account) return true;
+        value.name = base::read_account(text);
+        if (std::string key = account_key(value.name.number); !key.empty()) value.name.number = std::move(key);
         return true;
     }
 

@@ -66,6 +66,8 @@ inline std::string account_key(std::string_view text) {
         if (!good) return {};
         key += c;
     }
+    if (constexpr std::size_t long_bic = 11; key.size() > long_bic && key.ends_with("XXX") && key[key.size() - long_bic - 1] == '@')
+        key.resize(key.size() - 3);  // the same bank without XXX
     return key.size() > 4 && key.starts_with("IBAN") ? key.substr(4) : key;
 }
 

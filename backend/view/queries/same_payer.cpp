@@ -3,14 +3,15 @@
 
 #include <algorithm>
 
+#include "view/fold/account_identity.h"
+
 namespace indoubt::view {
 
 namespace {
 
 bool has_leg(const Transaction& tx, const events::Leg& wanted) {
-    return std::ranges::any_of(tx.payment->legs, [&](const events::Leg& leg) {
-        return leg.kind == wanted.kind && leg.node == wanted.node && leg.account == wanted.account;
-    });
+    return std::ranges::any_of(tx.payment->legs,
+                               [&](const events::Leg& leg) { return leg.kind == wanted.kind && identity_of(leg) == identity_of(wanted); });
 }
 
 // A leg of that kind takes from, or gives to, the same account in both.

@@ -13,6 +13,7 @@
 #include "places/money/account_dialogs.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/segmented_control.h"
+#include "view/fold/account_identity.h"
 #include "view/fold/external.h"
 
 namespace indoubt::console::money {
@@ -67,7 +68,7 @@ QLineEdit* OpenAccountDialog::add(const QString& label, const char* name, bool r
 base::Result<events::AccountLine> OpenAccountDialog::wanted() const {
     const auto currency = base::Currency::parse_any(m_currency->text().trimmed().toUpper().toStdString());
     if (!currency) return currency.error();
-    const base::AccountName name = base::parts_of(base::account_number(m_number->text().trimmed().toStdString()));
+    const base::AccountName name = view::find_account(m_context.feed->newest(), {m_number->text().trimmed().toStdString()}).name;
     events::AccountLine line{name.number, m_holder->text().simplified().toStdString(), *currency, 0, -1};
     line.bank = name.bank;
     line.kind = m_kind->currentIndex() == 1 ? AccountKind::wallet : AccountKind::current;

@@ -13,7 +13,7 @@
 #include "payments/types/words.h"
 #include "places/timeline/legs_preview.h"
 #include "ui/widgets/labels.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/account_identity.h"
 
 namespace indoubt::console::timeline {
 
@@ -111,9 +111,10 @@ base::Result<events::Payment> FollowDialog::wanted() const {
 
 std::optional<types::Account> FollowDialog::accountOf(const events::Party& party) const {
     if (auto known = types::account_in(*m_before.payment, party)) return known;
-    const auto chosen = view::choose_account(view::accounts_of(m_context.feed->newest(), {}, party.account), "");
+    const auto chosen = view::find_party(m_context.feed->newest(), party);
+    if (chosen.external) return types::Account{chosen.external->node, party};
     if (!chosen.row) return std::nullopt;
-    return types::Account{chosen.row->node, party};
+    return types::Account{chosen.row->node, party, base::parts_of(chosen.row->account).bank};
 }
 
 void FollowDialog::review() {

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Resolves an account that a person has written (view/fold/account_identity.h) against a running cluster. Blocking; any thread.
+#pragma once
+#include "base/account_number.h"
+#include "client/api/operator_client.h"
+
+namespace indoubt::client {
+
+// The cluster is asked only if the text has several readings. `node` and `bank` are those that were given beside the text, if any.
+Result<base::AccountName> meant_name(OperatorClient& client, const std::string& written, NodeId node = {}, const std::string& bank = {});
+
+}  // namespace indoubt::client
