@@ -48,7 +48,7 @@ settled() { ! answers tx list --filter 'state:active,preparing,in-doubt,blocked,
 cluster one-coordinator --prepare-timeout-ms 60000
 for protocol in 2pc 2pc-pa 2pc-pc 3pc 3pc-quorum 3pc-e3pc; do pay "PLAIN-$protocol" --protocol "$protocol"; done
 pay COOPERATIVE --cooperative
-ctl import "$here/../workload/files/two-payments.pain.001.001.03.xml" --open-accounts 5000
+ctl import "$here/../payments/files/samples/two-payments.pain.001.001.03.xml" --open-accounts 5000
 ctl submit --from NL36KSTL0000471300 --to DE37900000010000471108 --amount 99999.00 --reference TOO-MUCH --key key-TOO-MUCH || true
 
 ctl fault add hold YES from C to T
