@@ -16,7 +16,7 @@ struct FormatNames {
     std::string_view title, extensions;  // Each extension is followed by a space.
 };
 
-FormatNames names_of(OutputFormat format) {
+FormatNames output_format_names(OutputFormat format) {
     switch (format) {
         case OutputFormat::csv:
             return {"CSV", ".csv "};
@@ -41,7 +41,8 @@ constexpr std::string_view format_extensions =
 void warn_about_extension(const std::string& name, const std::string& option, OutputFormat format) {
     const std::string extension = base::spelled(std::filesystem::path(name).extension().string());
     const auto listed_in = [&](std::string_view list) { return list.find(extension + ' ') != std::string_view::npos; };
-    if (const FormatNames written = names_of(format); !extension.empty() && listed_in(format_extensions) && !listed_in(written.extensions))
+    if (const FormatNames written = output_format_names(format);
+        !extension.empty() && listed_in(format_extensions) && !listed_in(written.extensions))
         tell("warning: {} writes {} to {}, although the name ends in {}\n", option, written.title, name, extension);
 }
 
