@@ -96,11 +96,17 @@ Backtest backtest(const RuleSet& rules, std::vector<Observation> payments, std::
     std::priority_queue<Update, std::vector<Update>, std::greater<>> updates;
     for (const Observation& payment : payments) {
         const std::int64_t now_ns = payment.at_ns;
-        for (; !updates.empty() && updates.top().first <= now_ns; updates.pop()) history.add(*updates.top().second, now_ns);
+        for (; !updates.empty() && updates.top().first <= now_ns; updates.pop()) {
+            const Observation& earlier = *updates.top().second;
+            history.add(earlier, now_ns);
+            if (earlier.aborted_ns.value_or(after_all_ns) <= now_ns) history.finish(earlier.key, earlier.at_ns, earlier.at_ns);
+        }
         if (const KeyFacts& facts = keys.at(payment.key); facts.attempt == &payment && payment.counted && now_ns >= from_ns)
             count_assessed(result, rules.assess(payment, history), payment,
                            facts.labelled ? facts.labelled->label : events::FraudLabel::none);
         history.add(payment, now_ns);
+        if (payment.started && !payment.label_only && payment.aborted_ns.value_or(after_all_ns) > now_ns) history.start(payment);
+        if (payment.aborted_ns > now_ns) updates.emplace(*payment.aborted_ns, &payment);
         if (payment.committed_ns > now_ns) updates.emplace(*payment.committed_ns, &payment);
         if (payment.labelled_ns > now_ns) updates.emplace(payment.labelled_ns, &payment);
     }

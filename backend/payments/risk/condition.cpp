@@ -30,6 +30,14 @@ constexpr std::array risk_fields{
     risk_field("payee.paid-before", FilterType::number),
     risk_field("payee.payers-7d", FilterType::number),
     risk_field("payee.latest-frauds", FilterType::number),
+    risk_field("payer.sum-1h", FilterType::amount),
+    risk_field("payer.sum-24h", FilterType::amount),
+    risk_field("payer.sum-7d", FilterType::amount),
+    risk_field("payer.sum-30d", FilterType::amount),
+    risk_field("payee.sum-1h", FilterType::amount),
+    risk_field("payee.sum-24h", FilterType::amount),
+    risk_field("payee.sum-7d", FilterType::amount),
+    risk_field("payee.sum-30d", FilterType::amount),
     risk_field("amount", FilterType::amount),
     risk_field("currency", FilterType::currency),
     risk_field("type", FilterType::text),
@@ -52,26 +60,29 @@ int compare_with(const Measure& measure, const view::FilterDecimal& bound) {
     return left < right ? -1 : left > right ? 1 : 0;
 }
 
-Truth in_range(const FilterNode& term, const Measure& measure) {
-    if (measure.kind == Measure::Kind::undefined) return Truth::no;
-    if (measure.kind == Measure::Kind::unknown) return Truth::unknown;
-    Truth any = Truth::no;
-    for (const FilterValue& value : term.values) {
-        const bool below = value.low_decimal ? compare_with(measure, *value.low_decimal) < (term.compare == view::Compare::more ? 1 : 0)
-                                             : value.low && measure.value < *value.low;
-        const bool above = value.high_decimal ? compare_with(measure, *value.high_decimal) > (term.compare == view::Compare::less ? -1 : 0)
-                                              : value.high && measure.value > *value.high;
-        const bool could_change = measure.kind == Measure::Kind::at_least && !above && (below || value.high || value.high_decimal);
-        any = std::max(any, could_change ? Truth::unknown : truth(!below && !above));
-    }
-    return any;
+// A sum over an incomplete history is a lower bound. It decides the term only if every larger sum would give the same result.
+Condition sum_term(const FilterNode& term, Feature feature) {
+    FilterNode upper_bounds = term, unbounded = term;
+    for (FilterValue& value : upper_bounds.values) value.low_decimal.reset();
+    std::erase_if(unbounded.values, [](const FilterValue& value) { return value.high_decimal.has_value(); });
+    return [term, upper_bounds, unbounded, feature](Subject& subject) {
+        const Measure& sum = subject.measure(feature);
+        const base::Currency currency = subject.payment().amount.currency;
+        if (sum.kind == Measure::Kind::undefined) return Truth::no;
+        const std::int64_t minor = base::saturated(sum.value);
+        if (sum.kind == Measure::Kind::exact) return truth(view::filter_amount_matches(term, minor, currency));
+        if (view::filter_amount_matches(unbounded, minor, currency)) return Truth::yes;
+        return view::filter_amount_matches(upper_bounds, minor, currency) ? Truth::unknown : Truth::no;
+    };
 }
 
 bool is_among(const Names& names, const Account& account) {
-    return names.contains(account.number) || names.contains(account.number_at_bank);
+    const auto listed = [&](std::uint64_t name) { return names.contains(name); };
+    return listed(account.number) || listed(account.number_at_bank) || std::ranges::any_of(account.other_names, listed);
 }
 
 base::Result<Condition> feature_term(const FilterNode& term, Feature feature) {
+    if (is_sum(feature)) return sum_term(term, feature);
     for (const FilterValue& value : term.values)
         for (const auto& bound : {value.low_decimal, value.high_decimal})
             if (bound && (!value.currency.empty() || bound->digits >= ratio_digits_max || bound->scale > ratio_scale_max))
@@ -142,14 +153,31 @@ base::Result<Condition> compile(const FilterNode& node) {
 
 }  // namespace
 
+Truth in_range(const FilterNode& term, const Measure& measure) {
+    if (measure.kind == Measure::Kind::undefined) return Truth::no;
+    if (measure.kind == Measure::Kind::unknown) return Truth::unknown;
+    Truth any = Truth::no;
+    for (const FilterValue& value : term.values) {
+        const bool below = value.low_decimal ? compare_with(measure, *value.low_decimal) < (term.compare == view::Compare::more ? 1 : 0)
+                                             : value.low && measure.value < *value.low;
+        const bool above = value.high_decimal ? compare_with(measure, *value.high_decimal) > (term.compare == view::Compare::less ? -1 : 0)
+                                              : value.high && measure.value > *value.high;
+        const bool could_change = measure.kind == Measure::Kind::at_least && !above && (below || value.high || value.high_decimal);
+        any = std::max(any, could_change ? Truth::unknown : truth(!below && !above));
+    }
+    return any;
+}
+
 const Measure& Subject::measure(Feature feature) {
     auto& known = m_measures.at(static_cast<std::size_t>(feature));
     if (!known) known = m_history.measure(feature, m_payment);
     return *known;
 }
 
+base::Result<view::Filter> parse_risk_filter(std::string_view text) { return view::parse_filter(text, risk_fields); }
+
 base::Result<Condition> parse_condition(std::string_view text) {
-    const auto filter = view::parse_filter(text, risk_fields);
+    const auto filter = parse_risk_filter(text);
     if (!filter) return filter.error();
     return filter->empty() ? compile({}) : compile(*filter->root());
 }
@@ -161,7 +189,8 @@ base::Result<> add_account(Names& accounts, std::string_view written) {
         return base::invalid_argument(msg("\"%1\" is not the number of one customer account; separate numbers with commas", written));
     if (const Text fault = name.bank.empty() ? base::number_fault(number) : Text(); !fault.empty())
         return base::invalid_argument(msg("%1: %2", number, fault));
-    accounts.insert(name_hash(base::is_iban(number) ? number : events::account_name(number, base::bank_code(name.bank))));
+    for (const base::AccountName& reading : base::readings_of(written))
+        accounts.insert(name_hash(events::account_name(reading.number, reading.bank)));
     return base::Ok{};
 }
 

@@ -8,6 +8,7 @@
 #include <unordered_set>
 
 #include "payments/risk/history.h"
+#include "view/filter/filter.h"
 
 namespace indoubt::risk {
 
@@ -29,6 +30,10 @@ class Subject {
 
 using Condition = std::function<Truth(Subject&)>;
 base::Result<Condition> parse_condition(std::string_view text);
+// The syntax tree that parse_condition() compiles.
+base::Result<view::Filter> parse_risk_filter(std::string_view text);
+// Whether a term on a number, a ratio or a duration holds for this value.
+Truth in_range(const view::FilterNode& term, const Measure& measure);
 
 using Names = std::unordered_set<std::uint64_t>;
 // Rejects what would silently match no account, such as an IBAN with a typing error.

@@ -5,6 +5,15 @@
 #include <bit>
 
 namespace indoubt::risk {
+namespace {
+
+template <class Visit>
+void each_currency(const Observation& payment, const Visit& visit) {
+    visit(payment.payer, payment.payee, payment.amount);
+    for (const CurrencyPart& part : payment.other_currencies) visit(part.payer, part.payee, part.amount);
+}
+
+}  // namespace
 
 void History::add(const Observation& payment, std::int64_t known_ns) {
     const bool committed = payment.committed_ns && *payment.committed_ns <= known_ns;
@@ -14,13 +23,72 @@ void History::add(const Observation& payment, std::int64_t known_ns) {
         if (!payment.label_only) add_entry(side, {payment.at_ns, payment.key, other.id, amount.minor, amount.currency, committed});
         if (payment.label != events::FraudLabel::none && payment.labelled_ns <= known_ns) add_label(side, payment);
     };
-    add_to(m_sent, payment.payer, payment.payee, payment.amount);
-    add_to(m_received, payment.payee, payment.payer, payment.amount);
-    for (const CurrencyPart& part : payment.other_currencies) {
-        add_to(m_sent, part.payer, part.payee, part.amount);
-        add_to(m_received, part.payee, part.payer, part.amount);
-    }
+    each_currency(payment, [&](const Account& payer, const Account& payee, const base::Amount& amount) {
+        add_to(m_sent, payer, payee, amount);
+        add_to(m_received, payee, payer, amount);
+    });
+    if (committed) finish(payment.key, before_all_ns, after_all_ns);
     if (m_entries > m_entries_max + m_entries_max / 4) drop_oldest();
+}
+
+void History::start(const Observation& payment) {
+    const Side& side = payment.payer.id != 0 ? side_of(m_sent, payment.payer) : side_of(m_received, payment.payee);
+    const auto known = std::ranges::find(side.entries.rbegin(), side.entries.rend(), payment.key, &Entry::key);
+    if (known != side.entries.rend() && known->committed) return;
+    std::vector<Observation>& flights = m_flights[payment.key];
+    if (!flights.empty()) count_in_flight(flights.front(), false);
+    flights.insert(std::ranges::find_if(flights, [&](const Observation& one) { return one.amount.minor < payment.amount.minor; }), payment);
+    count_in_flight(flights.front(), true);
+}
+
+void History::finish(std::uint64_t key, std::int64_t from_ns, std::int64_t until_ns) {
+    const auto found = m_flights.find(key);
+    if (found == m_flights.end()) return;
+    std::vector<Observation>& flights = found->second;
+    count_in_flight(flights.front(), false);
+    std::erase_if(flights, [&](const Observation& one) { return one.at_ns >= from_ns && one.at_ns <= until_ns; });
+    if (flights.empty())
+        m_flights.erase(found);
+    else
+        count_in_flight(flights.front(), true);
+}
+
+void History::count_in_flight(const Observation& payment, bool counts) {
+    const auto change = [&](Sides& sides, const Account& account, const base::Amount& amount) {
+        if (account.id == 0) return;
+        Sums& all = sides[account.id].in_flight;
+        WindowSums& sums = all[amount.currency];
+        if (counts)
+            sums.insert({payment.at_ns, payment.key}, amount.minor);
+        else
+            sums.erase({payment.at_ns, payment.key});
+        if (sums.amounts().empty()) all.erase(amount.currency);
+    };
+    each_currency(payment, [&](const Account& payer, const Account& payee, const base::Amount& amount) {
+        change(m_sent, payer, amount);
+        change(m_received, payee, amount);
+    });
+}
+
+History History::excerpt(std::span<const Observation> payments) const {
+    History copy;
+    copy.m_complete_after_ns = m_complete_after_ns;
+    copy.m_dropped_ns = m_dropped_ns;
+    copy.m_entries_max = std::numeric_limits<std::size_t>::max() / 2;  // It is short-lived, so it drops nothing.
+    copy.m_entries = m_entries;
+    const auto take = [&](Sides History::*sides, const Account& account) {
+        const auto found = (this->*sides).find(account.id);
+        if (found == (this->*sides).end() || !(copy.*sides).try_emplace(account.id, found->second).second) return;
+        for (const auto& [currency, sums] : found->second.in_flight)
+            for (const auto& [place, minor] : sums.amounts()) copy.m_flights.try_emplace(place.second, m_flights.at(place.second));
+    };
+    for (const Observation& payment : payments)
+        each_currency(payment, [&](const Account& payer, const Account& payee, const base::Amount&) {
+            take(&History::m_sent, payer);
+            take(&History::m_received, payer);
+            take(&History::m_received, payee);
+        });
+    return copy;
 }
 
 // Of several attempts with one key, the list keeps the one that committed, or else the latest.
@@ -37,7 +105,9 @@ void History::add_entry(Side& side, Entry entry) {
         ++m_entries;
         return;
     }
-    side.dropped_ns = std::max(side.dropped_ns, entries.front().at_ns);
+    const Entry& oldest = entries.front();
+    side.dropped_ns = std::max(side.dropped_ns, oldest.at_ns);
+    if (oldest.committed && side.displaced[oldest.currency].insert({oldest.at_ns, oldest.key}, oldest.minor)) ++m_entries;
     entries.erase(entries.begin());
 }
 
@@ -59,8 +129,11 @@ void History::drop_oldest() {
     std::vector<std::int64_t> times;
     times.reserve(m_entries);
     for (const Sides* sides : {&m_sent, &m_received})
-        for (const auto& account : *sides)
+        for (const auto& account : *sides) {
             for (const Entry& entry : account.second.entries) times.push_back(entry.at_ns);
+            for (const auto& [currency, sums] : account.second.displaced)
+                for (const auto& [place, minor] : sums.amounts()) times.push_back(place.first);
+        }
     const auto last = times.end() - static_cast<std::ptrdiff_t>(m_entries_max) - 1;
     std::ranges::nth_element(times, last);
     m_dropped_ns = std::max(m_dropped_ns, *last);
@@ -68,10 +141,15 @@ void History::drop_oldest() {
         for (auto& account : *sides) {
             Side& side = account.second;
             m_entries -= std::erase_if(side.entries, [this](const Entry& entry) { return entry.at_ns <= m_dropped_ns; });
+            for (auto& [currency, sums] : side.displaced) m_entries -= sums.erase_until(m_dropped_ns);
+            std::erase_if(side.displaced, [](const auto& sums) { return sums.second.amounts().empty(); });
             std::erase_if(side.labels, [this](const Label& label) { return label.at_ns <= m_dropped_ns - history_ns; });
             if (side.entries.capacity() > 2 * side.entries.size()) side.entries.shrink_to_fit();
         }
-        std::erase_if(*sides, [](const auto& account) { return account.second.entries.empty() && account.second.labels.empty(); });
+        std::erase_if(*sides, [](const auto& account) {
+            return account.second.entries.empty() && account.second.labels.empty() && account.second.in_flight.empty() &&
+                   account.second.displaced.empty();
+        });
     }
 }
 
@@ -115,27 +193,46 @@ Measure History::times_median(const Side& sent, const Observation& payment) cons
     return doubled == 0 ? Measure{} : Measure{Measure::Kind::exact, base::WideSum{payment.amount.minor} * 2, doubled};
 }
 
+// Unlike the other features, it has no window: an account does not stop being idle after 90 days.
 Measure History::idle(const Side& sent, const Observation& payment) const {
-    Measure since;
-    const bool complete = scan(sent, payment, history_ns, [&](const Entry& entry) {
-        if (entry.committed) since = {Measure::Kind::exact, std::max<std::int64_t>(payment.at_ns - entry.at_ns, 0)};
-        return !entry.committed;
+    const auto latest = std::find_if(sent.entries.rbegin(), sent.entries.rend(),
+                                     [&](const Entry& entry) { return entry.committed && entry.key != payment.key; });
+    std::int64_t paid_ns = latest == sent.entries.rend() ? before_all_ns : latest->at_ns;
+    for (const auto& [currency, sums] : sent.displaced) paid_ns = std::max(paid_ns, sums.amounts().rbegin()->first.first);
+    if (paid_ns < complete_after()) return {Measure::Kind::unknown};
+    return paid_ns == before_all_ns ? Measure{} : Measure{Measure::Kind::exact, std::max<std::int64_t>(payment.at_ns - paid_ns, 0)};
+}
+
+Measure History::turnover(const Side& side, const Observation& payment, std::int64_t window_ns) const {
+    const base::Currency currency = payment.amount.currency;
+    const std::int64_t after_ns = payment.at_ns - window_ns;
+    base::WideSum total = 0;
+    scan(side, payment, window_ns, [&](const Entry& entry) {
+        if (entry.committed && entry.currency == currency) total += entry.minor;
+        return true;
     });
-    return complete ? since : Measure{Measure::Kind::unknown};
+    if (const auto sums = side.displaced.find(currency); sums != side.displaced.end()) total += sums->second.sum(payment.at_ns, window_ns);
+    if (const auto sums = side.in_flight.find(currency); sums != side.in_flight.end()) {
+        total += sums->second.sum(payment.at_ns, window_ns);
+        if (const auto own = m_flights.find(payment.key); own != m_flights.end() && own->second.front().at_ns > after_ns) {
+            const auto counted = sums->second.amounts().find({own->second.front().at_ns, payment.key});
+            if (counted != sums->second.amounts().end()) total -= counted->second;
+        }
+    }
+    return {complete_after() <= after_ns ? Measure::Kind::exact : Measure::Kind::at_least, total};
+}
+
+// In minor units.
+Measure History::sum(const Side& side, const Observation& payment, std::int64_t window_ns) const {
+    Measure total = turnover(side, payment, window_ns);
+    total.value += payment.amount.minor;
+    return total;
 }
 
 Measure History::pass_through(const Side& sent, const Observation& payment) const {
-    base::WideSum out = payment.amount.minor, in = 0;
-    const auto sum = [&](const Side& side, base::WideSum& total) {
-        return scan(side, payment, day_ns, [&](const Entry& entry) {
-            if (entry.committed && entry.currency == payment.amount.currency) total += entry.minor;
-            return true;
-        });
-    };
-    if (!sum(side_of(m_received, payment.payer), in)) return {Measure::Kind::unknown};
-    if (in == 0) return {};
-    const bool complete = sum(sent, out);
-    return {complete ? Measure::Kind::exact : Measure::Kind::at_least, 100 * out, in};
+    const Measure in = turnover(side_of(m_received, payment.payer), payment, day_ns);
+    if (in.kind != Measure::Kind::exact) return {Measure::Kind::unknown};
+    return in.value == 0 ? Measure{} : Measure{Measure::Kind::exact, 100 * sum(sent, payment, day_ns).value, in.value};
 }
 
 // The ids are hashes, so they index an open-addressing table directly. Sorting them would dominate the cost for a busy shop.
@@ -143,7 +240,7 @@ Measure History::distinct_payers(const Side& received, const Observation& paymen
     std::vector<std::uint64_t> seen(std::bit_ceil(2 * received.entries.size()));
     const std::size_t mask = seen.size() - 1;
     return count(received, payment, 7 * day_ns, [&](const Entry& entry) {
-        if (!entry.committed || entry.other == 0) return false;
+        if (entry.other == 0 || (!entry.committed && !is_in_flight(entry.key))) return false;
         std::size_t slot = entry.other & mask;
         while (seen[slot] != 0 && seen[slot] != entry.other) slot = (slot + 1) & mask;
         return std::exchange(seen[slot], entry.other) == 0;
@@ -159,7 +256,7 @@ Measure History::latest_frauds(const Side& side, const Observation& payment) con
 }
 
 Measure History::measure(Feature feature, const Observation& payment) const {
-    const bool of_payee = feature == Feature::payers_7d || feature == Feature::payee_frauds;
+    const bool of_payee = feature == Feature::payers_7d || feature == Feature::payee_frauds || feature >= Feature::received_1h;
     const Account& account = of_payee ? payment.payee : payment.payer;
     if (account.id == 0) return {};
     const Side& side = side_of(of_payee ? m_received : m_sent, account);
@@ -183,6 +280,18 @@ Measure History::measure(Feature feature, const Observation& payment) const {
         case Feature::payer_frauds:
         case Feature::payee_frauds:
             return latest_frauds(side, payment);
+        case Feature::sent_1h:
+        case Feature::received_1h:
+            return sum(side, payment, hour_ns);
+        case Feature::sent_24h:
+        case Feature::received_24h:
+            return sum(side, payment, day_ns);
+        case Feature::sent_7d:
+        case Feature::received_7d:
+            return sum(side, payment, 7 * day_ns);
+        case Feature::sent_30d:
+        case Feature::received_30d:
+            return sum(side, payment, 30 * day_ns);
     }
     return {};
 }

@@ -4,11 +4,14 @@
 #pragma once
 #include <cstdint>
 #include <limits>
+#include <map>
+#include <span>
 #include <unordered_map>
 #include <vector>
 
 #include "base/wide_sum.h"
 #include "payments/risk/observation.h"
+#include "payments/risk/window_sums.h"
 
 namespace indoubt::risk {
 
@@ -32,8 +35,17 @@ enum class Feature : std::uint8_t {
     paid_before,
     payers_7d,
     payee_frauds,
+    sent_1h,
+    sent_24h,
+    sent_7d,
+    sent_30d,
+    received_1h,
+    received_24h,
+    received_7d,
+    received_30d,
 };
-inline constexpr std::size_t feature_count = 10;
+inline constexpr std::size_t feature_count = 18;
+constexpr bool is_sum(Feature feature) { return feature >= Feature::sent_1h; }
 
 struct Measure {
     enum class Kind : std::uint8_t {
@@ -60,7 +72,18 @@ class History {
     // Earlier attempts at the same payment do not count.
     Measure measure(Feature feature, const Observation& payment) const;
 
+    // A payment is in flight from start() until finish(), or until it is added as committed. Of concurrent submissions with one key,
+    // only the largest counts.
+    void start(const Observation& payment);
+    // Ends the submissions of the key whose times are in this range, inclusive.
+    void finish(std::uint64_t key, std::int64_t from_ns, std::int64_t until_ns);
+    bool is_in_flight(std::uint64_t key) const { return m_flights.contains(key); }
+
+    // A copy of all that the features of these payments can depend on.
+    History excerpt(std::span<const Observation> payments) const;
+
   private:
+    using Sums = std::map<base::Currency, WindowSums>;
     struct Entry {
         std::int64_t at_ns;
         std::uint64_t key, other;
@@ -79,6 +102,8 @@ class History {
         std::vector<Entry> entries;
         std::vector<Label> labels;
         std::int64_t dropped_ns = before_all_ns;
+        Sums displaced;  // the committed payments for which `entries` has no room, so that many small ones cannot hide a sum
+        Sums in_flight;
     };
     using Sides = std::unordered_map<std::uint64_t, Side>;
 
@@ -86,6 +111,10 @@ class History {
     void add_entry(Side& side, Entry entry);
     static void add_label(Side& side, const Observation& payment);
     void drop_oldest();
+    void count_in_flight(const Observation& payment, bool counts);
+    // What the account's other payments, committed or in flight, move in the payment's currency.
+    Measure turnover(const Side& side, const Observation& payment, std::int64_t window_ns) const;
+    Measure sum(const Side& side, const Observation& payment, std::int64_t window_ns) const;
     // Visits the side's other payments within the window, newest first, until `visit` returns false. Returns false if some may be missing.
     template <class Visit>
     bool scan(const Side& side, const Observation& payment, std::int64_t window_ns, const Visit& visit) const;
@@ -98,6 +127,7 @@ class History {
     Measure latest_frauds(const Side& side, const Observation& payment) const;
 
     Sides m_sent, m_received;
+    std::unordered_map<std::uint64_t, std::vector<Observation>> m_flights;  // by key, the largest first
     std::size_t m_entries = 0, m_entries_max;
     std::int64_t m_complete_after_ns = before_all_ns, m_dropped_ns = before_all_ns;
 };

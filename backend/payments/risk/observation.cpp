@@ -6,7 +6,10 @@
 #include <utility>
 
 #include "base/wide_sum.h"
+#include "events/series.h"
 #include "payments/types/bank_books.h"
+#include "payments/types/type.h"
+#include "view/fold/account_identity.h"
 #include "view/fold/text_match.h"
 
 namespace indoubt::risk {
@@ -15,18 +18,17 @@ namespace {
 using events::FraudLabel;
 using events::Leg;
 
-std::uint64_t account_id(const Leg& leg) { return base::Hasher().add(leg.node.packed()).add(leg.account).add(leg.bank).value(); }
+std::uint64_t account_id(const Leg& leg) {
+    const view::AccountId id = view::identity_of(leg);
+    return base::Hasher().add(id.node.packed()).add(id.name).value();
+}
 
 Account account_of(const Leg& leg) {
     const std::uint64_t number = name_hash(leg.account);
     return {account_id(leg), number, leg.bank.empty() ? number : name_hash(leg.name())};
 }
 
-// Only the standard names count, because a customer's account may also have a name such as A/1234.
-bool is_own(const Leg& leg) {
-    const std::string_view purpose = types::purpose_of(leg.node, leg.account);
-    return !purpose.empty() && (types::is_usual_purpose(purpose) || purpose.starts_with("interest") || purpose.starts_with("loan-"));
-}
+bool is_own(const Leg& leg) { return is_internal(leg.node, leg.account); }
 
 template <class Visit>
 void each_leg(const events::Payment& payment, const Visit& visit) {
@@ -65,7 +67,7 @@ std::optional<Observation> from_legs(const events::Payment& payment, std::string
     if (payment.legs.empty() || types::is_settlement_type(payment.type)) return std::nullopt;
     const CustomerLegs all = customer_legs(payment, std::nullopt);
     const CurrencyPart first = part_in(payment, all.payer ? all.payer->amount.currency : payment.amount.currency, all);
-    Observation seen{.key = base::Hasher().add(key).value(),
+    Observation seen{.key = key_hash(key),
                      .payer = first.payer,
                      .payee = first.payee,
                      .amount = first.amount,
@@ -101,6 +103,12 @@ std::optional<Observation> returned_for_fraud(const events::Payment& payment, st
 
 }  // namespace
 
+// Only the standard names count, because a customer's account may also have a name such as A/1234.
+bool is_internal(base::NodeId node, std::string_view account) {
+    const std::string_view purpose = types::purpose_of(node, account);
+    return !purpose.empty() && (types::is_usual_purpose(purpose) || purpose.starts_with("interest") || purpose.starts_with("loan-"));
+}
+
 std::uint64_t name_hash(std::string_view name) {
     std::string plain = view::lower(name);
     std::erase(plain, ' ');
@@ -129,7 +137,11 @@ std::optional<Observation> observe(const view::Transaction& transaction, bool co
     const events::Assessment* assessment = payment.assessment.get();
     auto seen = observe(payment, assessment && payment.execution_date.empty() ? assessment->at_ns : transaction.begun_hlc);
     if (!seen) return seen;
-    if (committed) seen->committed_ns = decided_ns;
+    seen->started = true;
+    if (committed)
+        seen->committed_ns = decided_ns;
+    else if (transaction.state == view::PaymentState::aborting || transaction.state == view::PaymentState::aborted)
+        seen->aborted_ns = decided_ns;
     seen->label = transaction.label;
     seen->labelled_ns = transaction.labelled_hlc;
     const bool repeats = payment.recurrence && payment.recurrence->number > 1;
@@ -150,6 +162,33 @@ std::optional<Observation> observe(const view::ScheduledRow& row) {
         seen->labelled_ns = row.over_hlc;
     }
     return seen;
+}
+
+// Money that goes back is never stopped, unless a refund pays it to a blocked account. A compensation is not a new payment at all.
+std::optional<Observation> observe_for_block_lists(const events::Payment& payment, std::int64_t at_ns) {
+    const bool follows = !payment.follows.empty();
+    if (types::is_settlement_type(payment.type) || events::is_instalment(payment) || (follows && payment.type == types::return_type))
+        return std::nullopt;
+    Observation seen{.at_ns = at_ns};
+    for (const Leg& leg : payment.legs) {
+        const bool refunds = payment.type == "refund" && events::takes(leg.kind);
+        if (!follows || (leg.moves_money() && !leg.exempt && !is_own(leg) && !refunds)) seen.others.push_back(account_of(leg));
+    }
+    return seen.others.empty() ? std::nullopt : std::optional(std::move(seen));
+}
+
+void add_names(Observation& seen, const events::Payment& payment, const view::View& view, const events::ClusterShape& shape) {
+    std::vector<Account*> accounts{&seen.payer, &seen.payee};
+    for (Account& other : seen.others) accounts.push_back(&other);
+    for (CurrencyPart& part : seen.other_currencies) accounts.insert(accounts.end(), {&part.payer, &part.payee});
+    each_leg(payment, [&](const Leg& leg) {
+        std::vector<std::uint64_t> names;
+        for (const base::AccountName& name : view::names_of(view, shape, view::identity_of(leg)))
+            names.push_back(name_hash(events::account_name(name.number, name.bank)));
+        const std::uint64_t id = account_id(leg);
+        for (Account* account : accounts)
+            if (account->id == id) account->other_names = names;
+    });
 }
 
 }  // namespace indoubt::risk

@@ -14,10 +14,12 @@ inline constexpr std::int64_t hour_ns = 3'600'000'000'000, day_ns = 24 * hour_ns
 
 // The hash of an account number or a payment type. Case and spaces do not count.
 std::uint64_t name_hash(std::string_view name);
+inline std::uint64_t key_hash(std::string_view idempotency_key) { return base::Hasher().add(idempotency_key).value(); }
 
 struct Account {
     std::uint64_t id = 0;
-    std::uint64_t number = 0, number_at_bank = 0;  // the two names that a rule can use
+    std::uint64_t number = 0, number_at_bank = 0;  // the names in its leg
+    std::vector<std::uint64_t> other_names = {};   // see add_names()
 };
 
 // What a payment moves in one currency.
@@ -39,6 +41,8 @@ struct Observation {
     bool label_only = false;       // it only labels another observation, as a return for fraud does
     bool counted = true;           // false: a backtest uses it only as history
     std::vector<CurrencyPart> other_currencies = {};
+    std::optional<std::int64_t> aborted_ns = {};
+    bool started = false;  // it is a transaction, and so is in flight until it commits or aborts
 };
 
 // The same payment as the rules see it in one of its other currencies.
@@ -50,5 +54,14 @@ std::optional<Observation> observe(const events::Payment& payment, std::int64_t 
 std::optional<Observation> observe(const view::Transaction& transaction, bool committed);
 // A payment that was held or rejected by the rules, and has not started.
 std::optional<Observation> observe(const view::ScheduledRow& row);
+
+// What the block lists see of a payment: the accounts that can stop it, in `others`. Returns nothing if it is never blocked.
+std::optional<Observation> observe_for_block_lists(const events::Payment& payment, std::int64_t at_ns);
+
+// Gives the accounts of an observed payment every name that reaches them, such as their aliases and the BIC of their participant.
+void add_names(Observation& seen, const events::Payment& payment, const view::View& view, const events::ClusterShape& shape);
+
+// Whether this is one of a bank's standard internal accounts, which is never the payer or the payee.
+bool is_internal(base::NodeId node, std::string_view account);
 
 }  // namespace indoubt::risk

@@ -59,22 +59,21 @@ class RuleReader {
             return base::invalid_argument(
                 msg("expected a name of at most %1 bytes, such as large-amount, but found \"%2\"", rule_name_bytes_max, name));
         const auto known = std::ranges::find_if(m_set.rules, [&](const Rule& rule) { return rule.hit.rule == name; });
+        const auto index = static_cast<std::size_t>(known - m_set.rules.begin());
         if (known == m_set.rules.end())
             m_set.rules.push_back({{name, points_max, shadow}});
         else if (keyword != "block" || !m_lists.contains(name) || known->hit.shadow != shadow)
             return base::invalid_argument(msg("the name \"%1\" is already used", name));
         if (m_set.rules.size() > rules_max)
             return base::invalid_argument(msg("a file can have at most %1 rules and block lists", rules_max));
-        return keyword == "block" ? read_accounts(m_lists[name], line) : read_rule(m_set.rules.back(), std::move(line));
+        return keyword == "block" ? read_accounts(m_set.rules[index], m_lists[name], line) : read_rule(m_set.rules.back(), std::move(line));
     }
 
     RuleSet finish() {
         for (Rule& rule : m_set.rules) {
             rule.hit.shadow = rule.hit.shadow || m_all_shadow;
-            if (const auto list = m_lists.find(rule.hit.rule); list != m_lists.end()) {
-                rule.accounts = list->second.size();
+            if (const auto list = m_lists.find(rule.hit.rule); list != m_lists.end())
                 rule.condition = uses_account(std::move(list->second));
-            }
         }
         return std::move(m_set);
     }
@@ -95,16 +94,21 @@ class RuleReader {
         auto condition = parse_condition(line);
         if (!condition) return condition.error();
         rule.hit.points = *points;
+        rule.outline = outline_of(line);
         rule.filter = std::move(line);
         rule.condition = std::move(condition).value();
         return base::Ok{};
     }
 
-    static base::Result<> read_accounts(Names& accounts, std::string_view line) {
+    static base::Result<> read_accounts(Rule& rule, Names& accounts, std::string_view line) {
         if (line.ends_with(',')) line.remove_suffix(1);
         if (line.empty()) return base::invalid_argument(msg("the name or the accounts are missing; write block NAME ACCOUNT, ACCOUNT"));
-        for (const std::string_view account : view::split_at(line, ','))
+        for (const std::string_view account : view::split_at(line, ',')) {
+            const std::size_t known = accounts.size();
             if (auto added = add_account(accounts, base::plain_text(account)); !added) return added;
+            if (accounts.size() > known) rule.outline.accounts.push_back(base::plain_text(account));
+        }
+        rule.accounts = rule.outline.accounts.size();
         return base::Ok{};
     }
 
@@ -142,6 +146,16 @@ events::Assessment RuleSet::assess(const Observation& payment, const History& hi
     assessment.verdict = thresholds.verdict(assessment.score);
     assessment.shadow_verdict = thresholds.verdict(assessment.score + shadow_points);
     return assessment;
+}
+
+RuleSet RuleSet::block_lists() const {
+    RuleSet lists = *this;
+    std::erase_if(lists.rules, [](const Rule& rule) { return !rule.filter.empty(); });
+    return lists;
+}
+
+bool RuleSet::names_accounts() const {
+    return std::ranges::any_of(rules, [](const Rule& rule) { return !rule.outline.accounts.empty(); });
 }
 
 base::Result<RuleSet> read_rules(std::string_view text) {

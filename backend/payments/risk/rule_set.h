@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "payments/risk/condition.h"
+#include "payments/risk/outline.h"
 
 namespace indoubt::risk {
 
@@ -27,6 +28,7 @@ struct Rule {
     std::string filter = {};   // empty for a block list
     std::size_t accounts = 0;  // on a block list
     Condition condition = {};
+    Outline outline = {};
 };
 
 struct RuleSet {
@@ -34,6 +36,8 @@ struct RuleSet {
     std::vector<Rule> rules;
 
     events::Assessment assess(const Observation& payment, const History& history) const;
+    RuleSet block_lists() const;  // the same set without its scoring rules
+    bool names_accounts() const;  // If it does, call add_names() before assess().
 };
 
 // Errors name the line.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The states of the history that the end-to-end tests cannot reach: while it is being read, and beyond its size limit.
 // It also covers payments in several currencies, which the command line cannot submit.
+#include <random>
+
 #include "payments/risk/rule_set.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
@@ -74,6 +76,47 @@ class RiskHistoryTest : public QObject {
             history.add(paid(1, 1, 2), known_ns);
         QVERIFY(holds("payer.attempts-24h:0", paid(1, 1, 2), history) == risk::Truth::yes);
         QVERIFY(holds("payer.attempts-24h:1 payee.paid-before:1", paid(2, 1, 2), history) == risk::Truth::yes);
+    }
+
+    void sums_equal_a_plain_count_beyond_the_limit_of_an_account() {
+        std::seed_seq seed{60};
+        std::mt19937_64 random(seed);
+        risk::History history;
+        std::map<std::uint64_t, risk::Observation> counted;
+        for (std::uint64_t key = 1; key <= 4 * risk::account_payments_max; ++key) {
+            risk::Observation payment = paid(key, 1, 2);
+            payment.at_ns = static_cast<std::int64_t>(key + random() % 50) * risk::day_ns / 2000;
+            payment.amount.minor = static_cast<std::int64_t>(1 + random() % 1000);
+            counted.emplace(key, payment);
+            std::int64_t day = 0, hour = 0;
+            for (const auto& [other, one] : counted) {
+                day += one.at_ns > payment.at_ns - risk::day_ns ? one.amount.minor : 0;
+                hour += one.at_ns > payment.at_ns - risk::hour_ns ? one.amount.minor : 0;
+            }
+            const std::string exact = "payer.sum-24h:" + base::decimal_text(day, 2) + " payee.sum-1h:" + base::decimal_text(hour, 2);
+            for (int submission = 0; submission < 2; ++submission) {
+                QVERIFY2(holds(exact.c_str(), payment, history) == risk::Truth::yes, exact.c_str());
+                history.add(payment, risk::before_all_ns);
+                history.start(payment);
+            }
+            const auto earlier = counted.lower_bound(1 + random() % key);
+            if (history.is_in_flight(earlier->first) && random() % 3 == 0) {
+                history.finish(earlier->first, earlier->second.at_ns, earlier->second.at_ns);
+                counted.erase(earlier);
+            } else {
+                history.add(earlier->second);
+            }
+        }
+    }
+
+    void an_incomplete_sum_is_a_lower_bound() {
+        risk::History history;
+        history.set_complete_after(risk::hour_ns);
+        history.add(paid(2, 1, 2));
+        QVERIFY(holds("payer.sum-24h>=2", paid(3, 1, 2), history) == risk::Truth::yes);
+        QVERIFY(holds("payer.sum-24h>2", paid(3, 1, 2), history) == risk::Truth::unknown);
+        QVERIFY(holds("payer.sum-24h<5", paid(3, 1, 2), history) == risk::Truth::unknown);
+        QVERIFY(holds("payer.sum-24h<2 or payer.sum-24h>9USD", paid(3, 1, 2), history) == risk::Truth::no);
     }
 
     void the_legs_count_and_not_what_the_client_states() {

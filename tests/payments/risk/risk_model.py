@@ -32,8 +32,8 @@ class Features:
             labels = [one.fraud for one in within(90 * DAY, **wanted) if one.fraud is not None and one.labelled <= payment.time]
             return (labels[::-1] + [False]).index(False)
 
-        def moved(**wanted):
-            return sum(one.minor for one in within(DAY, committed=True, currency=payment.currency, **wanted))
+        def moved(seconds=DAY, **wanted):
+            return sum(one.minor for one in within(seconds, committed=True, currency=payment.currency, **wanted))
 
         paid = within(90 * DAY, payer=payment.payer, committed=True)
         amounts = [Fraction(one.minor) for one in paid if one.currency == payment.currency][-200:]
@@ -42,7 +42,11 @@ class Features:
         self.payment, self.paid = payment, len(paid)
         self.hour, self.day = (len(within(seconds, payer=payment.payer)) for seconds in (HOUR, DAY))
         self.ratio = payment.minor / statistics.median(amounts) if len(amounts) >= 5 else undefined
-        self.idle = payment.time - paid[-1].time if paid else undefined
+        ever = within(float("inf"), payer=payment.payer, committed=True)
+        self.idle = payment.time - ever[-1].time if ever else undefined
+        unit = 1 if payment.currency == "JPY" else 100
+        self.sent = lambda seconds: Fraction(payment.minor + moved(seconds, payer=payment.payer), unit)
+        self.received = lambda seconds: Fraction(payment.minor + moved(seconds, payee=payment.payee), unit)
         self.through = Fraction(100 * (moved(payer=payment.payer) + payment.minor), received) if received else undefined
         self.before = sum(one.payee == payment.payee for one in paid)
         self.payers = len({one.payer for one in within(7 * DAY, payee=payment.payee, committed=True)})
@@ -61,6 +65,8 @@ RULES = {
     "popular": (4, "payee.payers-7d>=3", lambda f: f.payers >= 3),
     "victim": (17, "payer.latest-frauds:1", lambda f: f.payer_frauds == 1),
     "mule": (40, "payee.latest-frauds>=1", lambda f: f.payee_frauds >= 1),
+    "sent": (1, "payer.sum-1h>7 or payer.sum-7d:12..20", lambda f: f.sent(HOUR) > 7 or 12 <= f.sent(7 * DAY) <= 20),
+    "received": (1, "payee.sum-24h<9 payee.sum-30d>=10", lambda f: f.received(DAY) < 9 and f.received(30 * DAY) >= 10),
     "mixed": (19, "(payee.latest-frauds>1 or payer:acc1,ACC2) amount>=3EUR -payee:ACC0 type:transfer",
               lambda f: (f.payee_frauds > 1 or f.payment.payer in ("ACC1", "ACC2")) and f.payment.currency == "EUR"
               and f.payment.minor >= 300 and f.payment.payee != "ACC0"),
