@@ -70,6 +70,7 @@ void PaymentHost::add_node(const events::ClusterShape::Member& member, const std
     settings.database = m_directory.database(id);
     settings.listen = security::socket_address(sockets / (id.name() + ".sock"));
     settings.token = m_token;
+    settings.screening = &screening();
     Sampler sampler(m_hub.add_source(), m_options.trace, [this](const base::Xid& xid) { m_node_control.announce(xid); }, trace_events);
     m_members.add(std::make_unique<Node>(member, std::move(settings), std::move(sampler)));
 }

@@ -169,7 +169,7 @@ class ProgressLog {
 };
 
 DuplicateDetector detector_for(Bank& bank) {
-    return {bank, std::bind_front(&Bank::submit, &bank), [](const view::View&, const events::Payment&) { return Result<>(base::Ok{}); }};
+    return {bank, std::bind_front(&Bank::submit, &bank), [](const auto&) {}};
 }
 
 using Rows = std::vector<FileRow>;  // in braces, for arguments are evaluated in any order

@@ -88,6 +88,13 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
                              m_why = why;
                          }};
     ports.accounts = m_accounts.get();
+    if (m_settings.screening)
+        ports.screen = [this](runtime::Submit due) {
+            m_settings.screening->add(due.payment, [self = weak_from_this(), due](runtime::Screening result) mutable {
+                due.screening = result;
+                if (const auto life = self.lock()) life->post(std::move(due));
+            });
+        };
     auto driver = runtime::Driver::start(m_settings.core, m_opened.recovered, std::move(ports));
     if (!driver) {
         m_sampler.hub().idle();

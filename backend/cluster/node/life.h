@@ -55,6 +55,7 @@ struct LifeSettings {
     std::uint64_t snapshot_records = base::limits::snapshot_records;  // between two snapshots; a smaller value saves memory at a start
     const RemotePeers* remote = nullptr;                    // null: all nodes run in this process
     bool attach_accounts = false;                           // if its files are a copy, they replace the original
+    operators::ScreeningQueue* screening = nullptr;         // null: stored payments start without a check
 };
 
 struct LifeFigures {

@@ -144,7 +144,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     answer.request = submit.request;
     const auto digest = key_digest(submit.payment->idempotency_key);
     // Meanwhile this node may have lost the lead and won it again, and the payment may be withdrawn. What still waits is begun anew.
-    if (const auto* entry = submit.scheduled ? m_scheduled.find(digest) : nullptr; submit.scheduled && (!entry || entry->step != ScheduledPayments::Step::begins)) return;
+    if (const auto* entry = submit.scheduled ? m_scheduled.find(digest) : nullptr; submit.scheduled && (!entry || entry->step != ScheduledPayments::Step::begins || *entry->scheduled->payment != *submit.payment)) return;
     const auto tell = [&](OutAnswer&& response) {
         if (submit.scheduled) return scheduled_answered(digest, response, token, outputs);
         outputs.push_back({std::move(response), 0, token});
@@ -169,7 +169,11 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     const KeyState state = look_up(submit, digest, answer);
     if (state == KeyState::answered) tell(std::move(answer));
     if (state != KeyState::unused || park(submit, digest, token, outputs)) return;
-    if (submit.scheduled && end_unpayable(digest, token, outputs)) return;
+    if (submit.scheduled && end_unpayable(digest, submit.screening, token, outputs)) return;
+    if (submit.screening == Screening::unavailable) {
+        answer.code = base::ErrorCode::unavailable;
+        return tell(std::move(answer));
+    }
     events::PaymentPtr payment = submit.payment;
     if (const auto* scheduled = m_scheduled.find(digest); scheduled && scheduled->waits()) {  // its day has come
         m_scheduled.set_step(digest, ScheduledPayments::Step::begins);

@@ -55,12 +55,15 @@ struct CoreConfig : commit::Tuning {
 };
 
 // ---- inputs ----
+// What the block lists say about a stored payment that is about to start. If they are unavailable, it is offered again later.
+enum class Screening : std::uint8_t { passed, blocked, unavailable };
 struct Submit {  // coordinator
     std::uint64_t request = 0;  // who asked; the answer names it
     events::PaymentPtr payment;
     std::optional<events::ProtocolChoice> protocol;  // none: the cluster's
     std::optional<ports::Paid> paid = {};            // under this key, as the index on disk or another node says
     bool scheduled = false;                             // its day has come: nobody waits for the answer
+    Screening screening = Screening::passed;         // with `scheduled`
 };
 struct PaidPrepare { events::Message message; ports::Paid paid; };  // a PREPARE whose key was used before, as the index on disk says
 struct TimerFired { Xid xid; bool coordinator = false; commit::TimerKind kind; };
@@ -304,7 +307,7 @@ class Core {
     base::Result<> decide_review(const WithdrawParked& decision, std::uint64_t token, Outputs& outputs);
     bool answer_stored(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
     bool is_unpayable(const ScheduledPayments::Entry& entry) const;
-    bool end_unpayable(const base::Digest128& key, std::uint64_t token, Outputs& outputs);
+    bool end_unpayable(const base::Digest128& key, Screening screening, std::uint64_t token, Outputs& outputs);
     void make_group();
     void learn_key(const events::LogEntry& entry, std::int64_t ended_ns);
     void on_peer_down(const PeerDown& peer, std::uint64_t token, Outputs& outputs);

@@ -80,9 +80,9 @@ bool Core::is_unpayable(const ScheduledPayments::Entry& entry) const {
 }
 
 // Call it only if the key is unused: an attempt from before a crash or a change of leader may have committed, or may still commit.
-bool Core::end_unpayable(const base::Digest128& key, std::uint64_t token, Outputs& outputs) {
+bool Core::end_unpayable(const base::Digest128& key, Screening screening, std::uint64_t token, Outputs& outputs) {
     const auto* entry = m_scheduled.find(key);
-    if (!entry || !is_unpayable(*entry)) return false;
+    if (!entry || (screening != Screening::blocked && !is_unpayable(*entry))) return false;
     const events::RecordPtr scheduled = entry->scheduled;
     const events::QueuedRequest* request = scheduled->payment->queued.get();
     bool expired = true;
@@ -96,6 +96,10 @@ bool Core::end_unpayable(const base::Digest128& key, std::uint64_t token, Output
         expired = false;
         over.refusal = request->refusal;
         over.text = request->rejection;
+    } else if (screening == Screening::blocked) {
+        expired = false;
+        over.refusal = events::Refusal::risk_control;
+        over.text = msg("the bank no longer permits this payment");
     } else {
         over.refusal = events::Refusal::timeout;
         over.text = msg("the request expired before it could be paid");

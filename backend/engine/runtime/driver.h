@@ -44,6 +44,8 @@ struct Ports {
     ports::Accounts* accounts = nullptr;                // of a participant with external accounts
     // Recover is called at the start, a second after a failed call, and at this interval. A simulation sets 0, so that it can come to rest.
     std::int64_t recover_interval_ms = 10'000;
+    // Takes each stored payment that is due, and later returns it as an input with its Screening, in the same order. Empty: all pass.
+    std::function<void(Submit)> screen = {};
 };
 
 struct DriverStats {

@@ -32,7 +32,13 @@ bool Driver::begin_due() {
         submit.payment = scheduled->payment;
         if (!scheduled->protocol.name.empty()) submit.protocol = scheduled->protocol;
         submit.scheduled = true;
-        if (!this->submit(std::move(submit))) return false;
+        const events::ParkingReason reason = scheduled->parking->reason;
+        const bool only_ends = reason == events::ParkingReason::risk || reason == events::ParkingReason::review ||
+                               (submit.payment->queued && !submit.payment->queued->rejection.empty());
+        if (m_ports.screen && !only_ends)
+            m_ports.screen(std::move(submit));
+        else if (!this->submit(std::move(submit)))
+            return false;
     }
     return true;
 }

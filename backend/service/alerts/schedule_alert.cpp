@@ -51,7 +51,8 @@ std::optional<events::Alert> ScheduleAlert::update(const view::View& view, base:
     std::vector<view::ScheduledRow> failures = view.scheduled();
     std::erase_if(failures, [this](const view::ScheduledRow& row) {
         const bool failed = row.end() == events::ParkedEnd::refused || row.end() == events::ParkedEnd::expired;
-        if (row.end() == events::ParkedEnd::refused && row.over->refusal == events::Refusal::risk_control) return true;  // intended
+        const bool never_accepted = row.in_review() || row.scheduled->parking->reason == events::ParkingReason::risk;
+        if (row.end() == events::ParkedEnd::refused && never_accepted) return true;
         if (failed && row.queued() && !events::is_end_after_loss(*row.over)) return true;  // The feed has answered its sender.
         return !failed || failed_ns(row) <= m_acknowledged_ns;
     });

@@ -47,6 +47,11 @@ void fill(const Progress& progress, v1::SubmitReply& reply) {
     reply.set_applied(progress.stage == Progress::Stage::applied);
     reply.set_parked_until(progress.parked_until);
     reply.set_held(progress.held);
+    if (progress.risk != events::RiskForecast{}) {
+        reply.mutable_risk()->set_verdict(static_cast<v1::RiskVerdict>(progress.risk.verdict));
+        reply.mutable_risk()->set_depends_on_timing(progress.risk.depends_on_timing);
+        reply.mutable_risk()->set_depends_on_rows(progress.risk.depends_on_rows);
+    }
     if (!progress.earlier) return;
     v1::EarlierPayment& earlier = *reply.mutable_earlier();
     fill(*progress.earlier, earlier);

@@ -27,6 +27,11 @@ grpc::Status get_risk_rules(RiskControl& control, v1::RiskRules& reply) {
     reply.set_text(status->text);
     reply.set_incomplete(status->incomplete.english());
     reply.set_incomplete_ids(std::string(status->incomplete.ids()));
+    for (const Text& warning : status->warnings) {
+        auto& out = *reply.add_warnings();
+        out.set_text(warning.english());
+        out.set_text_ids(std::string(warning.ids()));
+    }
     return grpc::Status::OK;
 }
 

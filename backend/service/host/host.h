@@ -15,6 +15,8 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "events/likeness.h"
+#include "events/risk_forecast.h"
+#include "service/host/screening_queue.h"
 #include "service/hub/hub.h"
 #include "engine/runtime/core.h"
 #include "view/fold/facts.h"
@@ -45,6 +47,7 @@ struct Progress {
     base::ReasonCode reason = {};   // failed
     Text suspicion = {};            // of a suspected duplicate: why it is suspected
     bool held = false;              // with parked_until: it begins only if a reviewer releases it
+    events::RiskForecast risk = {};  // of a previewed row
     base::Error error() const { return {code, text, reason}; }
 };
 using ProgressCallback = std::function<void(const Progress&)>;
@@ -65,6 +68,7 @@ class Host {
     virtual std::vector<NodeFacts> logs() const { return nodes(); }       // quick; also former nodes, whose logs are still history
     virtual std::vector<HostFacts> hosts() const { return {}; }           // quick; empty if the cluster runs in one process
     virtual Hub& hub() = 0;
+    ScreeningQueue& screening() { return m_screening; }
     virtual PaymentHistory& history() = 0;
     virtual Journal& journal() = 0;
     virtual std::int64_t now_ns() const = 0;                              // quick; UTC, as hlc: how old things are
@@ -141,6 +145,9 @@ class Host {
     virtual std::int64_t appended_hlc();
     // A moment (hlc) up to which every node's log is on disk, and no record comes any more.
     virtual Result<std::int64_t> cut_logs() = 0;
+
+  private:
+    ScreeningQueue m_screening;
 };
 
 }  // namespace indoubt::operators

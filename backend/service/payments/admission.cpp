@@ -101,7 +101,7 @@ PaymentAdmission::PaymentAdmission(Host& host)
     : m_host(host),
       m_cleared(host),
       m_types(host, from_step_4(LegsBy::service)),
-      m_duplicates(host, from_step_4(LegsBy::client), std::bind_front(check_previewed, std::ref(host))) {}
+      m_duplicates(host, from_step_4(LegsBy::client), std::bind_front(&PaymentAdmission::check_preview, this)) {}
 
 // Earlier steps stop first, because they still hand their queued payments on.
 void PaymentAdmission::stop() {
@@ -159,6 +159,19 @@ Result<> PaymentAdmission::open_loan(PaymentRequest&& request, ProgressCallback 
         if (!sent) progress(failed_with(sent.error()));
     });
     return queued ? Result<>(base::Ok{}) : cluster_stopping();
+}
+
+void PaymentAdmission::check_preview(std::vector<PreviewedRow> rows) {
+    const view::View view = m_host.hub().snapshot();
+    std::erase_if(rows, [&](const PreviewedRow& row) {
+        const auto admitted = check_previewed(m_host, view, *row.payment);
+        if (!admitted && !row.is_suspected()) *row.answer = failed_with(admitted.error());
+        return !admitted;
+    });
+    m_risk.preview(view, rows, [&](const events::PaymentPtr& payment) {
+        const auto named = name_accounts(view, m_host.facts().shape, payment);
+        return m_cleared.with_positions(named ? named->payment : payment);
+    });
 }
 
 NextStep PaymentAdmission::from_step_4(LegsBy by) {

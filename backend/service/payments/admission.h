@@ -56,6 +56,7 @@ class PaymentAdmission {
 
     // Step 3 for a loan.
     Result<> open_loan(PaymentRequest&& request, ProgressCallback progress);
+    void check_preview(std::vector<PreviewedRow> rows);
     NextStep from_step_4(LegsBy by);
     // Steps 4 and 5.
     Result<> resolve(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);
@@ -64,7 +65,7 @@ class PaymentAdmission {
 
     Host& m_host;
     Cleared m_cleared;
-    RiskControl m_risk{m_host};
+    RiskControl m_risk{m_host, [this] { return m_types.book(); }};
     Worker m_worker{"operator-bank"};
     TypeRegistry m_types;
     DuplicateDetector m_duplicates;

@@ -137,14 +137,17 @@ void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
     const std::vector<Likeness> likes = likes_of(file);
     const auto judged = import.rows.judge_file(likes, std::move(found.earlier), m_host.today(), remapped);
     const auto replaced = perhaps_replaced(m_host.hub(), likes, judged, m_host.today());
-    const view::View view = m_host.hub().snapshot();
+    std::vector<Progress> answers(file.size());
+    std::vector<PreviewedRow> payable;
     for (std::size_t i = 0; i < file.size(); ++i) {
-        Progress answer = answer_of(judged[i]);
-        if (!replaced[i].empty()) answer.text = replaced[i];
-        if (judged[i].repeat == DuplicateKind::none || judged[i].repeat == DuplicateKind::tried_before)
-            if (const auto admitted = m_check(view, *file[i].payment); !admitted) answer = failed_with(admitted.error());
-        file[i].progress(answer);
+        answers[i] = answer_of(judged[i]);
+        if (!replaced[i].empty()) answers[i].text = replaced[i];
+        const PreviewedRow row{file[i].payment, &answers[i]};
+        if (judged[i].repeat == DuplicateKind::none || judged[i].repeat == DuplicateKind::tried_before || row.is_suspected())
+            payable.push_back(row);
     }
+    m_check(std::move(payable));
+    for (std::size_t i = 0; i < file.size(); ++i) file[i].progress(answers[i]);
 }
 
 void DuplicateDetector::judge_rows(const std::shared_ptr<Import>& import, std::vector<FileRow> all) {

@@ -32,8 +32,8 @@ FileRow file_row(events::PaymentPtr payment, std::optional<events::ProtocolChoic
 class DuplicateDetector {
   public:
     class Import;
-    // Tells a preview whether the next steps would reject a row that is not a duplicate.
-    using PreviewCheck = std::function<Result<>(const view::View&, const events::Payment&)>;
+    // Adds to a preview what the next steps would do with its rows.
+    using PreviewCheck = std::function<void(std::vector<PreviewedRow>)>;
     DuplicateDetector(Host& host, NextStep next, PreviewCheck check) : m_host(host), m_next(std::move(next)), m_check(std::move(check)) {}
     ~DuplicateDetector();
 

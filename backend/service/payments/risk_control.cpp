@@ -6,11 +6,13 @@
 
 #include "events/notes.h"
 #include "net/security/files.h"
+#include "payments/risk/file_forecast.h"
+#include "payments/risk/warnings.h"
+#include "payments/types/file.h"
 #include "service/history/past.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
-#include "service/payments/admission_step.h"
 #include "service/payments/risk_history.h"
 #include "storage/disk/directory_files.h"
 
@@ -18,13 +20,21 @@ namespace indoubt::operators {
 
 struct RiskControl::Loaded {
     std::string text = {};
-    risk::RuleSet rules = {};
+    risk::RuleSet rules = {}, block_lists = {};
     std::shared_ptr<RiskHistory> history = nullptr;  // null if there are no rules
     std::optional<base::Error> damage = {};          // the file is unreadable, so payments are rejected instead of passing unchecked
 };
 
-RiskControl::RiskControl(Host& host) : m_host(host), m_loaded(std::make_shared<const Loaded>()) {
-    const std::string path = host.data_file(storage::risk_file);
+RiskControl::RiskControl(Host& host, std::function<Result<types::Book>()> payment_types)
+    : m_host(host), m_payment_types(std::move(payment_types)), m_loaded(std::make_shared<const Loaded>()) {
+    read_file();
+    const auto wake = [this] { m_screener.run([this] { screen_waiting(); }); };
+    host.screening().set_listener(wake);
+    wake();
+}
+
+void RiskControl::read_file() {
+    const std::string path = m_host.data_file(storage::risk_file);
     if (std::error_code code; path.empty() || (!std::filesystem::exists(path, code) && !code)) return;
     const auto text = security::read_private_file(path, risk::file_bytes_max, security::Holds::settings);
     auto rules = text ? risk::read_rules(*text) : Result<risk::RuleSet>(text.error());
@@ -43,6 +53,9 @@ RiskControl::RiskControl(Host& host) : m_host(host), m_loaded(std::make_shared<c
 }
 
 void RiskControl::stop() {
+    if (std::exchange(m_stopped, true)) return;
+    m_host.screening().set_listener({});
+    m_screener.stop();
     m_queue.stop();
     if (const auto history = loaded()->history) history->stop();
 }
@@ -53,6 +66,7 @@ std::shared_ptr<const RiskControl::Loaded> RiskControl::loaded() {
 }
 
 void RiskControl::activate(Loaded next) {
+    next.block_lists = next.rules.block_lists();
     const auto previous = loaded()->history;
     if (next.rules.rules.empty()) {
         if (previous) previous->stop();
@@ -74,36 +88,114 @@ Result<> RiskControl::submit(events::PaymentPtr payment, std::optional<events::P
     return queued ? Result<>(base::Ok{}) : cluster_stopping();
 }
 
+risk::Observation RiskControl::with_names(risk::Observation seen, const events::Payment& payment, const risk::RuleSet& rules) {
+    if (rules.names_accounts())
+        m_host.hub().with_view([&](const view::View& view) { risk::add_names(seen, payment, view, m_host.facts().shape); });
+    return seen;
+}
+
+// Returns nothing if the rules have no say. `answers` is as in RiskHistory::assess.
+Result<std::optional<events::Assessment>> RiskControl::assess(const events::Payment& payment, ProgressCallback& answers) {
+    std::optional<events::Assessment> result;
+    const auto current = loaded();
+    if (!current->history && !current->damage) return result;
+    const std::int64_t now_ns = m_host.now_ns();
+    auto seen = risk::observe(payment, now_ns);
+    const bool scored = seen.has_value(), loan = payment.recurrence && payment.recurrence->is_loan();
+    if (loan) {
+        events::Payment payout = payment;
+        payout.recurrence = {};
+        seen = risk::observe(payout, now_ns);
+    } else if (!scored) {
+        seen = risk::observe_for_block_lists(payment, now_ns);
+    }
+    if (!seen) return result;
+    if (current->damage) return *current->damage;
+    const risk::RuleSet& rules = scored || loan ? current->rules : current->block_lists;
+    result = current->history->assess(rules, with_names(std::move(*seen), payment, rules), scored ? &answers : nullptr);
+    for (events::RiskVerdict* verdict : {&result->verdict, &result->shadow_verdict})  // Such an authorisation cannot wait.
+        if (*verdict == events::RiskVerdict::review && payment.expires_at_ns != 0) *verdict = events::RiskVerdict::reject;
+    // A loan is the bank's own decision, so only a block list, or a rule with as many points, stops it.
+    const auto blocks = [](const events::RuleHit& hit) { return !hit.shadow && hit.points == risk::points_max; };
+    if (!scored && std::ranges::none_of(result->hits, blocks)) result.reset();
+    return result;
+}
+
 Result<> RiskControl::assess_and_submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                                         ProgressCallback progress) {
-    const auto current = loaded();
-    if (const auto seen = current->history || current->damage ? risk::observe(*payment, m_host.now_ns()) : std::nullopt) {
-        if (current->damage) return *current->damage;
-        events::Assessment assessment = current->history->assess(current->rules, *seen);
-        for (events::RiskVerdict* verdict : {&assessment.verdict, &assessment.shadow_verdict})  // Such an authorisation cannot wait.
-            if (*verdict == events::RiskVerdict::review && payment->expires_at_ns != 0) *verdict = events::RiskVerdict::reject;
+    ProgressCallback answers;
+    auto assessment = assess(*payment, answers);
+    if (!assessment) return assessment.error();
+    if (assessment->has_value()) {
         auto assessed = std::make_shared<events::Payment>(*payment);
-        assessed->assessment = std::make_shared<const events::Assessment>(std::move(assessment));
+        assessed->assessment = std::make_shared<const events::Assessment>(std::move(**assessment));
         payment = std::move(assessed);
-    } else if (payment->recurrence && payment->recurrence->is_loan()) {
-        if (current->damage) return *current->damage;
-        // A loan is the bank's own decision, so only a block list, or a rule with as many points, stops it.
-        auto payout = std::make_shared<events::Payment>(*payment);
-        payout->recurrence = {};
-        if (const auto borrower = current->history ? risk::observe(*payout, m_host.now_ns()) : std::nullopt) {
-            payout->recurrence = payment->recurrence;
-            payout->assessment = std::make_shared<const events::Assessment>(current->history->assess(current->rules, *borrower));
-            const auto blocks = [](const events::RuleHit& hit) { return !hit.shadow && hit.points == risk::points_max; };
-            if (std::ranges::any_of(payout->assessment->hits, blocks)) payment = std::move(payout);
-        }
     }
-    return m_host.submit(std::move(payment), std::move(protocol), std::move(progress));
+    if (answers)
+        progress = [answers, client = std::move(progress)](const Progress& step) {
+            answers(step);  // first, so that the client's next payment does not count an aborted one
+            client(step);
+        };
+    auto sent = m_host.submit(std::move(payment), std::move(protocol), std::move(progress));
+    if (!sent && answers) answers(failed_with(sent.error()));
+    return sent;
+}
+
+void RiskControl::screen_waiting() {
+    for (const ScreeningRequest& request : m_host.screening().waiting_after(0))
+        m_host.screening().answer({request.number, screen(*request.payment)});
+}
+
+runtime::Screening RiskControl::screen(const events::Payment& payment) {
+    const auto current = loaded();
+    auto seen = risk::observe_for_block_lists(payment, m_host.now_ns());
+    if (seen && current->damage) return runtime::Screening::unavailable;
+    if (const risk::RuleSet& lists = current->block_lists; seen && !lists.rules.empty()) {
+        const auto is_known = [this](const events::Leg& leg) {
+            return m_host.facts().shape.has_external_accounts(leg.node) ||
+                   m_host.hub().with_view([&](const view::View& view) { return view.account(leg.node, leg.name()).has_value(); });
+        };
+        // Directly after a start, the view may not have the account's other names yet.
+        if (!std::ranges::all_of(payment.legs, is_known) && !m_host.hub().catch_up()) return runtime::Screening::unavailable;
+        if (lists.assess(with_names(std::move(*seen), payment, lists), risk::History()).verdict == events::RiskVerdict::reject)
+            return runtime::Screening::blocked;
+    }
+    if (current->history) current->history->start_stored(payment);
+    return runtime::Screening::passed;
+}
+
+void RiskControl::preview(const view::View& view, const std::vector<PreviewedRow>& rows,
+                          const std::function<events::PaymentPtr(const events::PaymentPtr&)>& admitted) {
+    const auto current = loaded();
+    if (current->damage)
+        for (const PreviewedRow& row : rows) *row.answer = failed_with(*current->damage);
+    if (!current->history) return;
+    if (m_queued != 0) current->history->await_loaded();
+    const std::string today = events::date_text(m_host.today());
+    std::vector<risk::Observation> observed;
+    std::vector<Progress*> answers;
+    for (const PreviewedRow& row : rows) {
+        const events::PaymentPtr payment = admitted(row.payment);
+        auto seen = risk::observe(*payment, m_host.now_ns());
+        if (!seen) continue;
+        if (current->rules.names_accounts()) risk::add_names(*seen, *payment, view, m_host.facts().shape);
+        seen->counted = !row.is_suspected();
+        if (payment->execution_date <= today) seen->committed_ns = seen->at_ns;
+        observed.push_back(std::move(*seen));
+        answers.push_back(row.answer);
+    }
+    const auto forecasts = risk::forecast_file(current->rules, current->history->excerpt(observed), observed);
+    for (std::size_t i = 0; i < forecasts.size(); ++i) answers[i]->risk = forecasts[i];
 }
 
 Result<RiskControl::Status> RiskControl::status() {
     const auto current = loaded();
     if (current->damage) return *current->damage;
-    return Status{current->text, current->history ? current->history->incomplete() : Text()};
+    if (!current->history) return Status{current->text, {}, {}};
+    m_host.hub().catch_up();
+    const auto book = m_payment_types();
+    return Status{current->text, current->history->incomplete(),
+                  risk::warnings_for(current->rules, book ? *book : types::built_in(), m_host.hub().snapshot(), m_host.facts().shape)};
 }
 
 Result<> RiskControl::load(const std::string& text, const std::optional<std::string>& replaces, events::OperatorNote by) {

@@ -1,21 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The last step of payment admission: it attaches the assessment of the risk rules. The coordinator enforces the verdict after it has
-// checked the idempotency key, so a retry gets its first answer whatever its new score is. Thread-safe.
+// checked the idempotency key, so a retry gets its first answer whatever its new score is. Before a stored payment starts, it is
+// compared with the block lists again (service/host/screening_queue.h). Thread-safe.
 #pragma once
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
 
-#include "payments/risk/observation.h"
+#include "payments/risk/rule_set.h"
+#include "payments/types/type.h"
 #include "service/host/host.h"
 #include "service/host/worker.h"
+#include "service/payments/admission_step.h"
 
 namespace indoubt::operators {
 
 class RiskControl {
   public:
-    explicit RiskControl(Host& host);
+    RiskControl(Host& host, std::function<Result<types::Book>()> payment_types);
     ~RiskControl() { stop(); }
     RiskControl(const RiskControl&) = delete;
     RiskControl& operator=(const RiskControl&) = delete;
@@ -23,10 +26,14 @@ class RiskControl {
 
     // The contract is that of Host::submit.
     Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
+    // Adds the expected verdicts to the answers. `admitted` returns a row as submit() would receive it.
+    void preview(const view::View& view, const std::vector<PreviewedRow>& rows,
+                 const std::function<events::PaymentPtr(const events::PaymentPtr&)>& admitted);
 
     struct Status {
         std::string text;  // of the rule file
         Text incomplete;
+        std::vector<Text> warnings;
     };
     Result<Status> status();
     // These wait for a node's disk.
@@ -39,16 +46,24 @@ class RiskControl {
     std::shared_ptr<const Loaded> loaded();
     Result<> log_label(risk::Observation seen, const view::Transaction* transaction, events::FraudLabel label,
                        const events::OperatorNote& by);
+    void read_file();
     void activate(Loaded next);
+    risk::Observation with_names(risk::Observation seen, const events::Payment& payment, const risk::RuleSet& rules);
+    Result<std::optional<events::Assessment>> assess(const events::Payment& payment, ProgressCallback& answers);
+    runtime::Screening screen(const events::Payment& payment);
+    void screen_waiting();
     Result<> assess_and_submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
 
     Host& m_host;
+    const std::function<Result<types::Book>()> m_payment_types;
     std::mutex m_load_mutex;  // orders the changes of the rules
     std::mutex m_mutex;
     std::shared_ptr<const Loaded> m_loaded;
     // While the history is first read, payments wait in this queue, in their order.
     std::atomic<std::size_t> m_queued = 0;
     Worker m_queue{"operator-risk"};
+    Worker m_screener{"operator-screen"};
+    bool m_stopped = false;
 };
 
 }  // namespace indoubt::operators

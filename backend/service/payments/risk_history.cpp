@@ -8,7 +8,7 @@
 namespace indoubt::operators {
 namespace {
 
-constexpr std::chrono::seconds risk_load_wait{3}, risk_load_retry{1};
+constexpr std::chrono::seconds risk_load_wait{3}, risk_load_retry{1}, flight_check_interval{1};
 
 // Adds the marks that correct the labels of rejected reviews.
 Result<> read_review_labels(HistoryReading& reading, std::int64_t after_ns, std::vector<risk::Observation>& labels) {
@@ -28,22 +28,25 @@ Result<> read_review_labels(HistoryReading& reading, std::int64_t after_ns, std:
         read_model::scan_actions(*reading.file(), {.from_hlc = after_ns, .topic = read_model::ActionTopic::review_label}, take));
 }
 
-// Visits the payments after `after_ns`, up to the limit, and then the separate labels. Returns the time after which none was left out.
-Result<std::int64_t> scan_for_risk(HistoryReading& reading, std::int64_t after_ns, const std::function<void(risk::Observation)>& visit) {
+using RiskVisitor = std::function<void(risk::Observation, const events::Payment&)>;
+
+// Visits the payments, newest first and up to the limit, and then the separate labels after `after_ns`. Earlier payments matter only
+// for `payer.idle`. Returns the time after which none was left out.
+Result<std::int64_t> scan_for_risk(HistoryReading& reading, std::int64_t after_ns, const RiskVisitor& visit) {
     std::vector<risk::Observation> labels;
     std::int64_t complete_after_ns = risk::before_all_ns;
     std::size_t count = 0;
     view::PaymentQuery query{{}, {&reading.view(), reading.now_hlc(), view::local_zone, {}}, {view::SortField::begun, true}};
     const auto take = [&](const view::TransactionPtr& row) {
-        if (row->begun_hlc <= after_ns) return false;
-        auto seen = risk::observe(*row, false);
         const bool beyond_limit = count >= risk::history_payments_max;
+        if (beyond_limit && row->begun_hlc <= after_ns) return false;
+        auto seen = risk::observe(*row, false);
         if (!seen || (beyond_limit && (row->begun_hlc > complete_after_ns || seen->label == events::FraudLabel::none))) return true;
         seen->label_only = seen->label_only || beyond_limit;
         if (seen->label_only)
             labels.push_back(std::move(*seen));
         else
-            visit(std::move(*seen));
+            visit(std::move(*seen), *row->payment);
         if (++count != risk::history_payments_max) return true;
         complete_after_ns = row->begun_hlc;
         return false;
@@ -56,8 +59,8 @@ Result<std::int64_t> scan_for_risk(HistoryReading& reading, std::int64_t after_n
     if (scanned) scanned = read_review_labels(reading, after_ns, labels);
     if (!scanned) return scanned.error();
     for (const view::ScheduledRow& row : reading.view().scheduled())
-        if (auto seen = risk::observe(row)) visit(std::move(*seen));
-    for (risk::Observation& seen : labels) visit(std::move(seen));
+        if (auto seen = risk::observe(row)) visit(std::move(*seen), *row.payment());
+    for (risk::Observation& seen : labels) visit(std::move(seen), {});
     return complete_after_ns;
 }
 
@@ -71,10 +74,12 @@ Text risk_limit_text(std::int64_t complete_after_ns) {
 RiskHistory::RiskHistory(Host& host)
     : m_host(host),
       m_problem(msg("the past payments are still being read")),
-      m_loader(host.clock(), "risk-history", base::PeriodicTask::on_request, [this] { load(); }) {
+      m_loader(host.clock(), "risk-history", base::PeriodicTask::on_request, [this] { load(); }),
+      m_flight_checker(host.clock(), "risk-flights", flight_check_interval, [this] { check_flights(); }) {
     m_history.set_complete_after(risk::after_all_ns);
     host.hub().set_record_observer([this](const view::View& view, const events::Event& event) { follow(view, event); });
     m_loader.wake();
+    m_flight_checker.start();
 }
 
 void RiskHistory::stop() {
@@ -82,6 +87,7 @@ void RiskHistory::stop() {
     m_changed.notify_all();
     m_host.hub().set_record_observer({});
     m_loader.stop();
+    m_flight_checker.stop();
 }
 
 // After a failover, a coordinator's log may be unavailable for long. The known payments and labels are used in the meantime, but nothing
@@ -91,14 +97,36 @@ Result<> RiskHistory::read_past() {
     if (!reading) return reading.error();
     const bool complete = reading->has_every_payment();
     if (complete || (reading->caught_up() && !m_usable)) {
-        const auto after_ns =
-            scan_for_risk(*reading, m_host.now_ns() - risk::history_ns, [this](risk::Observation seen) { add(std::move(seen)); });
+        const auto after_ns = scan_for_risk(*reading, m_host.now_ns() - risk::history_ns,
+                                            [this](risk::Observation seen, const events::Payment&) { add(std::move(seen)); });
         if (!after_ns) return after_ns.error();
+        resume_flights();
         const std::lock_guard lock(m_mutex);
         m_history.set_complete_after(complete ? *after_ns : reading->now_hlc());
         m_usable = true;
     }
     return complete ? Result<>(base::Ok{}) : base::unavailable(view::cause_text(reading->complete_until()));
+}
+
+// Finds the payments that were accepted before this history existed, and have not finished.
+void RiskHistory::resume_flights() {
+    m_host.hub().with_view([this](const view::View& view) {
+        const std::lock_guard lock(m_mutex);
+        const auto resume = [this](const std::optional<risk::Observation>& seen) {
+            if (!seen || m_history.is_in_flight(seen->key)) return false;
+            m_history.add(*seen);
+            m_history.start(*seen);
+            return true;
+        };
+        for (std::size_t i = 0; i < view.size(); ++i) {
+            const view::Transaction& one = view.at(i);
+            if (one.state == view::PaymentState::committed || one.state == view::PaymentState::aborted) continue;
+            if (const auto seen = risk::observe(one, false); resume(seen)) m_watched.push_back({seen->key, seen->at_ns, one.xid});
+        }
+        for (const view::ScheduledRow& row : view.scheduled())
+            if (const auto& assessed = row.payment()->assessment; !row.over && assessed && assessed->verdict == events::RiskVerdict::accept)
+                resume(risk::observe(*row.payment(), assessed->at_ns));
+    });
 }
 
 void RiskHistory::load() {
@@ -118,8 +146,13 @@ void RiskHistory::follow(const view::View& view, const events::Event& event) {
     if (record.kind == events::RecordKind::decision && !record.coordinator && record.outcome == events::Outcome::commit) {
         if (std::exchange(m_followed.at(record.xid.counter % m_followed.size()), record.xid) == record.xid) return;
         if (const auto transaction = view.find(record.xid)) add(risk::observe(*transaction, true));
-    } else if (record.kind == events::RecordKind::scheduled_over && record.order) {
-        auto row = view.scheduled(record.idempotency_key);
+    } else if (record.kind == events::RecordKind::scheduled_over) {
+        const std::uint64_t key = risk::key_hash(record.idempotency_key);
+        if (const std::lock_guard lock(m_mutex); record.outcome == events::Outcome::commit)
+            m_watched.push_back({key, risk::after_all_ns, record.parking->xid});
+        else if (record.parking->reason != events::ParkingReason::risk && record.parking->reason != events::ParkingReason::review)
+            m_history.finish(key, risk::before_all_ns, risk::after_all_ns);
+        auto row = record.order ? view.scheduled(record.idempotency_key) : std::nullopt;
         if (!row) return;
         row->over = std::make_shared<const events::Record>(record);
         row->over_hlc = event.hlc;
@@ -127,11 +160,77 @@ void RiskHistory::follow(const view::View& view, const events::Event& event) {
     }
 }
 
-events::Assessment RiskHistory::assess(const risk::RuleSet& rules, const risk::Observation& payment) {
+events::Assessment RiskHistory::assess(const risk::RuleSet& rules, risk::Observation payment, ProgressCallback* answers) {
     const std::lock_guard lock(m_mutex);
+    take_answers();
+    payment.at_ns = m_assessed_ns = std::max(payment.at_ns, m_assessed_ns + 1);  // The time identifies a submission.
     events::Assessment assessment = rules.assess(payment, m_history);
     m_history.add(payment);
+    if (!answers || assessment.verdict != events::RiskVerdict::accept) return assessment;
+    m_history.start(payment);
+    *answers = [answered = m_answered, flight = Flight{payment.key, payment.at_ns}](const Progress& progress) mutable {
+        if (!progress.xid.empty()) flight.xid = progress.xid;
+        const bool scheduled = !progress.parked_until.empty() && !progress.duplicate;  // follow() sees its end.
+        if (progress.stage == Progress::Stage::accepted || scheduled) return;
+        if (progress.outcome == events::Outcome::abort || progress.duplicate) flight.xid = {};
+        const std::lock_guard adding(answered->mutex);
+        answered->flights.push_back(flight);
+    };
     return assessment;
+}
+
+void RiskHistory::take_answers() {
+    std::vector<Flight> flights;
+    {
+        const std::lock_guard lock(m_answered->mutex);
+        flights.swap(m_answered->flights);
+    }
+    for (const Flight& flight : flights)
+        if (flight.xid.empty())
+            m_history.finish(flight.key, flight.at_ns, flight.at_ns);
+        else
+            m_watched.push_back(flight);
+}
+
+// An abort after a crash may have no record and no answer, so the view is asked.
+void RiskHistory::check_flights() {
+    std::vector<Flight> watched;
+    {
+        const std::lock_guard lock(m_mutex);
+        take_answers();
+        watched.swap(m_watched);
+        std::erase_if(watched, [this](const Flight& flight) { return !m_history.is_in_flight(flight.key); });
+    }
+    const bool current = !watched.empty() && m_host.hub().catch_up();
+    for (const Flight& flight : watched) {
+        const auto found = m_host.hub().with_view([&](const view::View& view) { return view.find(flight.xid); });
+        const auto seen = found ? risk::observe(*found, false) : std::nullopt;
+        const std::lock_guard lock(m_mutex);
+        if (!m_history.is_in_flight(flight.key)) continue;
+        if (seen && seen->committed_ns)
+            m_history.add(*seen);
+        else if (seen ? seen->aborted_ns.has_value() : current)
+            m_history.finish(flight.key, risk::before_all_ns, flight.at_ns);
+        else
+            m_watched.push_back(flight);
+    }
+}
+
+// A host may repeat its request after the payment has ended. The view's lock orders this check with follow().
+void RiskHistory::start_stored(const events::Payment& payment) {
+    const auto seen = risk::observe(payment, m_host.now_ns());
+    m_host.hub().with_view([&](const view::View& view) {
+        if (const auto row = view.scheduled(payment.idempotency_key); !seen || (row && row->over)) return;
+        const std::lock_guard lock(m_mutex);
+        m_history.finish(seen->key, risk::before_all_ns, risk::after_all_ns);
+        m_history.start(*seen);
+    });
+}
+
+risk::History RiskHistory::excerpt(std::span<const risk::Observation> payments) {
+    const std::lock_guard lock(m_mutex);
+    take_answers();
+    return m_history.excerpt(payments);
 }
 
 void RiskHistory::add(const std::optional<risk::Observation>& payment) {
@@ -157,12 +256,16 @@ Result<risk::Backtest> backtest_history(Host& host, const risk::RuleSet& rules, 
     auto reading = host.history().read(PaymentHistory::Needs::actions, cancelled);
     if (!reading) return reading.error();
     std::vector<risk::Observation> payments;
-    const auto complete_after_ns = scan_for_risk(*reading, std::max<std::int64_t>(from_ns, 0) - risk::history_ns,
-                                                 [&](risk::Observation seen) { payments.push_back(std::move(seen)); });
+    const auto take = [&, named = rules.names_accounts()](risk::Observation seen, const events::Payment& payment) {
+        if (named) risk::add_names(seen, payment, reading->view(), host.facts().shape);
+        payments.push_back(std::move(seen));
+    };
+    const std::int64_t needed_ns = std::max<std::int64_t>(from_ns, 0) - risk::history_ns;
+    const auto complete_after_ns = scan_for_risk(*reading, needed_ns, take);
     if (!complete_after_ns) return complete_after_ns.error();
     risk::Backtest result = risk::backtest(rules, std::move(payments), std::max(from_ns, *complete_after_ns), *complete_after_ns);
     result.incomplete = view::cause_text(reading->complete_until());
-    if (result.incomplete.empty() && *complete_after_ns != risk::before_all_ns) result.incomplete = risk_limit_text(*complete_after_ns);
+    if (result.incomplete.empty() && *complete_after_ns > needed_ns) result.incomplete = risk_limit_text(*complete_after_ns);
     return result;
 }
 

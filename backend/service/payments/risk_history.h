@@ -4,6 +4,7 @@
 #pragma once
 #include <array>
 #include <condition_variable>
+#include <memory>
 #include <mutex>
 
 #include "base/periodic_task.h"
@@ -21,14 +22,32 @@ class RiskHistory {
     RiskHistory& operator=(const RiskHistory&) = delete;
     void stop();
 
-    // Assesses the payment and adds it, in one step, so that concurrent payments count each other.
-    events::Assessment assess(const risk::RuleSet& rules, const risk::Observation& payment);
+    // Assesses the payment and adds it, in one step, so that concurrent payments count each other. If it is accepted and `answers` is
+    // given, it counts as in flight. `answers` is then set to a callback that must receive its progress, and may outlive this object.
+    events::Assessment assess(const risk::RuleSet& rules, risk::Observation payment, ProgressCallback* answers);
+    // A stored payment starts now.
+    void start_stored(const events::Payment& payment);
+    risk::History excerpt(std::span<const risk::Observation> payments);
     void add(const std::optional<risk::Observation>& payment);
     // Waits until the past payments have been read, for a few seconds at most.
     void await_loaded();
     Text incomplete();  // empty: nothing is missing
 
   private:
+    struct Flight {
+        std::uint64_t key = 0;
+        std::int64_t at_ns = 0;
+        Xid xid = {};  // empty: it has moved no money; otherwise the view has the outcome
+    };
+    // Nodes answer on their own threads, which must not wait for m_mutex.
+    struct Answered {
+        std::mutex mutex;
+        std::vector<Flight> flights;
+    };
+
+    void take_answers();  // m_mutex
+    void check_flights();
+    void resume_flights();
     Result<> read_past();
     void load();
     void follow(const view::View& view, const events::Event& event);
@@ -38,9 +57,12 @@ class RiskHistory {
     std::mutex m_mutex;                // the hub's thread takes it while it holds the view
     std::condition_variable m_changed;
     risk::History m_history;
+    const std::shared_ptr<Answered> m_answered = std::make_shared<Answered>();
+    std::vector<Flight> m_watched;  // flights whose end no further answer will report
+    std::int64_t m_assessed_ns = 0;
     Text m_problem;
     bool m_usable = false, m_stopped = false;
-    base::PeriodicTask m_loader;
+    base::PeriodicTask m_loader, m_flight_checker;
 };
 
 // Runs the rules on the cluster's past payments.

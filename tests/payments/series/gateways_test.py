@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reviews and series on three hosts, through a standby gateway and after the primary was killed."""
+"""Reviews, series and block lists on three hosts, through a standby gateway and after the primary was killed."""
 from bank import RULES
 from harness import Cluster, argument_parser
 from process import equal, eventually
@@ -12,7 +12,8 @@ def main():
             return cluster.retry(*arguments, via=cluster.standby().name).json
 
         def waiting():
-            return sorted((row["series"]["key"], row["series"]["number"]) for row in ctl("scheduled", "list", "--filter", "state:waiting")["parked"])
+            return sorted((row["series"]["key"], row["series"]["number"]) for row in ctl("scheduled", "list", "--filter", "state:waiting")["parked"]
+                          if "series" in row)
 
         cluster.start()
         ctl("account", "open", "PAYER", "--node", "A", "--holder", "Payer")
@@ -23,6 +24,11 @@ def main():
         keys = [f"rent-{number}" for number in range(6)]  # They are spread over the coordinators.
         for key in keys:
             assert ctl("submit", "--from", "PAYER", "--to", "PAYEE", "--amount", "100", "--key", key, "--every", "month")["held"]
+        ctl("account", "open", "MULE", "--node", "B")
+        for key in keys:
+            assert ctl("submit", "--from", "PAYER", "--to", "MULE", "--amount", "100", "--key", f"mule-{key}")["held"]
+        (cluster.directory / "rules").write_text(RULES + "block mules MULE\n")
+        ctl("risk", "load", "rules", "--reason", "test")
         primary = cluster.primary()
         primary.kill()
         cluster.primary()
@@ -37,6 +43,10 @@ def main():
         eventually(lambda: equal([row["posted_minor"] for row in ctl("account", "list", "--filter", "PAYEE")["accounts"]], [60000]))
         eventually(lambda: equal(sum(row["payments"] for day in ("yesterday", "today") for row in ctl("report", "day", "--day", day)["risk"]
                                      if row["key"] == "released"), len(keys)))
+        for key in keys:
+            cluster.ctl("review", "release", f"mule-{key}", "--reason", "checked", "--as", "reviewer")
+        eventually(lambda: equal(len(ctl("scheduled", "list", "--filter", "state:rejected")["parked"]), len(keys)))
+        equal([row["posted_minor"] for row in ctl("account", "list", "--filter", "MULE")["accounts"]], [0])
         equal(ctl("loan", "show", "CAR")["state"], "active")
         assert ctl("log", "verify")["whole"]
 

@@ -93,6 +93,7 @@ void Gateway::connect(const std::map<std::string, std::int64_t>& watermarks) {
     for (std::string name; file >> name >> contacts[name];) contacts[name] = std::min(contacts[name], m_clock.host_ns());
     for (const auto& entry : m_setup.file.hosts) {
         RemoteHost::Observers observers{&m_hub, m_log};
+        observers.screening = &screening();
         observers.mirrored = [this](const std::vector<ports::AppendPtr>& records) { m_comparison.hear(records); };
         observers.traced = [this, &entry](const base::Xid& xid) {
             for (const auto& other : m_hosts)

@@ -53,6 +53,11 @@ base::Result<> RemoteHost::received(HostMessage& message) {
         m_status = std::make_shared<const HostStatus>(std::move(*message.status));
     }
     for (const base::Xid& xid : message.traced) m_observers.traced(xid);
+    for (const operators::ScreeningRequest& due : message.screening)
+        if (due.payment && m_observers.screening && m_observers.screening->has_listener())
+            m_observers.screening->add(due.payment, [this, number = due.number](runtime::Screening result) {
+                m_link.call({}, operators::ScreeningAnswer{number, result});
+            });
     if (m_returned_hlc == 0) wait_for_consumers();
     if (message.watermark != 0) advance(message.watermark);
     return base::Ok{};

@@ -80,11 +80,31 @@ base::Result<std::uint64_t> send_records(const SessionContext& context, const Fo
     return end.cursor;
 }
 
+// Selects the screening requests to send. A gateway that is not ready ignores them, so the unanswered ones are repeated.
+class ScreeningCursor {
+  public:
+    std::vector<operators::ScreeningRequest> next(const SessionContext& context) {
+        if (context.terms.current().host != context.gateway) return {};
+        if (const auto now = std::chrono::steady_clock::now(); now >= m_repeat_at) {
+            m_sent = 0;
+            m_repeat_at = now + 1s;
+        }
+        auto requests = context.nodes.screening().waiting_after(m_sent);
+        if (!requests.empty()) m_sent = requests.back().number;
+        return requests;
+    }
+
+  private:
+    std::uint64_t m_sent = 0;
+    std::chrono::steady_clock::time_point m_repeat_at;
+};
+
 // Replies and barriers go at once. Events wait a few milliseconds for company.
 void send_events(const SessionContext& context, std::uint64_t cursor, SessionOutbox& outbox, transport::HostStream& stream) {
     std::uint64_t answered = 0;
     std::int64_t wanted = 0;  // the watermark that the last barrier waits for
     std::chrono::steady_clock::time_point status_due;
+    ScreeningCursor screening;
     for (auto pause = 0ms;;) {
         HostMessage message;
         {
@@ -104,7 +124,8 @@ void send_events(const SessionContext& context, std::uint64_t cursor, SessionOut
         if (asked) wanted = message.hlc;
         if (message.watermark >= wanted) wanted = 0;
         pause = message.watermark == 0 || wanted != 0 ? 1ms : 20ms;
-        if (!awaited && !has_news && !message.status && message.replies.empty()) continue;
+        message.screening = screening.next(context);
+        if (!awaited && !has_news && !message.status && message.replies.empty() && message.screening.empty()) continue;
         if (!stream.write(encode_message(message))) return;
     }
 }

@@ -48,6 +48,10 @@ void HostedNodes::execute(const std::string& gateway, HostCall call, const Reply
             m_control.announce(trace.xid);
             return base::Ok{};
         },
+        [&](operators::ScreeningAnswer& answer) -> Result {
+            m_screening.answer(answer);
+            return base::Ok{};
+        },
         [&](LogVerdict& verdict) -> Result {
             if (Node* node = m_members.find(call.node)) hear(gateway, *node, std::move(verdict));
             return base::Ok{};

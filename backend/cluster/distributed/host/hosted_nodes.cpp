@@ -68,6 +68,7 @@ base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirecto
         settings.database = directory.database(id);
         settings.listen = m_file.node_address(id);
         settings.remote = &m_remote;
+        settings.screening = &m_screening;
         m_members.add(std::make_unique<Node>(
             member, settings,
             Sampler(m_feed.add_source(id), m_options.trace, announce, share_out(m_options.memory_mb, shape.members.size()).trace_events)));

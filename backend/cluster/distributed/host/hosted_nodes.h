@@ -31,6 +31,7 @@ class HostedNodes {
 
     const Members& members() const { return m_members; }
     EventFeed& feed() { return m_feed; }
+    const operators::ScreeningQueue& screening() const { return m_screening; }
     HostClock& clock() { return m_clock; }
 
   private:
@@ -49,6 +50,8 @@ class HostedNodes {
     HostClock m_clock;
     EventFeed m_feed;
     runtime::FaultBox m_faults;
+    // Its numbers start at the current time, so that a late answer to an earlier process matches no request.
+    operators::ScreeningQueue m_screening{static_cast<std::uint64_t>(m_clock.now_ns())};
     Members m_members;
     Links m_links{m_members};
     const Audit m_audit{m_members, m_log};

@@ -178,6 +178,18 @@ void visit_fields(V& v, In<V, runtime::KeyUse>& x) {
 }
 
 template <class V>
+void visit_fields(V& v, In<V, operators::ScreeningRequest>& x) {
+    v.fixed(1, "number", x.number);
+    v.shared(2, "payment", x.payment);
+}
+
+template <class V>
+void visit_fields(V& v, In<V, operators::ScreeningAnswer>& x) {
+    v.fixed(1, "number", x.number);
+    v.word(2, "result", x.result, any_word);
+}
+
+template <class V>
 void visit_fields(V& v, In<V, cluster::Primacy>& x) {
     v.number(1, "term", x.term);
     v.bytes(2, "host", x.host);
@@ -323,6 +335,7 @@ void visit_fields(V& v, In<V, cluster::HostMessage>& x) {
     maybe(v, 9, "status", x.status);
     v.list(10, "replies", x.replies, any_length);
     v.list(11, "traced", x.traced, any_length);
+    v.list(12, "screening", x.screening, any_length);
 }
 
 }  // namespace indoubt::wire

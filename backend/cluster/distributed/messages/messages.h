@@ -7,7 +7,7 @@
 
 namespace indoubt::cluster {
 
-inline constexpr std::uint32_t host_protocol_version = 3;
+inline constexpr std::uint32_t host_protocol_version = 4;
 
 // The primary gateway and its term. The greater value wins.
 struct Primacy {
@@ -76,7 +76,7 @@ struct LogVerdict {
 struct HostCall {
     // Only the primary may send these, except for KeepTrace and LogVerdict. The order of the alternatives is part of the format.
     using Body = std::variant<runtime::KeepTrace, LogVerdict, runtime::Submit, NodeRequest, runtime::AccountChanged, KeyQuestion,
-                              NodeCommand, FaultChange>;
+                              NodeCommand, FaultChange, operators::ScreeningAnswer>;
     std::uint64_t id = 0;  // 0: no reply is wanted
     base::NodeId node = {};
     Body body = {};
@@ -143,7 +143,8 @@ struct HostMessage {
     std::uint64_t barrier = 0;   // the last one received before `hlc` was read
     std::optional<HostStatus> status = {};
     std::vector<HostReply> replies = {};
-    std::vector<base::Xid> traced = {};  // the other hosts should keep the trace of these payments too
+    std::vector<base::Xid> traced = {};                       // the other hosts should keep the trace of these payments too
+    std::vector<operators::ScreeningRequest> screening = {};  // for the primary; repeated until they are answered
 };
 
 // Defined for KnownWrites, ProbeReply, FollowRequest, GatewayMessage and HostMessage.

@@ -35,8 +35,8 @@ void Manager::on_begin(const Begin& begin, Effects& effects) {
     m_phase = Phase::preparing;
     m_leading = Leading::ballot_zero;
     enroll(begin.enrolled);
-    // The other acceptors can commit without this node. If a crash lost BEGIN, a stored payment could be paid and also expire.
-    Record begun = m_id.record(RecordKind::begin, events::is_stored_first(*m_payment));
+    // The other acceptors can commit without this node. If a crash lost BEGIN, a stored payment could be paid and also expire or be blocked.
+    Record begun = m_id.record(RecordKind::begin, events::is_stored_first(*m_payment) || !m_payment->execution_date.empty());
     begun.payment = m_payment;
     begun.enrolled = m_enrolled;
     begun.idempotency_key = m_payment->idempotency_key;
