@@ -22,7 +22,7 @@ constexpr std::size_t ordinary_most = 20;  // payments without anything to say, 
 
 // For scripts, which need a word that stays; people read workload::word().
 const char* name_of(Fate fate) {
-    constexpr std::array words{"refused", "unknown", "suspected", "paid_before", "ahead", "now"};
+    constexpr std::array words{"refused", "unknown", "suspected", "review", "paid_before", "ahead", "now"};
     return words.at(static_cast<std::size_t>(fate));
 }
 

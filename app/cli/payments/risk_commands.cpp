@@ -39,6 +39,7 @@ void print_risk_rules(Context& context, const client::RiskRules& loaded, bool wh
     const auto set = risk::read_rules(loaded.text);
     if (!context.take(set)) return;
     if (!loaded.incomplete.empty()) context.message("The history of the rules is incomplete: " + loaded.incomplete.english() + ".");
+    for (const Text& warning : loaded.warnings) context.message("Warning: " + warning.english() + ".");
     if (context.json) {
         Json rules = Json::array();
         for (const risk::Rule& rule : set->rules)
@@ -51,6 +52,7 @@ void print_risk_rules(Context& context, const client::RiskRules& loaded, bool wh
                               {"reject", set->thresholds.reject},
                               {"rules", rules},
                               {"text", loaded.text},
+                              {"warnings", loaded.warnings},
                               {"incomplete", risk_text_json(loaded.incomplete)}});
     }
     if (set->rules.empty()) return context.message("No risk rules are loaded, so payments are not assessed.");

@@ -167,6 +167,7 @@ SubmitReply from_message(const v1::SubmitReply& message) {
     reply.applied = message.applied();
     reply.parked_until = message.parked_until();
     reply.held = message.held();
+    reply.risk = {static_cast<events::RiskVerdict>(message.risk().verdict()), message.risk().depends_on_timing(), message.risk().depends_on_rows()};
     if (!reply.parked_until.empty()) reply.applied = false;  // it only says that nothing more will come
     reply.decided_us = message.decided_us();
     reply.applied_us = message.applied_us();

@@ -19,6 +19,7 @@
 #include "events/account_settings.h"
 #include "events/event.h"
 #include "events/order.h"
+#include "events/risk_forecast.h"
 #include "view/filter/payment_query.h"
 #include "view/fold/facts.h"
 #include "view/fold/given_order.h"
@@ -79,6 +80,7 @@ struct SubmitReply {
     std::optional<EarlierPayment> earlier = {};   // of a row that was paid before, or refused as a suspected duplicate
     std::string parked_until = {};      // its execution date is ahead: it is kept, and paid on this day, "2027-01-03". No XID, no outcome as yet
     bool held = false;                  // with parked_until: it is held for review, and is paid only if it is released
+    events::RiskForecast risk = {};     // of a compared row
 };
 
 // A payment request as a broker delivered it, and what to do with it (queue.proto).

@@ -17,7 +17,9 @@ base::Error no_risk_control() { return {base::ErrorCode::unimplemented, msg("ris
 
 Result<RiskRules> risk_rules_from(const Result<v1::RiskRules>& reply) {
     if (!reply) return reply.error();
-    return RiskRules{reply->text(), Text::decoded(reply->incomplete(), reply->incomplete_ids())};
+    RiskRules rules{reply->text(), Text::decoded(reply->incomplete(), reply->incomplete_ids())};
+    for (const auto& warning : reply->warnings()) rules.warnings.push_back(Text::decoded(warning.text(), warning.text_ids()));
+    return rules;
 }
 
 risk::Tally risk_tally_from(const v1::RiskTally& message) {

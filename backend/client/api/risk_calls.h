@@ -13,6 +13,7 @@ namespace indoubt::client {
 struct RiskRules {
     std::string text;
     Text incomplete;
+    std::vector<Text> warnings = {};  // about the parts that cannot match
 };
 
 // Returned by OperatorClient::risk(). The base class is a source without risk control, and rejects every call.

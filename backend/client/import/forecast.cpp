@@ -79,8 +79,14 @@ class Forecaster {
             if (account.line && account.line->day_limit_minor != 0 && account.debits > 0) find_spent(key.first, account);
             if (account.depends_on_order()) m_contended.insert(&account);
         }
-        for (std::size_t i = 0; i < m_rows.size(); ++i)
-            if (!m_rows[i].empty()) forecasts[i] = forecast(*m_plan.payments[i], m_rows[i]);
+        bool as_assumed = true;  // The forecast of the risk rules assumes that exactly the new rows that they accept are paid.
+        for (std::size_t i = 0; i < m_rows.size(); ++i) {
+            if (!m_plan.payments[i]) continue;
+            Forecast& row = forecasts[i] = risk_result(i, as_assumed && i < m_plan.first_dropped);
+            const bool stopped = row.result == Forecast::Result::held || row.result == Forecast::Result::rejected;
+            if (!stopped && !m_rows[i].empty()) row = forecast(*m_plan.payments[i], m_rows[i], row);
+            as_assumed = as_assumed && (stopped || row.result == Forecast::Result::paid) && !m_plan.allowed.contains(i);
+        }
         return forecasts;
     }
 
@@ -269,7 +275,21 @@ class Forecaster {
         return {};
     }
 
-    Forecast forecast(const events::Payment& payment, const Legs& legs) {
+    Forecast risk_result(std::size_t row, bool as_assumed) const {
+        const auto found = m_plan.risk.find(row);
+        if (found == m_plan.risk.end()) return {};
+        const events::RiskForecast& risk = found->second;
+        constexpr auto refusal = events::Refusal::risk_control;
+        if (risk.depends_on_timing || (risk.depends_on_rows && !as_assumed))
+            return {Forecast::Result::unknown, refusal, msg("depending on the earlier rows, the risk rules may hold or reject it")};
+        if (risk.verdict == events::RiskVerdict::reject)
+            return {Forecast::Result::rejected, refusal, msg("the bank does not permit this payment")};
+        if (risk.verdict == events::RiskVerdict::review)
+            return {Forecast::Result::held, refusal, msg("it is paid only if another user releases it")};
+        return {};
+    }
+
+    Forecast forecast(const events::Payment& payment, const Legs& legs, const Forecast& by_risk) {
         base::NodeId down = m_coordinator_down;
         for (const events::Leg& leg : payment.legs)
             if (m_down.contains(leg.node)) down = leg.node;
@@ -278,6 +298,7 @@ class Forecaster {
                                                m_unreachable.contains(down)
                                                    ? msg("node %1 is unreachable, so the result cannot be predicted", down.name())
                                                    : msg("node %1 is not up, so the result cannot be predicted", down.name())};
+        if (row.result == Forecast::Result::paid) row = by_risk;
         row.skipped = row.result == Forecast::Result::rejected && std::any_of(legs.begin(), legs.end(), [&](const ForecastLeg& one) {
                           return m_contended.contains(one.account) && vote_of(one.leg.node, legs, false).vote != events::Vote::no;
                       });

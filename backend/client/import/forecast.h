@@ -16,7 +16,7 @@
 namespace indoubt::workload {
 
 struct Forecast {
-    enum class Result : std::uint8_t { paid, rejected, unknown };
+    enum class Result : std::uint8_t { paid, rejected, unknown, held };
     Result result = Result::paid;
     events::Refusal refusal = events::Refusal::none;  // rejected: the cause; unknown: the possible cause
     Text reason;
@@ -26,7 +26,8 @@ struct Forecast {
     bool skipped = false;
 };
 
-// One entry for each row of the file. Rows that are not submitted, or are scheduled after `today`, keep the default.
+// One entry for each row of the file. Rows that are not submitted keep the default. To those that are scheduled after `today`, only
+// the risk rules apply.
 std::vector<Forecast> forecast_rows(client::OperatorClient& client, const Plan& plan, const std::string& today);
 
 }  // namespace indoubt::workload

@@ -13,7 +13,7 @@
 #include "payments/files/currency_words.h"
 #include "payments/files/execution_time.h"
 #include "payments/files/text.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/account_identity.h"
 
 namespace indoubt::workload {
 
@@ -84,19 +84,20 @@ base::Result<Openings> find_accounts_to_open(const std::vector<PaymentOrder>& or
 
 // Where a file names the same payment again: the place of the first. Both are paid, for the position tells them apart (two equal
 // wages are two wages); that somebody may have meant one is for a person to see.
-std::map<std::size_t, std::size_t> said_twice(const std::vector<PaymentOrder>& orders) {
-    using What = std::tuple<std::string, std::string, std::string, std::string, std::int64_t>;
+std::map<std::size_t, std::size_t> said_twice(const std::vector<PaymentOrder>& orders, const Plan& plan) {
+    using What = std::tuple<std::string, view::AccountId, view::AccountId, std::string, std::int64_t>;
     std::map<What, std::size_t> first;
     std::map<std::size_t, std::size_t> again;
     for (std::size_t i = 0; i < orders.size(); ++i) {
         const PaymentOrder& one = orders[i];
-        if (one.refs.end_to_end_id.empty()) continue;
+        const auto& payment = plan.payments[i];
+        if (!payment || one.refs.end_to_end_id.empty()) continue;
         // Where a row has no id, its reference tells it apart.
         const bool named = one.refs.end_to_end_id != "NOTPROVIDED";
-        const auto [at, is_new] =
-            first.try_emplace({named ? one.refs.end_to_end_id : "NOTPROVIDED " + one.refs.reference, one.debtor.account,
-                               one.creditor.account, one.amount.currency.code(), one.amount.minor},
-                              i);
+        const auto [at, is_new] = first.try_emplace(
+            {named ? one.refs.end_to_end_id : "NOTPROVIDED " + one.refs.reference, view::identity_of(payment->legs.front()),
+             view::identity_of(payment->legs.back()), one.amount.currency.code(), one.amount.minor},
+            i);
         if (!is_new) again.emplace(i, at->second);
     }
     return again;
@@ -181,7 +182,7 @@ const AccountLine* Plan::opening_of(const events::Leg& leg) const {
 }
 
 base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping, const ImportOptions& options) {
-    Plan plan{mapping, {}, {}, {}, {}, {}, said_twice(file.orders)};
+    Plan plan{mapping, {}, {}, {}, {}, {}, {}};
     if (auto placed = place_accounts(client, file, plan.mapping); !placed) return placed.error();
     plan.payments.resize(file.orders.size());
     plan.results.resize(file.orders.size());
@@ -194,6 +195,7 @@ base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& fi
                 place && place->account)
                 plan.accounts.try_emplace({leg.node, leg.name()}, place->account);
     }
+    plan.again = said_twice(file.orders, plan);
     tell_of_cancelled_that_wait(client, file, plan);
     if (options.open_accounts) {
         auto found = find_accounts_to_open(file.orders, *options.open_accounts, false, plan);
@@ -228,6 +230,7 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
     for (std::size_t k = 0; k < places.size(); ++k) {
         const std::size_t i = places[k];
         const base::Result<client::SubmitReply>& answer = (*answers)[k];
+        if (answer && answer->risk != events::RiskForecast{}) plan.risk.emplace(i, answer->risk);
         if (answer && answer->outcome == events::Outcome::none && answer->parked_until.empty()) {
             if (!answer->text.empty()) plan.tries.emplace(i, answer->text);
             continue;
@@ -247,6 +250,7 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
         auto refused = plan.payments[i]->execution_date > today ? rejection_before_its_day(plan, file.orders[i], *plan.payments[i])
                                                                 : rejection_before_its_time(file.orders[i], options.now_ns);
         if (!refused) continue;
+        plan.first_dropped = std::min(plan.first_dropped, i);
         plan.payments[i].reset();
         plan.results[i] = std::move(*refused);
         answered.push_back(i);

@@ -26,6 +26,8 @@ struct Plan {
     std::map<std::size_t, std::size_t> again;              // orders that name the same payment as an earlier one of the file, and that one
     // The existing accounts that the payments name, by participant and events::Leg::name.
     std::map<std::pair<base::NodeId, std::string>, std::shared_ptr<const view::AccountRow>> accounts = {};
+    std::map<std::size_t, events::RiskForecast> risk = {};  // of the orders that the risk rules may stop
+    std::size_t first_dropped = SIZE_MAX;                   // the first order that `risk` counts, but that is not submitted
 
     const view::AccountRow* account_of(const events::Leg& leg) const;     // null: it does not exist
     const events::AccountLine* opening_of(const events::Leg& leg) const;  // null: the import does not open it

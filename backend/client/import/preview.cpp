@@ -48,8 +48,9 @@ PreviewRow row_to_pay(const Plan& plan, const PaymentFile& file, std::size_t i, 
     } else if (forecast.result == Forecast::Result::unknown) {
         row.fate = Fate::unknown;
         row.attempted = true;
-    }
-    if (const std::string& date = plan.payments[i]->execution_date; date > today) {
+    } else if (forecast.result == Forecast::Result::held) {
+        row.fate = Fate::review;
+    } else if (const std::string& date = plan.payments[i]->execution_date; date > today) {
         row.fate = Fate::ahead;
         row.paid_on = date;
     }
@@ -107,7 +108,7 @@ bool names_stranger(const Plan& plan, const PaymentOrder& order, const PreviewRo
 }  // namespace
 
 std::string_view word(Fate fate) {
-    constexpr std::array words{"rejected", "uncertain", "suspected duplicate", "already paid", "scheduled", "pay now"};
+    constexpr std::array words{"rejected", "uncertain", "suspected duplicate", "needs review", "already paid", "scheduled", "pay now"};
     return words.at(static_cast<std::size_t>(fate));
 }
 

@@ -2,7 +2,7 @@
 // What an import would do with each row of a payment file, before it does it. Nothing is paid, opened or kept for this.
 //
 // The cluster is asked the same questions in the same way as by import_payments(): whose the accounts are, what each row becomes, and
-// which rows were paid before. Account states, funds and limits are applied row by row, as they are now (forecast.h).
+// which rows were paid before. Risk rules, account states, funds and limits are applied row by row, as they are now (forecast.h).
 //
 // Blocking; any thread.
 #pragma once
@@ -22,12 +22,13 @@ enum class Fate : std::uint8_t {  // exceptions first: rows are shown in this or
     refused,                      // nothing will move: `code` and `reason` say why
     unknown,                      // cannot be predicted now (`reason`), such as while a bank is down
     suspected,                    // may have been paid before: paid only with ImportOptions::allow_duplicates
+    review,                       // the risk rules will hold it
     paid_before,
     ahead,  // kept by the cluster and paid on its day
     now,
 };
-inline constexpr std::size_t fate_kinds = 6;
-std::string_view word(Fate fate);  // "rejected", "uncertain", "suspected duplicate", "already paid", "scheduled", "pay now"
+inline constexpr std::size_t fate_kinds = 7;
+std::string_view word(Fate fate);  // "rejected", "uncertain", "suspected duplicate", "needs review", "already paid", "scheduled", "pay now"
 
 struct PreviewRow {
     std::uint32_t position = 0;  // in the file, from 1

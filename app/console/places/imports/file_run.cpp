@@ -222,6 +222,7 @@ Doing FileRun::doing() const {
     doing.ahead = in(m_totals, Standing::Ahead).payments;
     doing.suspected = m_allowed.size();
     doing.uncertain = m_uncertain;
+    doing.review = in(m_totals, Standing::NeedsReview).payments;
     doing.accounts = m_preview ? m_preview->accounts_to_open : 0;
     if (!m_preview || doing.ahead == 0) return doing;
     bool one = true;
@@ -236,7 +237,8 @@ Doing FileRun::doing() const {
 
 std::uint64_t FileRun::toDo() const {
     if (m_stage != Stage::Ready) return m_toDo;
-    return in(m_totals, Standing::Now).payments + in(m_totals, Standing::Ahead).payments + m_uncertain + m_allowed.size();
+    return in(m_totals, Standing::Now).payments + in(m_totals, Standing::Ahead).payments + in(m_totals, Standing::NeedsReview).payments +
+           m_uncertain + m_allowed.size();
 }
 
 std::uint64_t FileRun::left() const {
@@ -312,7 +314,8 @@ void FileRun::takeResults() {
     if (results.empty()) return;
     for (auto& [order, result] : results) {
         const Standing before = m_standings[order];
-        m_done += before == Standing::Now || before == Standing::Ahead || m_preview->rows[order].attempted || m_allowed.contains(order);
+        m_done += before == Standing::Now || before == Standing::Ahead || before == Standing::NeedsReview ||
+                  m_preview->rows[order].attempted || m_allowed.contains(order);
         m_standings[order] = standingOf(result);
         m_results[order] = std::move(result);
     }

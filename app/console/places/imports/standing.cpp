@@ -30,6 +30,8 @@ StandingLook lookOf(Standing standing) {
             return {Glyph::Copy, PaymentFile::tr("duplicate?"), PaymentFile::tr("Suspected duplicates: paid only if you tick them")};
         case Standing::NotBegun:
             return {Glyph::Pause, PaymentFile::tr("not submitted"), PaymentFile::tr("Not submitted: the import was stopped")};
+        case Standing::NeedsReview:
+            return {Glyph::Pause, PaymentFile::tr("to review"), PaymentFile::tr("To be held for review by the risk rules")};
         case Standing::Held:
             return {Glyph::Pause, PaymentFile::tr("in review"), PaymentFile::tr("Held for review")};
         case Standing::PaidBefore:
@@ -55,6 +57,8 @@ Standing standingOf(const workload::PreviewRow& row) {
             return Standing::Unclear;
         case workload::Fate::suspected:
             return Standing::Suspected;
+        case workload::Fate::review:
+            return Standing::NeedsReview;
         case workload::Fate::paid_before:
             return Standing::PaidBefore;
         case workload::Fate::ahead:
@@ -114,6 +118,9 @@ QString payWords(const Doing& doing) {
     if (doing.uncertain)
         words = words.isEmpty() ? PaymentFile::tr("Try to pay %1").arg(countText(doing.uncertain))
                                 : PaymentFile::tr("%1, try %2 more", "Pay 28 now, try 2 more").arg(words, countText(doing.uncertain));
+    if (doing.review)
+        words = words.isEmpty() ? PaymentFile::tr("Submit %1 for review").arg(countText(doing.review))
+                                : PaymentFile::tr("%1, submit %2 for review").arg(words, countText(doing.review));
     if (words.isEmpty()) return PaymentFile::tr("Nothing to pay");
     if (doing.accounts)
         words = PaymentFile::tr("%1, open %2", "Pay 28 now, open 2 accounts")

@@ -10,8 +10,8 @@
 
 namespace indoubt::console::imports {
 
-enum class Standing : std::uint8_t { Refused, Unclear, Suspected, NotBegun, Held, PaidBefore, Ahead, Kept, Now, Paid };
-inline constexpr std::size_t standings = 10;
+enum class Standing : std::uint8_t { Refused, Unclear, Suspected, NotBegun, NeedsReview, Held, PaidBefore, Ahead, Kept, Now, Paid };
+inline constexpr std::size_t standings = 11;
 
 Standing standingOf(const workload::PreviewRow& row);
 Standing standingOf(const workload::OrderResult& result);
@@ -38,6 +38,7 @@ struct Doing {
     std::string day;                                  // of all that are kept, if it is one
     QString where;
     std::uint64_t uncertain = 0;  // submitted, although the preview cannot predict their result
+    std::uint64_t review = 0;     // submitted, and then held by the risk rules
 };
 QString payWords(const Doing& doing);
 

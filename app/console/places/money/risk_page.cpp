@@ -35,6 +35,16 @@ QString riskPrecision(const risk::Tally& tally) {
     return (tally.unlabelled() > 0 ? QStringLiteral("≥ ") : QString()) + riskShare(tally.precision());
 }
 
+QString problemsOf(const client::RiskRules& rules) {
+    constexpr std::size_t shown_max = 6;
+    QStringList lines;
+    for (const Text& warning : std::span(rules.warnings).first(std::min(shown_max, rules.warnings.size())))
+        lines << RiskPage::tr("Warning: %1.").arg(feed::localized(warning));
+    if (rules.warnings.size() > shown_max) lines << RiskPage::tr("Further warnings: %1.").arg(rules.warnings.size() - shown_max);
+    if (!rules.incomplete.empty()) lines << RiskPage::tr("The history is incomplete: %1.").arg(feed::localized(rules.incomplete));
+    return lines.join(u'\n');
+}
+
 }  // namespace
 
 RiskPage::RiskPage(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
@@ -134,9 +144,7 @@ void RiskPage::showEvent(QShowEvent* event) {
 // An edited draft keeps the text that it started from, so that loading it cannot undo another operator's change unnoticed.
 void RiskPage::readRulesInForce() {
     const auto take = [this](const base::Result<client::RiskRules>& rules) {
-        m_clusterProblem = !rules                      ? feed::errorText(rules.error())
-                           : rules->incomplete.empty() ? QString()
-                                                       : tr("The history is incomplete: %1.").arg(feed::localized(rules->incomplete));
+        m_clusterProblem = rules ? problemsOf(*rules) : feed::errorText(rules.error());
         const bool edited = m_editor->document()->isModified();
         if (rules && m_inForce != rules->text && (!edited || !m_inForce)) {
             m_inForce = rules->text;
@@ -274,7 +282,11 @@ void RiskPage::confirmLoad() {
     const auto done = [this, text](const base::Result<client::RiskRules>& answer) {
         if (answer && draft() == text) m_editor->document()->setModified(false);
         m_inForce = answer ? std::optional(answer->text) : std::nullopt;
-        m_context.navigator->say(answer ? tr("The risk rules are in force.") : feed::errorText(answer.error()), !answer);
+        if (answer && !answer->warnings.empty())
+            m_context.navigator->say(tr("The risk rules are in force, but parts of them cannot match. See the warnings below the rules."),
+                                     true);
+        else
+            m_context.navigator->say(answer ? tr("The risk rules are in force.") : feed::errorText(answer.error()), !answer);
         readRulesInForce();
     };
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, text, done] {

@@ -6,6 +6,7 @@
 #include <QPushButton>
 
 #include "client/api/risk_calls.h"
+#include "console/places/imports/pay_files.h"
 #include "console/support/story_support.h"
 #include "places/money/score_histogram.h"
 #include "support/live_cluster.h"
@@ -51,6 +52,25 @@ class MoneyRiskTest : public QObject {
         QVERIFY(ui.text(QStringLiteral("risk.hint")).contains(QStringLiteral("points from 0 to")));
         QVERIFY(!ui.find<QPushButton>(QStringLiteral("risk.load"))->isEnabled());
         QCOMPARE(ui.text(QStringLiteral("risk.precision")), QStringLiteral("-"));
+    }
+
+    void warnings_are_shown_and_a_file_can_be_submitted_for_review() {
+        constexpr int patience_ms = 30'000;
+        tests::ConsoleUnderTest ui(false);
+        QVERIFY(ui.untilLive());
+        QVERIFY(ui.client().risk().load("rule all 60 *\nrule typo 5 type:withdrawl\n", {"ana", "a test", {}}, std::nullopt).ok());
+        ui.context().navigator->run(QStringLiteral("money.risk"));
+        QTRY_VERIFY_WITH_TIMEOUT(ui.text(QStringLiteral("risk.hint")).contains(QStringLiteral("no payment type \"withdrawl\"")),
+                                 patience_ms);
+
+        tests::PaymentFiles files;
+        const QByteArray rows =
+            QByteArray("debtor_account,creditor_account,amount,currency\n") + tests::maras_account + ',' + tests::velo + ",5.00,EUR\n";
+        QVERIFY(tests::dropOn(ui.window(), {QUrl::fromLocalFile(files.write(QStringLiteral("one.csv"), rows))}));
+        const auto button = [&ui] { return ui.find<QAbstractButton>(QStringLiteral("file.pay")); };
+        QTRY_VERIFY_WITH_TIMEOUT(button() && button()->text() == QStringLiteral("Submit 1 for review"), patience_ms);
+        QVERIFY(ui.press(QStringLiteral("file.pay")));
+        QTRY_COMPARE_WITH_TIMEOUT(ui.client().scheduled("", 10)->payments.size(), std::size_t{1}, patience_ms);
     }
 };
 
