@@ -88,7 +88,7 @@ class CsvReader {
     CsvReader(CsvTable table, PaymentFile& file, FileRefusal& refusal)
         : m_header(std::move(table.header)), m_table(table.rows), m_file(file), m_refusal(refusal) {}
 
-    Result<> read(const Readings& readings) {
+    Result<> read(const Readings& readings, std::uint64_t digest) {
         m_file.remarks.insert(m_file.remarks.end(), m_header.remarks.begin(), m_header.remarks.end());
         if (m_table.sheet())
             if (auto checked = m_cells.emplace(*m_table.sheet(), m_header, readings).check_header(m_file.remarks); !checked) return checked;
@@ -100,8 +100,14 @@ class CsvReader {
         if (m_file.orders.empty()) return error_at(m_header.line + 1, msg("the file has no payments below its header"));
         if (auto settled = settle_open_cells(m_header, m_rows, readings, m_file, m_refusal); !settled) return settled;
         name_message();
+        events::SourceRow source{digest, static_cast<std::uint32_t>(m_file.orders.size()), map_digest(readings)};
+        for (PaymentOrder& order : m_file.orders) {
+            order.source_row = source;
+            --source.row;
+        }
         tell_unused();
         report_units(readings);
+        leave_out_totals();
         return base::Ok{};
     }
 
@@ -144,6 +150,7 @@ class CsvReader {
         if (!read_order(row, order, open)) return *m_error;
         m_file.orders.push_back(std::move(order));
         m_rows.cells.push_back(std::move(open));
+        m_rows.signs.push_back(total_signs(row, m_table.sheet(), m_header.at[creditor_account].front(), m_header.at[amount].front()));
         return base::Ok{};
     }
 
@@ -242,10 +249,11 @@ class CsvReader {
         return true;
     }
 
-    bool get_account(const CsvRow& row, CsvColumn column, std::string& out, std::string& written) {
+    bool get_account(const CsvRow& row, CsvColumn column, std::string& out, std::string& written, std::string& exact) {
         std::string text;
         if (!get(row, column, text, kNameCharacters)) return false;
         out = base::account_number(text);
+        exact = exact_account(text, out);
         if (const std::string before = compact_account(text); before != out) written = before;
         if (out.empty()) return column == debtor_account || fail(row, column, msg("is empty"));
         if (out.front() == '#')
@@ -303,8 +311,8 @@ class CsvReader {
         if (!get_references(row, refs) || !get_name(row, debtor_name, order.debtor.name) ||
             !get_name(row, first_name, order.creditor.name) || !get_name(row, creditor_name, order.creditor.name) ||
             !get_name(row, last_name, order.creditor.name) ||
-            !get_account(row, debtor_account, order.debtor.account, order.debtor_written) ||
-            !get_account(row, creditor_account, order.creditor.account, order.creditor_written) ||
+            !get_account(row, debtor_account, order.debtor.account, order.debtor_written, order.debtor_exact) ||
+            !get_account(row, creditor_account, order.creditor.account, order.creditor_written, order.creditor_exact) ||
             !get_bank(row, debtor_bic, debtor_branch, m_header.debtor_clearing, order.debtor) ||
             !get_bank(row, creditor_bic, creditor_branch, m_header.creditor_clearing, order.creditor) ||
             !get_currency(row, open.currency) || !get(row, amount, open.amount_written, 60) ||
@@ -319,10 +327,13 @@ class CsvReader {
         if (!open.amount.fault.empty()) return fail(row, amount, open.amount.fault, "AM12");
         for (const std::size_t at : m_header.rival_amounts)
             if (const AmountReadings other = read_amount(row.fields[at], m_header.chinese);
-                other.fault.empty() && !is_same(open.amount, other))
+                other.fault.empty() && !is_same(open.amount, other)) {
+                m_refusal.needs_mapping = m_refusal.ambiguous_columns = true;
                 return fail(row, amount,
-                            msg("is %1, but \"%2\" is %3; delete the column that should not be paid", open.amount_written, fitted(m_header.written[at], 60), fitted(collapse(row.fields[at]), 40)),
+                            with_mapping_hint(msg("is %1, but \"%2\" is %3; delete the column that should not be paid", open.amount_written, fitted(m_header.written[at], 60), fitted(collapse(row.fields[at]), 40))),
                             "AM12");
+            }
+        open.bare_dollar = cell(row, currency) == "$";
         if (open.date_written.empty() || stands_for_nothing(open.date_written)) open.date_written = m_header.execution_date.text;
         if (!open.date_written.empty()) open.date = read_date(open.date_written);
         order.execution_time = time_in(open.date_written);
@@ -379,6 +390,26 @@ class CsvReader {
         m_file.batches[0].payments = static_cast<std::uint32_t>(m_file.orders.size());
     }
 
+    // This comes last, because totals count in the message id and in the positions. Both are part of the keys of payments that are
+    // already stored, and must never change for a file.
+    void leave_out_totals() {
+        constexpr std::size_t lines_shown = 20;
+        std::string lines;
+        std::size_t totals = 0;
+        const auto kind_of = [this](const PaymentOrder& order) { return m_rows.kinds[order.position - 1]; };
+        for (PaymentOrder& order : m_file.orders) {
+            if (kind_of(order) == RowKind::possible_total && order.withheld.empty())
+                order.withheld = msg("the row looks like a total of other rows; if it is a payment, enter its amount as a number, give it "
+                                     "its own reference and remove words such as \"total\"");
+            if (kind_of(order) == RowKind::total && ++totals <= lines_shown) lines += (lines.empty() ? "" : ", ") + std::to_string(order.line);
+        }
+        if (totals == 0) return;
+        m_file.remarks.push_back(totals == 1 ? msg("skipped the subtotal on line %1", lines)
+                                             : msg("skipped %1 subtotals, on lines %2", totals, totals > lines_shown ? lines + ", ..." : lines));
+        std::erase_if(m_file.orders, [&](const PaymentOrder& order) { return kind_of(order) == RowKind::total; });
+        m_file.batches[0].payments = static_cast<std::uint32_t>(m_file.orders.size());
+    }
+
     void report_units(const Readings& readings) {
         const auto is_whole = [](const OpenCells& cells) { return cells.amount.either().find('.') == std::string::npos; };
         const std::string &written = m_rows.cells.front().amount_written, meant = base::text(m_file.orders.front().amount);
@@ -390,6 +421,7 @@ class CsvReader {
 
     void tell_unused() {
         m_marking.insert(m_header.types.begin(), m_header.types.end());
+        m_marking.insert(m_header.done.begin(), m_header.done.end());
         if (m_header.time) m_marking.insert(*m_header.time);
         std::string names;
         std::size_t unused = 0;
@@ -416,17 +448,12 @@ class CsvReader {
 };
 
 Result<PaymentFile> read_table(TableSource input, PaymentFile file, FileRefusal& why, const Readings& readings) {
-    auto table = find_table(input, readings);
+    auto table = find_table(input, readings, &why.ambiguous_columns);
     file.sample = why.sample = sample_of(input, table ? &*table : nullptr);
-    why.needs_mapping = !table && !has_known_header(input) &&
+    why.needs_mapping = !table && (why.ambiguous_columns || !has_known_header(input)) &&
                         std::ranges::any_of(why.sample.rows, [](const TableSample::Row& row) { return row.cells.size() > 1; });
     if (!table) return table.error();
-    if (auto read = CsvReader(std::move(*table), file, why).read(readings); !read) return read.error();
-    events::SourceRow source{table_digest(input.text), static_cast<std::uint32_t>(file.orders.size()), map_digest(readings)};
-    for (PaymentOrder& order : file.orders) {
-        order.source_row = source;
-        --source.row;
-    }
+    if (auto read = CsvReader(std::move(*table), file, why).read(readings, table_digest(input.text)); !read) return read.error();
     return file;
 }
 

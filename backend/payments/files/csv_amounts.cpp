@@ -73,6 +73,9 @@ AmountReadings read_amount(std::string_view written, bool chinese) {
     for (const std::string& beside : {trimmed_of(before, "+"), trimmed_of(behind, "")}) {
         if (beside.empty()) continue;
         const base::Currency one = currency_named(beside, chinese);
+        if (beside == "$" && uses_dollar_sign(out.currency)) continue;
+        if (out.bare_dollar && uses_dollar_sign(one)) out.currency = one;
+        out.bare_dollar = beside == "$";
         if (one.empty() || (!out.currency.empty() && out.currency != one))
             return refused(msg("\"%1\" is not a valid amount (example: 120.00): \"%2\" does not identify a single currency", cell,
                                fitted(beside, 20)));

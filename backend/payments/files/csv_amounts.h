@@ -14,8 +14,9 @@ struct AmountReadings {
     // As a plain decimal, "1234.56", where the decimal mark is a point, and where it is a comma. One is empty where the text can only be
     // read the other way.
     std::string point, comma;
-    base::Currency currency;  // beside the number
-    Text fault;               // why it is no amount to pay; then nothing else is filled
+    base::Currency currency;   // beside the number
+    Text fault;                // why it is no amount to pay; then nothing else is filled
+    bool bare_dollar = false;  // `currency` is USD only because of a "$"
 
     bool is_open() const { return !point.empty() && !comma.empty() && point != comma; }
     const std::string& either() const { return point.empty() ? comma : point; }

@@ -10,6 +10,7 @@
 #include "base/plain_text.h"
 #include "payments/files/csv_kinds.h"
 #include "payments/files/csv_layout.h"
+#include "payments/files/csv_marks.h"
 #include "payments/files/currency_words.h"
 #include "payments/files/letters.h"
 #include "payments/files/text.h"
@@ -77,6 +78,7 @@ class HeaderRow {
         }
     }
 
+    bool is_ambiguous() const { return m_ambiguous; }  // after read() has failed
     bool is_whole() const { return is_there(creditor_account, false) && is_there(amount, false); }
     std::size_t known() const {
         std::array<bool, csv_columns> seen{};
@@ -110,11 +112,13 @@ class HeaderRow {
         if (below && !header.has(currency))
             if (auto found = find_currency(*below, header); !found) return found.error();
         if (names_only_payers(header))
-            return error_at(m_line, msg("the column %1 names the debtor but no column names the creditor, as in a list of direct debits; "
-                                        "if %2 is the creditor's account, rename it to creditor_account",
-                                        quoted_name(header.name_of(debtor_name)), quoted_name(header.name_of(creditor_account))));
+            return unclear(
+                msg("the column %1 names the debtor but no column names the creditor, as in a list of direct debits; "
+                    "if %2 is the creditor's account, rename it to creditor_account",
+                    quoted_name(header.name_of(debtor_name)), quoted_name(header.name_of(creditor_account))));
         for (std::size_t i = 0; i < m_names.size(); ++i) {
             if (is_type_column(m_written[i]) && (!is_used(header, i) || m_choices.contains(i))) header.types.push_back(i);
+            if ((!is_used(header, i) || m_names[i].column == execution_date) && is_done_column(m_written[i])) header.done.push_back(i);
             if (is_used(header, i) || m_written[i].empty()) continue;
             if (is_time_column(m_written[i]) && header.has(execution_date)) header.time = i;
             header.unused.push_back(i);
@@ -140,7 +144,7 @@ class HeaderRow {
     }
 
     // Whatever it is called: a column with "USD" in it says what the amounts are, and to guess another currency would be wrong.
-    Result<> find_currency(const CsvRow& below, CsvHeader& header) const {
+    Result<> find_currency(const CsvRow& below, CsvHeader& header) {
         std::vector<std::size_t> found;
         for (std::size_t i = 0; i < std::min(m_names.size(), below.fields.size()); ++i)
             if (const std::string cell = collapse(below.fields[i]);
@@ -152,7 +156,7 @@ class HeaderRow {
     }
 
     // "Supplier account" may be a bookkeeper's number, with the bank's in another column.
-    Result<> check_account(const CsvRow& below, const CsvHeader& header) const {
+    Result<> check_account(const CsvRow& below, const CsvHeader& header) {
         const auto has_iban = [&below](std::size_t i) {
             return i < below.fields.size() && base::is_iban(base::account_number(below.fields[i]));
         };
@@ -164,13 +168,17 @@ class HeaderRow {
         return base::Ok{};
     }
 
-    base::Error both(const std::vector<std::size_t>& places, CsvColumn column) const {
-        return error_at(m_line,
-                        msg("the columns %1 and %2 could both be %3; delete one, or rename the correct one to %4",
-                            quoted_name(m_written[places[0]]), quoted_name(m_written[places[1]]), meant_by(column), own_name(column)));
+    base::Error unclear(const Text& problem) {
+        m_ambiguous = true;
+        return error_at(m_line, with_mapping_hint(problem));
     }
 
-    Result<> choose(CsvColumn column, CsvHeader& header) const {
+    base::Error both(const std::vector<std::size_t>& places, CsvColumn column) {
+        return unclear(msg("the columns %1 and %2 could both be %3; delete one, or rename the correct one to %4",
+                           quoted_name(m_written[places[0]]), quoted_name(m_written[places[1]]), meant_by(column), own_name(column)));
+    }
+
+    Result<> choose(CsvColumn column, CsvHeader& header) {
         int best = m_own && is_read_as_one(column) ? least_rank_beside_own : 0;  // "Remarks" and "Source" are nothing to a payee
         for (const ColumnName& name : m_names)
             if (name.column == column) best = std::max(best, name.rank);
@@ -180,12 +188,15 @@ class HeaderRow {
         if (places.empty()) return base::Ok{};
         const ColumnName& name = m_names[places[0]];
         if (places.size() > 1 && !(is_read_as_one(column) && !name.own)) {
-            if (m_written[places[0]] == m_written[places[1]]) return error_at(m_line, msg("duplicate column %1", m_written[places[0]]));
+            if (m_written[places[0]] == m_written[places[1]]) return unclear(msg("duplicate column %1", m_written[places[0]]));
             return both(places, column);
         }
         if (column == end_to_end_id) header.own_ids = name.own;
         if (column == amount) {
             header.currency = name.currency;
+            header.dollar = dollar_at_end(m_written[places[0]]);
+            header.bare_dollar = has_bare_dollar(m_written[places[0]]);
+            if (uses_dollar_sign(header.currency) && !header.dollar.empty()) header.currency = header.dollar;  // "Amount AUD ($)"
             for (std::size_t i = 0; i < m_names.size(); ++i)
                 if (!m_own && !name.paid && i != places[0] && m_names[i].rival) header.rival_amounts.push_back(i);
         }
@@ -199,7 +210,7 @@ class HeaderRow {
     ColumnChoices m_choices;
     std::vector<std::string> m_written;
     std::vector<ColumnName> m_names;
-    bool m_own = false;
+    bool m_own = false, m_ambiguous = false;
 };
 
 // "Debit account: DE24...", in one cell or two. Only what nobody writes there by chance is taken.
@@ -215,10 +226,12 @@ void read_title(const CsvRow& row, CsvHeader& header) {
             name.column == debtor_account || (name.column == creditor_account && !name.whose);  // "IBAN: ..." is the sender's own
         if (is_account && digits >= account_digits_least) header.debtor_account = {value, row.line};
         if (name.column == execution_date && name.rank > 2 && digits > 3) header.execution_date = {value, row.line};
+        if (header.dollar.empty()) header.dollar = dollar_at_end(cell);
         if (const base::Currency one = name.column == currency ? currency_named(value, true) : currency_in_heading(cell, header.chinese);
             !one.empty()) {
             header.several_currencies = header.several_currencies || (!header.currency.empty() && header.currency != one);
             header.currency = one;
+            if (uses_dollar_sign(one) && !has_bare_dollar(name.column == currency ? value : cell)) header.dollar = one;
         }
     }
 }
@@ -296,10 +309,8 @@ Search search_header(TableSource source) {
 
 base::Error nothing_found(const Search& best) {
     if (best.broken) return *best.broken;
-    const Text least =
-        msg("%1; %2",
-            msg("the header must include at least creditor_account and amount (or equivalents such as IBAN, Betrag, Montant, 收款账号)"),
-            msg("otherwise, map the columns with --map"));
+    const Text least = with_mapping_hint(
+        msg("the header must include at least creditor_account and amount (or equivalents such as IBAN, Betrag, Montant, 收款账号)"));
     const auto header = best.header ? HeaderRow(*best.header).read(std::nullopt) : Result<CsvHeader>(CsvHeader{});
     if (header && best.known < 2 && !header->has(creditor_account)) {
         const Text none = msg("no header line found; %1", least);
@@ -323,6 +334,10 @@ Result<> read_titles(const std::vector<CsvRow>& above, CsvHeader& header) {
             if (mentions_direct_debit(field)) return direct_debit_list(row.line, msg("the title %1", quoted_name(tidy(field))));
         read_title(row, header);
     }
+    if (header.several_currencies) header.dollar = {};
+    if (of_amounts.empty())
+        header.bare_dollar = !header.several_currencies && uses_dollar_sign(header.currency) && header.dollar != header.currency;
+    if (!header.bare_dollar && uses_dollar_sign(of_amounts)) header.dollar = of_amounts;
     if (!of_amounts.empty() || header.several_currencies) header.currency = of_amounts;
     return base::Ok{};
 }
@@ -362,7 +377,13 @@ Result<> report_skipped(const std::vector<CsvRow>& first, const Readings& readin
     return base::Ok{};
 }
 
-Result<CsvTable> find_mapped_table(CsvRows rows, const Readings& readings) {
+Result<CsvHeader> read_names(HeaderRow names, const CsvRows& below, bool* ambiguous) {
+    auto header = names.read(next_row(below));
+    if (ambiguous) *ambiguous = names.is_ambiguous();
+    return header;
+}
+
+Result<CsvTable> find_mapped_table(CsvRows rows, const Readings& readings, bool* ambiguous) {
     const std::vector<CsvRow> first = first_rows(rows);
     if (first.empty()) {
         const auto row = rows.next();
@@ -383,9 +404,10 @@ Result<CsvTable> find_mapped_table(CsvRows rows, const Readings& readings) {
             names.fields.resize(std::clamp(row->fields.size(), names.fields.size(), table_columns_max));
         }
     const auto choices = choose_columns(readings.columns, names);
+    if (ambiguous) *ambiguous = !choices;
     if (!choices) return choices.error();
     for (bool passed = absent; !passed;) passed = rows.next()->line == *line;
-    auto header = HeaderRow(names, *choices).read(next_row(rows));
+    auto header = read_names(HeaderRow(names, *choices), rows, ambiguous);
     if (!header) return header.error();
     for (const CsvColumn column : {creditor_account, amount})
         if (!header->has(column)) return error_at(names.line, msg("no column is mapped to %1 (%2)", own_name(column), meant_by(column)));
@@ -437,11 +459,13 @@ TableSample sample_of(TableSource source, const CsvTable* table) {
     return sample;
 }
 
-Result<CsvTable> find_table(TableSource source, const Readings& readings) {
-    if (readings.maps_columns()) return find_mapped_table(rows_by_shape(source), readings);
+Text with_mapping_hint(const Text& problem) { return msg("%1; %2", problem, msg("otherwise, map the columns with --map")); }
+
+Result<CsvTable> find_table(TableSource source, const Readings& readings, bool* ambiguous) {
+    if (readings.maps_columns()) return find_mapped_table(rows_by_shape(source), readings, ambiguous);
     const Search best = search_header(source);
     if (!best.whole) return nothing_found(best);
-    auto header = HeaderRow(*best.header).read(next_row(*best.rows));
+    auto header = read_names(HeaderRow(*best.header), *best.rows, ambiguous);
     if (!header) return header.error();
     if (auto read = read_titles(best.above, *header); !read) return read.error();
     return CsvTable{std::move(*header), *best.rows};

@@ -25,11 +25,14 @@ struct CsvHeader {
     std::array<std::vector<std::size_t>, csv_columns> at;  // where a column is; several are read as one text, in their order
     std::vector<std::size_t> unused;                       // columns that say nothing about a payment, or less surely than another one
     std::vector<std::size_t> types;                        // columns that name the type or method of a payment
+    std::vector<std::size_t> done;                         // columns such as "Date paid"
     std::optional<std::size_t> time;                       // a column with the time of day of the execution date
     std::string_view debtor_clearing, creditor_clearing;   // "DEBLZ": whose numbers the columns of branches hold
     SaidAbove debtor_account, execution_date;
     bool several_currencies = false;  // in the titles: then none of them counts
     base::Currency currency;          // in a title, or in the name of the amounts
+    bool bare_dollar = false;         // that currency is USD only because of a "$"
+    base::Currency dollar;            // what the header or a title says that a "$" means
     Readings::Dates dates = Readings::Dates::unsaid;
     std::vector<std::size_t> rival_amounts;  // columns that may be what is paid too: they have to say the same
     bool own_ids = false;                    // a column end_to_end_id of our own: each payment has one
@@ -55,7 +58,9 @@ struct TableSource {
     std::string_view text;
     const workbook::Sheet* sheet = nullptr;
 };
-base::Result<CsvTable> find_table(TableSource source, const Readings& readings = {});
+// Sets `ambiguous` if the error is about unclear columns, which a mapping can resolve.
+base::Result<CsvTable> find_table(TableSource source, const Readings& readings = {}, bool* ambiguous = nullptr);
+Text with_mapping_hint(const Text& problem);
 
 // Whether a row names both the creditor's account and the amount.
 bool has_known_header(TableSource source);

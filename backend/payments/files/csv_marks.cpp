@@ -32,6 +32,20 @@ constexpr std::string_view phrases[] = {" do not pay ",   " don t pay ", " nicht
                                         "不要付",         "勿付",        "不付款"};
 constexpr std::string_view words_for_no = " no nein non nee nao n false falsch faux falso onwaar none null na 否 不 无 未 ";
 
+// The name of a column such as "Date paid" has one of the first words, and otherwise only the second ones.
+constexpr std::string_view words_paid =
+    " paid alreadypaid fullypaid paidinfull settled bezahlt bereitsbezahlt gezahlt ausgezahlt ausbezahlt beglichen erledigt uberwiesen "
+    "ueberwiesen dejapaye regle reglee pagado pagada pagato pagata saldato betaald voldaan liquidado 已付 已支付 已付款 已打款 已转账 ";
+constexpr std::string_view words_beside_paid =
+    " date dt on at when already out flag amount am datum bereits schon betrag le montant el fecha ya importe il in data gia importo op "
+    "al reeds bedrag em ja valor ";
+constexpr std::string_view other_done_columns =
+    " datepaid paiddate paidon paidat ispaid actualpaymentdate executedon dateexecuted transferredon datetransferred clearedon datecleared "
+    "cancellationdate bezahltam bezahltdatum ausgefuhrtam ausgefuehrtam ausgleichsdatum stornodatum payele payeele dejapaye montantpaye "
+    "pagoem pagaem valorpago 已付日期 已付款日期 已支付日期 实付日期 实际付款日期 实际支付日期 付讫日期 已付金额 已支付金额 作废日期 "
+    "取消日期 ";
+constexpr std::string_view words_for_yes = " x y yes ok true j ja wahr oui vrai si sim vero waar 是 ";
+
 // Without its numbers and blanks: "storniert 12.12.2026", "on hold".
 std::string mark_in(std::string_view cell) {
     std::string word = folded(cell);
@@ -52,12 +66,25 @@ bool begins_with_mark(std::string_view cell) {
 
 }  // namespace
 
+bool is_done_column(std::string_view name) {
+    name = name.substr(0, name.find('('));
+    if (lists_word(other_done_columns, mark_in(name))) return true;
+    const std::string text = folded(name);
+    auto words = words_of(text);
+    std::erase_if(words, [](std::string_view word) { return lists_word(words_beside_paid, word); });
+    return words.size() == 1 && (lists_word(words_paid, words[0]) || lists_word(words_cancelled, words[0]));
+}
+
 std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row) {
+    for (const std::size_t i : header.done)
+        if (row.fields[i].find_first_of("123456789") != std::string::npos || lists_word(words_for_yes, mark_in(row.fields[i]))) return i;
     for (const std::size_t i : header.at[reference])
-        if (lists_word(words_cancelled, mark_in(row.fields[i])) || forbids(row.fields[i])) return i;
+        if (const std::string word = mark_in(row.fields[i]);
+            lists_word(words_cancelled, word) || lists_word(words_paid, word) || forbids(row.fields[i]))
+            return i;
     for (const std::size_t i : header.unused) {
         const std::string word = mark_in(row.fields[i]), name = mark_in(header.written[i]);
-        if (lists_word(words_cancelled, word) || lists_word(words_not_to_pay, word)) return i;
+        if (lists_word(words_cancelled, word) || lists_word(words_not_to_pay, word) || lists_word(words_paid, word)) return i;
         if (begins_with_mark(row.fields[i]) || forbids(row.fields[i])) return i;
         // "Cancelled": "x", "yes", a day.
         const bool marked = row.fields[i].find_first_not_of(" 0.,-") != std::string::npos && !lists_word(words_for_no, word);

@@ -8,6 +8,9 @@
 
 namespace indoubt::workload {
 
+// Whether a column records that a row was paid or cancelled: "Date paid", "Bezahlt am", "Amount paid", but not "To be paid on".
+bool is_done_column(std::string_view name);
+
 // The column that says so. Nothing: the row is to be paid.
 std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row);
 

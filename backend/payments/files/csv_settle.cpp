@@ -61,27 +61,32 @@ struct Tally {
 
 // The payments above a line. Whoever marked some as cancelled may have counted them or not.
 struct Above {
-    Tally listed, paid;
+    Tally listed, paid, with_subtotals;  // A sum over the whole column includes the subtotals.
 
-    void add(const PaymentOrder& order, Currency iso) {
+    void add(const PaymentOrder& order, RowKind kind, Currency iso) {
+        with_subtotals.add(order, iso);
+        if (kind != RowKind::payment) return;
         listed.add(order, iso);
         if (order.withheld.empty()) paid.add(order, iso);
     }
     bool agrees(const Claim& claim, Currency iso, bool minor_units) const {
-        return listed.agrees(claim, iso, minor_units) || paid.agrees(claim, iso, minor_units);
+        return listed.agrees(claim, iso, minor_units) || paid.agrees(claim, iso, minor_units) ||
+               with_subtotals.agrees(claim, iso, minor_units);
     }
 };
 
 class Settling {
   public:
-    Settling(const CsvHeader& header, const CsvRowsRead& rows, const Readings& readings, PaymentFile& file, FileRefusal& refusal)
+    Settling(const CsvHeader& header, CsvRowsRead& rows, const Readings& readings, PaymentFile& file, FileRefusal& refusal)
         : m_header(header), m_rows(rows), m_readings(readings), m_file(file), m_refusal(refusal) {}
 
     Result<> run() {
         if (auto paid_by = settle_payer(); !paid_by) return paid_by;
+        settle_dollars();
         count_votes();
         for (std::size_t i = 0; i < m_file.orders.size(); ++i)
             if (auto settled = settle_row(m_rows.cells[i], m_file.orders[i]); !settled) return settled;
+        m_rows.kinds = classify_rows(m_file.orders, m_rows.signs);
         return check_claims();
     }
 
@@ -102,13 +107,14 @@ class Settling {
             if (!debtor.account.empty()) continue;
             if (from.number.empty()) return ask_who_pays(m_rows.cells[i].line);
             debtor.account = from.number;
+            if (from.bank.empty()) m_file.orders[i].debtor_exact = exact_account(said, from.number);
             if (debtor.bic.empty()) debtor.bic = from.bank;
             used = true;
         }
         if (used && !title.text.empty()) m_file.remarks.push_back(msg("debtor account %1 taken from line %2", from.number, title.line));
-        const std::string given = base::parts_of(base::account_number(m_readings.from)).number;
+        const std::string given = bare_number(m_readings.from);
         const std::string& first = m_file.orders.front().debtor.account;
-        if (!given.empty() && given != first && (!used || !title.text.empty()))
+        if (!given.empty() && given != bare_number(first) && (!used || !title.text.empty()))
             return error_at(used ? title.line : m_rows.cells.front().line,
                             msg("the file specifies the debtor account %1, not %2; omit --from or correct the file", first, given));
         return Ok{};
@@ -119,6 +125,21 @@ class Settling {
         if (m_header.has(debtor_account))
             return fail(line, debtor_account, msg("is empty; fill it in, or specify the debtor account with --from"), "FF01");
         return error_at(m_header.line, msg("the file has no debtor_account column; specify the debtor account with --from"));
+    }
+
+    // What a "$" means if its row does not say.
+    Currency stated_dollar() const {
+        if (!m_header.dollar.empty()) return m_header.dollar;
+        return uses_dollar_sign(m_readings.currency) ? m_readings.currency : Currency::of("USD");
+    }
+
+    void settle_dollars() {
+        for (OpenCells& cells : m_rows.cells) {
+            AmountReadings& number = cells.amount;
+            if (cells.bare_dollar)
+                cells.currency = !number.bare_dollar && uses_dollar_sign(number.currency) ? number.currency : stated_dollar();
+            if (number.bare_dollar) number.currency = uses_dollar_sign(cells.currency) ? cells.currency : stated_dollar();
+        }
     }
 
     // Cells that can be read in one way only tell how the others are meant.
@@ -216,6 +237,7 @@ class Settling {
     Currency common_currency() {
         if (m_common) return *m_common;
         m_common = !m_header.currency.empty() ? m_header.currency : !m_several_signs ? m_sign : Currency();
+        if (m_header.bare_dollar) m_common = stated_dollar();
         if (m_common->empty()) m_common = m_readings.currency;
         if (!m_common->empty() || m_several_signs) return *m_common;
         Text why;
@@ -241,8 +263,8 @@ class Settling {
         for (const ClaimBelow& below : m_rows.claims) {
             if (i < below.orders) since_last = {};
             for (; i < below.orders; ++i) {
-                all.add(m_file.orders[i], iso);
-                since_last.add(m_file.orders[i], iso);
+                all.add(m_file.orders[i], m_rows.kinds[i], iso);
+                since_last.add(m_file.orders[i], m_rows.kinds[i], iso);
             }
             if (all.agrees(below.claim, iso, m_readings.minor_units) || since_last.agrees(below.claim, iso, m_readings.minor_units))
                 continue;
@@ -268,7 +290,7 @@ class Settling {
     }
 
     const CsvHeader& m_header;
-    const CsvRowsRead& m_rows;
+    CsvRowsRead& m_rows;
     const Readings& m_readings;
     PaymentFile& m_file;
     FileRefusal& m_refusal;
@@ -281,8 +303,7 @@ class Settling {
 
 }  // namespace
 
-Result<> settle_open_cells(const CsvHeader& header, const CsvRowsRead& rows, const Readings& readings, PaymentFile& file,
-                           FileRefusal& refusal) {
+Result<> settle_open_cells(const CsvHeader& header, CsvRowsRead& rows, const Readings& readings, PaymentFile& file, FileRefusal& refusal) {
     return Settling(header, rows, readings, file, refusal).run();
 }
 

@@ -9,6 +9,7 @@
 #include "payments/files/csv_dates.h"
 #include "payments/files/csv_footers.h"
 #include "payments/files/csv_header.h"
+#include "payments/files/csv_subtotals.h"
 
 namespace indoubt::workload {
 
@@ -18,7 +19,8 @@ struct OpenCells {
     std::string amount_written, date_written;
     AmountReadings amount;
     DateReadings date;
-    base::Currency currency;  // in a column of its own
+    base::Currency currency;   // in a column of its own
+    bool bare_dollar = false;  // that column says only "$"
 };
 
 // What a row below them says of the payments above it: of all, or of those since the last such row.
@@ -31,10 +33,12 @@ struct ClaimBelow {
 struct CsvRowsRead {
     std::vector<OpenCells> cells;
     std::vector<ClaimBelow> claims;
+    std::vector<TotalSigns> signs;  // by order
+    std::vector<RowKind> kinds;     // by order, once the cells are settled
 };
 
 // Fills what is missing in the orders of `file`.
-base::Result<> settle_open_cells(const CsvHeader& header, const CsvRowsRead& rows, const Readings& readings, PaymentFile& file,
+base::Result<> settle_open_cells(const CsvHeader& header, CsvRowsRead& rows, const Readings& readings, PaymentFile& file,
                                  FileRefusal& refusal);
 
 }  // namespace indoubt::workload

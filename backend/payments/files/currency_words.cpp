@@ -7,6 +7,7 @@
 
 #include "base/account_number.h"
 #include "base/plain_text.h"
+#include "payments/files/letters.h"
 
 namespace indoubt::workload {
 
@@ -24,7 +25,8 @@ constexpr CurrencyWord currency_words[] = {
     {"元", "CNY"},   {"人民币", "CNY"}, {"人民币元", "CNY"}, {"YUAN", "CNY"}, {"円", "JPY"},   {"日元", "JPY"}, {"YEN", "JPY"},
     {"JP¥", "JPY"},  {"R$", "BRL"},     {"₹", "INR"},        {"₩", "KRW"},    {"₽", "RUB"},  {"₺", "TRY"},    {"₴", "UAH"},
     {"zł", "PLN"},   {"ZŁ", "PLN"},     {"HK$", "HKD"},      {"港币", "HKD"}, {"港幣", "HKD"}, {"歐元", "EUR"}, {"美金", "USD"},
-    {"A$", "AUD"},   {"C$", "CAD"},     {"NZ$", "NZD"},      {"S$", "SGD"},
+    {"A$", "AUD"},   {"C$", "CAD"},     {"NZ$", "NZD"},      {"S$", "SGD"},   {"AU$", "AUD"},  {"CA$", "CAD"},  {"NT$", "TWD"},
+    {"MX$", "MXN"},
 };
 
 // Codes that are no words of a heading in any of the languages.
@@ -68,6 +70,7 @@ Currency currency_named(std::string_view written, bool chinese) {
 Currency currency_in_heading(std::string_view text, bool chinese) {
     const std::string plain = base::plain_text(text);
     Currency found;
+    bool dollar = false;
     for (std::size_t from = 0, end = 0; from < plain.size(); from = end + 1) {
         end = std::min(plain.find_first_of(" ,;:()[]/", from), plain.size());
         const std::string word = plain.substr(from, end - from);
@@ -76,10 +79,35 @@ Currency currency_in_heading(std::string_view text, bool chinese) {
         const bool sign = code || (word[0] & 0x80) != 0 || word.ends_with('$') || small_words.find(" " + word + " ") != small_words.npos;
         const Currency one = sign ? currency_named(word, chinese) : Currency();
         if (one.empty()) continue;
+        if (word == "$") {
+            dollar = true;
+            continue;
+        }
         if (!found.empty() && found != one) return {};
         found = one;
     }
-    return found;
+    if (dollar && found.empty()) return Currency::of("USD");
+    return !dollar || uses_dollar_sign(found) ? found : Currency();
+}
+
+bool has_bare_dollar(std::string_view text) {
+    const std::string plain = base::plain_text(text);
+    if (plain.find('$') == plain.npos || currency_in_heading(plain, false) != Currency::of("USD")) return false;
+    return std::ranges::none_of(words_of(folded(plain)), [](std::string_view word) { return word == "us" || word == "usd"; });
+}
+
+bool uses_dollar_sign(Currency iso) {
+    return !iso.empty() && lists_word(
+                               " AUD BBD BMD BND BSD BZD CAD FJD GYD HKD JMD KYD LRD NAD NZD SBD SGD SRD TTD TWD USD XCD "
+                               "ARS CLP COP CUP DOP MXN UYU ",
+                               iso.code());
+}
+
+Currency dollar_at_end(std::string_view heading) {
+    heading = heading.substr(0, heading.find_last_not_of(" ()[]$.:") + 1);
+    const std::string_view word = heading.substr(heading.find_last_of(" ([$_") + 1);
+    const Currency named = currency_named(word, false);
+    return uses_dollar_sign(named) && named.code() == word ? named : Currency();
 }
 
 Currency currency_of_iban(std::string_view number) {

@@ -126,7 +126,7 @@ AmountReadings SheetCells::amount_of(const CsvRow& row) const {
     const base::Currency shown = currency_named(unit, m_header.chinese);
     // These signs need a stated currency. Any other unit could be a factor, such as "TEUR".
     const bool local_sign = unit == "¥" || unit == "￥" || unit == "kr" || unit == "Kč" || unit == "Ft" || unit == "lei" || unit == "R";
-    if (!shown.empty() || (local_sign && m_currency_stated)) return {decimal, decimal, shown, {}};
+    if (!shown.empty() || (local_sign && m_currency_stated)) return {decimal, decimal, shown, {}, unit == "$"};
     return {"",
             "",
             {},

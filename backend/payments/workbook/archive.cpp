@@ -4,6 +4,7 @@
 #include <zip.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "base/utf8.h"
 
@@ -44,11 +45,48 @@ struct ListTags {
     }
 };
 
+// A part is in UTF-8 or UTF-16. Its first character, a byte order mark or "<", tells which.
+class PartDecoder {
+  public:
+    // The result is valid until the next call.
+    std::string_view utf8(std::string_view block) {
+        if (std::exchange(m_first, false) && block.size() > 1) {
+            m_big_endian = block.starts_with("\xFE\xFF") || block[0] == '\0';
+            m_utf16 = m_big_endian || block.starts_with("\xFF\xFE") || block[1] == '\0';
+        }
+        if (!m_utf16) return block;
+        m_pending += block;
+        std::wstring characters;
+        std::size_t at = 0;
+        for (; at + 2 <= m_pending.size(); at += 2) {
+            unsigned code = unit(at);
+            if ((code & 0xfc00) == 0xd800) {
+                if (at + 4 > m_pending.size()) break;
+                at += 2;
+                code = (unit(at) & 0xfc00) == 0xdc00 ? 0x10000 + ((code & 0x3ff) << 10) + (unit(at) & 0x3ff) : 0;  // XML forbids 0.
+            }
+            characters += static_cast<wchar_t>(code);
+        }
+        m_pending.erase(0, at);
+        m_decoded = pugi::as_utf8(characters);
+        return m_decoded;
+    }
+
+  private:
+    unsigned unit(std::size_t at) const {
+        const unsigned first = static_cast<unsigned char>(m_pending[at]), second = static_cast<unsigned char>(m_pending[at + 1]);
+        return m_big_endian ? (first << 8) | second : (second << 8) | first;
+    }
+
+    bool m_first = true, m_utf16 = false, m_big_endian = false;
+    std::string m_pending, m_decoded;
+};
+
 base::Result<> visit_xml(std::string& xml, const std::string& part, const Archive::Visitor& visit) {
     constexpr unsigned options = pugi::parse_default | pugi::parse_ws_pcdata_single | pugi::parse_doctype;
     pugi::xml_document document;
     if (xml.find('\0') != xml.npos || !document.load_buffer_inplace(xml.data(), xml.size(), options, pugi::encoding_utf8))
-        return damaged(msg("%1 is not well-formed XML in UTF-8", part));
+        return damaged(msg("%1 is not well-formed XML in UTF-8 or UTF-16", part));
     if (document.first_child() != document.last_child()) return damaged(msg("%1 has a DOCTYPE or several root elements", part));
     return visit(document.document_element());
 }
@@ -90,13 +128,14 @@ base::Result<> Archive::read(const std::string& part, const Visitor& visit, cons
 
     std::string piece, buffer(std::min<std::uint64_t>(block_bytes, declared.size + 1), '\0');
     ListTags tags;
+    PartDecoder decoder;
     for (std::uint64_t size = 0;;) {
         const zip_int64_t count = zip_fread(file.get(), buffer.data(), buffer.size());  // It verifies the checksum at the end.
         if (count < 0) return damaged(msg("%1: %2", name, zip_file_strerror(file.get())));
         if (count == 0) return visit_xml(piece, name, visit);
-        std::string_view block(buffer.data(), static_cast<std::size_t>(count));
+        std::string_view block = decoder.utf8({buffer.data(), static_cast<std::size_t>(count)});
         if (size == 0) tags = ListTags(block.substr(0, 1000), list);
-        size += block.size();
+        size += static_cast<std::uint64_t>(count);
         if (size > declared.size) return damaged(msg("%1 unpacks to more than its declared size", name));
         if (const std::size_t cut = tags.last_item(block); cut != block.npos) {
             piece.append(block.substr(0, cut)).append(tags.closing);

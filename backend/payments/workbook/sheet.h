@@ -27,6 +27,7 @@ struct Cell {
     std::uint32_t offset = 0, size = 0;  // in Sheet::content
     std::uint32_t column = 0;
     Kind kind = Kind::text;
+    bool sums_column = false;  // Its formula adds up other cells of its column.
 };
 
 struct Row {

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <cmath>
 #include <limits>
+#include <set>
 
 #include "base/limits.h"
 #include "base/utf8.h"
@@ -30,6 +31,22 @@ Address parse_address(std::string_view text) {
     for (; letters < 3 && letters < text.size() && text[letters] >= 'A' && text[letters] <= 'Z'; ++letters)
         column = column * 26 + static_cast<std::uint32_t>(text[letters] - 'A' + 1);
     return letters == 0 ? Address{0, invalid_index} : Address{column - 1, parse_index(text.substr(letters))};
+}
+
+// In column D, SUM(D2:D5), SUBTOTAL(109,[Amount]) and D2+D3 do. SUM(B6:C6), SUM(D2:D5)*0.19 and a sum from another sheet do not.
+bool sums_own_column(std::string formula, std::uint32_t column) {
+    if (formula.find_first_of("*/-!") != formula.npos) return false;
+    std::erase(formula, '$');
+    bool function = false;
+    int references = 0;
+    for (std::size_t from = 0, end = 0; from < formula.size(); from = end + 1) {
+        end = std::min(formula.find_first_of("=+(),;: ", from), formula.size());
+        const std::string_view token = std::string_view(formula).substr(from, end - from);
+        if (token == "SUBTOTAL" && formula.ends_with("])")) return true;
+        function = function || token == "SUM" || token.starts_with("SUMIF") || token == "SUBTOTAL" || token.ends_with("AGGREGATE");
+        if (const Address address = parse_address(token); address.row != invalid_index && address.column == column) ++references;
+    }
+    return function ? references > 0 : references > 1 && formula.find('+') != formula.npos;
 }
 
 }  // namespace
@@ -111,6 +128,7 @@ class Workbook::SheetReader {
         for (pugi::xml_node part = node.first_child(); part; part = part.next_sibling()) {
             const std::string_view name = local_name(part.name());
             formula = formula || name == "f";
+            if (name == "f") cell.sums_column = read_formula(part, cell.column);
             if (name != "v" && name != "is") continue;
             has_value = true;
             m_value.clear();
@@ -139,6 +157,14 @@ class Workbook::SheetReader {
         } else {
             return type == "n" && read_number(formula, cell);
         }
+        return true;
+    }
+
+    // Only the first cell of a shared formula has its text.
+    bool read_formula(pugi::xml_node node, std::uint32_t column) {
+        const pugi::xml_attribute shared = node.attribute("si");
+        if (!sums_own_column(node.child_value(), column)) return shared && m_shared_sums.contains(shared.as_uint());
+        if (shared) m_shared_sums.insert(shared.as_uint());
         return true;
     }
 
@@ -176,6 +202,7 @@ class Workbook::SheetReader {
     Sheet& m_sheet;
     Address m_next;  // of a cell that does not state its address
     std::string m_value;
+    std::set<unsigned> m_shared_sums;
     std::size_t m_merged_bytes = 0;
 };
 

@@ -32,6 +32,21 @@ class CsvMarksTest : public QObject {
         QVERIFY(!withheld("作废", "是").empty());
     }
 
+    void a_date_of_payment_marks_a_row() {
+        for (const char* column :
+             {"Date paid", "Paid on", "paid_at", "PaidDate", "Date paid (DD.MM.YYYY)", "Bezahlt am", "Überwiesen am", "Payé le",
+              "Pagado el", "Pagato il", "Betaald op", "Pago em", "实际付款日期", "Cancelled on", "Storniert am"}) {
+            QVERIFY2(withheld(column, "16.11.2026").starts_with("column"), column);
+            for (const char* nothing : {"", "-", "n/a"}) QCOMPARE(withheld(column, nothing), std::string());
+        }
+        for (const char* column : {"Payment date", "Due date", "To be paid on", "Zahlen am", "Last paid", "Paid until", "Date de paye"})
+            QCOMPARE(withheld(column, "16.11.2026"), std::string());
+        QVERIFY(withheld("Amount paid", "1.50").starts_with("column"));
+        QVERIFY(withheld("Already paid (Y/N)", "Y").starts_with("column"));
+        QVERIFY(withheld("Notes", "paid 16.11.2026").starts_with("column"));
+        QCOMPARE(withheld("Bezahlt am", "offen") + withheld("Notes", "Paid leave"), std::string());
+    }
+
     void a_mark_may_say_more() {
         for (const char* mark :
              {"storniert am 12.12.2026", "Cancelled by Anna", "bezahlt am 12. Dez.", "paid in cash", "on hold until January",

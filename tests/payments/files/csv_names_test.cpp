@@ -116,9 +116,10 @@ class CsvNamesTest : public QObject {
         const std::string row = "\n" + from_iban + ";" + to_iban + ";1,50;2,50\n";
         QCOMPARE(said("Auftraggeberkonto;IBAN;Betrag;Zahlbetrag" + row),
                  std::string("line 1: the columns \"Betrag\" and \"Zahlbetrag\" could both be the amount; delete one, or rename the "
-                             "correct one to amount"));
+                             "correct one to amount; otherwise, map the columns with --map"));
         QCOMPARE(said("Auftraggeberkonto;IBAN;Rechnungsbetrag;Zahlbetrag" + row), from_iban + " > " + to_iban + " 2.50 EUR");
-        QCOMPARE(said("Auftraggeberkonto;IBAN;Betrag;Betrag" + row), std::string("line 1: duplicate column Betrag"));
+        QCOMPARE(said("Auftraggeberkonto;IBAN;Betrag;Betrag" + row),
+                 std::string("line 1: duplicate column Betrag; otherwise, map the columns with --map"));
         QVERIFY(said("Lieferantenkonto;Bankkonto;Betrag\n70012;" + to_iban + ";1,50\n").find("could both be the creditor's account") !=
                 std::string::npos);
         QCOMPARE(said("Konto;IBAN;Betrag\n70012;" + to_iban + ";1,50\n", {from_iban, {}, {}}),
@@ -147,7 +148,8 @@ class CsvNamesTest : public QObject {
         const workload::Readings readings{from_iban, {}, {}};
         const std::string row = "\n" + to_iban + ";100,00;";
         QCOMPARE(said("IBAN;Betrag;Offener Betrag" + row + "40,00\n", readings),
-                 std::string("line 2: Betrag: is 100,00, but \"Offener Betrag\" is 40,00; delete the column that should not be paid"));
+                 std::string("line 2: Betrag: is 100,00, but \"Offener Betrag\" is 40,00; delete the column that should not be paid; "
+                             "otherwise, map the columns with --map"));
         QVERIFY(said("IBAN;Amount;Total" + row + "119,00\n", readings).starts_with("line 2: Amount: is 100,00"));
         QCOMPARE(said("IBAN;Betrag;Gesamt" + row + "100\n", readings), from_iban + " > " + to_iban + " 100.00 EUR");
         QCOMPARE(said("IBAN;Lohn;Auszahlungsbetrag" + row + "80,00\n", readings), from_iban + " > " + to_iban + " 80.00 EUR");

@@ -94,6 +94,17 @@ def mistakes(bank):
     rejected(bank, "the total is 12.56 EUR", listed + "1256", *BY_POSITION, "--minor-units")
 
 
+def unclear_columns(bank):
+    for names, row, mapping in [("IBAN,Gross amount,Net pay", f"{IBAN},9.00,5.00", "Net pay=amount"), ("IBAN,Amount,Amount", f"{IBAN},9.00,5.00", "3=amount"),
+                                ("IBAN,Amount,Total", f"{IBAN},9.00,5.00", "Total=amount"), ("Debtor,IBAN,Amount", f"Ida,{IBAN},5.00", "IBAN=creditor_account"),
+                                ("Lieferantenkonto,Bankkonto,Betrag", f"70012,{IBAN},5.00", "2=creditor_account"),
+                                ("IBAN,Amount,Source cur,Target cur", f"{IBAN},5.00,USD,EUR", "4=currency")]:
+        text = f"{names}\n{row}\n"
+        error = check(bank, text, "--currency", "EUR", code=2)["error"]
+        assert "--map" in error["message"] and error["needs_mapping"], error
+        equal(payments(check(bank, text, "--currency", "EUR", "--map", mapping)), [(IBAN, 500, "EUR")])
+
+
 def another_mapping(bank):
     def counts(columns, *options):
         report = bank("import", "again.csv", "--map", columns, "--currency", "EUR", *options, codes=(0, 1))
@@ -146,4 +157,4 @@ def sheets(bank):
 
 
 if __name__ == "__main__":
-    run(__doc__, [random_layouts, first_rows, mistakes, another_mapping, sheets])
+    run(__doc__, [random_layouts, first_rows, mistakes, unclear_columns, another_mapping, sheets])

@@ -133,6 +133,82 @@ def formulas(check):
         check.rejects(f"cell {cell}.*error #N/A", by_openpyxl(changed(**{cell: "#N/A"})))
 
 
+def grouped(rows, merged=True, formulas=None, below=()):
+    """Rows of a reference and an amount, all for one account."""
+    def edit(sheet, _):
+        if merged:
+            sheet.merge_range(1, 0, len(rows), 0, "OTHER")
+        for line, formula in (formulas or {}).items():
+            sheet.write_formula(f"C{line}", formula, None, rows[line - 2][1])
+    return by_xlsxwriter([["Account", "Reference", "Amount"], *(["OTHER", *row] for row in rows), *below], edit)
+
+
+def subtotals(check):
+    def expect(data, paid, rejected=()):
+        rows = check.payments(data)[1]
+        equal([[row[1] // 100 for row in rows if (row[3] == "DS02") == wanted] for wanted in (False, True)], [paid, list(rejected)])
+    two = [["R-1", 41], ["R-2", 19]]
+    for label in ("Zwischensumme", "Sub-total:", "TOTAL", "Subtotal Velo", "Sous-total", "小计"):
+        expect(grouped([*two, [label, 60]]), [41, 19])
+    for merged in (True, False):
+        expect(grouped([*two, ["Subtotal", 60], ["R-3", 7], ["Subtotal", 7], ["Total", 67]], merged, below=[[None, "Total", 67]]), [41, 19, 7])
+        expect(grouped([["Total", 60], *two], merged), [41, 19])
+        for label, amount in [("Subtotal", 61), ("Velo Total", 60), (None, 60)]:
+            expect(grouped([*two, [label, amount]], merged), [41, 19], [amount])
+        expect(grouped([*two, ["R-3", 60], ["Total repair", 8]], merged), [41, 19, 60, 8])
+    for formula in ("=SUM(C2:C3)", "=SUBTOTAL(9,$C$2:$C$3)", "=C2+C3", "=ROUND(SUM(C2:C3),2)"):
+        expect(grouped([*two, ["Due", 60]], formulas={4: formula}), [41, 19])
+    for formula in ("=SUM(D4:F4)", "=SUM(C2:C3)*D1", "=SUM(Hours!C2:C3)", "=C2+19"):
+        expect(grouped([*two, ["R-3", 60]], formulas={4: formula}), [41, 19, 60])
+    shared = grouped([*two, ["Due", 60]] * 2, formulas={4: "=C2+C3", 7: "=Z1"})
+    expect(patched(patched(shared, "<f>Z1</f>", '<f t="shared" si="0"/>'), "<f>", '<f t="shared" ref="C4:C7" si="0">'), [41, 19] * 2)
+    header = ["Name", "Account", "Amount"]
+    expect(as_csv([header, *(["Total", "OTHER", amount] for amount in (5, 5, 10)), ["Total Energies", "12345678", 20]]), [5, 5, 10, 20])
+    expect(as_csv([header, ["Ida", "12345678", 5], ["Ida", "12345678", 6], ["", "12345678 Total", 11]]), [5, 6], [11])
+
+
+def skipped_rows_do_not_change_keys(check):
+    """The message IDs and positions, from which keys are derived, are those that release 8fe5d3c8 gave to the same files."""
+    paid = [["Account", "Amount", "Date paid"], ["OTHER", 64, "2026-11-16"], ["OTHER", 38, ""]]
+    for data, expected in [(grouped([["R-1", 41], ["Subtotal", 41], ["R-2", 19]]), ("csv-8e60cb1bbca85982704d4acd", [1, 3])),
+                           (as_csv(paid), ("csv-145802e207e5be91b7b49076", [2]))]:
+        preview = check.preview(data)
+        equal((preview["message_id"], [row["position"] for row in preview["rows"] if row["code"] != "DS02"]), expected)
+
+
+def dollars(check):
+    def expect(currency, rows, *options):
+        texts = [["$84.20" if cell == 84.2 else cell for cell in row] for row in rows]
+        for data in (by_openpyxl(rows, {"B": '"$"#,##0.00'}), as_csv(texts)):
+            equal([row[1:3] for row in check.payments(data, *options)[1]], [(8420, currency)])
+    plain = [["Account", "Amount"], ["12345678", 84.2]]
+    column = [[*plain[0], "Currency"], [*plain[1], "AUD"]]
+    expect("USD", plain)
+    expect("AUD", column)
+    expect("CAD", plain, "--currency", "CAD")
+    expect("CAD", changed(column, C2="$"), "--currency", "CAD")
+    expect("CAD", changed(plain, B1="Amount ($)", B2="84.20"), "--currency", "CAD")
+    expect("CAD", changed(plain, B2="$84.20 CAD"))
+    expect("AUD", changed(plain, B1="Amount AUD ($)"))
+    expect("CAD", changed(plain, B1="Amount (CAD)"), "--map", "2=amount")
+    expect("CAD", [["Payments in CAD"], *plain])
+    expect("USD", [["CAD drawings"], *plain])
+    expect("NZD", changed(plain, B1="Amount (NZD)"))
+    expect("SGD", [["Payments in SGD"], *changed(plain, B1="Amount ($)")])
+    check.rejects("is in USD", by_openpyxl(changed(column, C2="EUR"), {"B": "$0.00"}))
+    check.rejects("is in USD", by_openpyxl(column, {"B": '"US$"0.00'}))
+    check.rejects("is in USD", as_csv(changed(plain, B1="Amount USD ($)")), "--currency", "AUD")
+
+
+def utf_16(check):
+    """The strings span several blocks. With or without a byte order mark, a block ends inside a surrogate pair."""
+    rows = [*ROWS, *(["Ida", "OTHER", 1, DAY, "𠮷" * 130 + str(i)] for i in range(400))]
+    parts = unpacked(by_xlsxwriter(rows))
+    check.same(rows, *(packed({name: (mark + text.replace("UTF-8", "UTF-16")).encode(encoding) for name, text in parts.items()})
+                       for mark in ("\ufeff", "") for encoding in ("utf-16-le", "utf-16-be")))
+    check.rejects("well-formed", packed(parts | {SHEET: parts[SHEET].replace("1234.56", "1\ud800234.56").encode("utf-16", "surrogatepass")}))
+
+
 def sheets_and_hidden_rows(check):
     two, hidden = (by_openpyxl(ROWS, edit=second_sheet(ROWS[:2], state)) for state in (False, True))
     check.same(ROWS, hidden, by_openpyxl(ROWS, edit=second_sheet([])), by_openpyxl(ROWS, edit=second_sheet([["Notes"], ["Rate", 19]])))
@@ -192,7 +268,7 @@ def saved_by_libreoffice(check):
 def main():
     with Checker(argument_parser(__doc__).parse_args().bin) as check:
         for case in (layouts_and_strings, dates, amounts_and_accounts, random_amounts_stay_exact, formulas, sheets_and_hidden_rows,
-                     other_files_and_limits, a_list_is_paid_once, saved_by_libreoffice):
+                     subtotals, skipped_rows_do_not_change_keys, dollars, utf_16, other_files_and_limits, a_list_is_paid_once, saved_by_libreoffice):
             report(case.__name__)
             case(check)
 

@@ -179,7 +179,8 @@ void MappingEditor::reset() {
                                      : workload::comparable_name(column.name) == workload::comparable_name(names[i]))
                 fields[static_cast<qsizetype>(i)] = qs(column.field);
     showColumns(fields);
-    const bool onlyUnmapped = m_run.refusal().question || (m_run.refusal().needs_mapping && !readings.maps_columns());
+    const bool onlyUnmapped =
+        m_run.refusal().question || (m_run.refusal().needs_mapping && !m_run.refusal().ambiguous_columns && !readings.maps_columns());
     showProblem(m_run.stage() == Stage::Refused && !onlyUnmapped ? feed::errorText(m_run.error()) : QString());
     setFocusProxy(needsSheet ? m_sheet : m_header);
 }
