@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <chrono>
 #include <utility>
 
 #include "base/account_number.h"
@@ -32,6 +33,52 @@ base::Result<std::string> risk_file_text(const std::string& path, std::size_t by
     return std::move(text->utf8);
 }
 
+// Whether a number is a date without separators, such as 20260504, 04052026, 260504 or 2026050409.
+bool is_compact_date(std::int64_t number) {
+    const auto valid = [](std::int64_t year, std::int64_t month, std::int64_t day) {
+        return year >= 1990 && year < 2060 &&
+               (std::chrono::year(static_cast<int>(year)) / static_cast<int>(month) / static_cast<int>(day)).ok();
+    };
+    if (number >= 1'000'000'000 && number % 100 < 24) return valid(number / 1'000'000, number / 10'000 % 100, number / 100 % 100);
+    if (number < 100'000 || number >= 100'000'000) return false;
+    const std::int64_t front = number / 10'000, back = number % 10'000;
+    return valid(front < 100 ? 2000 + front : front, back / 100, back % 100) || valid(back, front % 100, front / 100) ||
+           valid(back, front / 100, front % 100);
+}
+
+// Simulators count seconds from 0, so a single number can resemble a date by chance. Only the whole column tells.
+class NumericTimes {
+  public:
+    void add(std::int64_t number, const CsvRow& row, const std::string& written) {
+        Counts& counts = m_counts.at(number < 100'000'000 ? 0 : 1);
+        const bool date = is_compact_date(number), serial = number >= 36'526 && number < 58'441;  // a spreadsheet's days of 2000 to 2059
+        ++counts.numbers;
+        counts.dates += date ? 1 : 0;
+        counts.serials += serial ? 1 : 0;
+        if ((date || serial) && counts.example.empty()) {
+            counts.example = written;
+            counts.line = row.line;
+        }
+    }
+
+    base::Result<> check() const {
+        for (const Counts& counts : m_counts)
+            if (counts.numbers > 0 && (2 * counts.dates >= counts.numbers || counts.serials == counts.numbers))
+                return base::invalid_argument(msg("line %1: %2", counts.line,
+                                                  msg("time: %1 looks like a date, not like seconds since 1970; write dates as 2026-11-20 "
+                                                      "or 2026-11-20T09:15:30Z",
+                                                      counts.example)));
+        return base::Ok{};
+    }
+
+  private:
+    struct Counts {
+        std::size_t numbers = 0, dates = 0, serials = 0, line = 0;
+        std::string example;
+    };
+    std::array<Counts, 2> m_counts{};  // Short numbers are counted apart, so that one date among real timestamps is found.
+};
+
 class LabelledRows {
   public:
     explicit LabelledRows(std::int64_t label_delay_ns) : m_label_delay_ns(label_delay_ns) {}
@@ -55,6 +102,7 @@ class LabelledRows {
                 return base::invalid_argument(msg("line %1: %2", m_row.line, done.error().message));
         }
         if (payments.empty()) return base::invalid_argument(msg("the file contains no payments"));
+        if (const auto plausible = m_numeric_times.check(); !plausible) return plausible.error();
         return payments;
     }
 
@@ -86,12 +134,15 @@ class LabelledRows {
             msg("%1: expected %2, but found \"%3\"", names.at(column), expected, base::beginning(cell(column), 40)));
     }
 
-    std::optional<std::int64_t> read_time() const {
+    std::optional<std::int64_t> read_time() {
         constexpr std::int64_t seconds_max = 7'000'000'000, second_ns = 1'000'000'000;
         const std::string text = cell(time);
         std::int64_t seconds = -1;
-        if (const char* end = text.data() + text.size(); std::from_chars(text.data(), end, seconds).ptr == end)
-            return seconds >= 0 && seconds <= seconds_max ? std::optional(seconds * second_ns) : std::nullopt;
+        if (const char* end = text.data() + text.size(); std::from_chars(text.data(), end, seconds).ptr == end) {
+            if (seconds < 0 || seconds > seconds_max) return std::nullopt;
+            m_numeric_times.add(seconds, m_row, text);
+            return seconds * second_ns;
+        }
         const auto written = view::read_time(text);
         if (!written || written->of_day || written->of_year || written->covers.from < 0 || written->covers.from > seconds_max * second_ns)
             return std::nullopt;
@@ -119,7 +170,7 @@ class LabelledRows {
         return base::Ok{};
     }
 
-    base::Result<> read_payment(risk::Observation& payment) const {
+    base::Result<> read_payment(risk::Observation& payment) {
         const auto& fields = m_row.fields;
         if (fields.size() < m_width || std::any_of(fields.begin() + static_cast<std::ptrdiff_t>(m_width), fields.end(),
                                                    [](const auto& field) { return !field.empty(); }))
@@ -149,6 +200,7 @@ class LabelledRows {
     std::array<std::size_t, names.size()> m_places{};
     std::size_t m_width = 0;  // 0 until the header has been read
     CsvRow m_row;
+    NumericTimes m_numeric_times;
 };
 
 }  // namespace
