@@ -64,6 +64,12 @@ def bad_input_names_the_cause(backtest):
     for rows, cause in (("", "no payments"), ("1,A,B,1", "line 2.*4 columns"), ("1,A,B,1,50,1", "6 columns"), ("09:15,A,B,1,1", "time"), ("1,,B,1,1", "payer"),
                         ("1700000000000,A,B,1,1", "time"), ("1,A,6.2E+18,1,1", "payee"), ("1,A,B,-1,1", "amount"), ("1,A,B,1.250,1", "amount"), ("1,A,B,1,maybe", "fraud")):
         matches(cause, error(TEXT, HEADER + rows))
+    def at(times):
+        return HEADER + "".join(f"{time},A,B,1,0\n" for time in times.split())
+    for times in ("20260504", "20260504 20260532 20260511", "20260504 1777852800 1777852801", "04052026 25052026", "5252026", "260504", "2026050409", "46146 46153"):
+        matches(f"line 2: time: {times.split()[0]} looks like a date", error(TEXT, at(times)))
+    for times in ("0 46146 20260504", "2026-05-04 2026-05-11 1779667200"):
+        equal(backtest("rule burst 60 payer.attempts-1h>1", at(times))["alerts"]["payments"], 0)
     matches('one column "payee"', error(TEXT, SMALL.replace("payee", "shop")))
     matches("unit", error(TEXT, SMALL, "--label-delay", "7"))
 
