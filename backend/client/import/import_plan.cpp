@@ -130,6 +130,10 @@ std::optional<OrderResult> rejection_before_its_day(const Plan& plan, const Paym
 }
 
 std::optional<OrderResult> rejection_before_its_time(const PaymentOrder& order, std::int64_t now_ns) {
+    if (order.unused_due_date > date_of_ns(now_ns))
+        return rejection_of(
+            order, "DT01",
+            msg("it may not be due until %1; to schedule it, map that column to execution_date with --map", order.unused_due_date));
     if (is_start_of_day(order.execution_time) || execution_ns(order.execution_date, order.execution_time) <= now_ns) return std::nullopt;
     return rejection_of(order, "DT01",
                         msg("the execution time %1 may be in the future, and payments can be scheduled only by date; import the file again "

@@ -336,6 +336,10 @@ class CsvReader {
         open.bare_dollar = cell(row, currency) == "$";
         if (open.date_written.empty() || stands_for_nothing(open.date_written)) open.date_written = m_header.execution_date.text;
         if (!open.date_written.empty()) open.date = read_date(open.date_written);
+        for (const std::size_t column : m_header.due) {
+            const DateReadings due = read_date(row.fields[column]);
+            order.unused_due_date = std::max({order.unused_due_date, due.either(), due.other()});
+        }
         order.execution_time = time_in(open.date_written);
         if (m_header.time && !open.date_written.empty() && is_start_of_day(order.execution_time))
             if (const std::string time = collapse(row.fields[*m_header.time]); !stands_for_nothing(time))

@@ -121,6 +121,9 @@ class HeaderRow {
             if ((!is_used(header, i) || m_names[i].column == execution_date) && is_done_column(m_written[i])) header.done.push_back(i);
             if (is_used(header, i) || m_written[i].empty()) continue;
             if (is_time_column(m_written[i]) && header.has(execution_date)) header.time = i;
+            if (m_names[i].column == execution_date && !m_choices.contains(i) && header.has(execution_date) &&
+                is_done_column(header.name_of(execution_date)))
+                header.due.push_back(i);
             header.unused.push_back(i);
         }
         return header;

@@ -26,8 +26,9 @@ struct CsvHeader {
     std::vector<std::size_t> unused;                       // columns that say nothing about a payment, or less surely than another one
     std::vector<std::size_t> types;                        // columns that name the type or method of a payment
     std::vector<std::size_t> done;                         // columns such as "Date paid"
-    std::optional<std::size_t> time;                       // a column with the time of day of the execution date
-    std::string_view debtor_clearing, creditor_clearing;   // "DEBLZ": whose numbers the columns of branches hold
+    std::vector<std::size_t> due;     // unused columns such as "Due date", if one of `done` is read as the execution date
+    std::optional<std::size_t> time;  // a column with the time of day of the execution date
+    std::string_view debtor_clearing, creditor_clearing;  // "DEBLZ": whose numbers the columns of branches hold
     SaidAbove debtor_account, execution_date;
     bool several_currencies = false;  // in the titles: then none of them counts
     base::Currency currency;          // in a title, or in the name of the amounts

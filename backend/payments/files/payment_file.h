@@ -40,6 +40,8 @@ struct PaymentOrder {
     std::string end_to_end_written, instruction_written;  // to the letter, if `refs` has them another way: "A  7" and "A 7"
     events::SourceRow source_row = {};
     std::string debtor_exact = {}, creditor_exact = {};  // exact_account(), for a participant with external accounts
+    // The latest date in CsvHeader::due. It cannot become the execution date, because that would change the keys of imported files.
+    std::string unused_due_date = {};
 };
 
 struct Batch {  // one PmtInf; a CSV file is one batch

@@ -105,6 +105,16 @@ def unclear_columns(bank):
         equal(payments(check(bank, text, "--currency", "EUR", "--map", mapping)), [(IBAN, 500, "EUR")])
 
 
+def a_due_date_beside_the_date_paid(bank):
+    def fates(*options):
+        return [row["fate"] for row in bank("import", "open.csv", "--check", "--from", "PAYER", *options)["rows"]]
+
+    (bank.directory / "open.csv").write_text("Account,Amount,Currency,Due date,Date paid\nPAYEE,1.00,EUR,2028-01-10,2028-01-09\n"
+                                             "PAYEE,2.00,EUR,2028-01-31,\nPAYEE,4.00,EUR,2028-02-01,\n")
+    equal(fates(), ["refused", "now", "refused"])
+    equal(fates("--map", "Due date=execution_date"), ["refused", "now", "ahead"])
+
+
 def another_mapping(bank):
     def counts(columns, *options):
         report = bank("import", "again.csv", "--map", columns, "--currency", "EUR", *options, codes=(0, 1))
@@ -157,4 +167,4 @@ def sheets(bank):
 
 
 if __name__ == "__main__":
-    run(__doc__, [random_layouts, first_rows, mistakes, unclear_columns, another_mapping, sheets])
+    run(__doc__, [random_layouts, first_rows, mistakes, unclear_columns, a_due_date_beside_the_date_paid, another_mapping, sheets])
