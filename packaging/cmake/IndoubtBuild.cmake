@@ -96,7 +96,11 @@ target_compile_options(indoubt_compile_soon INTERFACE $<$<AND:$<CONFIG:Release>,
 # 3 GB, it need not: a twentieth of the time.
 cmake_host_system_information(RESULT indoubt_memory QUERY TOTAL_PHYSICAL_MEMORY)
 cmake_host_system_information(RESULT indoubt_cores QUERY NUMBER_OF_LOGICAL_CORES)
-math(EXPR indoubt_memory "${indoubt_memory} / ${indoubt_cores}")
+if(indoubt_cores GREATER 0)  # Without /proc, the number is unknown.
+  math(EXPR indoubt_memory "${indoubt_memory} / ${indoubt_cores}")
+else()
+  set(indoubt_memory 0)
+endif()
 if(indoubt_memory GREATER 3000 AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(--param=ggc-min-heapsize=524288)
 endif()
