@@ -16,6 +16,7 @@
 
 #include "arguments/decimal_integers.h"
 #include "base/utf8.h"
+#include "base/version.h"
 #include "cli/accounts/statement_commands.h"
 #include "cli/admin/silence_commands.h"
 #include "cli/common/context.h"
@@ -68,7 +69,7 @@ int main(int argc, char** argv) {
                                                   "a user token)")
         ->type_name("NAME")
         ->envname("INDOUBT_ACTOR");
-    app.set_version_flag("--version", "indoubtctl 0.1.0");
+    app.set_version_flag("--version", std::string("indoubtctl ") + indoubt::base::version_text());
     app.footer(
         "Environment:\n"
         "  INDOUBT_CONNECT     the default for --connect\n"

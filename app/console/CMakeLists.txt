@@ -27,5 +27,5 @@ indoubt_console_library(places/lab      ARROWS lessons feed widgets theme BACKEN
 indoubt_console_library(places/xa       ARROWS feed widgets theme BACKEND databases drill recovery)
 
 add_executable(indoubt shell/main.cpp)
-target_link_libraries(indoubt PRIVATE console_shell indoubt_settings indoubt_allocator)
+target_link_libraries(indoubt PRIVATE console_shell indoubt_version indoubt_settings indoubt_allocator)
 indoubt_inlines_from(indoubt base events commit ledger view checks runtime wire storage transport service cluster simulation)

@@ -2,6 +2,5 @@
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 add_executable(indoubtd ${sources})
 target_include_directories(indoubtd PRIVATE ${PROJECT_SOURCE_DIR}/app)
-target_compile_definitions(indoubtd PRIVATE INDOUBT_VERSION="${PROJECT_VERSION}")
-target_link_libraries(indoubtd PRIVATE cluster distributed takeover arguments indoubt_settings indoubt_compile_soon indoubt_allocator CLI11::CLI11 spdlog::spdlog fmt::fmt nlohmann_json::nlohmann_json)
+target_link_libraries(indoubtd PRIVATE cluster distributed takeover arguments indoubt_version indoubt_settings indoubt_compile_soon indoubt_allocator CLI11::CLI11 spdlog::spdlog fmt::fmt nlohmann_json::nlohmann_json)
 indoubt_inlines_from(indoubtd base events commit ledger view runtime wire storage transport service cluster distributed)

@@ -16,6 +16,7 @@
 #include "arguments/decimal_integers.h"
 #include "base/shown_text.h"
 #include "base/text.h"
+#include "base/version.h"
 #include "cluster/cluster.h"
 #include "daemon/ready_line.h"
 #include "daemon/run_host.h"
@@ -60,7 +61,7 @@ int main(int argc, char** argv) {
     std::vector<std::string> accept_loss, accounts;
     bool cooperative = false, json = false, no_story = false, hidden = false;
     CLI::App app{"Run an Indoubt cluster as a daemon: a coordinator and its participants, operated through indoubtctl or the console.", "indoubtd"};
-    app.set_version_flag("--version", INDOUBT_VERSION);
+    app.set_version_flag("--version", indoubt::base::version_text());
     auto* place = app.add_option("--data", data, "The data directory")->capture_default_str();
     auto* given = app.add_option("--participants", participants, "The number of participants, 1 to 16 (default: as stored in the data "
                                                                  "directory, or 3)");

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string_view>
 
+#include "base/version.h"
 #include "shell/main_window.h"
 #include "shell/startup/options.h"
 #include "shell/startup/stop_signals.h"
@@ -25,7 +26,8 @@ std::optional<int> answer(const indoubt::base::Result<shell::Options>& parsed) {
         return 2;
     }
     if (!parsed->help && !parsed->version) return std::nullopt;
-    std::printf("%s\n", parsed->help ? parsed->helpText.toUtf8().constData() : "indoubt 0.1.0");
+    if (parsed->help) std::printf("%s\n", parsed->helpText.toUtf8().constData());
+    else std::printf("indoubt %s\n", indoubt::base::version_text());
     return 0;
 }
 
@@ -56,7 +58,7 @@ int main(int argc, char** argv) {
     QApplication::setApplicationName(QStringLiteral("indoubt"));
     QApplication::setApplicationDisplayName(QStringLiteral("Indoubt"));
     QApplication::setOrganizationName(QStringLiteral("indoubt"));
-    QApplication::setApplicationVersion(QStringLiteral("0.1.0"));
+    QApplication::setApplicationVersion(QString::fromLatin1(indoubt::base::version_text()));
     QApplication::setDesktopFileName(QStringLiteral("indoubt"));
     shell::rememberZoom();
     const QtMessageHandler usual = qInstallMessageHandler(without_a_screen);
