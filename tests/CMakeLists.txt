@@ -107,7 +107,7 @@ set_tests_properties(lessons.html_export_test PROPERTIES LABELS figure SKIP_RETU
 indoubt_tests(service LINK service client simulation)
 target_sources(test_service PRIVATE view/script.cpp view/script_outcomes.cpp)
 set(statement_tests ${CMAKE_CURRENT_SOURCE_DIR}/payments/statements)
-foreach(part files differences forced protocols hosts)
+foreach(part files differences counterparties forced protocols hosts)
   add_test(NAME statements.${part} COMMAND /usr/bin/python3 -B ${statement_tests}/end_to_end_test.py --bin ${PROJECT_BINARY_DIR}/bin ${part})
   set_tests_properties(statements.${part} PROPERTIES LABELS statements TIMEOUT 900 SKIP_RETURN_CODE 77)
 endforeach()

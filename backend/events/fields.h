@@ -333,6 +333,13 @@ constexpr void visit_fields(V& v, In<V, StatementEntry>& x) {
     v.name(8, "batch", x.batch);
     v.text(9, "party", x.party);
     v.name(10, "party_account", x.party_account);
+    v.text(11, "structured", x.structured);
+    v.text(12, "narrative", x.narrative);
+    v.text(13, "party_aliases", x.party_aliases);
+    v.text(14, "party_banks", x.party_banks);
+    v.word(15, "kind", x.kind, 4);
+    v.flag(16, "unnamed", x.unnamed);
+    v.flag(17, "id_from_bank", x.id_from_bank);
 }
 
 template <class V>

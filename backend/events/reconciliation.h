@@ -10,12 +10,18 @@
 
 namespace indoubt::events {
 
+enum class EntryKind : std::uint8_t { payment = 0, reversal = 1, returned = 2, cash = 3, charge = 4 };
+
 struct StatementEntry {
     std::string day = {};
     std::int64_t minor = 0;
     base::Xid xid = {};
     std::int64_t hlc = 0;
     std::string uetr = {}, end_to_end_id = {}, reference = {}, batch = {}, party = {}, party_account = {};
+    // These only guide the matching. They are not part of the digest or of a difference's id.
+    std::string structured = {}, narrative = {}, party_aliases = {}, party_banks = {};
+    EntryKind kind = EntryKind::payment;
+    bool unnamed = false, id_from_bank = false;
     friend bool operator==(const StatementEntry&, const StatementEntry&) = default;
 };
 

@@ -64,6 +64,7 @@ Json difference_json(const statements::DifferenceRow& row) {
             {"end_to_end_id", nullable(entry.end_to_end_id)},
             {"uetr", nullable(entry.uetr)},
             {"counterparty", nullable(entry.party)},
+            {"counterparty_account", nullable(entry.party_account)},
             {"xid", entry.xid.empty() ? Json() : Json(entry.xid.text())},
             {"statement", row.statement},
             {"opened", nullable(row.opened_hlc)},
@@ -81,6 +82,7 @@ void print_differences(std::span<const statements::DifferenceRow> rows) {
                  {"STATEMENT", Align::right},
                  {"LEDGER", Align::right},
                  {"REFERENCE"},
+                 {"COUNTERPARTY"},
                  {"XID"},
                  {"STATE", Align::left, 0}});
     for (const statements::DifferenceRow& row : rows) {
@@ -91,7 +93,7 @@ void print_differences(std::span<const statements::DifferenceRow> rows) {
         const std::string& reference = statements::shown_reference(one.entry);
         table.row({one.id, row.account, one.entry.day, std::string(statements::kind_name(one.kind)),
                    amount(one.statement_minor, events::DifferenceKind::only_in_ledger),
-                   amount(one.ledger_minor, events::DifferenceKind::only_in_statement), reference.empty() ? one.entry.party : reference,
+                   amount(one.ledger_minor, events::DifferenceKind::only_in_statement), reference, statements::shown_party(one.entry),
                    one.entry.xid.empty() ? "-" : one.entry.xid.short_text(),
                    difference_state(row.state) + (row.closed_by.empty() ? "" : " by " + row.closed_by + ": " + row.reason)});
     }

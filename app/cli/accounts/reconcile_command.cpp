@@ -29,6 +29,7 @@ struct Reconciled {
     statements::LedgerStatement ledger = {};
     bool inverted = false;
     std::size_t matched = 0;
+    std::vector<statements::ProbableMatch> probable = {};
     statements::Recorded recorded = {};
     statements::DifferenceList open = {};
 };
@@ -79,13 +80,14 @@ base::Result<Reconciled> read_both_statements(client::OperatorClient& client, co
 base::Result<> find_differences(client::OperatorClient& client, const std::string& actor, bool dry_run, Reconciled& run) {
     const auto calls = client.statement_calls();
     const statements::DifferenceQuery query{run.ledger.account, run.ledger.node.name()};
-    auto open = calls.differences(query);
-    if (!open) return open.error();
-    const auto [findings, matched] = statements::compare(run.bank.statement, run.ledger, open->rows);
+    const auto stored = calls.differences({.account = query.account, .node = query.node, .closed = true});
+    if (!stored) return stored.error();
+    auto [findings, matched, probable] = statements::compare(run.bank.statement, run.ledger, stored->rows);
     run.matched = matched;
+    run.probable = std::move(probable);
     if (dry_run) {
         statements::DifferenceBook book;
-        book.add(findings);
+        book.add(findings, run.ledger.mirror);
         run.open.rows = book.rows();
         return base::Ok{};
     }
@@ -96,18 +98,54 @@ base::Result<> find_differences(client::OperatorClient& client, const std::strin
     const auto recorded = calls.record(findings, actor);
     if (!recorded) return recorded.error();
     run.recorded = *recorded;
-    open = calls.differences(query);
+    auto open = calls.differences(query);
     if (!open) return open.error();
     run.open = std::move(*open);
     return base::Ok{};
 }
 
+Json statement_entry_json(const statements::Entry& entry) {
+    return {{"day", entry.day},
+            {"minor", entry.minor},
+            {"reference", nullable(entry.reference)},
+            {"end_to_end_id", nullable(entry.end_to_end_id)},
+            {"counterparty", nullable(entry.party)},
+            {"counterparty_account", nullable(entry.party_account)},
+            {"xid", entry.xid.empty() ? Json() : Json(entry.xid.text())}};
+}
+
+Json probable_matches_json(const Reconciled& run) {
+    return list_of(run.probable, [&](const statements::ProbableMatch& match) -> Json {
+        return {{"statement", statement_entry_json(run.bank.statement.entries[match.statement])},
+                {"ledger", list_of(match.ledger, [&](std::size_t k) { return statement_entry_json(run.ledger.entries[k]); })}};
+    });
+}
+
+void print_probable_matches(const Reconciled& run, std::size_t shown) {
+    const auto described = [](const statements::Entry& entry) {
+        const std::string party = statements::shown_party(entry), &reference = statements::shown_reference(entry);
+        const std::string text = reference + (reference.empty() || party.empty() ? "" : ", ") + party;
+        return text.empty() ? "-" : text;
+    };
+    say("\nThese matches are only probable, because the statement does not confirm who was paid:\n");
+    Table table({{"DAY"}, {"AMOUNT", Align::right}, {"STATEMENT"}, {"LEDGER"}, {"XID"}});
+    for (const statements::ProbableMatch& match : std::span(run.probable).first(shown)) {
+        const statements::Entry &stated = run.bank.statement.entries[match.statement], &posted = run.ledger.entries[match.ledger.front()];
+        const bool batch = match.ledger.size() > 1;
+        table.row({stated.day, base::text({stated.minor, run.ledger.currency}, true), described(stated),
+                   batch ? fmt::format("{} payments of batch {}", count_text(match.ledger.size()), posted.batch) : described(posted),
+                   batch ? "-" : posted.xid.short_text()});
+    }
+    table.print();
+    if (shown < run.probable.size()) say("These are the first {}. --dry-run and --json show all.\n", shown);
+}
+
 void print_reconciled(const Reconciled& run, bool dry_run) {
     constexpr std::size_t rows_shown_max = 50;
     const statements::Statement& statement = run.bank.statement;
-    say("Statement of {} for {}{}: {} of {} entries match.\n", statement.account, statement.first_day,
+    say("Statement of {} for {}{}: {} of {} entries match{}.\n", statement.account, statement.first_day,
         statement.first_day == statement.last_day ? "" : " to " + statement.last_day, count_text(run.matched),
-        count_text(statement.entries.size()));
+        count_text(statement.entries.size()), run.probable.empty() ? "" : fmt::format(" ({} probable)", count_text(run.probable.size())));
     if (run.bank.unbooked != 0) say("Entries skipped because they are not booked: {}.\n", count_text(run.bank.unbooked));
     if (run.inverted) say("{} mirrors that account, so the statement's signs are reversed.\n", run.ledger.account);
     say("Closing balance: {} in the statement, {} in the ledger.\n", base::text({statement.closing_minor, statement.currency}, true),
@@ -121,6 +159,7 @@ void print_reconciled(const Reconciled& run, bool dry_run) {
     const std::size_t shown = dry_run ? rows.size() : std::min(rows.size(), rows_shown_max);
     if (shown != 0) print_differences(rows.last(shown));
     if (shown < rows.size()) say("These are the newest {}. `indoubtctl difference list` shows all.\n", shown);
+    if (!run.probable.empty()) print_probable_matches(run, dry_run ? run.probable.size() : std::min(run.probable.size(), rows_shown_max));
 }
 
 void reconcile_statement(Context& context, client::OperatorClient& client, const ReconcileOptions& options) {
@@ -140,6 +179,8 @@ void reconcile_statement(Context& context, client::OperatorClient& client, const
                    {"signs_reversed", run->inverted},
                    {"entries", statement.entries.size()},
                    {"matched", run->matched},
+                   {"probable", run->probable.size()},
+                   {"probable_matches", probable_matches_json(*run)},
                    {"unbooked", run->bank.unbooked},
                    {"statement_closing_minor", statement.closing_minor},
                    {"ledger_closing_minor", run->ledger.closing_minor},

@@ -11,7 +11,7 @@
 
 #include "base/limits.h"
 #include "events/likeness.h"
-#include "payments/camt/statement_writer.h"
+#include "payments/camt/entry_details.h"
 #include "payments/files/text.h"
 #include "payments/files/xml.h"
 
@@ -23,50 +23,19 @@ using pugi::xml_node;
 using statements::Entry;
 using statements::Statement;
 using workload::Xml;
-using Path = std::initializer_list<std::string_view>;
 
-std::string text_at(xml_node parent, Path path) { return Xml::text(Xml::path(parent, path)); }
 std::string excerpt(std::string_view text) { return workload::fitted(text, 40); }
-
-xml_node first_of(xml_node parent, std::initializer_list<Path> paths) {
-    for (const Path& path : paths)
-        if (const xml_node found = Xml::path(parent, path)) return found;
-    return {};
-}
-
-std::string account_id(xml_node account) {
-    return base::account_number(
-        Xml::text(first_of(account, {{"Id", "IBAN"}, {"Id", "Othr", "Id"}, {"Id", "BBAN"}, {"Id", "PrtryAcct", "Id"}})));
-}
-
-std::string remittance_of(xml_node details) {
-    const xml_node information = Xml::child(details, "RmtInf");
-    std::string text;
-    for (const xml_node line : Xml::children(information, "Ustrd")) text += Xml::text(line) + " ";
-    text = workload::collapse(text);
-    if (!text.empty()) return text;
-    return Xml::text(first_of(information, {{"Strd", "CdtrRefInf", "Ref"}, {"Strd", "RfrdDocInf", "Nb"}, {"Strd", "AddtlRmtInf"}}));
-}
-
-void read_details(xml_node details, Entry& entry) {
-    const xml_node references = Xml::child(details, "Refs"), parties = Xml::child(details, "RltdPties");
-    entry.uetr = text_at(references, {"UETR"});
-    entry.end_to_end_id = text_at(references, {"EndToEndId"});
-    if (entry.end_to_end_id == "NOTPROVIDED") entry.end_to_end_id.clear();
-    if (entry.batch.empty()) entry.batch = text_at(references, {"PmtInfId"});
-    entry.reference = remittance_of(details);
-    entry.party = Xml::text(first_of(Xml::child(parties, entry.minor < 0 ? "Cdtr" : "Dbtr"), {{"Nm"}, {"Pty", "Nm"}}));
-    entry.party_account = account_id(Xml::child(parties, entry.minor < 0 ? "CdtrAcct" : "DbtrAcct"));
-    if (const std::string more = text_at(details, {"AddtlTxInf"}); more.starts_with(xid_prefix))
-        if (const auto xid = base::Xid::parse(more.substr(xid_prefix.size()))) entry.xid = *xid;
-}
 
 std::string day_after(const std::string& day) { return events::date_text(events::day_of(day).value_or(0) + 1); }
 
 // Reads one Stmt element.
 class StatementReader {
   public:
-    StatementReader(const Xml& xml, xml_node node, base::Currency currency) : m_xml(xml), m_node(node) {
+    StatementReader(const Xml& xml, xml_node node, base::Currency currency)
+        : m_xml(xml),
+          m_node(node),
+          m_owner{statements::PartyAccount(account_id(Xml::child(node, "Acct"))),
+                  statements::PartyName(text_at(node, {"Acct", "Ownr", "Nm"}))} {
         m_read.statement.currency = currency;
     }
 
@@ -114,7 +83,7 @@ class StatementReader {
                      msg("%1 needs a date such as 2026-11-20, but has \"%2\"", Xml::local_name(owner), excerpt(text)));
     }
 
-    // CdtDbtInd gives the direction of a reversal too, so RvslInd is not read.
+    // CdtDbtInd gives the direction of a reversal too, so RvslInd does not change the sign.
     Result<std::int64_t> signed_amount(xml_node owner, xml_node amount) const {
         if (!amount) return error(owner, msg("%1 has no amount (Amt)", Xml::local_name(owner)));
         const base::Currency currency = m_read.statement.currency;
@@ -137,12 +106,14 @@ class StatementReader {
     std::vector<Entry> parts_of(xml_node node, const Entry& total, const std::vector<xml_node>& transactions) const {
         std::vector<Entry> parts;
         std::int64_t sum = 0;
+        Booking booking = booking_of(node);
+        booking.description.clear();  // It may name the counterparties of other parts.
         for (const xml_node details : transactions) {
             const auto amount = signed_amount(Xml::child(details, "CdtDbtInd") ? details : node,
                                               first_of(details, {{"Amt"}, {"AmtDtls", "TxAmt", "Amt"}, {"AmtDtls", "InstdAmt", "Amt"}}));
             if (!amount || !base::add_minor(sum, *amount)) return {};
             Entry part{.day = total.day, .minor = *amount, .batch = total.batch};
-            read_details(details, part);
+            read_details(details, booking, m_owner, part);
             if (part.batch.empty()) part.batch = total.day + "/" + std::to_string(m_booked);
             parts.push_back(std::move(part));
         }
@@ -168,12 +139,11 @@ class StatementReader {
         for (const xml_node group : Xml::children(node, "NtryDtls"))
             std::ranges::copy(Xml::children(group, "TxDtls"), std::back_inserter(transactions));
         std::vector<Entry> parts;
-        if (transactions.size() == 1)
-            read_details(transactions.front(), entry);
-        else
-            parts = parts_of(node, entry, transactions);
-        if (entry.party.empty()) entry.party = text_at(node, {"AddtlNtryInf"});  // all that banks say about their own charges
-        if (parts.empty()) parts.push_back(std::move(entry));
+        if (transactions.size() > 1) parts = parts_of(node, entry, transactions);
+        if (parts.empty()) {
+            read_details(transactions.size() == 1 ? transactions.front() : xml_node(), booking_of(node), m_owner, entry);
+            parts.push_back(std::move(entry));
+        }
         std::ranges::move(parts, std::back_inserter(m_read.statement.entries));
         return base::Ok{};
     }
@@ -208,6 +178,7 @@ class StatementReader {
 
     const Xml& m_xml;
     xml_node m_node;
+    AccountOwner m_owner;
     BankStatement m_read;
     std::size_t m_booked = 0;
 };

@@ -2,36 +2,79 @@
 #include "payments/statements/compare.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <unordered_map>
 #include <unordered_set>
 
 #include "base/hash.h"
 #include "base/limits.h"
 #include "base/utf8.h"
-#include "payments/statements/matching.h"
 
 namespace indoubt::statements {
 namespace {
 
-// Equal entries are numbered, because two equal lines are two payments. Keys are stored, so this function must not change.
-std::vector<std::uint64_t> entry_keys(std::span<const Entry> entries) {
-    std::vector<std::uint64_t> keys;
-    std::unordered_map<std::uint64_t, std::uint64_t> seen;
-    for (const Entry& entry : entries) {
-        base::Hasher hasher;
-        hasher.add(entry.day).add(static_cast<std::uint64_t>(entry.minor)).add(static_cast<std::uint64_t>(entry.hlc));
-        hasher.add(entry.xid.text()).add(entry.uetr).add(entry.end_to_end_id).add(entry.reference);
-        const std::uint64_t occurrence = seen[hasher.value()]++;
-        keys.push_back(hasher.add(occurrence).value());
+constexpr std::size_t stored_name_bytes = 70;
+
+// Keys are stored, so this function must not change.
+base::Hasher entry_hash(const Entry& entry) {
+    base::Hasher hasher;
+    hasher.add(entry.day).add(static_cast<std::uint64_t>(entry.minor)).add(static_cast<std::uint64_t>(entry.hlc));
+    return hasher.add(entry.xid.text()).add(entry.uetr).add(entry.end_to_end_id).add(entry.reference);
+}
+
+std::pair<std::string_view, std::string_view> stored_party(const Entry& entry) {
+    return {base::beginning(entry.party_account, stored_name_bytes), base::beginning(entry.party, stored_name_bytes)};
+}
+
+using StoredByKey = std::unordered_map<std::uint64_t, const DifferenceRow*>;
+
+// Entries with the same hash are numbered, because two equal lines are two payments. They may have different counterparties, so a
+// stored difference keeps its number for its own counterparty. Of the remaining numbers, unmatched entries get the highest.
+void number_entries(std::span<const Entry> entries, const std::vector<std::size_t>& group, const std::vector<bool>& matched,
+                    const StoredByKey& stored, std::vector<std::uint64_t>& keys) {
+    const base::Hasher hash = entry_hash(entries[group.front()]);
+    std::multimap<std::pair<bool, std::pair<std::string_view, std::string_view>>, std::size_t> waiting;  // unmatched entries first
+    for (auto i = group.rbegin(); i != group.rend(); ++i) waiting.emplace(std::pair(matched[*i], stored_party(entries[*i])), *i);
+    std::vector<std::uint64_t> unclaimed;
+    for (std::uint64_t number = group.size(); number-- > 0;) {
+        const std::uint64_t key = base::Hasher(hash).add(number).value();
+        auto owner = waiting.end();
+        if (const auto row = stored.find(key); row != stored.end()) {
+            const auto party = stored_party(row->second->difference.entry);
+            owner = waiting.find({false, party});
+            if (owner == waiting.end() && row->second->state == DifferenceState::open) owner = waiting.find({true, party});
+        }
+        if (owner == waiting.end())
+            unclaimed.push_back(key);
+        else
+            keys[waiting.extract(owner).mapped()] = key;
     }
+    for (const std::uint64_t key : unclaimed) keys[waiting.extract(waiting.begin()).mapped()] = key;
+}
+
+std::vector<std::uint64_t> entry_keys(std::span<const Entry> entries, const std::vector<bool>& matched,
+                                      std::span<const DifferenceRow> rows) {
+    StoredByKey stored;
+    for (const DifferenceRow& row : rows)
+        if (row.state != DifferenceState::matched) stored.emplace(row.difference.entry_key, &row);
+    std::unordered_map<std::uint64_t, std::vector<std::size_t>> groups;
+    for (std::size_t i = 0; i < entries.size(); ++i) groups[entry_hash(entries[i]).value()].push_back(i);
+    std::vector<std::uint64_t> keys(entries.size());
+    for (const auto& [hash, group] : groups) number_entries(entries, group, matched, stored, keys);
     return keys;
 }
 
 Entry stored_form(Entry entry) {
-    constexpr std::size_t short_bytes = 70;
-    entry.reference.resize(base::beginning(entry.reference, base::limits::text_bytes_max).size());
+    std::size_t room = stored_text_bytes_max;
+    const auto cut = [&room](std::string* text, std::size_t bytes_max) {
+        text->resize(base::beginning(*text, std::min(bytes_max, room)).size());
+        room -= text->size();
+    };
+    cut(&entry.reference, base::limits::text_bytes_max);
     for (std::string* text : {&entry.uetr, &entry.end_to_end_id, &entry.batch, &entry.party, &entry.party_account})
-        text->resize(base::beginning(*text, short_bytes).size());
+        cut(text, stored_name_bytes);
+    for (std::string* text : {&entry.party_banks, &entry.party_aliases, &entry.structured, &entry.narrative}) cut(text, room);
     return entry;
 }
 
@@ -57,10 +100,12 @@ void invert(Statement& statement) {
     for (Entry& entry : statement.entries) entry.minor = -entry.minor;
 }
 
-Comparison compare(const Statement& statement, const LedgerStatement& ledger, std::span<const DifferenceRow> open) {
-    Matching matching = match_entries(statement.entries, ledger.entries);
+Comparison compare(const Statement& statement, const LedgerStatement& ledger, std::span<const DifferenceRow> stored) {
+    Matching matching = match_entries(statement.entries, ledger.entries, {ledger.mirror});
     const auto matched = static_cast<std::size_t>(std::count(matching.statement.begin(), matching.statement.end(), true));
-    const auto statement_keys = entry_keys(statement.entries), ledger_keys = entry_keys(ledger.entries);
+    for (const auto& [i, k] : matching.other_amounts) matching.statement[i] = matching.ledger[k] = true;
+    const auto statement_keys = entry_keys(statement.entries, matching.statement, stored),
+               ledger_keys = entry_keys(ledger.entries, matching.ledger, stored);
     events::Reconciliation result{ledger.node, ledger.account, ledger.currency, statement.id, statement.last_day, statement.closing_minor};
     std::unordered_set<std::string> found;
     const auto add = [&](DifferenceKind kind, const Entry& entry, std::int64_t statement_minor, std::int64_t ledger_minor,
@@ -70,10 +115,8 @@ Comparison compare(const Statement& statement, const LedgerStatement& ledger, st
         found.insert(difference.id);
         result.opened.push_back(std::move(difference));
     };
-    for (const auto& [i, k] : matching.other_amounts) {
+    for (const auto& [i, k] : matching.other_amounts)
         add(DifferenceKind::amount, ledger.entries[k], statement.entries[i].minor, ledger.entries[k].minor, ledger_keys[k]);
-        matching.statement[i] = matching.ledger[k] = true;
-    }
     std::unordered_set<std::uint64_t> paired;
     for (std::size_t i = 0; i < statement.entries.size(); ++i) {
         if (matching.statement[i])
@@ -87,11 +130,21 @@ Comparison compare(const Statement& statement, const LedgerStatement& ledger, st
         else
             add(DifferenceKind::only_in_ledger, ledger.entries[i], 0, ledger.entries[i].minor, ledger_keys[i]);
     }
-    // An entry that is merely absent from this file closes nothing.
-    for (const DifferenceRow& row : open)
-        if (paired.contains(row.difference.entry_key) && !found.contains(row.difference.id))
-            result.closed.push_back({row.difference.id, DifferenceState::matched});
-    return {{std::move(result), statement.first_day, statement.opening_minor, ledger.opening_minor}, matched};
+    std::set<std::int64_t> unmatched_amounts;
+    std::set<std::uint64_t> unmatched_keys;
+    for (const Difference& one : result.opened) {
+        if (one.kind == DifferenceKind::only_in_statement) unmatched_amounts.insert(one.statement_minor);
+        unmatched_keys.insert(one.entry_key);
+    }
+    // An entry that is merely absent from this file closes nothing. A different amount is replaced if its entries are now two differences.
+    for (const DifferenceRow& row : stored) {
+        const Difference& one = row.difference;
+        const bool replaced =
+            one.kind == DifferenceKind::amount && unmatched_keys.contains(one.entry_key) && unmatched_amounts.contains(one.statement_minor);
+        if (row.state == DifferenceState::open && (replaced || paired.contains(one.entry_key)) && !found.contains(one.id))
+            result.closed.push_back({one.id, DifferenceState::matched});
+    }
+    return {{std::move(result), statement.first_day, statement.opening_minor, ledger.opening_minor}, matched, std::move(matching.probable)};
 }
 
 }  // namespace indoubt::statements

@@ -3,17 +3,20 @@
 #pragma once
 #include <span>
 
-#include "payments/statements/statement.h"
+#include "payments/statements/matching.h"
 
 namespace indoubt::statements {
 
+inline constexpr std::size_t stored_text_bytes_max = 490;  // of all texts of a difference, so that differences_max fit into one request
+
 struct Comparison {
     Findings findings;
-    std::size_t matched = 0;  // entries of the statement
+    std::size_t matched = 0;  // entries of the statement, including the probable ones
+    std::vector<ProbableMatch> probable = {};
 };
 
-// Both cover the same days, with the signs of the ledger. `open` has the account's open differences.
-Comparison compare(const Statement& statement, const LedgerStatement& ledger, std::span<const DifferenceRow> open);
+// Both cover the same days, with the signs of the ledger. `stored` has the account's differences, open and closed.
+Comparison compare(const Statement& statement, const LedgerStatement& ledger, std::span<const DifferenceRow> stored);
 
 // Converts a bank's statement to the signs of the account that mirrors it.
 void invert(Statement& statement);

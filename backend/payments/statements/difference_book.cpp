@@ -29,6 +29,7 @@ void DifferenceBook::apply(const events::Reconciliation& change, std::int64_t hl
         const auto [place, added] = m_index.emplace(difference.id, m_rows.size());
         if (added) m_rows.emplace_back();
         m_rows[place->second] = {difference, change.node, change.account, change.currency, change.statement, hlc, actor};
+        m_found_on[difference.id] = change.last_day;
     }
     for (const auto& [id, state] : change.closed) {
         const auto found = m_index.find(id);
@@ -76,7 +77,7 @@ void DifferenceBook::check_balance(const Findings& findings, events::Reconciliat
 }
 
 // Pairs the open entries of different statements: one side has booked the payment on a later day than the other.
-void DifferenceBook::close_offsetting(events::Reconciliation& change) const {
+void DifferenceBook::close_offsetting(events::Reconciliation& change, bool mirror) const {
     struct Side {
         std::vector<Entry> entries;
         std::vector<std::string> ids;
@@ -88,13 +89,16 @@ void DifferenceBook::close_offsetting(events::Reconciliation& change) const {
         side.entries.push_back(row->difference.entry);
         side.ids.push_back(row->difference.id);
     }
-    const Matching matching = match_entries(statement.entries, ledger.entries);
+    const auto were_compared = [&](std::size_t i, std::size_t k) {
+        return m_found_on.at(statement.ids[i]) == m_found_on.at(ledger.ids[k]);
+    };
+    const Matching matching = match_entries(statement.entries, ledger.entries, {mirror, were_compared});
     for (const auto& [side, matched] : {std::pair(&statement, &matching.statement), std::pair(&ledger, &matching.ledger)})
         for (std::size_t i = 0; i < side->ids.size(); ++i)
             if ((*matched)[i]) change.closed.push_back({side->ids[i], DifferenceState::offset});
 }
 
-DifferenceBook::Update DifferenceBook::add(const Findings& findings) {
+DifferenceBook::Update DifferenceBook::add(const Findings& findings, bool mirror) {
     Update update{findings.result, {}};
     events::Reconciliation& change = update.change;
     const auto is_open = [&](const auto& one) {
@@ -113,7 +117,7 @@ DifferenceBook::Update DifferenceBook::add(const Findings& findings) {
         update.summary.gap_after = std::prev(next)->first;
 
     apply(change);
-    close_offsetting(change);
+    close_offsetting(change, mirror);
     apply(change);
     update.summary.opened = static_cast<std::uint64_t>(std::ranges::count_if(change.opened, is_open));
     update.summary.closed = change.closed.size() - (change.opened.size() - update.summary.opened);

@@ -18,7 +18,7 @@ class DifferenceBook {
         Recorded summary;
     };
     // Applies what is new in the findings, and returns it for the log.
-    Update add(const Findings& findings);
+    Update add(const Findings& findings, bool mirror);
 
     const std::vector<DifferenceRow>& rows() const { return m_rows; }  // oldest first
     const DifferenceRow* find(const std::string& id) const;
@@ -27,10 +27,11 @@ class DifferenceBook {
     bool may_open(const std::string& id) const;
     std::vector<const DifferenceRow*> rows_of(const events::Reconciliation& account) const;
     void check_balance(const Findings& findings, events::Reconciliation& change) const;
-    void close_offsetting(events::Reconciliation& change) const;
+    void close_offsetting(events::Reconciliation& change, bool mirror) const;
 
     std::vector<DifferenceRow> m_rows;
     std::unordered_map<std::string, std::size_t> m_index;
+    std::unordered_map<std::string, std::string> m_found_on;  // by id: the last day of the statement that revealed it
     std::map<std::pair<base::NodeId, std::string>, std::map<std::string, std::int64_t>> m_closing_balances;  // by account and day
 };
 

@@ -2,146 +2,228 @@
 #include "payments/statements/matching.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
-#include <tuple>
+#include <set>
 
-#include "base/spelling.h"
-#include "base/utf8.h"
-#include "events/likeness.h"
+#include "base/hash.h"
+#include "payments/statements/assignment.h"
 
 namespace indoubt::statements {
 namespace {
 
-constexpr int days_apart_max = 3;
-constexpr std::size_t identifier_bytes = 35, reference_bytes = 140;
-constexpr std::size_t candidates_max = 64;  // tried for one entry, so that thousands of equal keys cannot make a pass quadratic
-
-// An entry, or the sum of a batch, in comparable form.
-struct Item {
-    std::string xid = {}, uetr = {}, end_to_end_id = {}, reference = {}, batch = {}, date = {};
-    events::Day day = 0;
-    std::int64_t minor = 0;
-    std::uint32_t cluster = 0;
-    bool used = false;
-};
-using Items = std::vector<Item>;
 using ItemKey = std::string Item::*;
-using ItemPairs = std::vector<std::pair<std::size_t, std::size_t>>;
+using ItemGroups = std::map<std::string_view, std::vector<std::size_t>>;
 
 Items items_of(std::span<const Entry> entries) {
     Items items;
     items.reserve(entries.size());
-    for (const Entry& entry : entries) {
-        std::string id = comparable(entry.end_to_end_id, identifier_bytes);
-        if (id == "notprovided" || id == "nonref") id.clear();
-        items.push_back({entry.xid.empty() ? "" : entry.xid.text(), comparable(entry.uetr, reference_bytes), std::move(id),
-                         comparable(entry.reference, reference_bytes), comparable(entry.batch, identifier_bytes), entry.day,
-                         events::day_of(entry.day).value_or(0), entry.minor, entry.xid.cluster, entry.minor == 0});
-    }
+    for (const Entry& entry : entries) items.push_back(item_of(entry));
     return items;
 }
 
-// The strongest identifier that both have decides. Without one, a reference must contain the other.
-bool may_be_same(const Item& a, const Item& b) {
-    if (!a.xid.empty() && !b.xid.empty() && a.cluster == b.cluster) return a.xid == b.xid;
-    if (!a.uetr.empty() && !b.uetr.empty()) return a.uetr == b.uetr;
-    if (std::abs(a.day - b.day) > days_apart_max) return false;  // payers reuse the others, for example each month
-    if (!a.end_to_end_id.empty() && !b.end_to_end_id.empty()) return a.end_to_end_id == b.end_to_end_id;
-    return a.reference.find(b.reference) != std::string::npos || b.reference.find(a.reference) != std::string::npos;
+base::Hasher amount_hash(const Item& item) { return base::Hasher().add(static_cast<std::uint64_t>(item.minor)); }
+Keys amount_and_day(const Item& item) { return {amount_hash(item).add(item.entry->day).value()}; }
+
+auto keys_by(ItemKey key, bool with_amount = true) {
+    return [=](const Item& item) {
+        return (item.*key).empty() ? Keys() : Keys{(with_amount ? amount_hash(item) : base::Hasher()).add(item.*key).value()};
+    };
 }
 
-enum class Pairing : std::uint8_t {
-    counted,      // the same key and amount; surplus entries of either side are left
-    unambiguous,  // likewise, but only if both sides have equally many
-    any_amount,   // the same key, and equally many on both sides
-};
+// The amount with each word that could lead to the counterpart. Pairs of words, and words with the counterparty, are rare even where
+// each of them is common.
+Keys search_keys(const Item& item) {
+    constexpr std::size_t account_tail = 5, name_head = 12, leading_words = 2;
+    const base::Hasher amount = amount_hash(item);
+    Keys keys{amount.value()};
+    const auto add = [&](const auto&... values) {
+        base::Hasher hasher = amount;
+        keys.push_back((hasher.add(values), ...).value());
+    };
+    for (const std::uint64_t name : item.mentioned) add(name);
+    if (!item.name.empty()) add(item.name.key());
+    for (const PartyAccount& account : item.accounts)
+        add(account.number().substr(account.number().size() - std::min(account.number().size(), account_tail)));
+    if (item.name.letters().size() > name_head) add(item.name.letters().substr(0, name_head));
+    const Keys parties(keys.begin() + 1, keys.end());
+    for (const PartyAccount& account : item.accounts) add(account.number());
+    for (const std::string& part : item.name.parts()) add(part);
+    const auto add_text = [&](const Words& text) {
+        if (text.empty()) return;
+        add(text.letters());
+        for (const std::uint64_t party : parties) add(party, text.letters());
+        const auto parts = text.parts();
+        for (std::size_t i = 0; i < parts.size(); ++i) {
+            add(parts[i]);
+            if (i >= leading_words && !is_digit(parts[i][0])) continue;
+            for (const std::uint64_t party : parties) add(party, parts[i]);
+            for (std::size_t k = i - std::min<std::size_t>(i, 2); k < i; ++k) add(parts[k], parts[i]);
+        }
+    };
+    std::ranges::for_each(item.remittance, add_text);
+    add_text(item.narrative);
+    add_text(item.id_words);
+    std::ranges::sort(keys);
+    keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
+    return keys;
+}
 
-using ItemGroups = std::map<std::pair<std::string_view, std::int64_t>, std::vector<std::size_t>>;
-
-ItemGroups unused_by_key(const Items& items, ItemKey key, Pairing pairing) {
+ItemGroups unused_by_key(const Items& items, ItemKey key) {
     ItemGroups groups;
-    for (std::size_t i = 0; i < items.size(); ++i) {
-        const Item& item = items[i];
-        if (!item.used && !(item.*key).empty()) groups[{item.*key, pairing == Pairing::any_amount ? 0 : item.minor}].push_back(i);
-    }
-    for (auto& group : groups) std::ranges::stable_sort(group.second, {}, [&](std::size_t i) { return items[i].day; });
+    for (std::size_t i = 0; i < items.size(); ++i)
+        if (!items[i].used && !(items[i].*key).empty()) groups[items[i].*key].push_back(i);
     return groups;
 }
 
-void pair_group(Items& left, std::span<const std::size_t> ours, Items& right, std::span<const std::size_t> theirs, ItemPairs& pairs) {
-    for (const std::size_t i : ours) {
-        const auto passed = [&](const Item& other) {
-            return other.used || (theirs.size() > candidates_max && other.day + days_apart_max < left[i].day);
-        };
-        while (!theirs.empty() && passed(right[theirs.front()])) theirs = theirs.subspan(1);
-        const auto tried = theirs.first(std::min(theirs.size(), candidates_max));
-        const auto found = std::ranges::find_if(tried, [&](std::size_t k) { return !right[k].used && may_be_same(left[i], right[k]); });
-        if (found == tried.end()) continue;
-        left[i].used = right[*found].used = true;
-        pairs.emplace_back(i, *found);
-    }
-}
-
-ItemPairs pair_by(Items& left, Items& right, ItemKey key, Pairing pairing) {
-    ItemPairs pairs;
-    const ItemGroups candidates = unused_by_key(right, key, pairing);
-    for (const auto& [value, ours] : unused_by_key(left, key, pairing)) {
-        const auto theirs = candidates.find(value);
-        if (theirs != candidates.end() && (pairing == Pairing::counted || ours.size() == theirs->second.size()))
-            pair_group(left, ours, right, theirs->second, pairs);
-    }
-    return pairs;
-}
-
-// Matches the sum of each batch in `parts` with one entry of `totals`.
-void pair_batches(Items& parts, Items& totals) {
-    Items sums;
-    std::vector<std::vector<std::size_t>> members;
-    for (auto& [key, group] : unused_by_key(parts, &Item::batch, Pairing::any_amount)) {
-        const Item& last = parts[group.back()];
-        Item sum{.batch = last.batch, .date = last.date, .day = last.day};
-        if (group.size() < 2 || !std::ranges::all_of(group, [&](std::size_t i) { return base::add_minor(sum.minor, parts[i].minor); }))
-            continue;
-        sums.push_back(std::move(sum));
-        members.push_back(std::move(group));
-    }
-    pair_by(sums, totals, &Item::batch, Pairing::counted);
-    pair_by(sums, totals, &Item::date, Pairing::unambiguous);
-    for (std::size_t i = 0; i < sums.size(); ++i)
-        for (const std::size_t member : members[i]) parts[member].used = sums[i].used;
-}
-
 // A forced commit and its compensation have the same XID, and cancel each other.
-void pair_reversals(Items& items) {
-    for (const auto& [key, group] : unused_by_key(items, &Item::xid, Pairing::any_amount))
+void cancel_compensations(Items& items) {
+    for (const auto& [key, group] : unused_by_key(items, &Item::xid))
         if (group.size() == 2 && items[group[0]].minor == -items[group[1]].minor) items[group[0]].used = items[group[1]].used = true;
 }
 
-}  // namespace
-
-std::string comparable(std::string_view text, std::size_t bytes_max) {
-    std::string result = base::spelled(base::beginning(text, bytes_max));
-    std::erase(result, ' ');
-    return result;
+std::optional<Evidence> if_supported(std::optional<Evidence> evidence) {
+    return evidence && evidence->strength() > 0 ? evidence : std::nullopt;
 }
 
-Matching match_entries(std::span<const Entry> statement, std::span<const Entry> ledger) {
-    Items left = items_of(statement), right = items_of(ledger);
-    for (const ItemKey key : {&Item::xid, &Item::uetr, &Item::end_to_end_id, &Item::reference}) pair_by(left, right, key, Pairing::counted);
-    pair_reversals(left);
-    pair_reversals(right);
-    pair_batches(right, left);
-    pair_batches(left, right);
-    Matching result;
-    for (const ItemKey key : {&Item::xid, &Item::uetr, &Item::end_to_end_id, &Item::reference})
-        for (const auto& pair : pair_by(left, right, key, Pairing::any_amount))
-            if (left[pair.first].minor != right[pair.second].minor) result.other_amounts.push_back(pair);
-    pair_by(left, right, &Item::date, Pairing::unambiguous);
-    for (const Item& item : left) result.statement.push_back(item.used);
-    for (const Item& item : right) result.ledger.push_back(item.used);
-    for (const auto& [i, k] : result.other_amounts) result.statement[i] = result.ledger[k] = false;
-    return result;
+// So do a booking that the bank has made in error and its reversal.
+void cancel_reversals(Items& items) {
+    Items reversals;
+    std::vector<std::size_t> places;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        if (items[i].used || items[i].kind != events::EntryKind::reversal) continue;
+        reversals.emplace_back(items[i]).minor = -items[i].minor;
+        places.push_back(i);
+        items[i].used = true;
+    }
+    if (reversals.empty()) return;
+    assign(reversals, items,
+           {search_keys, [](const Item& reversal, const Item& booking) { return if_supported(weigh(reversal, booking, false)); }});
+    for (std::size_t i = 0; i < places.size(); ++i) items[places[i]].used = reversals[i].used;
+}
+
+class Matcher {
+  public:
+    Matcher(std::span<const Entry> statement, std::span<const Entry> ledger, const MatchOptions& options)
+        : m_stated(items_of(statement)), m_posted(items_of(ledger)), m_options(options) {}
+
+    Matching run() {
+        const auto compatible = [this](const Item& stated, const Item& posted) {
+            return were_compared(stated, posted) ? std::nullopt : weigh(stated, posted, m_options.mirror);
+        };
+        const auto is_unique = [](ItemKey key) { return key == &Item::xid || key == &Item::uetr; };
+        find_mentions();
+        for (const ItemKey key : {&Item::xid, &Item::uetr}) pair_entries({keys_by(key), compatible, true});
+        pair_entries({search_keys, [&](const Item& stated, const Item& posted) { return if_supported(compatible(stated, posted)); }});
+        cancel_compensations(m_stated);
+        cancel_compensations(m_posted);
+        cancel_reversals(m_stated);
+        pair_batches(m_posted, m_stated);
+        pair_batches(m_stated, m_posted);
+        for (const ItemKey key : {&Item::xid, &Item::uetr, &Item::end_to_end_id, &Item::reference})
+            pair_entries({keys_by(key, false), compatible, is_unique(key), true});
+        if (!m_options.were_compared) pair_entries({.keys = amount_and_day, .weigh = compatible, .equal_counts = true});
+        for (const Item& item : m_stated) m_result.statement.push_back(item.used);
+        for (const Item& item : m_posted) m_result.ledger.push_back(item.used);
+        for (const auto& [i, k] : m_result.other_amounts) m_result.statement[i] = m_result.ledger[k] = false;
+        std::ranges::sort(m_result.probable, {}, &ProbableMatch::statement);
+        return std::move(m_result);
+    }
+
+  private:
+    static std::size_t place_of(const Item& item, const Items& items) { return static_cast<std::size_t>(&item - items.data()); }
+
+    bool were_compared(const Item& stated, const Item& posted) const {
+        return m_options.were_compared && m_options.were_compared(place_of(stated, m_stated), place_of(posted, m_posted));
+    }
+
+    // Some banks have the counterparty or the reference only in their text. It is recognised if the ledger has it with the same amount.
+    void find_mentions() {
+        std::set<std::pair<std::int64_t, std::uint64_t>> names, references;
+        for (const Item& item : m_posted) {
+            if (!item.name.empty()) names.emplace(item.minor, item.name.key());
+            // A single word, such as "Salary", may be the bank's own.
+            if (const PartyName phrase(item.entry->reference); !item.generic && phrase.parts().size() > 1)
+                references.emplace(item.minor, phrase.key());
+        }
+        for (Item& item : m_stated) {
+            const auto search = [&](const Words& text) {
+                for (const std::uint64_t key : PartyName::keys_in(text)) {
+                    if (names.contains({item.minor, key}))
+                        item.mentioned.push_back(key);
+                    else if (references.contains({item.minor, key}))
+                        item.known_reference = true;
+                }
+            };
+            search(item.narrative);
+            if (item.name.empty()) std::ranges::for_each(item.remittance, search);
+            item.known_name = names.contains({item.minor, item.name.key()});
+        }
+    }
+
+    void pair_entries(const Pass& pass) {
+        for (const auto& [i, k, evidence] : assign(m_stated, m_posted, pass)) {
+            if (m_stated[i].minor != m_posted[k].minor)
+                m_result.other_amounts.emplace_back(i, k);
+            else if (evidence.is_probable())
+                m_result.probable.push_back({i, {k}});
+        }
+    }
+
+    // The text of a total usually describes the batch, so it only contradicts a part by having another invoice number.
+    bool fits_batch(const Item& stated, const Item& posted) const {
+        const auto renumbers = [&](const Words& text) { return !posted.remittance.empty() && text.renumbers(posted.remittance.front()); };
+        return stated.kind != events::EntryKind::cash && compare_parties(stated, posted, m_options.mirror) != Agreement::different &&
+               std::ranges::none_of(stated.remittance, renumbers);
+    }
+
+    // Matches the sum of each batch in `parts` with one entry of `totals`.
+    void pair_batches(Items& parts, Items& totals) {
+        const bool itemised_by_bank = &parts == &m_stated;
+        Items sums;
+        std::vector<std::vector<std::size_t>> members;
+        for (auto& [key, group] : unused_by_key(parts, &Item::batch)) {
+            const Item& last = parts[std::ranges::max(group, {}, [&](std::size_t i) { return parts[i].day; })];
+            Item sum{.entry = last.entry, .day = last.day, .batch = last.batch};
+            if (group.size() < 2 || !std::ranges::all_of(group, [&](std::size_t i) { return base::add_minor(sum.minor, parts[i].minor); }))
+                continue;
+            sums.push_back(std::move(sum));
+            members.push_back(std::move(group));
+        }
+        std::map<std::string_view, std::size_t> batch_sizes;
+        for (const Item& total : totals) ++batch_sizes[total.batch];
+        const auto fits = [&](const Item& sum, const Item& total) -> std::optional<Evidence> {
+            // The only entry with the id of a batch stands for all of it, unless the bank says that one account received it.
+            const bool identified =
+                sum.batch == total.batch && batch_sizes[total.batch] == 1 && (itemised_by_bank || total.accounts.empty());
+            bool is_new = false;
+            for (const std::size_t i : members[place_of(sum, sums)]) {
+                const Item &stated = itemised_by_bank ? parts[i] : total, &posted = itemised_by_bank ? total : parts[i];
+                if (!identified && !fits_batch(stated, posted)) return std::nullopt;
+                is_new = is_new || !were_compared(stated, posted);
+            }
+            return is_new ? std::optional(Evidence{}) : std::nullopt;
+        };
+        assign(sums, totals, {keys_by(&Item::batch), fits});
+        if (!m_options.were_compared)
+            for (const auto& [sum, total, evidence] : assign(sums, totals, {.keys = amount_and_day, .weigh = fits, .equal_counts = true})) {
+                if (itemised_by_bank)
+                    for (const std::size_t i : members[sum]) m_result.probable.push_back({i, {total}});
+                else
+                    m_result.probable.push_back({total, members[sum]});
+            }
+        for (std::size_t i = 0; i < sums.size(); ++i)
+            for (const std::size_t member : members[i]) parts[member].used = sums[i].used;
+    }
+
+    Items m_stated, m_posted;
+    const MatchOptions& m_options;
+    Matching m_result;
+};
+
+}  // namespace
+
+Matching match_entries(std::span<const Entry> statement, std::span<const Entry> ledger, const MatchOptions& options) {
+    return Matcher(statement, ledger, options).run();
 }
 
 }  // namespace indoubt::statements

@@ -2,6 +2,7 @@
 // Pairs the entries of a bank's statement with those of the ledger. Each entry is used once. The rules are in
 // resources/docs/reference/statement-files.md.
 #pragma once
+#include <functional>
 #include <span>
 #include <utility>
 #include <vector>
@@ -10,14 +11,25 @@
 
 namespace indoubt::statements {
 
+// A match that rests on the amount and day alone, or whose counterparty cannot be confirmed.
+struct ProbableMatch {
+    std::size_t statement;
+    std::vector<std::size_t> ledger;  // several for a batch
+};
+
 struct Matching {
     std::vector<bool> statement, ledger;                             // whether each entry has a counterpart with its amount
     std::vector<std::pair<std::size_t, std::size_t>> other_amounts;  // a statement entry and a ledger entry that share only an identifier
+    std::vector<ProbableMatch> probable;
 };
 
-Matching match_entries(std::span<const Entry> statement, std::span<const Entry> ledger);
+struct MatchOptions {
+    bool mirror = false;  // the ledger's account stands for money held elsewhere
+    // Set when stored differences are matched. Their texts are shortened, so two that a reconciliation has already told apart stay apart.
+    // The amount and day alone do not match them either, because no operator would see that match.
+    std::function<bool(std::size_t statement, std::size_t ledger)> were_compared = {};
+};
 
-// A reference without the case, accents and spaces that banks change, cut to `bytes_max` bytes.
-std::string comparable(std::string_view text, std::size_t bytes_max);
+Matching match_entries(std::span<const Entry> statement, std::span<const Entry> ledger, const MatchOptions& options);
 
 }  // namespace indoubt::statements

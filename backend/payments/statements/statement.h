@@ -93,4 +93,10 @@ constexpr std::string_view kind_name(DifferenceKind kind) {
 
 inline const std::string& shown_reference(const Entry& entry) { return entry.reference.empty() ? entry.end_to_end_id : entry.reference; }
 
+// The name and the account, because either may be what differs.
+inline std::string shown_party(const Entry& entry) {
+    if (entry.party.empty() || entry.party == entry.party_account) return entry.party_account;
+    return entry.party_account.empty() ? entry.party : entry.party_account + " " + entry.party;
+}
+
 }  // namespace indoubt::statements

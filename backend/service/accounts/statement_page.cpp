@@ -9,6 +9,7 @@
 #include "service/history/past.h"
 #include "service/host/barrier.h"
 #include "service/host/page_token.h"
+#include "view/fold/account_identity.h"
 
 namespace indoubt::operators {
 namespace {
@@ -55,27 +56,59 @@ std::int64_t unsynced_total(const StatementCursor& cursor, const Host::Past& pas
     return total;
 }
 
-statements::Entry statement_entry(const view::Posting& posting, std::string day, const view::TransactionPtr& transaction,
-                                  const std::string& account) {
+// The only leg that can belong to the counterparty, if there is one.
+const events::Leg* counterparty_leg(const events::Payment& payment, const events::Party& party, events::LegKind kind) {
+    const events::Leg* found = nullptr;
+    for (const auto* legs : {&payment.legs, &payment.elsewhere})
+        for (const events::Leg& leg : *legs) {
+            if (leg.kind != kind || (!party.account.empty() && leg.account != party.account)) continue;
+            if (found && view::identity_of(*found) != view::identity_of(leg)) return nullptr;
+            found = &leg;
+        }
+    return found;
+}
+
+// Adds the other names by which a bank may know the counterparty's account.
+void add_party_names(Host& host, const events::Leg& leg, statements::Entry& entry) {
+    const auto& shape = host.facts().shape;
+    std::set<std::string> seen{leg.account};
+    const auto add = [&](std::string& lines, const std::string& name) {
+        if (seen.insert(name).second && lines.size() + name.size() < base::limits::text_bytes_max) lines += name + "\n";
+    };
+    entry.party_account = leg.account;
+    for (const auto& name :
+         host.hub().with_view([&](const view::View& view) { return view::names_of(view, shape, view::identity_of(leg)); })) {
+        add(entry.party_aliases, name.number);
+        if (base::looks_like_bic(name.bank)) add(entry.party_banks, name.bank);
+    }
+}
+
+statements::Entry statement_entry(Host& host, const view::Posting& posting, std::string day, const view::TransactionPtr& transaction,
+                                  const view::AccountId& account) {
     statements::Entry entry{std::move(day), posting.amount_minor, posting.xid, posting.hlc};
     if (!transaction || !transaction->payment) return entry;
     const events::Payment& payment = *transaction->payment;
     // The sign does not tell, because a compensation reverses it.
-    const bool pays =
-        std::ranges::any_of(payment.legs, [&](const events::Leg& leg) { return events::takes(leg.kind) && leg.name() == account; });
-    const events::Party& other = pays ? payment.creditor : payment.debtor;
+    const bool pays = std::ranges::any_of(
+        payment.legs, [&](const events::Leg& leg) { return events::takes(leg.kind) && view::identity_of(leg) == account; });
+    // Reserved money that comes back has this account as its debtor.
+    const bool released = payment.debtor.account == base::parts_of(account.name).number &&
+                          !counterparty_leg(payment, payment.debtor, events::LegKind::debit) && !payment.follows.empty();
+    const events::Party& other = pays || released ? payment.creditor : payment.debtor;
     entry.uetr = payment.refs.uetr;
     entry.end_to_end_id = payment.refs.end_to_end_id;
     entry.reference = base::beginning(payment.refs.reference, statement_reference_bytes);
     entry.batch = payment.refs.payment_information_id;
     entry.party = other.name;
     entry.party_account = other.account;
+    if (const auto* leg = counterparty_leg(payment, other, pays ? events::LegKind::credit : events::LegKind::debit))
+        add_party_names(host, *leg, entry);
     return entry;
 }
 
 statements::LedgerStatement statement_head(const Host& host, const view::AccountRow& row) {
     statements::LedgerStatement head{{.account = row.account, .holder = row.holder, .bank = row.bank, .currency = row.currency}, row.node};
-    head.mirror = row.kind == events::AccountKind::mirror || row.kind == events::AccountKind::outside;
+    head.mirror = mirrors_another_account(row.kind);
     head.today = events::date_text(host.today());
     for (const auto& member : host.facts().shape.members)
         if (head.bank.empty() && member.node == row.node) head.bank = member.bic;
@@ -83,8 +116,8 @@ statements::LedgerStatement statement_head(const Host& host, const view::Account
 }
 
 // Adds the postings of the requested days, and moves the balance back. The legs of one payment make one entry.
-Result<> add_statement_entries(statements::LedgerStatement& page, const view::View& folded, const statements::StatementQuery& query,
-                               std::int64_t from_hlc, std::int64_t before_hlc) {
+Result<> add_statement_entries(Host& host, statements::LedgerStatement& page, const view::View& folded,
+                               const statements::StatementQuery& query, std::int64_t from_hlc, std::int64_t before_hlc) {
     auto postings = folded.postings(page.node, page.account);
     std::ranges::reverse(postings);
     auto& entries = page.entries;
@@ -97,7 +130,7 @@ Result<> add_statement_entries(statements::LedgerStatement& page, const view::Vi
         if (!entries.empty() && entries.back().xid == posting.xid && entries.back().hlc == posting.hlc)
             entries.back().minor += posting.amount_minor;
         else
-            entries.push_back(statement_entry(posting, std::move(day), folded.find(posting.xid), page.account));
+            entries.push_back(statement_entry(host, posting, std::move(day), folded.find(posting.xid), {page.node, page.account}));
     }
     return base::Ok{};
 }
@@ -124,7 +157,7 @@ Result<statements::LedgerStatement> statement_page(Host& host, const statements:
     page.opening_minor = cursor->balance_minor;
     if (!base::add_minor(page.opening_minor, unsynced_total(*cursor, past, folded.postings(row->node, row->account))))
         return bad_page_token();
-    if (auto added = add_statement_entries(page, folded, query, past.older_hlc, cursor->before_hlc); !added) return added.error();
+    if (auto added = add_statement_entries(host, page, folded, query, past.older_hlc, cursor->before_hlc); !added) return added.error();
     if (const auto oldest = std::ranges::find(past.events, past.older_hlc, &events::Event::hlc);
         oldest != past.events.end() && events::day_of_ns(past.older_hlc) >= *first)
         page.next_page_token = std::to_string(std::min(past.older_hlc, cursor->before_hlc)) + " " + std::to_string(page.opening_minor) +

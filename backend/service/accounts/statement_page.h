@@ -9,4 +9,8 @@ namespace indoubt::operators {
 // Postings do not store balances, so the pages run backwards from the current balance.
 Result<statements::LedgerStatement> statement_page(Host& host, const statements::StatementQuery& query);
 
+constexpr bool mirrors_another_account(events::AccountKind kind) {
+    return kind == events::AccountKind::mirror || kind == events::AccountKind::outside;
+}
+
 }  // namespace indoubt::operators

@@ -7,8 +7,10 @@
 #include <set>
 
 #include "events/notes.h"
+#include "payments/statements/compare.h"
 #include "payments/statements/difference_book.h"
 #include "service/accounts/account_settings.h"
+#include "service/accounts/statement_page.h"
 #include "service/history/payment_history.h"
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
@@ -61,7 +63,8 @@ Result<> check_difference(const events::Difference& difference) {
         return base::invalid_argument(msg("result.opened: a difference has an invalid day, amount or kind"));
     for (const std::string* text : {&entry.uetr, &entry.end_to_end_id, &entry.reference, &entry.batch, &entry.party, &entry.party_account})
         if (auto valid = fits("result.opened", *text, base::limits::text_bytes_max); !valid) return valid;
-    return base::Ok{};
+    return fits("result.opened", entry.structured + entry.narrative + entry.party_aliases + entry.party_banks,
+                statements::stored_text_bytes_max);
 }
 
 Result<> check_findings(Host& host, const statements::Findings& findings) {
@@ -114,7 +117,9 @@ Result<statements::Recorded> record_findings(Host& host, const statements::Findi
     auto logged = read_differences(host);
     if (!logged) return logged.error();
     if (auto valid = check_findings(host, findings); !valid) return valid.error();
-    const auto update = logged->book.add(findings);
+    const auto account =
+        host.hub().with_view([&](const view::View& view) { return view.account(findings.result.node, findings.result.account); });
+    const auto update = logged->book.add(findings, account && mirrors_another_account(account->kind));
     note->reason = msg("statement %1 of %2: differences opened: %3, closed: %4", update.change.statement, update.change.last_day,
                        update.summary.opened, update.summary.closed);
     // The last note closes all differences at once, so that a crash cannot close half of a pair. Repeating the request writes what is

@@ -39,7 +39,7 @@ class DifferenceListTest : public QObject {
         QVERIFY(ledger.ok());
         statements::Statement bank{
             .id = "S-1", .first_day = day, .last_day = day, .opening_minor = ledger->opening_minor, .entries = ledger->entries};
-        bank.entries.push_back({.day = day, .minor = debit.signed_minor(), .xid = xid, .reference = "INV-FORCED"});
+        bank.entries.push_back({.day = day, .minor = debit.signed_minor(), .xid = xid, .reference = "INV-FORCED", .party_account = "4711"});
         bank.entries.insert(bank.entries.end(), 2, {.day = day, .minor = -30, .reference = "<b>fee</b>"});
         QVERIFY(calls.record(statements::compare(bank, *ledger, {}).findings, "chen").ok());
 
@@ -47,6 +47,7 @@ class DifferenceListTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(console.rows("differenceTable").size(), 3, patience_ms);
         QVERIFY(console.rows("differenceTable").first().contains("INV-FORCED"));
         QTRY_VERIFY(console.find<QLabel>("differenceSummary")->text().contains("forced against the decision"));
+        QVERIFY(console.find<QLabel>("differenceSummary")->text().contains("Counterparty account: "));
         for (const auto& [button, left] : {std::pair("differences.resolve", 2), std::pair("differences.resolveAll", 0)}) {
             QVERIFY(console.press(button));
             QDialog* dialog = nullptr;

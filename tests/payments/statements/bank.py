@@ -29,16 +29,33 @@ def line(minor, end_to_end_id="", reference="", **more):
     return {"minor": minor, "end_to_end_id": end_to_end_id, "reference": reference} | more
 
 
+def element(path, text):
+    tags = path.split("/")
+    return "".join(f"<{tag}>" for tag in tags) + escape(text) + "".join(f"</{tag}>" for tag in reversed(tags)) if text else ""
+
+
+def party(role, name, account):
+    return element(f"{role}/Pty/Nm", name) + element(f"{role}Acct/Id/{'IBAN' if account and len(account) == 22 else 'Othr/Id'}", account)
+
+
 def details(row):
-    uetr = f"<UETR>{row['uetr']}</UETR>" if "uetr" in row else ""
-    return (f"<TxDtls><Refs><EndToEndId>{row['end_to_end_id'] or 'NOTPROVIDED'}</EndToEndId>{uetr}</Refs>{amount(row['minor'])}"
-            f"<RmtInf><Ustrd>{escape(row['reference'])}</Ustrd></RmtInf></TxDtls>")
+    """`role` is that of the counterparty. With `owner`, the bank names its own customer too."""
+    role = row.get("role", "Cdtr" if row["minor"] < 0 else "Dbtr")
+    parties = "".join(party(one, row.get("name"), row.get("account")) + element(f"Ultmt{one}/Pty/Nm", row.get("ultimate")) if one == role
+                      else party(one, *row.get("owner", ("", ""))) for one in ("Dbtr", "Cdtr"))
+    return (f"<TxDtls><Refs>{element('AcctSvcrRef', row.get('bank_reference'))}<EndToEndId>{row['end_to_end_id'] or 'NOTPROVIDED'}</EndToEndId>"
+            f"{element('UETR', row.get('uetr'))}</Refs>{amount(row['minor'])}{parties and f'<RltdPties>{parties}</RltdPties>'}"
+            f"{element(f'RltdAgts/{role}Agt/FinInstnId/BICFI', row.get('bic'))}<RmtInf>"
+            + "".join(element("Ustrd", text) for text in row["reference"].split("\n")) +
+            f"{element('Strd/CdtrRefInf/Ref', row.get('structured'))}{element('Strd/RfrdDocInf/Nb', row.get('invoice'))}</RmtInf>"
+            f"{element('RtrInf/Rsn/Cd', row.get('returned'))}{element('AddtlTxInf', row.get('remark'))}</TxDtls>")
 
 
 def entry(row, date):
-    batch = f"<Btch><PmtInfId>{row['batch']}</PmtInfId></Btch>" if "batch" in row else ""
-    return (f"<Ntry>{amount(row['minor'])}<Sts><Cd>BOOK</Cd></Sts><BookgDt><Dt>{date}</Dt></BookgDt><BkTxCd/>"
-            f"<NtryDtls>{batch}{''.join(map(details, row.get('parts', [row])))}</NtryDtls></Ntry>\n")
+    code = f"<Domn><Cd>PMNT</Cd><Fmly><Cd>CNTR</Cd><SubFmlyCd>{row['code']}</SubFmlyCd></Fmly></Domn>" if "code" in row else ""
+    return (f"<Ntry>{amount(row['minor'])}{element('RvslInd', row.get('reversal'))}<Sts><Cd>BOOK</Cd></Sts><BookgDt><Dt>{row.get('day', date)}</Dt></BookgDt>"
+            f"<BkTxCd>{code}</BkTxCd><NtryDtls>{element('Btch/PmtInfId', row.get('batch'))}{''.join(map(details, row.get('parts', [row])))}</NtryDtls>"
+            f"{element('AddtlNtryInf', row.get('text'))}</Ntry>\n")
 
 
 def total(rows):
@@ -109,11 +126,12 @@ class Daemon:
 
     def payment(self, row, account, other, currency):
         self.sent += 1
+        other = row.get("account", other)
         money = {"minor": abs(row["minor"]), "currency": currency}
         kinds = (events.LEG_KIND_DEBIT, events.LEG_KIND_CREDIT)[::1 if row["minor"] < 0 else -1]
-        return {"idempotency_key": f"k{self.sent}", "amount": money, "creditor" if row["minor"] < 0 else "debtor": {"name": "Müller & <Söhne>", "account": other},
+        return {"idempotency_key": f"k{self.sent}", "amount": money, "creditor" if row["minor"] < 0 else "debtor": {"name": row.get("name", "Müller & <Söhne>"), "account": other},
                 "legs": [{"node": node, "account": name, "kind": kind, "amount": money} for node, name, kind in zip("AB", (account, other), kinds)],
-                "refs": {key: value for key, value in row.items() if key != "minor"}}
+                "refs": {key: value for key, value in row.items() if key not in ("minor", "name", "account")}}
 
     def post(self, rows, account=ACCOUNT, other="OTHER", currency="EUR"):
         """Commits one payment for each row, and repeats those that time out."""

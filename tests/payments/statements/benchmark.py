@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prints how long it takes to export and to reconcile the statement of a busy account."""
+"""Prints how long it takes to export and to reconcile the statement of a busy account whose payments all have the same amount."""
 import os
 import time
 from pathlib import Path
@@ -13,7 +13,7 @@ def main():
     parser = argument_parser(__doc__)
     parser.add_argument("--lines", type=int, default=100_000)
     arguments = parser.parse_args()
-    rows = [line((1 + i % 997) * (-1) ** i, f"E2E-{i}", f"Invoice {i}") for i in range(arguments.lines)]
+    rows = [line(100 * (-1) ** i, f"E2E-{i}", f"Invoice {i}") for i in range(arguments.lines)]
     with Daemon(arguments.bin, dated=False) as daemon:
         def cpu_seconds():
             ticks = Path(f"/proc/{daemon.process.child.pid}/stat").read_text().split()[13:15]
@@ -32,6 +32,9 @@ def main():
         equal(timed("reconcile the export", "reconcile", "own.xml", "--account", ACCOUNT)["matched"], len(rows))
         (daemon.directory / "bank.xml").write_text(document(statement([row for i, row in enumerate(rows) if i % 100], today)))
         equal(timed("reconcile a bank's file that lacks 1 %", "reconcile", "bank.xml", "--account", ACCOUNT, code=1)["opened"], len(rows[::100]))
+        texts = [line(row["minor"], text=f"SEPA transfer MUELLER + SOEHNE {row['reference']}", parts=[]) for row in reversed(rows)]
+        (daemon.directory / "bank.xml").write_text(document(statement(texts, today)))
+        equal(timed("reconcile a bank's file that has only texts", "reconcile", "bank.xml", "--account", ACCOUNT)["probable"], 0)
 
 
 if __name__ == "__main__":

@@ -8,6 +8,7 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 from decimal import Decimal
 
+import counterparties
 from bank import ACCOUNT, OPENING, SERVICE, Daemon, amount, day, document, entry, grpc, line, statement, total
 from camt_rules import VERSIONS, validated
 from harness import Cluster, argument_parser, report
@@ -298,6 +299,7 @@ def main():
                        (days_and_pages_are_joined_from_several_files,)],
              "differences": [(planted_differences_stay_until_they_are_resolved,), (later_statements_close_only_what_they_explain,),
                              (the_daily_report_has_the_open_differences_by_age,)],
+             "counterparties": [(case,) for case in counterparties.CASES],
              "forced": [(a_branch_forced_against_the_decision_shows_up,)],
              "protocols": [(statements_add_up_while_payments_run, "--protocol", *protocol) for protocol in protocols], "hosts": []}
     parser = argument_parser(__doc__)

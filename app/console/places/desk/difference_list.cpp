@@ -177,6 +177,8 @@ QString DifferenceList::summaryOf(const statements::DifferenceRow& row) const {
     QStringList lines{differenceText(row)};
     if (const auto payment = m_context.feed->newest().find(entry.xid); payment && payment->damage)
         lines << tr("A branch of this payment was forced against the decision. Reconcile again after it has been compensated.");
+    if (!entry.party_account.empty())
+        lines << tr("Counterparty account: %1").arg(feed::accountText(entry.party_account, *m_context.session));
     if (!entry.reference.empty()) lines << tr("Reference: %1").arg(feed::qs(entry.reference));
     if (!entry.end_to_end_id.empty()) lines << tr("End-to-end id: %1").arg(feed::qs(entry.end_to_end_id));
     lines << tr("Difference %1 of account %2, found in statement %3 by %4 (%5).")

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Compares the account numbers and names of counterparties, as a bank and the ledger write them.
+#pragma once
+#include <cstdint>
+
+#include "payments/statements/words.h"
+
+namespace indoubt::statements {
+
+// `unknown`: one side has no value. `doubtful`: both have one, but they cannot be compared.
+enum class Agreement : std::uint8_t { different, doubtful, unknown, same };
+
+class PartyAccount {
+  public:
+    explicit PartyAccount(std::string_view written);
+    bool empty() const { return m_number.empty(); }
+    bool is_iban() const { return m_iban; }
+    const std::string& number() const { return m_number; }
+    Agreement compare(const PartyAccount& other) const;
+
+  private:
+    std::string m_number;
+    bool m_iban = false;
+};
+
+class PartyName {
+  public:
+    PartyName() = default;
+    explicit PartyName(std::string_view written);
+    bool empty() const { return m_parts.empty(); }
+    std::string_view letters() const { return m_words.letters(); }
+    const std::vector<std::string>& parts() const { return m_parts; }  // without titles and legal forms
+    std::uint64_t key() const { return m_key; }                        // the same for any order of the parts
+    Agreement compare(const PartyName& other) const;                   // This is the bank's spelling, which may be cut short.
+
+    // The keys of all names that could be in a text.
+    static std::vector<std::uint64_t> keys_in(const Words& text);
+
+  private:
+    bool abbreviates(const PartyName& other) const;
+
+    Words m_words;
+    std::vector<std::string> m_parts;
+    std::uint64_t m_key = 0;
+};
+
+}  // namespace indoubt::statements

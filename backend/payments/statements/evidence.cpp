@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/statements/evidence.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "base/spelling.h"
+#include "base/utf8.h"
+#include "events/clearing_leg.h"
+
+namespace indoubt::statements {
+namespace {
+
+using events::EntryKind;
+
+constexpr std::size_t identifier_bytes = 35, reference_bytes = 140;
+
+// The vocabularies are in the spelling of Words.
+constexpr std::string_view cash_words =
+    " atm cash bargeld barauszahlung bareinzahlung bargeldauszahlung bargeldbezug barabhebung geldautomat bancomat geldautomaat geldopname "
+    "retrait especes prelievo cajero efectivo ";
+constexpr std::string_view charge_words =
+    " fee fees charges commission interest entgelt entgelte gebuhr gebuhren kontofuhrung zinsen frais interets kosten rente commissioni "
+    "comision ";
+constexpr std::string_view generic_words =
+    " notprovided not provided nonref sepa instant online banking credit debit direct transfer payment uberweisung gutschrift lastschrift "
+    "daurauftrag virement overboking bonifico transferencia ";
+
+std::string comparable(std::string_view text, std::size_t bytes_max) {
+    std::string result = base::spelled(base::beginning(text, bytes_max));
+    std::erase(result, ' ');
+    return result == "notprovided" || result == "nonref" ? "" : result;
+}
+
+std::vector<std::string_view> lines_of(std::string_view text) {
+    std::vector<std::string_view> lines;
+    while (!text.empty()) {
+        lines.push_back(text.substr(0, text.find('\n')));
+        text.remove_prefix(std::min(text.size(), lines.back().size() + 1));
+    }
+    return lines;
+}
+
+EntryKind kind_named_in(const Words& text) {
+    for (const std::string_view part : text.parts()) {
+        if (is_listed(part, cash_words)) return EntryKind::cash;
+        if (is_listed(part, charge_words)) return EntryKind::charge;
+    }
+    return EntryKind::payment;
+}
+
+bool goes_back(const Item& item) { return item.kind == EntryKind::reversal || item.kind == EntryKind::returned; }
+
+// Cash and a bank's charges pay no invoice and no third party.
+bool kinds_differ(const Item& stated, const Item& posted) {
+    if ((stated.kind != EntryKind::cash && stated.kind != EntryKind::charge) || posted.internal) return false;
+    const Entry& entry = *posted.entry;
+    const Words described(entry.reference + " " + entry.party + " " + entry.party_account);
+    return !described.empty() && kind_named_in(described) != stated.kind;
+}
+
+bool banks_differ(const Entry& stated, const Entry& posted) {
+    constexpr std::size_t institution_and_country = 6;
+    const std::string_view bank = std::string_view(stated.party_banks).substr(0, institution_and_country);
+    return !bank.empty() && !posted.party_banks.empty() &&
+           std::ranges::none_of(lines_of(posted.party_banks), [&](std::string_view one) { return one.starts_with(bank); });
+}
+
+Agreement compare_accounts(const Item& stated, const Item& posted) {
+    if (stated.accounts.empty() || posted.accounts.empty()) return Agreement::unknown;
+    const PartyAccount& account = stated.accounts.front();
+    if (std::ranges::none_of(posted.accounts, [&](const PartyAccount& one) { return account.compare(one) == Agreement::same; }))
+        return account.compare(posted.accounts.front());
+    if (account.is_iban() || !banks_differ(*stated.entry, *posted.entry)) return Agreement::same;
+    return Agreement::different;
+}
+
+Agreement compare_names(const Item& stated, const Item& posted) {
+    if (posted.name.empty()) return Agreement::unknown;
+    const auto is_mentioned = [&](std::uint64_t key) { return std::ranges::find(stated.mentioned, key) != stated.mentioned.end(); };
+    if (is_mentioned(posted.name.key())) return Agreement::same;
+    if (stated.known_name && stated.name.key() != posted.name.key()) return Agreement::different;
+    if (!stated.name.empty() || stated.mentioned.empty()) return stated.name.compare(posted.name);
+    // The reference itself may name somebody else, as in "Tuition for Anna Berg".
+    const bool explained = !posted.remittance.empty() && std::ranges::any_of(PartyName::keys_in(posted.remittance.front()), is_mentioned);
+    return explained ? Agreement::unknown : Agreement::different;
+}
+
+// Short numbers occur in a bank's text by chance.
+bool quotes_identifier(const Item& stated, const Item& posted) {
+    constexpr std::size_t letters_min = 5;
+    const auto quotes = [&](const Words& text) { return text.contains(posted.id_words); };
+    return posted.id_words.letters().size() >= letters_min && posted.id_words.has_number() &&
+           (quotes(stated.narrative) || std::ranges::any_of(stated.remittance, quotes));
+}
+
+// The strongest identifier that both have decides.
+Agreement compare_identifiers(const Item& stated, const Item& posted) {
+    const auto verdict = [](bool equal) { return equal ? Agreement::same : Agreement::different; };
+    if (!stated.xid.empty() && !posted.xid.empty() && stated.entry->xid.cluster == posted.entry->xid.cluster)
+        return verdict(stated.xid == posted.xid);
+    if (!stated.uetr.empty() && !posted.uetr.empty()) return verdict(stated.uetr == posted.uetr);
+    if (std::abs(stated.day - posted.day) > days_apart_max)
+        return Agreement::different;  // Payers reuse all others, for example each month.
+    if (posted.end_to_end_id.empty()) return Agreement::unknown;
+    if (stated.end_to_end_id == posted.end_to_end_id) return Agreement::same;
+    // A return has the id of the original payment.
+    if (!stated.end_to_end_id.empty() && !stated.entry->id_from_bank && !goes_back(stated)) return Agreement::different;
+    if (posted.end_to_end_id == posted.reference) return Agreement::unknown;
+    return quotes_identifier(stated, posted) ? Agreement::same : Agreement::unknown;
+}
+
+Agreement compare_references(const Item& stated, const Item& posted) {
+    constexpr std::size_t quoted_letters_min = 3, distinctive_letters = 25;
+    if (posted.remittance.empty()) return Agreement::unknown;
+    const Words& reference = posted.remittance.front();
+    const auto any = [&](const auto& holds) { return std::ranges::any_of(stated.remittance, holds); };
+    if (any([&](const Words& text) { return text.contains(reference); })) return Agreement::same;
+    if (posted.entry->reference.size() + 3 < reference_bytes ? !posted.reference.empty() && stated.reference == posted.reference
+                                                             : any([&](const Words& text) { return reference.is_cut_from(text); }))
+        return Agreement::same;
+    const auto is_part = [&](const Words& text) { return reference.contains(text) || text.is_cut_from(reference); };
+    const bool shortened = std::ranges::all_of(stated.remittance, is_part);
+    if (shortened && any([](const Words& text) { return text.has_number() || text.letters().size() >= distinctive_letters; }))
+        return Agreement::same;
+    if (any([&](const Words& text) { return text.renumbers(reference); })) return Agreement::different;
+    if (reference.letters().size() >= quoted_letters_min && (stated.narrative.contains(reference) || stated.id_words.contains(reference)))
+        return Agreement::same;
+    if (stated.narrative.renumbers(reference) || (stated.generic && stated.known_reference)) return Agreement::different;
+    const bool replaced = stated.generic || goes_back(stated) || std::ranges::all_of(stated.remittance, [&](const Words& text) {
+                              return text.letters() == posted.id_words.letters();
+                          });
+    return shortened || replaced ? Agreement::unknown : Agreement::different;
+}
+
+}  // namespace
+
+Item item_of(const Entry& entry) {
+    Item item{.entry = &entry,
+              .day = events::day_of(entry.day).value_or(0),
+              .minor = entry.minor,
+              .xid = entry.xid.empty() ? "" : entry.xid.text(),
+              .uetr = comparable(entry.uetr, reference_bytes),
+              .end_to_end_id = comparable(entry.end_to_end_id, identifier_bytes),
+              .reference = comparable(entry.reference, reference_bytes),
+              .batch = comparable(entry.batch, identifier_bytes),
+              .narrative = Words(entry.narrative),
+              .kind = entry.kind,
+              .internal = events::is_own_name(entry.party_account),
+              .used = entry.minor == 0};
+    if (!item.end_to_end_id.empty()) item.id_words = Words(entry.end_to_end_id);
+    if (!item.reference.empty()) item.remittance.emplace_back(entry.reference);
+    for (const std::string_view line : lines_of(entry.structured)) item.remittance.emplace_back(line);
+    std::erase_if(item.remittance, [](const Words& text) { return text.empty(); });
+    item.generic = std::ranges::all_of(item.remittance, [](const Words& text) {
+        return std::ranges::all_of(text.parts(), [](std::string_view part) { return is_listed(part, generic_words); });
+    });
+    if (!item.internal) item.accounts.emplace_back(entry.party_account);
+    for (const std::string_view line : lines_of(entry.party_aliases)) {
+        item.accounts.emplace_back(line);
+        if (const auto colon = line.find(':'); colon != std::string_view::npos)
+            item.accounts.emplace_back(line.substr(colon + 1));  // phone:+4940123
+    }
+    std::erase_if(item.accounts, [](const PartyAccount& account) { return account.empty(); });
+    // An account without a holder is named by its number.
+    if (!entry.unnamed && entry.party != entry.party_account) item.name = PartyName(entry.party);
+    if (item.kind == EntryKind::payment) item.kind = kind_named_in(item.narrative);
+    if (item.kind == EntryKind::payment && item.accounts.empty() && !item.remittance.empty())
+        item.kind = kind_named_in(item.remittance.front());
+    return item;
+}
+
+Agreement compare_parties(const Item& stated, const Item& posted, bool mirror) {
+    Agreement result = compare_accounts(stated, posted);
+    if (result == Agreement::unknown || result == Agreement::doubtful)
+        if (const Agreement names = compare_names(stated, posted); names != Agreement::unknown) result = names;
+    const auto has_party = [](const Item& item) { return !item.accounts.empty() || !item.name.empty(); };
+    if (result == Agreement::unknown && has_party(stated) && has_party(posted)) return Agreement::doubtful;
+    // The posting of a mirror account names our end of the payment, and the bank names the other end.
+    return mirror && result == Agreement::different ? Agreement::doubtful : result;
+}
+
+std::optional<Evidence> weigh(const Item& stated, const Item& posted, bool mirror) {
+    constexpr std::size_t equal_text = 10'000;  // more than the length of any text
+    const Agreement identifier = compare_identifiers(stated, posted);
+    if (identifier == Agreement::different) return std::nullopt;
+    const Agreement party = compare_parties(stated, posted, mirror);
+    if (party == Agreement::different) return std::nullopt;
+    const Agreement reference = compare_references(stated, posted);
+    if (reference == Agreement::different) return std::nullopt;
+    Evidence evidence{identifier == Agreement::same, reference == Agreement::same, party == Agreement::same, party == Agreement::doubtful};
+    if (evidence.strength() == 0 && kinds_differ(stated, posted)) return std::nullopt;
+    if (evidence.reference) evidence.closeness = stated.reference == posted.reference ? equal_text : posted.reference.size();
+    if (evidence.party && stated.name.key() == posted.name.key()) evidence.closeness += equal_text;
+    return evidence;
+}
+
+}  // namespace indoubt::statements

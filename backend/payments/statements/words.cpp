@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/statements/words.h"
+
+#include <algorithm>
+
+#include "base/plain_text.h"
+#include "base/spelling.h"
+#include "base/utf8.h"
+
+namespace indoubt::statements {
+namespace {
+
+constexpr char no_gap = '_', word_gap = ' ', number_gap = '-';  // The last one is inside a number such as 2031-17.
+constexpr std::size_t compared_bytes_max = 2000;
+
+bool is_latin_letter(char c) { return c >= 'a' && c <= 'z'; }
+
+bool is_word_character(char32_t c) {
+    if (c < 0x80) return is_digit(static_cast<char>(c)) || is_latin_letter(static_cast<char>(c));
+    return c >= 0xc0 && (c < 0x2000 || c >= 0x3040);
+}
+
+// Japanese and Chinese have no spaces, so each character counts as a word.
+bool is_word_by_itself(char32_t c) { return c >= 0x3040 && c <= 0x9fff; }
+
+// Banks write "ü" as "u" or as "ue".
+bool ends_umlaut(std::string_view text, std::size_t at) {
+    return text[at] == 'e' && at > 0 && std::string_view("aou").find(text[at - 1]) != std::string_view::npos && at + 1 < text.size() &&
+           is_latin_letter(text[at + 1]);
+}
+
+// German banks join fields without a space: EREF+4711SVWZ+Rent.
+bool starts_with_tag(std::string_view text) {
+    return text.size() > 4 && text[4] == '+' && is_listed(text.substr(0, 4), " eref kref mref cred debt svwz abwa abwe iban ");
+}
+
+}  // namespace
+
+bool is_listed(std::string_view word, std::string_view vocabulary) {
+    return vocabulary.find(" " + std::string(word) + " ") != std::string_view::npos;
+}
+
+Words::Words(std::string_view text) : m_written_bytes(text.size()) {
+    if (base::valid_utf8(text)) append(base::spelled(base::beginning(text, compared_bytes_max)));
+    m_gaps += word_gap;
+}
+
+void Words::append(std::string_view text) {
+    char gap = word_gap;
+    for (std::size_t next = 0; next < text.size();) {
+        const std::size_t at = next;
+        const char32_t character = base::next_character(text, next);
+        if (!is_word_character(character)) {
+            const bool between_digits = at > 0 && is_digit(text[at - 1]) && next < text.size() && is_digit(text[next]);
+            gap = between_digits && std::string_view("-./_").find(text[at]) != std::string_view::npos ? number_gap : word_gap;
+        } else if (starts_with_tag(text.substr(at))) {
+            next = at + 4;
+        } else if (!ends_umlaut(text, at)) {
+            m_letters += text.substr(at, next - at);
+            m_gaps += is_word_by_itself(character) ? word_gap : gap;
+            m_gaps.resize(m_letters.size(), no_gap);
+            gap = is_word_by_itself(character) ? word_gap : no_gap;
+        }
+    }
+}
+
+bool Words::has_number() const { return std::ranges::any_of(m_letters, is_digit); }
+
+std::vector<std::string_view> Words::parts() const {
+    std::vector<std::string_view> found;
+    for (std::size_t start = 0, end = 1; end <= m_letters.size(); ++end) {
+        if (m_gaps[end] != word_gap && is_digit(m_letters[end]) == is_digit(m_letters[start])) continue;
+        found.push_back(std::string_view(m_letters).substr(start, end - start));
+        start = end;
+    }
+    return found;
+}
+
+bool Words::contains(const Words& phrase) const {
+    if (phrase.empty()) return false;
+    const std::string& wanted = phrase.m_letters;
+    for (std::size_t at = m_letters.find(wanted); at != std::string::npos; at = m_letters.find(wanted, at + 1)) {
+        if (m_gaps[at] != word_gap || m_gaps[at + wanted.size()] != word_gap) continue;
+        // A bank may add separators to a number or remove them, but it does not move them: 1-12 is not 11-2.
+        bool added = false, removed = false;
+        for (std::size_t i = 1; i < wanted.size(); ++i) {
+            const bool here = m_gaps[at + i] != no_gap, there = phrase.m_gaps[i] != no_gap;
+            if (here != there && is_digit(wanted[i - 1]) && is_digit(wanted[i])) (here ? added : removed) = true;
+        }
+        if (!added || !removed) return true;
+    }
+    return false;
+}
+
+bool Words::is_cut_from(const Words& whole) const {
+    constexpr std::size_t shortest_field = 16, line = 35, longest_field = 137;  // 140 bytes, less an incomplete character
+    if (empty() || m_written_bytes < shortest_field) return false;
+    std::string_view kept = m_letters;
+    if (ends_umlaut(m_letters + "x", kept.size() - 1)) kept.remove_suffix(1);
+    if (whole.m_letters.size() <= kept.size() || !whole.m_letters.starts_with(kept)) return false;
+    // A shorter number is another number, unless the field is full.
+    return !is_digit(kept.back()) || whole.m_gaps[kept.size()] == word_gap || m_written_bytes % line == 0 ||
+           m_written_bytes >= longest_field;
+}
+
+bool Words::renumbers(const Words& reference) const {
+    if (!has_number() || !reference.has_number()) return false;
+    const auto ours = parts(), theirs = reference.parts();
+    for (std::size_t k = 1; k < theirs.size(); ++k) {
+        if (is_digit(theirs[k - 1][0]) || !is_digit(theirs[k][0]) || std::ranges::find(ours, theirs[k]) != ours.end()) continue;
+        for (std::size_t i = 1; i < ours.size(); ++i)
+            if (ours[i - 1] == theirs[k - 1] && is_digit(ours[i][0])) return true;
+    }
+    return false;
+}
+
+}  // namespace indoubt::statements

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A reference or a name, without the case, accents, punctuation and line breaks that banks change.
+#pragma once
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace indoubt::statements {
+
+class Words {
+  public:
+    Words() = default;
+    explicit Words(std::string_view text);
+
+    bool empty() const { return m_letters.empty(); }
+    const std::string& letters() const { return m_letters; }  // all letters and digits
+    bool has_number() const;
+    // The runs of letters and of digits, as views into letters().
+    std::vector<std::string_view> parts() const;
+
+    // Whole words only: INV-1 is in "order INV 1, thanks", but not in INV-1042 or INV-1/2.
+    bool contains(const Words& phrase) const;
+    // Whether this is what remains of `whole` in a field that is too short for it.
+    bool is_cut_from(const Words& whole) const;
+    // Whether a word that precedes a number in `reference` occurs here only before other numbers.
+    bool renumbers(const Words& reference) const;
+
+  private:
+    void append(std::string_view text);
+
+    std::string m_letters;
+    std::string m_gaps;  // what separates each byte of m_letters from the one before it, followed by a final word gap
+    std::size_t m_written_bytes = 0;
+};
+
+constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
+
+// `vocabulary` has a space on both sides of each word.
+bool is_listed(std::string_view word, std::string_view vocabulary);
+
+}  // namespace indoubt::statements

@@ -1,0 +1,173 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Statements as banks write them, without XIDs. The expected results follow from who was really paid. INDOUBT_SEED selects another payroll."""
+import os
+import random
+
+from bank import ACCOUNT, OPENING, day, document, line, statement, total
+from harness import report
+from process import equal, matches
+
+
+def iban(number):
+    domestic = f"50010517{5_400_000 + number:010}"
+    return f"DE{98 - int(domestic + '131400') % 97:02}{domestic}"
+
+
+def person(number, name):
+    return {"name": name, "account": iban(number)}
+
+
+ANNA, BEN, VELO = person(1, "Anna Müller"), person(2, "Ben Müller"), person(3, "Velo Atelier Luxembourg GmbH")
+STRANGER, OWNER = person(99, "Quill Trading"), ("Hafen Shop", ACCOUNT)
+LONG = "Maintenance contract, invoice 2031004711 for the north wing"
+
+# The posting, and what a bank may write for it. Postings go to VELO unless they say otherwise.
+SAME = [({"reference": "INV-1"}, written) for written in (
+    {"reference": "inv 1"}, {"reference": "Thanks for INV-1, see you"}, {"reference": "KREF+77SVWZ+INV-1ABWA+Shop"}, {"end_to_end_id": "INV-1"},
+    {"text": "Transfer 8837261, order INV-1", "parts": []}, {"remark": "/TRTP/SEPA/REMI/INV-1/EREF/NOTPROVIDED"}, {"text": "转账INV-1货款"},
+    {"reference": "Spare parts", "invoice": "INV-1"}, {"reference": "Spare parts", "structured": "RF712348231", "invoice": "INV-1"},
+    {"name": "VELO ATELIER LUXEM"}, {"name": "Velo Atelier"}, {"name": "Paywell", "ultimate": VELO["name"]}, {"account": "0005400003"},
+    VELO | {"name": "VA Cycles"}, VELO | {"account": "****0003"}, VELO | {"account": "NOTPROVIDED"}, VELO | {"reference": "NOTPROVIDED"},
+    VELO | {"reference": "SEPA-Überweisung"}, VELO | {"end_to_end_id": "BANK-771", "text": "Order 99812", "owner": OWNER},
+    {"name": "NOTPROVIDED", "reference": "INV-1"}, {"text": f"/IBAN/{VELO['account']}/"}, {"account": "+4940123"},
+    VELO | {"returned": "AC04", "role": "Dbtr", "owner": OWNER, "reference": "Account closed"}, VELO | {"returned": "AC04", "owner": OWNER},
+    VELO | {"reversal": "true", "role": "Dbtr"}, {"name": VELO["name"], "code": "RRTN", "owner": (OWNER[0], "")})] + [
+    (ANNA, {"name": name}) for name in ("MUELLER, ANNA", "Frau A. Muller", "Anna Maria Müller", "Anna und Ben Müller")] + [
+    ({"reference": "RF71 2348 231"}, {"reference": "Spare parts", "structured": "RF712348231"}),
+    ({"reference": "RF712348231, Spare parts"}, {"reference": "Spare parts", "structured": "RF712348231"}),
+    ({"reference": "+++090/9337/55493+++"}, {"structured": "090933755493"}), ({"reference": "Rückzahlung März"}, {"reference": "RUECKZAHLUNG MAERZ"}),
+    ({"reference": LONG}, {"reference": LONG[:35]}), ({"reference": LONG}, {"reference": f"{LONG[:35]}\n{LONG[35:]}"}),
+    ({"end_to_end_id": "PAY-4711"}, {"text": "EREF+PAY-4711"}), ({"end_to_end_id": "E1"}, VELO | {"end_to_end_id": "B7", "bank_reference": "B7"}),
+    ({"account": "880042"}, {"account": "00880042", "bic": "KSTLNLA0XXX"})]
+PROBABLE = [({"reference": "INV-1"}, written) for written in ({}, {"text": "SEPA transfer 8837261", "parts": []}, {"reference": "INV-1", "name": "自行车行"})] + [
+    ({"reference": "Account fees"}, {"code": "CHRG"}), ({"reference": "Petty cash"}, {"text": "ATM 12"}), ({"reference": "12"}, {"text": "Order of 12 March"})]
+DIFFERENT = [({"reference": "INV-1"}, written) for written in (
+    {"reference": "INV-1042"}, VELO | {"reference": "INV-1042"}, {"reference": "INV-1/2"}, {"reference": "XINV-1"}, {"reference": "INV-1A"},
+    {"text": "Transfer, order INV-1042", "parts": []}, VELO | {"structured": "RF712348231"}, {"text": "Cash withdrawal", "parts": []}, {"code": "CWDL"},
+    {"remark": "Kontoführung"}, VELO | {"text": "/REMI/Rent/"},
+    STRANGER, STRANGER | {"reference": "INV-1"}, {"name": STRANGER["name"], "reference": "INV-1"},
+    VELO | {"account": STRANGER["account"], "reference": "INV-1"}, {"text": f"/IBAN/{STRANGER['account']}/REMI/INV-1"},
+    STRANGER | {"returned": "AC04", "role": "Dbtr", "owner": OWNER})] + [
+    (ANNA, {"name": name}) for name in ("Ben Müller", "B. Müller", "Anna Müllerova")] + [
+    ({"reference": "INV-1042"}, {"reference": "INV-1"}), ({"reference": "INV-1-12"}, {"reference": "INV-11-2"}), ({"reference": LONG}, {"reference": LONG[:33]}),
+    ({"reference": "Rent March"}, VELO | {"reference": "Rent April"}), ({"name": "Employee 1"}, {"name": "Employee 12"}),
+    ({"reference": "RF712348231, Rent"}, {"reference": "Rent", "structured": "RF18539007547034"}),
+    ({"reference": "账" * 46, "reference_rest": "账账账账甲"}, {"reference": "账" * 50 + "乙"}), ({"end_to_end_id": "E2"}, STRANGER | {"end_to_end_id": "E2"}),
+    ({"end_to_end_id": "INV-1", "reference": "INV-1"}, {"end_to_end_id": "INV-1", "reference": "INV-1042"}),
+    ({"account": "880042"}, {"account": "1880042"}), ({"account": "880042"}, {"account": "880042", "bic": "COBADEFF"})]
+
+
+def open_payees(daemon):
+    for one in ANNA, BEN:
+        daemon.open(one["account"], "B")
+    daemon.open(VELO["account"], "B", "--alias", "phone:+4940123")
+
+
+def parties(differences):
+    return sorted((row["kind"].removeprefix("only-in-"), row["counterparty"] or "") for row in differences)
+
+
+def each_way_of_writing_an_entry_gets_its_verdict(daemon):
+    open_payees(daemon)
+    daemon.open("880042", "B", "--bank", "KSTLNLA0")
+    wrong = []
+    for verdict, cases in ("same", SAME), ("probable", PROBABLE), ("different", DIFFERENT):
+        # The amounts keep the cases of a table apart.
+        daemon.open(verdict, "A")
+        ledger, bank = ([line(-index, **(VELO | case[0] if side == 0 else case[1])) for index, case in enumerate(cases, 1)] for side in (0, 1))
+        daemon.post(ledger, verdict)
+        result = daemon.reconcile(document(statement(bank)), "--bank-account", ACCOUNT, account=verdict, code=int(verdict == "different"))
+        found = {row["statement"]["minor"]: "probable" for row in result["probable_matches"]}
+        found |= {row["statement_minor"]: "different" for row in result["differences"]}
+        wrong += [(case, found.get(-index)) for index, case in enumerate(cases, 1) if found.get(-index, "same") != verdict]
+        if verdict == "probable":
+            matches(r"(?s)6 of 6 entries match \(6 probable\).*SEPA transfer 8837261 +INV-1, DE",
+                    daemon.ctl("reconcile", "bank.xml", "--account", verdict, "--bank-account", ACCOUNT))
+    equal(wrong, [])
+
+
+def equal_payments_are_told_apart(daemon):
+    open_payees(daemon)
+    anna, ben, stranger = (line(-2500, reference="Salary", **one) for one in (ANNA, BEN, STRANGER))
+    daemon.post([row | {"payment_information_id": "RUN-3"} for row in (anna, ben)])
+    twice, unpaid = [("ledger", BEN["name"]), ("statement", ANNA["name"])], [("ledger", ANNA["name"]), ("ledger", BEN["name"])]
+    text = line(-2500, text="Salary MUELLER ANNA", parts=[])
+    for rows, expected, probable in (
+            ([anna, anna], twice, 0), ([line(-5000, batch="RUN-3", parts=[anna, anna])], twice, 0), ([text, text], [twice[0], ("statement", text["text"])], 0),
+            ([line(-5000, batch="RUN-3", name="Collective order")], [], 0), ([line(-5000, text="2 payments", parts=[])], [], 1),
+            ([line(-5000, batch="RUN-3", **ANNA)], [*unpaid, twice[1]], 0), ([line(-5000, code="CWDL")], [*unpaid, ("statement", "")], 0),
+            ([anna, line(-2500, batch="RUN-3", parts=[line(-1250, **ANNA)] * 2)], [*twice, twice[1]], 0),
+            *(([line(-2500, reference="Salary"), line(-2500, account=one["account"])], [], 0) for one in (ANNA, BEN)),
+            ([anna, ben, stranger, stranger | {"minor": 2500, "reversal": "true", "role": "Cdtr"}], [], 0),
+            ([anna, ben, ben | {"minor": 2500, "returned": "AC04", "role": "Cdtr", "owner": OWNER}], [("statement", BEN["name"])], 0)):
+        result = daemon.reconcile(document(statement(rows)), "--dry-run", code=int(bool(expected)))
+        equal((rows, parties(result["differences"]), result["probable"]), (rows, expected, probable))
+    # The bank books them on the next day, so the service matches the stored differences.
+    daemon.post([line(-70, reference="RF712348231", **VELO), line(-80, reference="PO-5518", **VELO)])
+    equal(daemon.reconcile(document(statement([])))["opened"], 4)
+    late = [anna, anna, line(-70, reference="Spare parts", structured="RF712348231"), line(-80, text="Online order, " * 12 + "PO-5518")]
+    equal(parties(daemon.reconcile(document(statement(late, day(1))))["differences"]), twice)
+    matches(f"Salary +{BEN['account']} Ben", daemon.ctl("difference", "list"))
+    daemon.start(0)
+    daemon.reconcile(document(statement([ben, anna | {"minor": 2500, "reversal": "true"}], day(2), OPENING + total(late))), code=0)
+
+
+def an_entry_for_one_posting_does_not_pass_for_a_similar_one(daemon):
+    open_payees(daemon)
+    daemon.post([line(-1, name="Maximiliane Berg"), line(-1, name="Maximiliane Bergmann"), line(-2, reference="Rent March", **VELO), line(-2, reference="Parts", **VELO)])
+    found = daemon.reconcile(document(statement([line(-1, name="MAXIMILIANE BERG"), line(-2, text="Transfer, rent March", **VELO)] * 2)))["differences"]
+    equal(sorted(row["reference"] or row["counterparty"] for row in found if row["ledger_minor"]), ["Maximiliane Bergmann", "Parts"])
+
+
+def differences_keep_their_ids(daemon):
+    open_payees(daemon)
+    anna, ben = (line(-2500, reference="Salary", **one) for one in (ANNA, BEN))
+    rows = [anna, ben, line(-70, "B7", "Spare parts", structured="RF712348231", bank_reference="B7"), line(-80, text="Order PO-5518", parts=[])]
+    found = daemon.reconcile(document(statement(rows)))["differences"]
+    equal(sorted(row["id"] for row in found), ["1b8fb991ff2736", "a4f76a0b9052fd", "d1dffd098a532e", "e174366b900dc8"])  # from release 8fe5d3c8
+    daemon.ctl("difference", "resolve", found[1]["id"], "--reason", "booked elsewhere")
+    equal(daemon.reconcile(document(statement(rows[::-1])))["differences"], [found[0], *found[2:]])
+    daemon.post([anna])
+    for order in rows[::-1], rows:
+        equal(daemon.reconcile(document(statement(order)))["differences"], found[2:])
+
+
+def as_a_bank_writes(rng, row):
+    name, reference = row["name"].upper().replace("Ö", rng.choice(("O", "OE"))), row["reference"]
+    who = rng.choice([{"name": name[:18], "account": row["account"]}, {"account": row["account"][12:], "name": name}, {"name": name[:18]},
+                      {"name": ", ".join(name.split()[::-1])}, {"remark": f"Transfer to {name}"}])
+    what = rng.choice([{"reference": reference.upper()}, {"reference": f"SVWZ+{reference} thank you"}, {"reference": "See advice", "invoice": reference},
+                       {"reference": f"{reference[:2]}\n{reference[2:]}"}, {"remark": f"{who.get('remark', '')} /REMI/{reference}/"}])
+    return line(row["minor"], rng.choice(("", f"{rng.getrandbits(48)}")), day=day(rng.randrange(3)), owner=OWNER) | who | what
+
+
+def planted_faults_are_found_in_any_order(daemon):
+    """All amounts are equal, and both a person and a reference have more payments than the matching first compares with one entry."""
+    seed = int(os.environ.get("INDOUBT_SEED", "60"))
+    report(f"INDOUBT_SEED={seed}")
+    rng = random.Random(seed)
+    names = [f"{first} {last}" for first in ("Anna", "Annabel", "Jörg", "Li", "Maximiliane", "Omar")
+             for last in ("Berg", "Bergmann", "Schönenberger", "Okafor", "Wang", "Papadopoulos")]
+    people = [person(index, name) for index, name in enumerate(names)]
+    for one in people:
+        daemon.open(one["account"], "B")
+    ledger = [line(-2500, reference=reference, **one) for one in people for reference in ("Salary March", *(f"INV-{n}" for n in range(1, 40)))]
+    rng.shuffle(ledger)
+    daemon.post(ledger)
+    for faults in 0, 10, 200:
+        rng.shuffle(ledger)
+        unpaid, paid = ledger[:faults], ledger[faults:]
+        extra = [rng.choice([as_a_bank_writes(rng, rng.choice(paid)), row | STRANGER, line(row["minor"], code="CWDL"),
+                             as_a_bank_writes(rng, row | {"reference": f"INV-{rng.randrange(1, 40)}042"})]) for row in unpaid]
+        bank = [as_a_bank_writes(rng, row) for row in paid] + extra
+        for _ in range(2):
+            rng.shuffle(bank)
+            rows = [line(total(bank[:50]), parts=bank[:50]), *bank[50:]]
+            result = daemon.reconcile(document(statement(rows)), "--dry-run", code=int(faults > 0))
+            missing = {(row["counterparty"], row["reference"]) for row in result["differences"] if row["kind"] == "only-in-ledger"}
+            equal(missing ^ {(row["name"], row["reference"]) for row in unpaid}, set())
+            equal((result["matched"], result["probable"], len(result["differences"])), (len(paid), 0, 2 * faults))
+
+
+CASES = [each_way_of_writing_an_entry_gets_its_verdict, equal_payments_are_told_apart, an_entry_for_one_posting_does_not_pass_for_a_similar_one,
+         differences_keep_their_ids, planted_faults_are_found_in_any_order]
