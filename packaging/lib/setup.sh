@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Sourced by run.sh and test.sh: from a bare Debian 12 to a Release build in build/release. Every step may be repeated at will;
+# Sourced by run.sh, test.sh and bundle.sh: from a bare Debian 12 to a Release build in build/release. Every step may be repeated at will;
 # what is already there is left alone.
 # shellcheck shell=bash
 
@@ -52,9 +52,8 @@ install_packages() {
     as_root=(sudo)
   fi
   note "to install: ${missing[*]}"
-  "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q update || fail "the package lists could not be refreshed; is the network up?"
-  "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -q install -y --no-install-recommends "${missing[@]}" ||
-    fail "apt-get could not install the packages above; its own message says why"
+  "${as_root[@]}" bash "$root/packaging/lib/install_packages.sh" "${missing[@]}" ||
+    fail "the installation failed or was interrupted; see the messages above, then run this script again"
 }
 
 configure_release() {
