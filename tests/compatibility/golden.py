@@ -13,7 +13,7 @@ PROSE_KEYS = {"text", "message", "why", "cause", "reason", "remark", "remarks", 
 # Values that depend on the clock, on thread timing or on the machine.
 VARYING_KEYS = {"age_ms", "as_of", "asks", "decided_us", "applied_us", "events", "messages", "repeats", "forced_writes", "syncs", "checkpoint_syncs",
                 "last_lsn", "synced_lsn", "last_hlc", "blocked_hlc", "address", "uri", "database", "token_file", "data", "pid", "seconds",
-                "bytes", "lag_ns", "records_behind"}
+                "bytes", "lag_ns", "records_behind", "until"}
 # Values that are fixed in a stored directory, but differ between runs in a new cluster.
 NEW_CLUSTER_KEYS = {"lsn", "prepared_lsn", "decided_lsn", "previous", "identity", "xids_begin_with", "in_doubt", "instances",
                     "paid_on", "window"}

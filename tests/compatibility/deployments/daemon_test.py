@@ -70,11 +70,24 @@ def open_differences(bank):
     return [row["id"] for row in bank("difference", "list", codes=(0, 1))["differences"]]
 
 
+def correct(expected):
+    """The release showed the repaid principal of a loan as available, although only an overpayment can be paid out."""
+    for row in expected["account list"]["accounts"]:
+        if row["kind"] == "loan":
+            row["available_minor"] = max(0, row["posted_minor"])
+
+
 def check(programs, fixture):
+    if not fixture.record:
+        correct(fixture.expected)
     with new_bank(programs) as bank:
+        def output(*command):
+            """Alerts that have fired since the start are no part of the stored audit log."""
+            return bank(*command, *(["--filter", f"at<{OPENED_ON}"] if command == ("audit",) else []), codes=(0, 1))
+
         fixture.unpack(bank.directory)
         bank.restart(OPENED_ON)
-        fixture.compare_output(lambda *command: bank(*command, codes=(0, 1)), "account list", "tx list --filter state:committed",
+        fixture.compare_output(output, "account list", "tx list --filter state:committed",
                                "scheduled list --filter 'not LATE'", "review list", "risk list", "risk try", "loan show CAR", "loan show LATE",
                                "difference list --all", "subscription list", "user list", "audit", "import wages.csv --check",
                                "reconcile statement.xml --account shop-7 --dry-run", f"report day --day {WRITTEN_ON}")
