@@ -67,7 +67,10 @@ Result<view::AccountRow> account_named(const view::View& view, const std::string
         if (!chosen.unclear.empty())
             return base::invalid_argument(
                 msg("account: %1, as in %2", chosen.unclear, view::full_name(view::accounts_of(view, at, chosen.name.number).front())));
-        if (chosen.row && (chosen.name.bank.empty() || base::is_iban(chosen.name.number) || !view::banks_of(*chosen.row).empty()))
+        const auto is_its_name = [&](const view::AccountRow& row) {
+            return shape && std::ranges::count(view::names_of(view, *shape, {row.node, row.account}), chosen.name) > 0;
+        };
+        if (chosen.row && (chosen.name.bank.empty() || base::is_iban(chosen.name.number) || is_its_name(*chosen.row)))
             return std::move(*chosen.row);
     }
     if (found.empty() && shape && std::ranges::any_of(shape->members, [](const auto& member) { return !member.accounts.empty(); }))

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 from deployment import run_cases
-from api import operator
+from api import events, operator
 from features_test import changed, fails, submit
 from process import equal, eventually, matches
 
@@ -26,7 +26,7 @@ def start(site, **accounts):
         submit(site, f"from-{node}", "--to", PAYER, "--from", there, "--from-node", node, "--amount", "1")
 
 
-def run_import(site, rows, *options, end_to_end_id="", message="M"):
+def run_import(site, rows, *options, end_to_end_id="NOTPROVIDED", message="M"):
     (site.home / "pay.csv").write_text(HEADER + "".join(f"{PAYER},{name},{bic},1.00,EUR,{end_to_end_id},{message}\n" for name, bic in rows))
     return site.run("import", "pay.csv", *options)
 
@@ -62,7 +62,7 @@ def banks_in_any_spelling(site):
         equal(counts(site, [(name, "") for name in names], end_to_end_id="E"), (4, 0, 0))
         eventually(lambda: equal(len(keys_of(site, "") - before), 16))
         keys |= dict.fromkeys(names, keys_of(site, "") - before)
-    for name in ("bob@kstlnla0", "880042@COBADEFFXXX", "j.doe@BLACLUL0"):
+    for name in ("bob@kstlnla0", "880042@COBADEFFXXX", "j.doe@BLACLUL0", "A-000002@hafbdeh0"):
         submit(site, name, "--from", PAYER, "--to", name, "--amount", "1")
         keys[name] = {name}
     received(site, "B", {"bob": 1600, "j.doe": 100})
@@ -134,7 +134,8 @@ def external_accounts_are_never_opened(site):
 
 
 def pay(site, payment):
-    site.client.call("Submit", payment=payment, wait=operator.WAIT_APPLIED)
+    reply = site.client.call("Submit", payment=payment, allow_duplicate=True, wait=operator.WAIT_APPLIED)
+    assert reply.outcome == events.OUTCOME_COMMIT, reply
 
 
 def replay_release(site):
