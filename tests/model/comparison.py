@@ -72,16 +72,19 @@ class Comparison:
             raise Failure(f"{shlex.join(arguments)} failed with {reply}")
         return reply.json
 
+    def account_rows(self):
+        return self.query("account", "list", "--limit", "10000")["accounts"]
+
     def check_accounts(self):
         def check():
-            rows = self.query("account", "list", "--limit", "10000")["accounts"]
+            rows = self.account_rows()
             expect("accounts that nobody opened", [row["account"] for row in rows if row["account"] not in self.model.accounts], [])
             listed = {row["account"]: row for row in rows}
             expect("number of accounts", len(rows), len(listed))
             for name, account in self.model.accounts.items():
                 if name not in listed:
                     # A bank opens its own accounts when it first needs them.
-                    expect(f"balance of {name}", 0 if account.own else None, account.balance)
+                    expect(f"balance of {name}", 0 if account.own or account.kind == "loan" else None, account.balance)
                     continue
                 row = listed[name]
                 expect(f"balance of {name}", row["posted_minor"], account.balance)
@@ -89,7 +92,7 @@ class Comparison:
                 expect(f"state of {name}", row["state"], account.state)
                 expect(f"bank and currency of {name}", (row["node"], row["currency"]), (account.bank, account.currency))
                 expect(f"aliases of {name}", sorted(row.get("aliases", "").split()), sorted(account.aliases))
-                if account.kind != "outside":
+                if account.kind not in ("outside", "loan", "external"):
                     limits = (row["floor_minor"], row["ceiling_minor"] or 0, row["day_limit_minor"] or 0)
                     expect(f"limits of {name}", limits, (account.floor, account.ceiling, account.day_limit))
 

@@ -46,9 +46,8 @@ class Sequence(Comparison):
         self.files = []
         self.focus = None  # an account that is drawn more often than the others
 
-    def run(self, steps, wanted=()):
-        """Runs so many steps, and up to twice as many while one of the wanted outcomes has not been seen."""
-        weights = {
+    def weights(self):
+        return {
             self.open_account: 3,
             self.change_account: 7,
             self.close_account: 5,
@@ -71,6 +70,9 @@ class Sequence(Comparison):
             self.compensate: 3,
             self.restart: 2,
         }
+
+    def run(self, steps, wanted=()):
+        """Runs so many steps, and up to twice as many while one of the wanted outcomes has not been seen."""
         try:
             self.service.start()
             self.set_up()
@@ -78,17 +80,20 @@ class Sequence(Comparison):
             deck = []
             while self.steps_begun < (steps if all(self.seen[label] for label in wanted) else 2 * steps):
                 if not deck:
-                    deck = [step for step, weight in weights.items() for _ in range(weight)]
+                    deck = [step for step, weight in self.weights().items() for _ in range(weight)]
                     self.random.shuffle(deck)
                 step = deck.pop()
                 self.steps_begun += 1
                 self.transcript.append(f"step {self.steps_begun}, day {self.model.today}: {step.__name__.replace('_', ' ')}")
                 step()
                 self.check_accounts()
-            self.check_schedule()
+            self.check_at_end()
             self.service.stop(kill=False)
         finally:
             self.service.close()
+
+    def check_at_end(self):
+        self.check_schedule()
 
     def execute_rarest(self, draw):
         """Draws several commands and runs the one whose outcome has been seen least, or at times just an accepted one."""

@@ -38,6 +38,7 @@ class Service:
         self.directory = directory
         self.log = log
         self.daemon = None
+        self.options = ["--no-story-accounts"]
         self.first_day = int(time.time()) // DAY_S + 1
         self.environment = {
             "HOME": str(directory),
@@ -65,7 +66,7 @@ class Service:
             time.sleep(0.05)
 
     def start(self):
-        options = ["--data", self.directory / "data", "--json", "--no-story-accounts", "--prepare-timeout-ms", str(TIMEOUT_S * 1000)]
+        options = ["--data", self.directory / "data", "--json", *self.options, "--prepare-timeout-ms", str(TIMEOUT_S * 1000)]
         with open(self.directory / "daemon.log", "ab") as log:
             self.daemon = subprocess.Popen([self.programs / "indoubtd", *options], env=self.environment, stdout=subprocess.PIPE, stderr=log)
         line = self.daemon.stdout.readline() if select.select([self.daemon.stdout], [], [], TIMEOUT_S)[0] else b""
@@ -116,6 +117,12 @@ class Service:
     def run_at_once(self, arguments, times):
         replies = [self._reply(process) for process in [self._spawn(arguments) for _ in range(times)]]
         self.log(arguments, replies)
+        return replies
+
+    def run_together(self, commands):
+        replies = [self._reply(process) for process in [self._spawn(arguments) for arguments in commands]]
+        for arguments, reply in zip(commands, replies):
+            self.log(arguments, [reply])
         return replies
 
     def run(self, *arguments):

@@ -11,6 +11,7 @@ from collections import Counter
 from functools import partial
 from pathlib import Path
 
+from controls import coverage
 from sequence import Sequence
 from service import Failure, Service
 from simulated_service import SimulatedService
@@ -48,14 +49,27 @@ OUTCOMES = {
     "release to a frozen account, release above the maximum balance, return above the daily limit, refund after a returned refund, "
     "return of an imported payment, authorisation expired",
 }
-REQUIRED = [f"{kind}: {outcome}" for kind, outcomes in OUTCOMES.items() for outcome in outcomes.split(", ")]
+
+
+def labels(table):
+    return [f"{kind}: {outcome}" for kind, outcomes in table.items() for outcome in outcomes.split(", ")]
+
+
+def new_sequence(seed, arguments, directory):
+    if arguments.controls:
+        # Only these modules need python3-grpcio.
+        from controls.deployment import Deployment
+        from controls.steps import ControlSequence
+
+        return ControlSequence(seed, partial(Deployment, arguments.bin, directory), arguments.patience, arguments.features)
+    service = partial(SimulatedService, seed=seed) if arguments.simulated else Service
+    return Sequence(seed, partial(service, arguments.bin, directory), arguments.patience)
 
 
 def run_sequence(seed, arguments, wanted):
     """Returns how often each outcome was seen, or None after a failure."""
     with tempfile.TemporaryDirectory(prefix="indoubt-model-") as directory:
-        service = partial(SimulatedService, seed=seed) if arguments.simulated else Service
-        sequence = Sequence(seed, partial(service, arguments.bin, Path(directory)), arguments.patience)
+        sequence = new_sequence(seed, arguments, Path(directory))
         started = time.monotonic()
         try:
             sequence.run(arguments.steps, wanted)
@@ -63,7 +77,9 @@ def run_sequence(seed, arguments, wanted):
             print(*sequence.transcript, sep="\n")
             print("The end of the log of indoubtd:", *Path(directory, "daemon.log").read_text().splitlines()[-10:], sep="\n    ")
             print(f"FAILED: seed {seed}, step {sequence.steps_begun}: {error if isinstance(error, Failure) else traceback.format_exc()}")
-            replay = ["python3", "-B", __file__, "--bin", arguments.bin, "--seed", seed, "--steps", sequence.steps_begun]
+            replay = [sys.executable, "-B", __file__, "--bin", arguments.bin, "--seed", seed, "--steps", sequence.steps_begun]
+            replay += ["--controls"] * arguments.controls
+            replay += [] if arguments.features is coverage.FEATURES else ["--features", *arguments.features]
             print("Replay:", shlex.join(map(str, replay + ["--simulated"] * arguments.simulated)))
             return None
         print(f"Seed {seed}: {sequence.steps_begun} steps passed in {time.monotonic() - started:.0f} s.", flush=True)
@@ -73,7 +89,12 @@ def run_sequence(seed, arguments, wanted):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--bin", type=lambda text: Path(text).resolve(), required=True, help="directory of indoubtd and indoubtctl")
-    parser.add_argument("--simulated", action="store_true", help="run the service over a simulated cluster and clock")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--simulated", action="store_true", help="run the service over a simulated cluster and clock")
+    mode.add_argument("--controls", action="store_true", help="generate risk rules, reviews, standing orders, loans and external accounts")
+    parser.add_argument(
+        "--features", nargs="*", choices=coverage.FEATURES, default=coverage.FEATURES, help="with --controls, leave out the other features"
+    )
     parser.add_argument("--seed", type=int, default=1, help="seed of the first sequence")
     parser.add_argument("--sequences", type=int, default=1, help="number of sequences, with consecutive seeds")
     parser.add_argument("--steps", type=int, default=170, help="steps of each sequence")
@@ -83,16 +104,17 @@ def main():
     )
     arguments = parser.parse_args()
 
+    required = labels(coverage.OUTCOMES if arguments.controls else OUTCOMES)
     seen = Counter()
     seeds = range(arguments.seed, arguments.seed + arguments.sequences)
     for seed in seeds:
-        wanted = [label for label in REQUIRED if not seen[label]] if arguments.coverage and seed == seeds[-1] else []
+        wanted = [label for label in required if not seen[label]] if arguments.coverage and seed == seeds[-1] else []
         if (outcomes := run_sequence(seed, arguments, wanted)) is None:
             return 1
         seen += outcomes
     if arguments.coverage:
         print(*(f"{count:6} {label}" for label, count in sorted(seen.items())), sep="\n")
-        if missing := [label for label in REQUIRED if not seen[label]]:
+        if missing := [label for label in required if not seen[label]]:
             print("FAILED: these outcomes were never exercised:", *missing, sep="\n    ")
             return 1
     return 0
