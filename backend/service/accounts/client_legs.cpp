@@ -9,7 +9,6 @@
 namespace indoubt::operators {
 
 // The schedule repays exactly the principal, so other payments may only settle the balance of a loan that is no longer collected.
-// The ledger limits debits to an overpayment.
 static Result<> check_loan_leg(Host& host, const std::string& name, const events::Leg& leg) {
     const std::string key = events::loan_key(name);
     for (const view::ScheduledRow& row : host.hub().snapshot().scheduled())
@@ -17,6 +16,16 @@ static Result<> check_loan_leg(Host& host, const std::string& name, const events
             return base::invalid_argument(
                 msg("%1 is repaid by instalments; to repay it early, first cancel the scheduled payment %2", leg.account, key));
     return base::Ok{};
+}
+
+// Only the ledger can enforce this limit for concurrent payments. Released clients expect an error, not an abort, where it is evident.
+static Result<> check_loan_debit(Host& host, const events::Payment& payment, const events::Leg& leg) {
+    if (!events::takes(leg.kind) || types::purpose_of(leg.node, leg.account).empty()) return base::Ok{};
+    const auto row = host.hub().with_view([&](const view::View& view) { return view.account(leg.node, leg.account); });
+    if (!row || !events::is_loan_account(leg.node, leg.account, row->kind) || leg.amount.minor <= row->posted_minor ||
+        !host.key_is_unused(payment.idempotency_key))
+        return base::Ok{};
+    return base::invalid_argument(msg("%1 is the account of a loan; only an overpayment can be transferred from it", leg.account));
 }
 
 Result<> client_may_book(Host& host, const events::Leg& leg) {
@@ -48,8 +57,10 @@ Result<> client_may_pay(Host& host, const events::Payment& payment) {
         return base::invalid_argument(msg("payment.type: the type %1 is reserved for settlement; omit the type", payment.type));
     if (types::pays_a_wallet(payment.type) || types::takes_from_a_wallet(payment.type))
         return base::invalid_argument(msg("payment.legs: must be omitted, because the type %1 generates the legs", payment.type));
-    for (const events::Leg& leg : payment.legs)
+    for (const events::Leg& leg : payment.legs) {
         if (auto may = client_may_book(host, leg); !may) return may;
+        if (auto covered = check_loan_debit(host, payment, leg); !covered) return covered;
+    }
     return base::Ok{};
 }
 

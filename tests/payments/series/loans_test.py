@@ -73,7 +73,7 @@ def loans_are_repaid_exactly(bank):
             bank.expect_balances({f"A/loan-{currency}": repaid - loan[0], "A/interest" + ("" if currency == "EUR" else f"-{currency}"): interest,
                                   f"IN-{currency}": 100000 * 10 ** DIGITS[currency] + loan[0] - repaid - interest})
             expect_loan(bank, currency, outstanding_minor=loan[0] - repaid, arrears_minor=0, state="repaid" if month >= loan[2] else "active")
-    matches("account of a loan", bank.pay("redraw", 1, payer="A/loan-EUR", codes=(1,)))
+    matches("account of a loan", bank.pay("redraw", 1, payer="A/loan-EUR", codes=(2,)))
 
 
 def missed_instalments_stay_due(bank):
