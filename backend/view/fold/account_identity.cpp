@@ -31,7 +31,7 @@ bool is_whole_name(const events::ClusterShape& shape, const std::function<bool(c
     const auto has_bic = [&](const auto& member) { return base::bank_code(member.bic) == read.bank; };
     if (whole.ends_with("XXX") || whole.ends_with("xxx") || base::is_iban(read.number) || std::ranges::any_of(shape.members, has_bic))
         return false;
-    return written.bank.empty() ? external : base::bank_code(written.bank) != read.bank;
+    return written.bank.empty() ? external || !exists(read.number) : base::bank_code(written.bank) != read.bank;
 }
 
 }  // namespace

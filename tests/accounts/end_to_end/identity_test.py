@@ -97,9 +97,10 @@ def external_names_are_untouched(site):
         equal(counts(site, [(name, bic) for name in names], *options, end_to_end_id=message, message=message), (len(names), 0, 0))
     changed(site, dict.fromkeys(names, 400))
     matches("check digits are wrong", run_import(site, [(IBAN[:-1] + "1", "BLACLUL0")]))
-    site.do("account", "open", UUID, "--node", "A")
-    submit(site, "ledger", "--from", PAYER, "--to", UUID, "--amount", "1")
-    eventually(lambda: equal(site.client.balances()["A", UUID], 100))
+    for name in UUID, "mira@hdfcbank":
+        site.do("account", "open", name, "--node", "A")
+        submit(site, f"ledger-{name}", "--from", PAYER, "--to", name, "--amount", "1")
+        eventually(lambda: equal(site.client.balances()["A", name], 100))
 
 
 def one_name_at_two_participants(site):
