@@ -181,19 +181,23 @@ NextStep PaymentAdmission::from_step_4(LegsBy by) {
 }
 
 Result<> PaymentAdmission::resolve(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
-                                   LegsBy by) {
+                                   LegsBy by, bool on_worker) {
     auto named = resolve_accounts(m_host, payment);
     if (!named) return named.error();
     if (by == LegsBy::client)
         if (auto allowed = client_may_pay(m_host, *named->payment); !allowed) return allowed;
-    if (named->unowned.empty()) return submit(std::move(named->payment), std::move(protocol), std::move(progress));
+    // The risk rules must see the rows of a file in their order, so a row does not overtake a payment that waits for the worker.
+    const bool would_overtake = !on_worker && m_resolving != 0 && events::comes_from_file(*payment);
+    if (named->unowned.empty() && !would_overtake) return submit(std::move(named->payment), std::move(protocol), std::move(progress));
     // Store the banks of these accounts, then resolve the original payment again.
+    ++m_resolving;
     const bool queued = m_worker.run(
         [this, payment = std::move(payment), by, unowned = std::move(named->unowned), protocol = std::move(protocol), progress] {
             Result<> done = base::Ok{};
             for (const auto& [account, bank] : unowned)
                 if (done) done = settle_bank(m_host, account, bank);
-            if (done) done = resolve(payment, protocol, progress, by);
+            if (done) done = resolve(payment, protocol, progress, by, true);
+            --m_resolving;
             if (!done) progress(failed_with(done.error()));
         });
     return queued ? Result<>(base::Ok{}) : cluster_stopping();

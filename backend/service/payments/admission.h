@@ -14,6 +14,7 @@
 // A payment with legs runs through all steps on the caller's thread. Steps that read a log continue on a worker: the comparison of file
 // rows, type expansion, and the first payment that names an account's bank. Thread-safe.
 #pragma once
+#include <atomic>
 #include <memory>
 #include <optional>
 #include <string>
@@ -59,13 +60,15 @@ class PaymentAdmission {
     void check_preview(std::vector<PreviewedRow> rows);
     NextStep from_step_4(LegsBy by);
     // Steps 4 and 5.
-    Result<> resolve(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);
+    Result<> resolve(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by,
+                     bool on_worker = false);
     // Steps 6 to 8.
     Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
 
     Host& m_host;
     Cleared m_cleared;
     RiskControl m_risk{m_host, [this] { return m_types.book(); }};
+    std::atomic<std::size_t> m_resolving = 0;  // payments that wait for m_worker
     Worker m_worker{"operator-bank"};
     TypeRegistry m_types;
     DuplicateDetector m_duplicates;
