@@ -231,6 +231,8 @@ void AlertEvaluator::judge_schedule() {
     // Notifications are sent when it fires. Further failures only update its text.
     if (auto alert = m_schedule->update(view, m_host.clock().now()))
         m_turns.push_back({std::move(*alert), configured_channels(), fired_before});
+    if (auto alert = m_host.screening().take_postponed() ? m_schedule->report_postponed(m_host.now_ns()) : std::nullopt)
+        m_turns.push_back({std::move(*alert), configured_channels(), false});
 }
 
 void AlertEvaluator::judge_arrears() {

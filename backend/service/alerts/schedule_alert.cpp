@@ -66,6 +66,13 @@ std::optional<events::Alert> ScheduleAlert::update(const view::View& view, base:
     return events::Alert{events::schedule_alert_rule, m_since_ns, true, text, failures_filter(failures)};
 }
 
+std::optional<events::Alert> ScheduleAlert::report_postponed(std::int64_t now_ns) {
+    if (m_since_ns != 0) return std::nullopt;
+    m_since_ns = std::max(now_ns, m_acknowledged_ns + 1);
+    m_text = msg("due payments were postponed because the block lists could not be checked; see `indoubtctl risk list`");
+    return events::Alert{events::schedule_alert_rule, m_since_ns, true, m_text, failures_filter({})};
+}
+
 void ScheduleAlert::acknowledge() {
     m_acknowledged_ns = m_reported_ns;
     m_since_ns = 0;

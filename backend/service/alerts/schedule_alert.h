@@ -20,6 +20,8 @@ class ScheduleAlert {
 
     // Returns the alert if it fires now, or if further failures have changed its text.
     std::optional<events::Alert> update(const view::View& view, base::Clock::Time now);
+    // A due payment could not be checked against the block lists. Returns the alert unless it is already firing.
+    std::optional<events::Alert> report_postponed(std::int64_t now_ns);
     // Covers the failures that the alert has reported so far.
     void acknowledge();
     std::int64_t since_ns() const { return m_since_ns; }  // 0: it is not firing

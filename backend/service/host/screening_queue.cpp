@@ -24,6 +24,12 @@ void ScreeningQueue::answer(const ScreeningAnswer& given) {
     if (m_waiting.empty() || m_waiting.front().request.number != given.number) return;
     m_waiting.front().resume(given.result);
     m_waiting.pop_front();
+    m_postponed = m_postponed || given.result == runtime::Screening::unavailable;
+}
+
+bool ScreeningQueue::take_postponed() {
+    const std::lock_guard lock(m_mutex);
+    return std::exchange(m_postponed, false);
 }
 
 void ScreeningQueue::set_listener(std::function<void()> added) {

@@ -32,6 +32,8 @@ class ScreeningQueue {
     std::vector<ScreeningRequest> waiting_after(std::uint64_t number) const;
     // Payments start in their order, so only an answer to the oldest request counts.
     void answer(const ScreeningAnswer& given);
+    // Whether a payment was postponed since the last call, because the block lists were unavailable.
+    bool take_postponed();
 
     void set_listener(std::function<void()> added);
     bool has_listener() const;
@@ -46,6 +48,7 @@ class ScreeningQueue {
     std::deque<Waiting> m_waiting;
     std::uint64_t m_last_number;
     std::function<void()> m_listener;
+    bool m_postponed = false;
 };
 
 }  // namespace indoubt::operators
