@@ -183,9 +183,10 @@ base::Result<Condition> parse_condition(std::string_view text) {
 }
 
 base::Result<> add_account(Names& accounts, std::string_view written) {
-    const base::AccountName name = base::parts_of(written);
+    const base::AccountName name = base::read_account(written);
     const std::string number = base::account_number(name.number);
-    if (number.empty() || number.find_first_of(" ;*\":") != std::string::npos)
+    const auto is_term = [&](const FilterFieldInfo& field) { return number.starts_with(std::string(field.name) + ':'); };
+    if (number.empty() || std::ranges::any_of(risk_fields, is_term) || number.find_first_of(" ;*\"") != std::string::npos)
         return base::invalid_argument(msg("\"%1\" is not the number of one customer account; separate numbers with commas", written));
     if (const Text fault = name.bank.empty() ? base::number_fault(number) : Text(); !fault.empty())
         return base::invalid_argument(msg("%1: %2", number, fault));

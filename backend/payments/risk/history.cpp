@@ -17,10 +17,12 @@ void each_currency(const Observation& payment, const Visit& visit) {
 
 void History::add(const Observation& payment, std::int64_t known_ns) {
     const bool committed = payment.committed_ns && *payment.committed_ns <= known_ns;
+    // A released payment belongs to the time at which it moved the money, not to that of its submission.
+    const std::int64_t at_ns = committed && !payment.started ? *payment.committed_ns : payment.at_ns;
     const auto add_to = [&](Sides& sides, const Account& account, const Account& other, const base::Amount& amount) {
         if (account.id == 0) return;
         Side& side = sides[account.id];
-        if (!payment.label_only) add_entry(side, {payment.at_ns, payment.key, other.id, amount.minor, amount.currency, committed});
+        if (!payment.label_only) add_entry(side, {at_ns, payment.key, other.id, amount.minor, amount.currency, committed});
         if (payment.label != events::FraudLabel::none && payment.labelled_ns <= known_ns) add_label(side, payment);
     };
     each_currency(payment, [&](const Account& payer, const Account& payee, const base::Amount& amount) {
@@ -56,13 +58,18 @@ void History::finish(std::uint64_t key, std::int64_t from_ns, std::int64_t until
 void History::count_in_flight(const Observation& payment, bool counts) {
     const auto change = [&](Sides& sides, const Account& account, const base::Amount& amount) {
         if (account.id == 0) return;
-        Sums& all = sides[account.id].in_flight;
+        Side& side = sides[account.id];
+        Sums& all = side.in_flight;
         WindowSums& sums = all[amount.currency];
         if (counts)
             sums.insert({payment.at_ns, payment.key}, amount.minor);
         else
             sums.erase({payment.at_ns, payment.key});
         if (sums.amounts().empty()) all.erase(amount.currency);
+        if (payment.due == 0) return;
+        const auto due = side.due.try_emplace({amount.currency, payment.due}).first;
+        due->second += counts ? amount.minor : -amount.minor;
+        if (due->second == 0) side.due.erase(due);
     };
     each_currency(payment, [&](const Account& payer, const Account& payee, const base::Amount& amount) {
         change(m_sent, payer, amount);
@@ -212,27 +219,50 @@ Measure History::turnover(const Side& side, const Observation& payment, std::int
         return true;
     });
     if (const auto sums = side.displaced.find(currency); sums != side.displaced.end()) total += sums->second.sum(payment.at_ns, window_ns);
-    if (const auto sums = side.in_flight.find(currency); sums != side.in_flight.end()) {
-        total += sums->second.sum(payment.at_ns, window_ns);
-        if (const auto own = m_flights.find(payment.key); own != m_flights.end() && own->second.front().at_ns > after_ns) {
-            const auto counted = sums->second.amounts().find({own->second.front().at_ns, payment.key});
-            if (counted != sums->second.amounts().end()) total -= counted->second;
-        }
-    }
+    if (const auto sums = side.in_flight.find(currency); sums != side.in_flight.end()) total += sums->second.sum(payment.at_ns, window_ns);
+    if (const auto [own, minor] = own_flight(side, payment); own && own->at_ns > after_ns) total -= minor;
     return {complete_after() <= after_ns ? Measure::Kind::exact : Measure::Kind::at_least, total};
+}
+
+std::pair<const Observation*, std::int64_t> History::own_flight(const Side& side, const Observation& payment) const {
+    const auto flights = m_flights.find(payment.key);
+    const auto sums = side.in_flight.find(payment.amount.currency);
+    if (flights == m_flights.end() || sums == side.in_flight.end()) return {};
+    const Observation& own = flights->second.front();
+    const auto counted = sums->second.amounts().find({own.at_ns, own.key});
+    if (counted == sums->second.amounts().end()) return {};
+    return {&own, counted->second};
+}
+
+// The most that other payments are scheduled to move in any window that contains this payment's execution date.
+base::WideSum History::due_together(const Side& side, const Observation& payment, std::int64_t window_ns) const {
+    if (payment.due == 0) return 0;
+    const auto days = static_cast<events::Day>(std::max<std::int64_t>(window_ns / day_ns, 1));
+    const auto own = own_flight(side, payment);
+    const auto due_on = [&](events::Day day) -> base::WideSum {
+        const auto found = side.due.find({payment.amount.currency, day});
+        return found == side.due.end() ? 0 : found->second - (own.first && own.first->due == day ? own.second : 0);
+    };
+    base::WideSum total = 0, most = 0;
+    for (events::Day day = payment.due - days + 1; day < payment.due + days; ++day) {
+        total += due_on(day) - (day > payment.due ? due_on(day - days) : 0);
+        most = std::max(most, total);
+    }
+    return most;
 }
 
 // In minor units.
 Measure History::sum(const Side& side, const Observation& payment, std::int64_t window_ns) const {
     Measure total = turnover(side, payment, window_ns);
-    total.value += payment.amount.minor;
+    total.value = std::max(total.value, due_together(side, payment, window_ns)) + payment.amount.minor;
     return total;
 }
 
 Measure History::pass_through(const Side& sent, const Observation& payment) const {
     const Measure in = turnover(side_of(m_received, payment.payer), payment, day_ns);
     if (in.kind != Measure::Kind::exact) return {Measure::Kind::unknown};
-    return in.value == 0 ? Measure{} : Measure{Measure::Kind::exact, 100 * sum(sent, payment, day_ns).value, in.value};
+    return in.value == 0 ? Measure{}
+                         : Measure{Measure::Kind::exact, 100 * (turnover(sent, payment, day_ns).value + payment.amount.minor), in.value};
 }
 
 // The ids are hashes, so they index an open-addressing table directly. Sorting them would dominate the cost for a busy shop.

@@ -72,7 +72,8 @@ std::optional<Observation> from_legs(const events::Payment& payment, std::string
                      .payee = first.payee,
                      .amount = first.amount,
                      .type = name_hash(payment.type.empty() ? std::string_view("transfer") : payment.type),
-                     .at_ns = at_ns};
+                     .at_ns = at_ns,
+                     .due = events::day_of(payment.execution_date).value_or(0)};
     each_leg(payment, [&](const Leg& leg) {
         if (const std::uint64_t id = account_id(leg); id != seen.payer.id && id != seen.payee.id) seen.others.push_back(account_of(leg));
         const auto covers = [&](const CurrencyPart& part) { return part.amount.currency == leg.amount.currency; };
@@ -137,7 +138,7 @@ std::optional<Observation> observe(const view::Transaction& transaction, bool co
     const events::Assessment* assessment = payment.assessment.get();
     auto seen = observe(payment, assessment && payment.execution_date.empty() ? assessment->at_ns : transaction.begun_hlc);
     if (!seen) return seen;
-    seen->started = true;
+    seen->started = !assessment || assessment->verdict != events::RiskVerdict::review;
     if (committed)
         seen->committed_ns = decided_ns;
     else if (transaction.state == view::PaymentState::aborting || transaction.state == view::PaymentState::aborted)

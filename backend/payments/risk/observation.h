@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "events/likeness.h"
 #include "view/fold/view.h"
 
 namespace indoubt::risk {
@@ -43,6 +44,7 @@ struct Observation {
     std::vector<CurrencyPart> other_currencies = {};
     std::optional<std::int64_t> aborted_ns = {};
     bool started = false;  // it is a transaction, and so is in flight until it commits or aborts
+    events::Day due = 0;   // its execution date; 0: it has none
 };
 
 // The same payment as the rules see it in one of its other currencies.

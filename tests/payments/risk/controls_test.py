@@ -22,12 +22,12 @@ def is_refused(reply):
 
 
 def every_name_of_an_account_blocks_it(bank):
-    bank("account", "open", "880042", "--node", "C", "--bank", "KSTLNLA0XXX", "--alias", "mule@example.org")
+    bank("account", "open", "880042", "--node", "C", "--bank", "KSTLNLA0XXX", "--alias", "mail:mule@example.org")
     bank("account", "open", "880042", "--node", "B", "--bank", "BLACLUL0")
-    for number, name in enumerate(("880042@KSTLNLA0XXX", "880042@kstlnla0", "mule@example.org")):
+    for number, name in enumerate(("880042@KSTLNLA0XXX", "880042@kstlnla0", "mail:mule@example.org")):
         load(bank, f"block suspects {name}, PAYEE@BLACLUL0XXX")
         equal(bank("risk", "list")["warnings"], [])
-        for payee in "880042@KSTLNLA0", "mule@example.org", "PAYEE":
+        for payee in "880042@KSTLNLA0", "mail:mule@example.org", "PAYEE":
             assert is_refused(bank.pay(f"{number}-{payee}", 5, payee=payee, codes=(1,))), (name, payee)
         equal(bank.pay(f"namesake-{number}", 5, payee="880042@BLACLUL0")["outcome"], "committed")
     eventually(lambda: equal(bank("risk", "try")["rejected"]["payments"], 9))
@@ -50,7 +50,9 @@ def stored_payments_are_checked_when_they_start(bank):
     eventually(lambda: "3 payments were not paid" in bank.text("alerts", codes=(0, 1)))
 
     (bank.directory / "data/risk.txt").write_text("block")  # Nothing starts unchecked while the rules cannot be read.
+    bank.text("alerts", "--acknowledge", codes=(0, 1))
     bank.restart("2028-02-02")
+    eventually(lambda: "payments were postponed" in bank.text("alerts", codes=(0, 1)))
     load(bank, "block mules PAYEE")
     bank.expect_scheduled("waiting", [("rent", "2028-02-03")])
     load(bank, "")
@@ -111,6 +113,24 @@ def scheduled_payments_count_until_they_are_cancelled(bank):
     bank("scheduled", "cancel", "later", "--reason", "not needed")
     equal(bank.pay("fits", 1000)["outcome"], "committed")
 
+    load(bank, DAILY + "rule weekly 100 payer.sum-7d>5000")  # Payments that are submitted weeks apart add up on their execution dates.
+    restart(bank, "2028-02-01")
+    bank.expect_balances({"PAYEE": 300000})
+    restart(bank, "2028-02-10")
+    bank.pay("first", 3000, "--execution-date", "2028-04-10")
+    restart(bank, "2028-02-20")
+    for day, amount, refused in (10, 1, True), (4, 2001, True), (16, 2001, True), (17, 2001, False):
+        equal(is_refused(bank.pay(f"on-{day}", amount, "--execution-date", f"2028-04-{day:02}", codes=(0, 1))), refused)
+
+
+def a_released_payment_counts_when_it_moves(bank):
+    load(bank, "rule hourly 50 payer.sum-1h>100")
+    assert bank.pay("large", 500)["held"]
+    restart(bank, "2028-02-01")
+    bank("--as", "ben", "review", "release", "large", "--reason", "confirmed")
+    bank.expect_balances({"PAYEE": 50000})
+    assert bank.pay("small", 1)["held"]
+
 
 def an_aborted_payment_stops_counting(bank):
     load(bank, DAILY)
@@ -153,5 +173,5 @@ def rules_that_cannot_match_get_warnings(bank):
 
 if __name__ == "__main__":
     run(__doc__, [every_name_of_an_account_blocks_it, stored_payments_are_checked_when_they_start, money_that_goes_back_is_never_blocked,
-                  rows_in_flight_count_and_the_preview_agrees, scheduled_payments_count_until_they_are_cancelled,
+                  rows_in_flight_count_and_the_preview_agrees, scheduled_payments_count_until_they_are_cancelled, a_released_payment_counts_when_it_moves,
                   an_aborted_payment_stops_counting, an_account_stays_idle_after_90_days, rules_that_cannot_match_get_warnings])

@@ -85,7 +85,7 @@ class RiskHistoryTest : public QObject {
         std::map<std::uint64_t, risk::Observation> counted;
         for (std::uint64_t key = 1; key <= 4 * risk::account_payments_max; ++key) {
             risk::Observation payment = paid(key, 1, 2);
-            payment.at_ns = static_cast<std::int64_t>(key + random() % 50) * risk::day_ns / 2000;
+            payment.committed_ns = payment.at_ns = static_cast<std::int64_t>(key + random() % 50) * risk::day_ns / 2000;
             payment.amount.minor = static_cast<std::int64_t>(1 + random() % 1000);
             counted.emplace(key, payment);
             std::int64_t day = 0, hour = 0;
