@@ -2063,6 +2063,22 @@
         <comment>Pay 28 now, try 2 more</comment>
         <translation>%1，另尝试 %2 笔</translation>
     </message>
+    <message>
+        <source>to review</source>
+        <translation>需审核</translation>
+    </message>
+    <message>
+        <source>To be held for review by the risk rules</source>
+        <translation>将被风控规则转为待审核</translation>
+    </message>
+    <message>
+        <source>Submit %1 for review</source>
+        <translation>送审 %1 笔</translation>
+    </message>
+    <message>
+        <source>%1, submit %2 for review</source>
+        <translation>%1，送审 %2 笔</translation>
+    </message>
 </context>
 <context>
     <name>PaymentSource</name>
@@ -5051,6 +5067,161 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::desk::DifferenceList</name>
+    <message>
+        <source>The statement has an entry of %1 that the ledger lacks.</source>
+        <translation>对账单中有一笔 %1 的记录，账本中没有。</translation>
+    </message>
+    <message>
+        <source>The ledger has a posting of %1 that the statement lacks.</source>
+        <translation>账本中有一笔 %1 的记账，对账单中没有。</translation>
+    </message>
+    <message>
+        <source>The statement has %1, but the ledger has %2.</source>
+        <translation>对账单金额为 %1，账本金额为 %2。</translation>
+    </message>
+    <message>
+        <source>The statement opens with %1, but the ledger and earlier differences add up to %2.</source>
+        <translation>对账单期初余额为 %1，但账本余额加上此前的差异为 %2。</translation>
+    </message>
+    <message>
+        <source>statement differences</source>
+        <translation>对账差异</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>Statement differences</source>
+        <translation>对账差异</translation>
+    </message>
+    <message>
+        <source>Show payment</source>
+        <translation>查看支付</translation>
+    </message>
+    <message>
+        <source>Resolve all in statement...</source>
+        <translation>处理整份对账单...</translation>
+    </message>
+    <message>
+        <source>Resolve...</source>
+        <translation>处理...</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>日期</translation>
+    </message>
+    <message>
+        <source>account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>difference</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>statement</source>
+        <translation>对账单</translation>
+    </message>
+    <message>
+        <source>ledger</source>
+        <translation>账本</translation>
+    </message>
+    <message>
+        <source>The list may be incomplete: %1</source>
+        <translation>列表可能不完整：%1</translation>
+    </message>
+    <message>
+        <source>the oldest %1 of %2</source>
+        <translation>最早的 %1 项，共 %2 项</translation>
+    </message>
+    <message>
+        <source>open now</source>
+        <translation>当前未处理</translation>
+    </message>
+    <message>
+        <source>Select a difference.</source>
+        <translation>请选择一项差异。</translation>
+    </message>
+    <message>
+        <source>Resolve all differences that were found in the same statement.</source>
+        <translation>处理同一份对账单中发现的所有差异。</translation>
+    </message>
+    <message>
+        <source>This difference does not name a payment.</source>
+        <translation>此差异未关联任何支付。</translation>
+    </message>
+    <message>
+        <source>No open differences.</source>
+        <translation>没有未处理的差异。</translation>
+    </message>
+    <message>
+        <source>To compare a bank&apos;s statement with an account, run %1.</source>
+        <translation>要核对银行对账单与账户，请运行 %1。</translation>
+    </message>
+    <message>
+        <source>A branch of this payment was forced against the decision. Reconcile again after it has been compensated.</source>
+        <translation>此支付的一个分支被强制执行了与决定相反的结果。请在补偿后重新对账。</translation>
+    </message>
+    <message>
+        <source>Reference: %1</source>
+        <translation>参考号：%1</translation>
+    </message>
+    <message>
+        <source>End-to-end id: %1</source>
+        <translation>端到端标识：%1</translation>
+    </message>
+    <message>
+        <source>Difference %1 of account %2, found in statement %3 by %4 (%5).</source>
+        <translation>账户 %2 的差异 %1，由 %4 在对账单 %3 中发现（%5）。</translation>
+    </message>
+    <message>
+        <source>Resolve difference</source>
+        <translation>处理差异</translation>
+    </message>
+    <message>
+        <source>Resolve %1 differences</source>
+        <translation>处理 %1 项差异</translation>
+    </message>
+    <message>
+        <source>They were found in statement %1 of account %2.</source>
+        <translation>这些差异发现于账户 %2 的对账单 %1。</translation>
+    </message>
+    <message>
+        <source>Resolving moves no money and cannot be undone. Your reason is recorded in the audit log.</source>
+        <translation>处理差异不会转移资金，且无法撤销。理由将记入审计日志。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Keep open</source>
+        <translation>暂不处理</translation>
+    </message>
+    <message>
+        <source>resolve differences</source>
+        <translation>处理差异</translation>
+    </message>
+    <message>
+        <source>The resolution was recorded.</source>
+        <translation>处理结果已记录。</translation>
+    </message>
+    <message>
+        <source>Counterparty account: %1</source>
+        <translation>对方账户：%1</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::desk::DueField</name>
     <message>
         <source>Remind at</source>
@@ -6023,157 +6194,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Ticket: %1</source>
         <translation>工单：%1</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::desk::DifferenceList</name>
-    <message>
-        <source>The statement has an entry of %1 that the ledger lacks.</source>
-        <translation>对账单中有一笔 %1 的记录，账本中没有。</translation>
-    </message>
-    <message>
-        <source>The ledger has a posting of %1 that the statement lacks.</source>
-        <translation>账本中有一笔 %1 的记账，对账单中没有。</translation>
-    </message>
-    <message>
-        <source>The statement has %1, but the ledger has %2.</source>
-        <translation>对账单金额为 %1，账本金额为 %2。</translation>
-    </message>
-    <message>
-        <source>The statement opens with %1, but the ledger and earlier differences add up to %2.</source>
-        <translation>对账单期初余额为 %1，但账本余额加上此前的差异为 %2。</translation>
-    </message>
-    <message>
-        <source>statement differences</source>
-        <translation>对账差异</translation>
-    </message>
-    <message>
-        <source>Loading...</source>
-        <translation>正在加载...</translation>
-    </message>
-    <message>
-        <source>Statement differences</source>
-        <translation>对账差异</translation>
-    </message>
-    <message>
-        <source>Show payment</source>
-        <translation>查看支付</translation>
-    </message>
-    <message>
-        <source>Resolve all in statement...</source>
-        <translation>处理整份对账单...</translation>
-    </message>
-    <message>
-        <source>Resolve...</source>
-        <translation>处理...</translation>
-    </message>
-    <message>
-        <source>day</source>
-        <translation>日期</translation>
-    </message>
-    <message>
-        <source>account</source>
-        <translation>账户</translation>
-    </message>
-    <message>
-        <source>difference</source>
-        <translation>差异</translation>
-    </message>
-    <message>
-        <source>reference</source>
-        <translation>参考号</translation>
-    </message>
-    <message>
-        <source>statement</source>
-        <translation>对账单</translation>
-    </message>
-    <message>
-        <source>ledger</source>
-        <translation>账本</translation>
-    </message>
-    <message>
-        <source>The list may be incomplete: %1</source>
-        <translation>列表可能不完整：%1</translation>
-    </message>
-    <message>
-        <source>the oldest %1 of %2</source>
-        <translation>最早的 %1 项，共 %2 项</translation>
-    </message>
-    <message>
-        <source>open now</source>
-        <translation>当前未处理</translation>
-    </message>
-    <message>
-        <source>Select a difference.</source>
-        <translation>请选择一项差异。</translation>
-    </message>
-    <message>
-        <source>Resolve all differences that were found in the same statement.</source>
-        <translation>处理同一份对账单中发现的所有差异。</translation>
-    </message>
-    <message>
-        <source>This difference does not name a payment.</source>
-        <translation>此差异未关联任何支付。</translation>
-    </message>
-    <message>
-        <source>No open differences.</source>
-        <translation>没有未处理的差异。</translation>
-    </message>
-    <message>
-        <source>To compare a bank&apos;s statement with an account, run %1.</source>
-        <translation>要核对银行对账单与账户，请运行 %1。</translation>
-    </message>
-    <message>
-        <source>A branch of this payment was forced against the decision. Reconcile again after it has been compensated.</source>
-        <translation>此支付的一个分支被强制执行了与决定相反的结果。请在补偿后重新对账。</translation>
-    </message>
-    <message>
-        <source>Reference: %1</source>
-        <translation>参考号：%1</translation>
-    </message>
-    <message>
-        <source>End-to-end id: %1</source>
-        <translation>端到端标识：%1</translation>
-    </message>
-    <message>
-        <source>Difference %1 of account %2, found in statement %3 by %4 (%5).</source>
-        <translation>账户 %2 的差异 %1，由 %4 在对账单 %3 中发现（%5）。</translation>
-    </message>
-    <message>
-        <source>Resolve difference</source>
-        <translation>处理差异</translation>
-    </message>
-    <message>
-        <source>Resolve %1 differences</source>
-        <translation>处理 %1 项差异</translation>
-    </message>
-    <message>
-        <source>They were found in statement %1 of account %2.</source>
-        <translation>这些差异发现于账户 %2 的对账单 %1。</translation>
-    </message>
-    <message>
-        <source>Resolving moves no money and cannot be undone. Your reason is recorded in the audit log.</source>
-        <translation>处理差异不会转移资金，且无法撤销。理由将记入审计日志。</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
-    </message>
-    <message>
-        <source>Keep open</source>
-        <translation>暂不处理</translation>
-    </message>
-    <message>
-        <source>resolve differences</source>
-        <translation>处理差异</translation>
-    </message>
-    <message>
-        <source>The resolution was recorded.</source>
-        <translation>处理结果已记录。</translation>
     </message>
 </context>
 <context>
@@ -10105,36 +10125,17 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Alerts without a label: %1. If some of them are fraud, precision and recall are higher.</source>
         <translation>有 %1 条告警未标记。若其中有欺诈，精确率和召回率会更高。</translation>
     </message>
-</context>
-<context>
-    <name>indoubt::console::money::ScoreHistogram</name>
     <message>
-        <source>Payments by risk score</source>
-        <translation>按风险评分统计的支付</translation>
+        <source>Warning: %1.</source>
+        <translation>警告：%1。</translation>
     </message>
     <message>
-        <source>Review %1</source>
-        <translation>审核 %1</translation>
+        <source>Further warnings: %1.</source>
+        <translation>另有 %1 条警告。</translation>
     </message>
     <message>
-        <source>Reject %1</source>
-        <translation>拒绝 %1</translation>
-    </message>
-    <message>
-        <source>Payments by score, logarithmic</source>
-        <translation>各评分的支付笔数（对数刻度）</translation>
-    </message>
-    <message>
-        <source>Good or unlabelled</source>
-        <translation>正常或未标记</translation>
-    </message>
-    <message>
-        <source>Fraud</source>
-        <translation>欺诈</translation>
-    </message>
-    <message>
-        <source>Score %1: %2 fraud, %3 good, %4 unlabelled</source>
-        <translation>评分 %1：欺诈 %2 笔，正常 %3 笔，未标记 %4 笔</translation>
+        <source>The risk rules are in force, but parts of them cannot match. See the warnings below the rules.</source>
+        <translation>风控规则已生效，但部分内容无法匹配。请查看规则下方的警告。</translation>
     </message>
 </context>
 <context>
@@ -10290,6 +10291,37 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 payments</source>
         <translation>%1 笔支付</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::ScoreHistogram</name>
+    <message>
+        <source>Payments by risk score</source>
+        <translation>按风险评分统计的支付</translation>
+    </message>
+    <message>
+        <source>Review %1</source>
+        <translation>审核 %1</translation>
+    </message>
+    <message>
+        <source>Reject %1</source>
+        <translation>拒绝 %1</translation>
+    </message>
+    <message>
+        <source>Payments by score, logarithmic</source>
+        <translation>各评分的支付笔数（对数刻度）</translation>
+    </message>
+    <message>
+        <source>Good or unlabelled</source>
+        <translation>正常或未标记</translation>
+    </message>
+    <message>
+        <source>Fraud</source>
+        <translation>欺诈</translation>
+    </message>
+    <message>
+        <source>Score %1: %2 fraud, %3 good, %4 unlabelled</source>
+        <translation>评分 %1：欺诈 %2 笔，正常 %3 笔，未标记 %4 笔</translation>
     </message>
 </context>
 <context>
@@ -13953,65 +13985,6 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::watch::AssessedWindow</name>
-    <message>
-        <source>time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>reference</source>
-        <translation>参考号</translation>
-    </message>
-    <message>
-        <source>debtor → creditor</source>
-        <translation>付款方 → 收款方</translation>
-    </message>
-    <message>
-        <source>amount</source>
-        <translation>金额</translation>
-    </message>
-    <message>
-        <source>score</source>
-        <translation>评分</translation>
-    </message>
-    <message>
-        <source>rules</source>
-        <translation>规则</translation>
-    </message>
-    <message>
-        <source>Loading...</source>
-        <translation>正在加载...</translation>
-    </message>
-    <message>
-        <source>Open review queue</source>
-        <translation>打开审核队列</translation>
-    </message>
-    <message>
-        <source>Show payment</source>
-        <translation>查看支付</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>The newest %1 of %2 payments</source>
-        <translation>共 %2 笔支付，显示最新的 %1 笔</translation>
-    </message>
-    <message>
-        <source>Payments: %1</source>
-        <translation>支付：%1</translation>
-    </message>
-    <message>
-        <source>Select a payment.</source>
-        <translation>请选择一笔支付。</translation>
-    </message>
-    <message>
-        <source>The risk rules held or rejected this payment.</source>
-        <translation>这笔支付曾被风控规则暂扣或拒绝。</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::watch::Acknowledgements</name>
     <message>
         <source>acknowledge an alert</source>
@@ -14163,6 +14136,65 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>End silence</source>
         <translation>结束静默</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::AssessedWindow</name>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>debtor → creditor</source>
+        <translation>付款方 → 收款方</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>score</source>
+        <translation>评分</translation>
+    </message>
+    <message>
+        <source>rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>Open review queue</source>
+        <translation>打开审核队列</translation>
+    </message>
+    <message>
+        <source>Show payment</source>
+        <translation>查看支付</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>The newest %1 of %2 payments</source>
+        <translation>共 %2 笔支付，显示最新的 %1 笔</translation>
+    </message>
+    <message>
+        <source>Payments: %1</source>
+        <translation>支付：%1</translation>
+    </message>
+    <message>
+        <source>Select a payment.</source>
+        <translation>请选择一笔支付。</translation>
+    </message>
+    <message>
+        <source>The risk rules held or rejected this payment.</source>
+        <translation>这笔支付曾被风控规则暂扣或拒绝。</translation>
     </message>
 </context>
 <context>
@@ -15777,6 +15809,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1: the file name must end in .svg, .png or .pdf</source>
         <translation>%1：文件名必须以 .svg、.png 或 .pdf 结尾</translation>
+    </message>
+    <message>
+        <source>No program is reading from the pipe %1</source>
+        <translation>没有程序在读取管道 %1</translation>
     </message>
 </context>
 <context>

@@ -796,6 +796,14 @@
         <translation>金额 %1 过大</translation>
     </message>
     <message>
+        <source>the file already exists</source>
+        <translation>文件已存在</translation>
+    </message>
+    <message>
+        <source>no program is reading from this pipe</source>
+        <translation>没有程序在读取此管道</translation>
+    </message>
+    <message>
         <source>, </source>
         <translation>、</translation>
     </message>
@@ -1424,6 +1432,10 @@
         <translation>没有账户使用此别名</translation>
     </message>
     <message>
+        <source>no built-in ledger has it; to open it there, specify its participant with a BIC or a mapping file</source>
+        <translation>内置账本中没有该账户；如需在内置账本中开户，请用 BIC 或映射文件指定其参与者</translation>
+    </message>
+    <message>
         <source>it is an alias of %1, which is not at bank %2</source>
         <translation>它是 %1 的别名，而该账户不在银行 %2</translation>
     </message>
@@ -1460,12 +1472,28 @@
         <translation>无法读取各银行的清算账户</translation>
     </message>
     <message>
+        <source>depending on the earlier rows, the risk rules may hold or reject it</source>
+        <translation>视前面各行的结果，风控规则可能将其转为待审核或拒绝</translation>
+    </message>
+    <message>
+        <source>the bank does not permit this payment</source>
+        <translation>银行不允许这笔支付</translation>
+    </message>
+    <message>
+        <source>it is paid only if another user releases it</source>
+        <translation>须由另一位用户放行后才会支付</translation>
+    </message>
+    <message>
         <source>node %1 is unreachable, so the result cannot be predicted</source>
         <translation>节点 %1 不可达，因此无法预测结果</translation>
     </message>
     <message>
         <source>node %1 is not up, so the result cannot be predicted</source>
         <translation>节点 %1 未运行，无法预测结果</translation>
+    </message>
+    <message>
+        <source>it may not be due until %1; to schedule it, map that column to execution_date with --map</source>
+        <translation>该笔支付可能到 %1 才到期；如需预约，请用 --map 将该列映射为 execution_date</translation>
     </message>
     <message>
         <source>the execution time %1 may be in the future, and payments can be scheduled only by date; import the file again after that time, or remove the time to pay now</source>
@@ -1552,12 +1580,16 @@
         <translation>“%1”不是有效的 BIC（8 或 11 个字符）</translation>
     </message>
     <message>
-        <source>a backtest takes at most %1 payments</source>
-        <translation>一次回测最多处理 %1 笔支付</translation>
-    </message>
-    <message>
         <source>line %1: %2</source>
         <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>time: %1 looks like a date, not like seconds since 1970; write dates as 2026-11-20 or 2026-11-20T09:15:30Z</source>
+        <translation>time：%1 像是日期，而不是自 1970 年起的秒数；请将日期写成 2026-11-20 或 2026-11-20T09:15:30Z</translation>
+    </message>
+    <message>
+        <source>a backtest takes at most %1 payments</source>
+        <translation>一次回测最多处理 %1 笔支付</translation>
     </message>
     <message>
         <source>the file contains no payments</source>
@@ -4188,6 +4220,10 @@
         <translation>账户 %1 仍有余额 %2；请先转出</translation>
     </message>
     <message>
+        <source>%1; only an overpayment can be transferred from the account of a loan</source>
+        <translation>%1；贷款账户只能转出多还的款项</translation>
+    </message>
+    <message>
         <source>account %1 of %2 does not exist</source>
         <translation>%2 的账户 %1 不存在</translation>
     </message>
@@ -4222,6 +4258,10 @@
     <message>
         <source>account %1 is closed</source>
         <translation>账户 %1 已销户</translation>
+    </message>
+    <message>
+        <source>the loan of account %1 is already repaid</source>
+        <translation>账户 %1 的贷款已还清</translation>
     </message>
     <message>
         <source>account %1 is frozen for outgoing payments</source>
@@ -4500,10 +4540,6 @@
         <translation>%1 已不再是领导者，无法确定请求是否已写入日志；请使用同一幂等键重试</translation>
     </message>
     <message>
-        <source>the bank does not permit this payment</source>
-        <translation>银行不允许这笔支付</translation>
-    </message>
-    <message>
         <source>held for review</source>
         <translation>待审核</translation>
     </message>
@@ -4530,6 +4566,10 @@
     <message>
         <source>the payment was not released in time</source>
         <translation>支付未及时放行</translation>
+    </message>
+    <message>
+        <source>the bank no longer permits this payment</source>
+        <translation>银行已不再允许此笔支付</translation>
     </message>
     <message>
         <source>the request expired before it could be paid</source>
@@ -4702,6 +4742,10 @@
     <message>
         <source>Scheduled payments failed</source>
         <translation>预约支付失败</translation>
+    </message>
+    <message>
+        <source>Loans in arrears</source>
+        <translation>贷款逾期</translation>
     </message>
     <message>
         <source>Test of the window</source>
@@ -7604,6 +7648,18 @@
         <translation>“%1”列的值为“%2”，但只能导入贷记转账；若确为转账，请将该值改为“transfer”</translation>
     </message>
     <message>
+        <source>the row looks like a total of other rows; if it is a payment, enter its amount as a number, give it its own reference and remove words such as "total"</source>
+        <translation>此行疑似其他行的合计；如果它是一笔支付，请直接输入金额数值，填写单独的参考号，并删除“合计”等字样</translation>
+    </message>
+    <message>
+        <source>skipped the subtotal on line %1</source>
+        <translation>已跳过第 %1 行的小计</translation>
+    </message>
+    <message>
+        <source>skipped %1 subtotals, on lines %2</source>
+        <translation>已跳过 %1 个小计，位于第 %2 行</translation>
+    </message>
+    <message>
         <source>amounts are read as minor units: %1 is %2</source>
         <translation>金额按最小单位读取：%1 即 %2</translation>
     </message>
@@ -7732,10 +7788,6 @@
         <translation>表头至少须包含收款账号和金额（creditor_account、amount 等）</translation>
     </message>
     <message>
-        <source>otherwise, map the columns with --map</source>
-        <translation>否则请用 --map 映射各列</translation>
-    </message>
-    <message>
         <source>no header line found; %1</source>
         <translation>未找到表头行；%1</translation>
     </message>
@@ -7782,6 +7834,10 @@
     <message>
         <source>the file has no header; line %1 is read as a payment</source>
         <translation>文件没有表头；第 %1 行按支付读取</translation>
+    </message>
+    <message>
+        <source>otherwise, map the columns with --map</source>
+        <translation>否则请用 --map 映射各列</translation>
     </message>
     <message>
         <source>the mapping names the column "%1", which the file does not have</source>
@@ -8200,6 +8256,38 @@
         <translation>规则不是有效的 UTF-8 文本</translation>
     </message>
     <message>
+        <source>payments of the type %1 are not scored</source>
+        <translation>类型为 %1 的支付不参与评分</translation>
+    </message>
+    <message>
+        <source>there is no payment type "%1"</source>
+        <translation>不存在支付类型“%1”</translation>
+    </message>
+    <message>
+        <source>no known account has the name %1</source>
+        <translation>没有名为 %1 的已知账户</translation>
+    </message>
+    <message>
+        <source>no participant has the bank code %1, and no known account has the name %2</source>
+        <translation>没有参与者使用银行代码 %1，也没有名为 %2 的已知账户</translation>
+    </message>
+    <message>
+        <source>rule %1: %2</source>
+        <translation>规则 %1：%2</translation>
+    </message>
+    <message>
+        <source>it cannot match any possible value of %1</source>
+        <translation>%1 取任何可能的值都无法匹配</translation>
+    </message>
+    <message>
+        <source>an internal account is never the payer or the payee; write account:%1</source>
+        <translation>内部账户不会是付款方或收款方；请写 account:%1</translation>
+    </message>
+    <message>
+        <source>rule %1 has %2 warnings in all</source>
+        <translation>规则 %1 共有 %2 条警告</translation>
+    </message>
+    <message>
         <source>only in statement</source>
         <translation>仅对账单有</translation>
     </message>
@@ -8214,14 +8302,6 @@
     <message>
         <source>opening balance</source>
         <translation>期初余额</translation>
-    </message>
-    <message>
-        <source>%1@%2 for %3</source>
-        <translation>%3 使用 %1@%2</translation>
-    </message>
-    <message>
-        <source>%1. If it is an external account, add its bank: %2</source>
-        <translation>%1。如果是外部账户，请加上其银行：%2</translation>
     </message>
     <message>
         <source>the original payment has no remaining amount</source>
@@ -8456,8 +8536,8 @@
         <translation>监管要求</translation>
     </message>
     <message>
-        <source>%1 is not well-formed XML in UTF-8</source>
-        <translation>%1 不是格式正确的 UTF-8 XML</translation>
+        <source>%1 is not well-formed XML in UTF-8 or UTF-16</source>
+        <translation>%1 不是格式正确的 UTF-8 或 UTF-16 XML</translation>
     </message>
     <message>
         <source>%1 has a DOCTYPE or several root elements</source>
@@ -9612,6 +9692,18 @@
         <translation>规则“%1”按节点分别告警；`indoubtctl alerts` 可显示各告警的名称</translation>
     </message>
     <message>
+        <source>no instalment is overdue</source>
+        <translation>没有逾期的分期还款</translation>
+    </message>
+    <message>
+        <source>%1 has %2 overdue since %3</source>
+        <translation>%1 自 %3 起逾期 %2</translation>
+    </message>
+    <message>
+        <source>%1 loans are affected; the oldest case is %2, with %3 overdue since %4</source>
+        <translation>涉及 %1 笔贷款；最早的是 %2，自 %4 起逾期 %3</translation>
+    </message>
+    <message>
         <source>payments that were rejected before they began are excluded, because only their count is stored: %1</source>
         <translation>未计入开始前即被拒绝的支付，因为只保存了笔数：%1</translation>
     </message>
@@ -9638,6 +9730,10 @@
     <message>
         <source>%1 payments were not paid, most recently %2, scheduled for %3 (%4)</source>
         <translation>%1 笔支付未能完成，最近一笔是 %2，预约于 %3（%4）</translation>
+    </message>
+    <message>
+        <source>due payments were postponed because the block lists could not be checked; see `indoubtctl risk list`</source>
+        <translation>因无法核对黑名单，到期的支付已被推迟；请查看 `indoubtctl risk list`</translation>
     </message>
     <message>
         <source>the lag is %1, and no publisher is connected</source>
@@ -10278,6 +10374,14 @@
     <message>
         <source>the same accounts and amount within 5 days, in a file that repeats an earlier one</source>
         <translation>5 天内账户和金额相同，且文件重复了较早的文件</translation>
+    </message>
+    <message>
+        <source>the same amount, and account names that differ only in spelling</source>
+        <translation>金额相同，且账户名称仅写法不同</translation>
+    </message>
+    <message>
+        <source>the same account numbers, banks and amount, but another participant</source>
+        <translation>账号、银行和金额均相同，但参与者不同</translation>
     </message>
     <message>
         <source>the same account numbers and amount, and only one of the two specifies the bank</source>
@@ -13218,6 +13322,14 @@
     <message>
         <source>BE23: several accounts have this alias (%1); use the account number</source>
         <translation>BE23：多个账户使用此别名（%1）；请使用账号</translation>
+    </message>
+    <message>
+        <source>%1@%2 for %3</source>
+        <translation>%3 使用 %1@%2</translation>
+    </message>
+    <message>
+        <source>%1. If it is an external account, add its bank: %2</source>
+        <translation>%1。如果是外部账户，请加上其银行：%2</translation>
     </message>
     <message>
         <source>credit line %1</source>
