@@ -2,6 +2,7 @@
 #include "payments/camt/entry_details.h"
 
 #include <algorithm>
+#include <cctype>
 #include <set>
 
 #include "base/account_number.h"
@@ -90,15 +91,64 @@ std::string tagged_remittance(const std::string& text) {
     return {};
 }
 
-// Empty unless the text has exactly one IBAN besides the owner's.
-std::string iban_in(std::string_view text, const AccountOwner& owner) {
-    std::set<std::string_view> found;
-    while (!text.empty()) {
-        const std::string_view word = text.substr(0, text.find_first_of(" \n/+:;,.()"));
-        if (base::is_iban(word) && statements::PartyAccount(word).compare(owner.account) != Agreement::same) found.insert(word);
-        text.remove_prefix(std::min(text.size(), word.size() + 1));
+// A field ends with its line or at the next tag, such as /REMI/. Its value may contain slashes, as in "Velo A/S".
+std::string_view tagged_value(std::string_view text) {
+    text = text.substr(0, text.find('\n'));
+    for (auto at = text.find('/'); at != std::string_view::npos; at = text.find('/', at + 1)) {
+        const auto end = text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ", at + 1);
+        if (at + 1 == text.size() || (end != std::string_view::npos && text[end] == '/' && end != at + 2)) return text.substr(0, at);
     }
-    return found.size() == 1 ? std::string(*found.begin()) : "";
+    return text;
+}
+
+// Empty unless exactly one /NAME/ can be the counterparty. A role may precede it, as in /ORDP//NAME/.
+std::string tagged_name(std::string_view text, const AccountOwner& owner, const Entry& entry) {
+    constexpr std::string_view tag = "/NAME/";
+    const std::string_view wanted_role = entry.minor < 0 ? "BENM" : "ORDP";
+    std::set<std::string> names;
+    for (auto at = text.find(tag); at != std::string_view::npos && names.size() < 2; at = text.find(tag)) {
+        std::string_view role = text.substr(0, at);
+        while (role.ends_with('/')) role.remove_suffix(1);
+        role.remove_prefix(role.size() - std::min(role.size(), wanted_role.size()));
+        text.remove_prefix(at + tag.size());
+        if (statements::is_listed(role, " BENM ORDP ULTB ULTC ULTD ") && (role != wanted_role || entry.kind != EntryKind::payment))
+            continue;
+        const std::string value = workload::collapse(std::string(tagged_value(text.substr(0, text.find(tag)))));
+        if (const statements::PartyName name(value); !name.empty() && name.key() != owner.name.key()) names.insert(value);
+    }
+    return names.size() == 1 ? *names.begin() : "";
+}
+
+// All IBANs besides the owner's, also in lower case or in groups of four.
+std::set<std::string> ibans_in(std::string text, const AccountOwner& owner) {
+    for (char& c : text) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+    const auto in_word = [&](std::size_t at) { return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0; };
+    std::set<std::string> found;
+    for (std::size_t start = 0; start + 2 < text.size(); ++start) {
+        if ((start > 0 && in_word(start - 1)) || !statements::is_digit(text[start + 2])) continue;
+        const auto length = static_cast<std::size_t>(base::iban_length(text.substr(start, 2)));
+        std::string number;
+        std::size_t at = start;
+        while (number.size() < length && in_word(at)) {
+            number += text[at++];
+            if (number.size() < length && number.size() % 4 == 0 && text[at] == ' ') ++at;
+        }
+        if (!in_word(at) && base::is_iban(number) && statements::PartyAccount(number).compare(owner.account) != Agreement::same)
+            found.insert(number);
+    }
+    return found;
+}
+
+// The only IBAN in the bank's own text is the counterparty's. Others are merely possible numbers, which go into `party_aliases`.
+void read_counterparty_from_texts(const AccountOwner& owner, Entry& entry) {
+    const std::string texts = entry.narrative + "\n" + entry.reference;
+    if (entry.party.empty()) {
+        entry.party = tagged_name(texts, owner, entry);
+        if (const auto ibans = ibans_in(entry.narrative, owner); entry.party_account.empty() && ibans.size() == 1)
+            entry.party_account = *ibans.begin();
+    }
+    if (entry.party_account.empty())
+        for (const std::string& iban : ibans_in(texts, owner)) add_line(entry.party_aliases, iban);
 }
 
 }  // namespace
@@ -143,10 +193,10 @@ void read_details(xml_node details, const Booking& booking, const AccountOwner& 
     add_line(entry.narrative, more);
     add_line(entry.narrative, booking.description);
     if (entry.reference.empty()) add_line(entry.structured, tagged_remittance(entry.narrative));
+    read_counterparty_from_texts(owner, entry);
     if (!entry.party.empty()) return;
     entry.unnamed = true;
     entry.party = booking.description.empty() ? more : booking.description;
-    if (entry.party_account.empty()) entry.party_account = iban_in(entry.narrative, owner);
 }
 
 }  // namespace indoubt::camt

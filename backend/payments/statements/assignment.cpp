@@ -17,18 +17,18 @@ constexpr int reassignments_max = 8;  // to make room for one item
 
 class Assignment {
   public:
-    Assignment(Items& stated, Items& posted, const Pass& pass, std::size_t candidates_max)
+    Assignment(Items& stated, Items& posted, const Pass& pass, std::size_t candidates_max, bool with_used = false)
         : m_stated(stated),
           m_posted(posted),
           m_pass(pass),
           m_candidates_max(candidates_max),
-          m_index(index_of(posted)),
+          m_index(index_of(posted, with_used)),
           m_next(m_index.size() + 1),
           m_owners(posted.size()),
           m_visited(posted.size()),
           m_listed_in(posted.size()) {
         std::iota(m_next.begin(), m_next.end(), std::size_t{0});
-        if (pass.equal_counts) m_stated_index = index_of(stated);
+        if (pass.equal_counts) m_stated_index = index_of(stated, with_used);
     }
 
     std::vector<Assigned> run() {
@@ -38,6 +38,18 @@ class Assignment {
         for (const auto& owner : m_owners)
             if (owner) pairs.push_back(*owner);
         return pairs;
+    }
+
+    bool has_rival(const Assigned& pair) {
+        const auto party_of = [&](std::size_t k) {
+            const Entry& entry = *m_posted[k].entry;
+            return std::tuple(m_posted[k].name.key(), std::string_view(entry.party_account), std::string_view(entry.party_banks));
+        };
+        return std::ranges::any_of(candidates(pair.stated, true), [&](std::size_t k) {
+            if (party_of(k) == party_of(pair.posted)) return false;
+            const auto evidence = m_pass.weigh(m_stated[pair.stated], m_posted[k]);
+            return evidence && rank({pair.stated, k, *evidence}) >= rank(pair);
+        });
     }
 
   private:
@@ -52,10 +64,10 @@ class Assignment {
     static std::pair<int, std::size_t> rank(const Assigned& pair) { return {pair.evidence.strength(), pair.evidence.closeness}; }
     std::int64_t day_of(const Item& item) const { return m_pass.any_day ? 0 : item.day; }
 
-    std::vector<Slot> index_of(const Items& items) const {
+    std::vector<Slot> index_of(const Items& items, bool with_used) const {
         std::vector<Slot> index;
         for (std::size_t i = 0; i < items.size(); ++i)
-            if (!items[i].used)
+            if (with_used || !items[i].used)
                 for (const std::uint64_t key : m_pass.keys(items[i])) index.push_back({key, day_of(items[i]), i});
         std::ranges::sort(index);
         return index;
@@ -174,6 +186,17 @@ std::vector<Assigned> assign(Items& stated, Items& posted, const Pass& pass) {
         pairs.insert(pairs.end(), found.begin(), found.end());
     }
     return pairs;
+}
+
+void mark_ambiguous(Items& stated, Items& posted, const Pass& pass, std::vector<Assigned>& pairs) {
+    const auto is_identified = [&](const Assigned& pair) {
+        return pair.evidence.identifier ||
+               (pair.evidence.party && !stated[pair.stated].accounts.empty() && stated[pair.stated].accounts.front().is_iban());
+    };
+    if (std::ranges::all_of(pairs, is_identified)) return;
+    Assignment search(stated, posted, pass, candidates_min, true);
+    for (Assigned& pair : pairs)
+        if (!is_identified(pair) && search.has_rival(pair)) pair.evidence.ambiguous = true;
 }
 
 }  // namespace indoubt::statements

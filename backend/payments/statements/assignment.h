@@ -26,4 +26,7 @@ struct Assigned {
 // Marks the assigned items as used. Among equally good ones, the earliest is taken.
 std::vector<Assigned> assign(Items& stated, Items& posted, const Pass& pass);
 
+// Marks a pair as ambiguous if its entry fits a posting to another counterparty at least as well, even one that is already used.
+void mark_ambiguous(Items& stated, Items& posted, const Pass& pass, std::vector<Assigned>& pairs);
+
 }  // namespace indoubt::statements

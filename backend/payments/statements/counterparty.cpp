@@ -92,7 +92,10 @@ bool PartyName::abbreviates(const PartyName& other) const {
 Agreement PartyName::compare(const PartyName& other) const {
     if (empty() || other.empty()) return Agreement::unknown;
     if (m_key == other.m_key || m_words.letters() == other.m_words.letters()) return Agreement::same;
-    if (m_words.is_cut_from(other.m_words) || abbreviates(other) || other.abbreviates(*this)) return Agreement::same;
+    // Many people share one word of a name, and Christian may or may not be the beginning of Christiane.
+    if (abbreviates(other) || other.abbreviates(*this))
+        return std::min(m_parts.size(), other.m_parts.size()) > 1 ? Agreement::same : Agreement::similar;
+    if (m_words.is_cut_from(other.m_words)) return Agreement::similar;
     const auto is_latin = [](const PartyName& name) { return static_cast<unsigned char>(name.m_parts[0][0]) < 0x80; };
     return is_latin(*this) == is_latin(other) ? Agreement::different : Agreement::doubtful;
 }

@@ -7,9 +7,6 @@
 
 namespace indoubt::statements {
 
-// `unknown`: one side has no value. `doubtful`: both have one, but they cannot be compared.
-enum class Agreement : std::uint8_t { different, doubtful, unknown, same };
-
 class PartyAccount {
   public:
     explicit PartyAccount(std::string_view written);
@@ -28,7 +25,7 @@ class PartyName {
     PartyName() = default;
     explicit PartyName(std::string_view written);
     bool empty() const { return m_parts.empty(); }
-    std::string_view letters() const { return m_words.letters(); }
+    const Words& words() const { return m_words; }
     const std::vector<std::string>& parts() const { return m_parts; }  // without titles and legal forms
     std::uint64_t key() const { return m_key; }                        // the same for any order of the parts
     Agreement compare(const PartyName& other) const;                   // This is the bank's spelling, which may be cut short.

@@ -41,23 +41,34 @@ std::vector<std::string_view> lines_of(std::string_view text) {
     return lines;
 }
 
+EntryKind kind_of(std::string_view word) {
+    if (is_listed(word, cash_words)) return EntryKind::cash;
+    return is_listed(word, charge_words) ? EntryKind::charge : EntryKind::payment;
+}
+
 EntryKind kind_named_in(const Words& text) {
-    for (const std::string_view part : text.parts()) {
-        if (is_listed(part, cash_words)) return EntryKind::cash;
-        if (is_listed(part, charge_words)) return EntryKind::charge;
-    }
+    for (const std::string_view part : text.parts())
+        if (const EntryKind kind = kind_of(part); kind != EntryKind::payment) return kind;
     return EntryKind::payment;
 }
 
-bool goes_back(const Item& item) { return item.kind == EntryKind::reversal || item.kind == EntryKind::returned; }
-
-// Cash and a bank's charges pay no invoice and no third party.
-bool kinds_differ(const Item& stated, const Item& posted) {
-    if ((stated.kind != EntryKind::cash && stated.kind != EntryKind::charge) || posted.internal) return false;
-    const Entry& entry = *posted.entry;
-    const Words described(entry.reference + " " + entry.party + " " + entry.party_account);
-    return !described.empty() && kind_named_in(described) != stated.kind;
+bool quotes(const Item& item, const Words& phrase) {
+    const auto has_phrase = [&](const Words& text) { return text.find(phrase) == Agreement::same; };
+    return has_phrase(item.narrative) || std::ranges::any_of(item.remittance, has_phrase);
 }
+
+bool has_account(const Item& item, const PartyAccount& account) {
+    return std::ranges::any_of(item.accounts, [&](const PartyAccount& one) { return account.compare(one) == Agreement::same; });
+}
+
+// An IBAN that the posting has neither as its counterparty nor in its reference.
+bool quotes_foreign_account(const Item& stated, const Item& posted) {
+    return std::ranges::any_of(stated.quoted, [&](const PartyAccount& account) {
+        return !has_account(posted, account) && !quotes(posted, Words(account.number()));
+    });
+}
+
+bool goes_back(const Item& item) { return item.kind == EntryKind::reversal || item.kind == EntryKind::returned; }
 
 bool banks_differ(const Entry& stated, const Entry& posted) {
     constexpr std::size_t institution_and_country = 6;
@@ -69,8 +80,12 @@ bool banks_differ(const Entry& stated, const Entry& posted) {
 Agreement compare_accounts(const Item& stated, const Item& posted) {
     if (stated.accounts.empty() || posted.accounts.empty()) return Agreement::unknown;
     const PartyAccount& account = stated.accounts.front();
-    if (std::ranges::none_of(posted.accounts, [&](const PartyAccount& one) { return account.compare(one) == Agreement::same; }))
-        return account.compare(posted.accounts.front());
+    if (!has_account(posted, account)) {
+        // The IBAN may have been read from a text that only repeats the reference.
+        const bool repeated = account.is_iban() && posted.reference.find(account.number()) != std::string::npos &&
+                              stated.narrative.letters().find(account.number()) != std::string::npos;
+        return repeated ? Agreement::doubtful : account.compare(posted.accounts.front());
+    }
     if (account.is_iban() || !banks_differ(*stated.entry, *posted.entry)) return Agreement::same;
     return Agreement::different;
 }
@@ -78,8 +93,10 @@ Agreement compare_accounts(const Item& stated, const Item& posted) {
 Agreement compare_names(const Item& stated, const Item& posted) {
     if (posted.name.empty()) return Agreement::unknown;
     const auto is_mentioned = [&](std::uint64_t key) { return std::ranges::find(stated.mentioned, key) != stated.mentioned.end(); };
-    if (is_mentioned(posted.name.key())) return Agreement::same;
-    if (stated.known_name && stated.name.key() != posted.name.key()) return Agreement::different;
+    if (stated.name.key() == posted.name.key()) return Agreement::same;
+    if (is_mentioned(posted.name.key()))
+        return posted.name.parts().size() > 1 || quotes(stated, posted.name.words()) ? Agreement::same : Agreement::similar;
+    if (stated.known_name) return Agreement::different;
     if (!stated.name.empty() || stated.mentioned.empty()) return stated.name.compare(posted.name);
     // The reference itself may name somebody else, as in "Tuition for Anna Berg".
     const bool explained = !posted.remittance.empty() && std::ranges::any_of(PartyName::keys_in(posted.remittance.front()), is_mentioned);
@@ -89,9 +106,7 @@ Agreement compare_names(const Item& stated, const Item& posted) {
 // Short numbers occur in a bank's text by chance.
 bool quotes_identifier(const Item& stated, const Item& posted) {
     constexpr std::size_t letters_min = 5;
-    const auto quotes = [&](const Words& text) { return text.contains(posted.id_words); };
-    return posted.id_words.letters().size() >= letters_min && posted.id_words.has_number() &&
-           (quotes(stated.narrative) || std::ranges::any_of(stated.remittance, quotes));
+    return posted.id_words.letters().size() >= letters_min && posted.id_words.has_number() && quotes(stated, posted.id_words);
 }
 
 // The strongest identifier that both have decides.
@@ -110,27 +125,60 @@ Agreement compare_identifiers(const Item& stated, const Item& posted) {
     return quotes_identifier(stated, posted) ? Agreement::same : Agreement::unknown;
 }
 
+// Whether all remittance information of the entry is a part of the reference.
+Agreement compare_as_shortened(const Item& stated, const Words& reference) {
+    Agreement worst = Agreement::same;
+    for (const Words& text : stated.remittance)
+        if (const Agreement one = reference.find(text); supports(one) || !text.is_cut_from(reference)) worst = std::min(worst, one);
+    return worst;
+}
+
+Agreement find_in_narrative(const Item& stated, const Words& reference) {
+    constexpr std::size_t letters_min = 3;
+    const Agreement found = stated.narrative.find(reference), best = std::max(found, stated.id_words.find(reference));
+    if (reference.letters().size() >= letters_min && supports(best)) return best;
+    // A bare number may be a part of a date or an amount.
+    const bool altered = found == Agreement::different && !is_digit(reference.letters().front());
+    return altered || stated.narrative.renumbers(reference) || (stated.generic && stated.known_reference) ? Agreement::different
+                                                                                                          : Agreement::unknown;
+}
+
 Agreement compare_references(const Item& stated, const Item& posted) {
-    constexpr std::size_t quoted_letters_min = 3, distinctive_letters = 25;
+    constexpr std::size_t distinctive_letters = 25;
     if (posted.remittance.empty()) return Agreement::unknown;
     const Words& reference = posted.remittance.front();
     const auto any = [&](const auto& holds) { return std::ranges::any_of(stated.remittance, holds); };
-    if (any([&](const Words& text) { return text.contains(reference); })) return Agreement::same;
+    Agreement found = Agreement::unknown;
+    for (const Words& text : stated.remittance) found = std::max(found, text.find(reference));
+    if (supports(found)) return found;
     if (posted.entry->reference.size() + 3 < reference_bytes ? !posted.reference.empty() && stated.reference == posted.reference
                                                              : any([&](const Words& text) { return reference.is_cut_from(text); }))
         return Agreement::same;
-    const auto is_part = [&](const Words& text) { return reference.contains(text) || text.is_cut_from(reference); };
-    const bool shortened = std::ranges::all_of(stated.remittance, is_part);
-    if (shortened && any([](const Words& text) { return text.has_number() || text.letters().size() >= distinctive_letters; }))
-        return Agreement::same;
-    if (any([&](const Words& text) { return text.renumbers(reference); })) return Agreement::different;
-    if (reference.letters().size() >= quoted_letters_min && (stated.narrative.contains(reference) || stated.id_words.contains(reference)))
-        return Agreement::same;
-    if (stated.narrative.renumbers(reference) || (stated.generic && stated.known_reference)) return Agreement::different;
+    const bool altered = any([&](const Words& text) { return text.letters() == reference.letters(); });
+    const Agreement shortened = altered ? Agreement::different : compare_as_shortened(stated, reference);
+    if (supports(shortened) && any([](const Words& text) { return text.has_number() || text.letters().size() >= distinctive_letters; }))
+        return shortened;
+    if (altered || any([&](const Words& text) { return text.renumbers(reference); })) return Agreement::different;
+    if (found = find_in_narrative(stated, reference); found != Agreement::unknown) return found;
     const bool replaced = stated.generic || goes_back(stated) || std::ranges::all_of(stated.remittance, [&](const Words& text) {
                               return text.letters() == posted.id_words.letters();
                           });
-    return shortened || replaced ? Agreement::unknown : Agreement::different;
+    return supports(shortened) || replaced ? Agreement::unknown : Agreement::different;
+}
+
+// A word in the bank's text weighs less than its code.
+Agreement compare_kinds(const Item& stated, const Item& posted, const Evidence& evidence) {
+    if (evidence.identifier || !kinds_differ(stated, posted)) return Agreement::unknown;
+    if (stated.entry->kind == EntryKind::payment) {
+        if (evidence.strength() == 0) return Agreement::different;
+        return evidence.party && (evidence.reference || !stated.accounts.empty()) ? Agreement::unknown : Agreement::doubtful;
+    }
+    // No vocabulary is complete, so a posting may also repeat the bank's whole text, such as "Account maintenance".
+    const bool copied =
+        evidence.reference && (stated.reference == posted.reference || stated.narrative.letters() == posted.remittance.front().letters());
+    const bool plausible = stated.kind == EntryKind::cash ? copied && !posted.remittance.front().has_number()
+                                                          : copied || compare_accounts(stated, posted) == Agreement::same;
+    return plausible ? Agreement::doubtful : Agreement::different;
 }
 
 }  // namespace
@@ -157,7 +205,7 @@ Item item_of(const Entry& entry) {
     });
     if (!item.internal) item.accounts.emplace_back(entry.party_account);
     for (const std::string_view line : lines_of(entry.party_aliases)) {
-        item.accounts.emplace_back(line);
+        (entry.party_account.empty() ? item.quoted : item.accounts).emplace_back(line);
         if (const auto colon = line.find(':'); colon != std::string_view::npos)
             item.accounts.emplace_back(line.substr(colon + 1));  // phone:+4940123
     }
@@ -170,10 +218,24 @@ Item item_of(const Entry& entry) {
     return item;
 }
 
+bool kinds_differ(const Item& stated, const Item& posted) {
+    if ((stated.kind != EntryKind::cash && stated.kind != EntryKind::charge) || posted.internal) return false;
+    const auto names_kind = [&](std::string_view word) { return kind_of(word) == stated.kind; };
+    // "METRO CASH 0231" in the bank's text is the payee Metro Cash & Carry.
+    if (stated.entry->kind == EntryKind::payment && std::ranges::any_of(posted.name.parts(), names_kind) &&
+        std::ranges::any_of(posted.name.parts(), [&](std::string_view word) { return !names_kind(word) && quotes(stated, Words(word)); }))
+        return false;
+    const Words described(posted.entry->reference + " " + posted.entry->party_account);
+    return (!described.empty() || !posted.name.empty()) && std::ranges::none_of(described.parts(), names_kind);
+}
+
 Agreement compare_parties(const Item& stated, const Item& posted, bool mirror) {
     Agreement result = compare_accounts(stated, posted);
     if (result == Agreement::unknown || result == Agreement::doubtful)
         if (const Agreement names = compare_names(stated, posted); names != Agreement::unknown) result = names;
+    if (result == Agreement::unknown &&
+        std::ranges::any_of(stated.quoted, [&](const PartyAccount& one) { return has_account(posted, one); }))
+        return Agreement::same;
     const auto has_party = [](const Item& item) { return !item.accounts.empty() || !item.name.empty(); };
     if (result == Agreement::unknown && has_party(stated) && has_party(posted)) return Agreement::doubtful;
     // The posting of a mirror account names our end of the payment, and the bank names the other end.
@@ -188,10 +250,16 @@ std::optional<Evidence> weigh(const Item& stated, const Item& posted, bool mirro
     if (party == Agreement::different) return std::nullopt;
     const Agreement reference = compare_references(stated, posted);
     if (reference == Agreement::different) return std::nullopt;
-    Evidence evidence{identifier == Agreement::same, reference == Agreement::same, party == Agreement::same, party == Agreement::doubtful};
-    if (evidence.strength() == 0 && kinds_differ(stated, posted)) return std::nullopt;
-    if (evidence.reference) evidence.closeness = stated.reference == posted.reference ? equal_text : posted.reference.size();
+    Evidence evidence{identifier == Agreement::same, supports(reference), supports(party),
+                      party == Agreement::doubtful || party == Agreement::similar};
+    const Agreement kind = compare_kinds(stated, posted, evidence);
+    if (kind == Agreement::different) return std::nullopt;
+    evidence.ambiguous = !evidence.identifier &&
+                         (kind == Agreement::doubtful || reference == Agreement::similar ||
+                          (party == Agreement::similar && !evidence.reference) || (!mirror && quotes_foreign_account(stated, posted)));
+    if (reference == Agreement::same) evidence.closeness = stated.reference == posted.reference ? equal_text : posted.reference.size();
     if (evidence.party && stated.name.key() == posted.name.key()) evidence.closeness += equal_text;
+    if (party == Agreement::same) ++evidence.closeness;
     return evidence;
 }
 

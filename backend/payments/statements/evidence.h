@@ -20,6 +20,7 @@ struct Item {
     std::vector<Words> remittance = {};                                               // the free text, then the structured references
     Words id_words = {}, narrative = {};
     std::vector<PartyAccount> accounts = {};  // the counterparty's number, then its aliases
+    std::vector<PartyAccount> quoted = {};    // the IBANs in the texts of an entry without such a number
     PartyName name = {};
     std::vector<std::uint64_t> mentioned = {};  // the keys of the ledger's counterparties that the bank's text names
     events::EntryKind kind = events::EntryKind::payment;
@@ -37,10 +38,14 @@ Item item_of(const Entry& entry);
 struct Evidence {
     bool identifier = false, reference = false, party = false;
     bool doubtful = false;      // both name a counterparty, but it cannot be confirmed
+    bool ambiguous = false;     // the entry could as well be another payment
     std::size_t closeness = 0;  // prefers equal texts to similar ones, and longer references to shorter ones
     int strength() const { return (identifier ? 4 : 0) + (reference ? 1 : 0) + (party ? 1 : 0); }
-    bool is_probable() const { return !identifier && (doubtful || strength() == 0); }
+    bool is_probable() const { return !identifier && (doubtful || ambiguous || strength() == 0); }
 };
+
+// Whether the entry is cash or a bank's charge, and the posting is an ordinary payment.
+bool kinds_differ(const Item& stated, const Item& posted);
 
 Agreement compare_parties(const Item& stated, const Item& posted, bool mirror);
 

@@ -44,9 +44,10 @@ Keys search_keys(const Item& item) {
     if (!item.name.empty()) add(item.name.key());
     for (const PartyAccount& account : item.accounts)
         add(account.number().substr(account.number().size() - std::min(account.number().size(), account_tail)));
-    if (item.name.letters().size() > name_head) add(item.name.letters().substr(0, name_head));
+    if (item.name.words().letters().size() > name_head) add(item.name.words().letters().substr(0, name_head));
     const Keys parties(keys.begin() + 1, keys.end());
     for (const PartyAccount& account : item.accounts) add(account.number());
+    for (const PartyAccount& account : item.quoted) add(account.number());
     for (const std::string& part : item.name.parts()) add(part);
     const auto add_text = [&](const Words& text) {
         if (text.empty()) return;
@@ -96,8 +97,10 @@ void cancel_reversals(Items& items) {
         items[i].used = true;
     }
     if (reversals.empty()) return;
-    assign(reversals, items,
-           {search_keys, [](const Item& reversal, const Item& booking) { return if_supported(weigh(reversal, booking, false)); }});
+    assign(reversals, items, {search_keys, [](const Item& reversal, const Item& booking) {
+                                  const auto evidence = if_supported(weigh(reversal, booking, false));
+                                  return evidence && evidence->ambiguous ? std::nullopt : evidence;
+                              }});
     for (std::size_t i = 0; i < places.size(); ++i) items[places[i]].used = reversals[i].used;
 }
 
@@ -113,7 +116,10 @@ class Matcher {
         const auto is_unique = [](ItemKey key) { return key == &Item::xid || key == &Item::uetr; };
         find_mentions();
         for (const ItemKey key : {&Item::xid, &Item::uetr}) pair_entries({keys_by(key), compatible, true});
-        pair_entries({search_keys, [&](const Item& stated, const Item& posted) { return if_supported(compatible(stated, posted)); }});
+        const Pass by_text{search_keys, [&](const Item& stated, const Item& posted) { return if_supported(compatible(stated, posted)); }};
+        auto pairs = assign(m_stated, m_posted, by_text);
+        mark_ambiguous(m_stated, m_posted, by_text, pairs);
+        record(pairs);
         cancel_compensations(m_stated);
         cancel_compensations(m_posted);
         cancel_reversals(m_stated);
@@ -125,6 +131,9 @@ class Matcher {
         for (const Item& item : m_stated) m_result.statement.push_back(item.used);
         for (const Item& item : m_posted) m_result.ledger.push_back(item.used);
         for (const auto& [i, k] : m_result.other_amounts) m_result.statement[i] = m_result.ledger[k] = false;
+        // No operator sees a match of stored differences, so an ambiguous one leaves them open.
+        for (const auto& [i, k, evidence] : pairs)
+            if (m_options.were_compared && evidence.ambiguous) m_result.statement[i] = m_result.ledger[k] = false;
         std::ranges::sort(m_result.probable, {}, &ProbableMatch::statement);
         return std::move(m_result);
     }
@@ -160,8 +169,10 @@ class Matcher {
         }
     }
 
-    void pair_entries(const Pass& pass) {
-        for (const auto& [i, k, evidence] : assign(m_stated, m_posted, pass)) {
+    void pair_entries(const Pass& pass) { record(assign(m_stated, m_posted, pass)); }
+
+    void record(const std::vector<Assigned>& pairs) {
+        for (const auto& [i, k, evidence] : pairs) {
             if (m_stated[i].minor != m_posted[k].minor)
                 m_result.other_amounts.emplace_back(i, k);
             else if (evidence.is_probable())
@@ -172,6 +183,7 @@ class Matcher {
     // The text of a total usually describes the batch, so it only contradicts a part by having another invoice number.
     bool fits_batch(const Item& stated, const Item& posted) const {
         const auto renumbers = [&](const Words& text) { return !posted.remittance.empty() && text.renumbers(posted.remittance.front()); };
+        if (stated.entry->kind == events::EntryKind::charge && kinds_differ(stated, posted)) return false;
         return stated.kind != events::EntryKind::cash && compare_parties(stated, posted, m_options.mirror) != Agreement::different &&
                std::ranges::none_of(stated.remittance, renumbers);
     }

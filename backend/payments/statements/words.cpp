@@ -10,7 +10,9 @@
 namespace indoubt::statements {
 namespace {
 
-constexpr char no_gap = '_', word_gap = ' ', number_gap = '-';  // The last one is inside a number such as 2031-17.
+constexpr char no_gap = '_', word_gap = ' ';
+constexpr char number_gap = '-';  // inside a number such as 2031-17 or 17-A
+constexpr char joint = '+';       // between words that may belong to one code, such as CN-INV
 constexpr std::size_t compared_bytes_max = 2000;
 
 bool is_latin_letter(char c) { return c >= 'a' && c <= 'z'; }
@@ -34,6 +36,21 @@ bool starts_with_tag(std::string_view text) {
     return text.size() > 4 && text[4] == '+' && is_listed(text.substr(0, 4), " eref kref mref cred debt svwz abwa abwe iban ");
 }
 
+// Slashes and full stops also end fields and sentences, so they only join a short suffix to a number.
+char gap_at(std::string_view text, std::size_t at) {
+    const auto after = [&](std::size_t distance) { return at + distance < text.size() ? text[at + distance] : ' '; };
+    const auto is_alphanumeric = [](char c) { return is_digit(c) || is_latin_letter(c); };
+    const bool hyphen = text[at] == '-' || text[at] == '_';
+    if (at == 0 || !is_alphanumeric(text[at - 1]) || !is_alphanumeric(after(1))) return word_gap;
+    if (is_digit(text[at - 1]) && (hyphen || text[at] == '.' || text[at] == '/')) {
+        if (is_digit(after(1)) || (hyphen && after(2) == ' ')) return number_gap;
+        if (!is_latin_letter(after(2)) || !is_latin_letter(after(3))) return joint;
+    }
+    return hyphen ? joint : word_gap;
+}
+
+bool ends_word(char gap) { return gap == word_gap || gap == joint; }
+
 }  // namespace
 
 bool is_listed(std::string_view word, std::string_view vocabulary) {
@@ -51,8 +68,7 @@ void Words::append(std::string_view text) {
         const std::size_t at = next;
         const char32_t character = base::next_character(text, next);
         if (!is_word_character(character)) {
-            const bool between_digits = at > 0 && is_digit(text[at - 1]) && next < text.size() && is_digit(text[next]);
-            gap = between_digits && std::string_view("-./_").find(text[at]) != std::string_view::npos ? number_gap : word_gap;
+            gap = gap_at(text, at);
         } else if (starts_with_tag(text.substr(at))) {
             next = at + 4;
         } else if (!ends_umlaut(text, at)) {
@@ -69,27 +85,43 @@ bool Words::has_number() const { return std::ranges::any_of(m_letters, is_digit)
 std::vector<std::string_view> Words::parts() const {
     std::vector<std::string_view> found;
     for (std::size_t start = 0, end = 1; end <= m_letters.size(); ++end) {
-        if (m_gaps[end] != word_gap && is_digit(m_letters[end]) == is_digit(m_letters[start])) continue;
+        if (!ends_word(m_gaps[end]) && is_digit(m_letters[end]) == is_digit(m_letters[start])) continue;
         found.push_back(std::string_view(m_letters).substr(start, end - start));
         start = end;
     }
     return found;
 }
 
-bool Words::contains(const Words& phrase) const {
-    if (phrase.empty()) return false;
+// The letters of `phrase` occur at `at`. A bank may group a long number, break a line anywhere or drop punctuation. It does not move
+// separators: 1-12 is not 11-2.
+Agreement Words::compare_gaps(std::size_t at, const Words& phrase) const {
+    constexpr std::size_t long_number = 8;
+    constexpr std::string_view digits = "0123456789";
     const std::string& wanted = phrase.m_letters;
-    for (std::size_t at = m_letters.find(wanted); at != std::string::npos; at = m_letters.find(wanted, at + 1)) {
-        if (m_gaps[at] != word_gap || m_gaps[at + wanted.size()] != word_gap) continue;
-        // A bank may add separators to a number or remove them, but it does not move them: 1-12 is not 11-2.
-        bool added = false, removed = false;
-        for (std::size_t i = 1; i < wanted.size(); ++i) {
-            const bool here = m_gaps[at + i] != no_gap, there = phrase.m_gaps[i] != no_gap;
-            if (here != there && is_digit(wanted[i - 1]) && is_digit(wanted[i])) (here ? added : removed) = true;
-        }
-        if (!added || !removed) return true;
+    const char before = m_gaps[at], after = m_gaps[at + wanted.size()];
+    if (!ends_word(before) || after == no_gap) return Agreement::unknown;
+    if (after == number_gap) return Agreement::different;
+    bool added = false, removed = false, similar = (before == joint || after == joint) && phrase.has_number();
+    for (std::size_t i = 1, start = 0; i < wanted.size(); ++i) {
+        if (!is_digit(wanted[i - 1]) || !is_digit(wanted[i])) start = i;
+        const bool here = m_gaps[at + i] != no_gap, there = phrase.m_gaps[i] != no_gap;
+        if (start == i || here == there) continue;
+        (here ? added : removed) = true;
+        if (std::min(wanted.find_first_not_of(digits, i), wanted.size()) - start >= long_number) continue;
+        if (m_gaps[at + i] == number_gap) return Agreement::different;
+        similar = true;
     }
-    return false;
+    if (added && removed) return Agreement::different;
+    return similar ? Agreement::similar : Agreement::same;
+}
+
+Agreement Words::find(const Words& phrase) const {
+    Agreement best = Agreement::unknown;
+    if (phrase.empty()) return best;
+    for (auto at = m_letters.find(phrase.m_letters); at != std::string::npos && best != Agreement::same;
+         at = m_letters.find(phrase.m_letters, at + 1))
+        if (const Agreement one = compare_gaps(at, phrase); best == Agreement::unknown || supports(one)) best = one;
+    return best;
 }
 
 bool Words::is_cut_from(const Words& whole) const {
@@ -99,7 +131,7 @@ bool Words::is_cut_from(const Words& whole) const {
     if (ends_umlaut(m_letters + "x", kept.size() - 1)) kept.remove_suffix(1);
     if (whole.m_letters.size() <= kept.size() || !whole.m_letters.starts_with(kept)) return false;
     // A shorter number is another number, unless the field is full.
-    return !is_digit(kept.back()) || whole.m_gaps[kept.size()] == word_gap || m_written_bytes % line == 0 ||
+    return !is_digit(kept.back()) || ends_word(whole.m_gaps[kept.size()]) || m_written_bytes % line == 0 ||
            m_written_bytes >= longest_field;
 }
 

@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A reference or a name, without the case, accents, punctuation and line breaks that banks change.
 #pragma once
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace indoubt::statements {
+
+// `doubtful`: both sides have a value, but they cannot be compared. `unknown`: one side has none. `similar`: a bank could write the
+// value this way, but it could also be another value.
+enum class Agreement : std::uint8_t { different, doubtful, unknown, similar, same };
+constexpr bool supports(Agreement agreement) { return agreement >= Agreement::similar; }
 
 class Words {
   public:
@@ -18,8 +24,9 @@ class Words {
     // The runs of letters and of digits, as views into letters().
     std::vector<std::string_view> parts() const;
 
-    // Whole words only: INV-1 is in "order INV 1, thanks", but not in INV-1042 or INV-1/2.
-    bool contains(const Words& phrase) const;
+    // Searches whole words. INV-11 is the same in "order INV 11, thanks", similar in "INV-1 1 pallet" and CN-INV-11, and different in
+    // INV-11/2 and INV-11-A. The result is unknown if the phrase is absent.
+    Agreement find(const Words& phrase) const;
     // Whether this is what remains of `whole` in a field that is too short for it.
     bool is_cut_from(const Words& whole) const;
     // Whether a word that precedes a number in `reference` occurs here only before other numbers.
@@ -27,6 +34,7 @@ class Words {
 
   private:
     void append(std::string_view text);
+    Agreement compare_gaps(std::size_t at, const Words& phrase) const;
 
     std::string m_letters;
     std::string m_gaps;  // what separates each byte of m_letters from the one before it, followed by a final word gap

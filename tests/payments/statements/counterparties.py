@@ -26,7 +26,7 @@ SAME = [({"reference": "INV-1"}, written) for written in (
     {"reference": "inv 1"}, {"reference": "Thanks for INV-1, see you"}, {"reference": "KREF+77SVWZ+INV-1ABWA+Shop"}, {"end_to_end_id": "INV-1"},
     {"text": "Transfer 8837261, order INV-1", "parts": []}, {"remark": "/TRTP/SEPA/REMI/INV-1/EREF/NOTPROVIDED"}, {"text": "转账INV-1货款"},
     {"reference": "Spare parts", "invoice": "INV-1"}, {"reference": "Spare parts", "structured": "RF712348231", "invoice": "INV-1"},
-    {"name": "VELO ATELIER LUXEM"}, {"name": "Velo Atelier"}, {"name": "Paywell", "ultimate": VELO["name"]}, {"account": "0005400003"},
+    VELO | {"name": "VELO ATELIER LUXEM"}, {"name": "Velo Atelier"}, {"name": "Paywell", "ultimate": VELO["name"]}, {"account": "0005400003"},
     VELO | {"name": "VA Cycles"}, VELO | {"account": "****0003"}, VELO | {"account": "NOTPROVIDED"}, VELO | {"reference": "NOTPROVIDED"},
     VELO | {"reference": "SEPA-Überweisung"}, VELO | {"end_to_end_id": "BANK-771", "text": "Order 99812", "owner": OWNER},
     {"name": "NOTPROVIDED", "reference": "INV-1"}, {"text": f"/IBAN/{VELO['account']}/"}, {"account": "+4940123"},
@@ -56,6 +56,40 @@ DIFFERENT = [({"reference": "INV-1"}, written) for written in (
     ({"end_to_end_id": "INV-1", "reference": "INV-1"}, {"end_to_end_id": "INV-1", "reference": "INV-1042"}),
     ({"account": "880042"}, {"account": "1880042"}), ({"account": "880042"}, {"account": "880042", "bic": "COBADEFF"})]
 
+# Counterparties that are only in a text.
+INVOICE, REFUND = {"reference": "INV-1"}, f"Refund for {STRANGER['account']}"
+GROUPED = " ".join(STRANGER["account"][at:at + 4] for at in range(0, 22, 4))
+SAME += [(INVOICE, {"text": text}) for text in (
+    "/NAME/Velo Atelier/REMI/INV-1/", "/ORDP//NAME/Hafen Shop/BENM//NAME/Velo Atelier//REMI/INV-1", "/ORDP//NAME/Hafen Shop/REMI/INV-1")] + [
+    (INVOICE, {"reference": f"INV-1 from {ACCOUNT}"}), (INVOICE, {"reference": f"IBAN {VELO['account']} INV-1"}),
+    ({"reference": REFUND}, {"reference": REFUND}), ({"name": "Nord A/S Cykler"}, {"text": "/NAME/Nord A/S Cykler/EREF/7"})]
+PROBABLE += [(INVOICE, {"reference": f"Quill Trading IBAN {number} INV-1"}) for number in (STRANGER["account"], GROUPED.lower())] + [
+    (INVOICE, {"text": f"{STRANGER['account']} {BEN['account']} INV-1"}), ({"reference": REFUND}, {"text": REFUND})]
+DIFFERENT += [(INVOICE, written) for written in (
+    {"text": "/NAME/Quill Trading/REMI/INV-1"}, {"reference": "/NAME/Quill Trading/REMI/INV-1"}, {"text": f"To {GROUPED} INV-1"},
+    {"remark": "/ORDP//NAME/Hafen Shop/BENM//NAME/Quill Trading/REMI/INV-1"})]
+
+# Cash and charges.
+METRO = INVOICE | {"name": "Metro Cash & Carry"}
+WITHDRAWALS = [({"reference": "1042"}, {"text": "Cash withdrawal ATM 1042"}), ({"name": "Anna Berg"}, {"text": "Cash withdrawal card holder Anna Berg"})]
+SAME += [({"end_to_end_id": "W-1"}, {"end_to_end_id": "W-1", "code": "CWDL"}), (METRO, {"text": "Transfer Metro Cash & Carry"}),
+         ({"reference": "ATM fee"}, {"text": "ATM fee", "code": "CHRG"}), (INVOICE, VELO | {"text": "Transfer, no fee"})]
+PROBABLE += [*WITHDRAWALS, (METRO, {"text": "Card METRO CASH 0231"}), ({"reference": "Till float"}, {"reference": "Till float", "code": "CWDL"}),
+             ({"reference": "Account maintenance"}, {"text": "Account maintenance", "code": "CHRG"}), (INVOICE, VELO | {"code": "INTR"})]
+DIFFERENT += [(posting, written | {"code": "CWDL"}) for posting, written in (*WITHDRAWALS, (METRO, {"text": "ATM withdrawal"}), (INVOICE, INVOICE))] + [
+    (METRO, {"text": "Cash withdrawal"}), (INVOICE, {"text": "Handling of INV-1", "code": "CHRG"})]
+
+# Similar names and references.
+SAME += [({"name": "Berg GmbH"}, {"name": "BERG"}), ({"name": "Berg GmbH"}, {"text": "Transfer to Berg GmbH"}),
+         ({"reference": "INV-1-A"}, {"reference": "INV 1 A"}), ({"reference": "090933755493"}, {"reference": "+++090/9337/55493+++"})]
+PROBABLE += [({"name": posted}, {"name": stated}) for posted, stated in (
+    ("Anna Berg", "Berg GmbH"), ("Berg GmbH", "Anna Berg"), ("Schneider, Christiane", "Schneider, Christian"), (VELO["name"], "VELO ATELIER LUXEM"))] + [
+    ({"name": "Berg GmbH"}, {"text": "Transfer to Anna Berg"}), (INVOICE, {"name": "VELO ATELIER LUXEM", "day": day(2)})]
+PROBABLE += [({"reference": posted}, VELO | {field: stated}) for field in ("reference", "text") for posted, stated in (
+    ("INV-11", "INV-1 1 pallet"), ("INV-11", "INV-1 1"), ("INV-1/12", "INV112"), ("INV-1", "CN-INV-1"), ("INV-1", "INV-1/R2"))]
+DIFFERENT += [({"reference": posted}, VELO | {field: stated}) for field in ("reference", "text") for posted, stated in (
+    ("INV-112", "INV-1/12"), ("INV-1", "INV-1-A"))] + [({"reference": "INV-1-A"}, INVOICE)]
+
 
 def open_payees(daemon):
     for one in ANNA, BEN:
@@ -81,7 +115,7 @@ def each_way_of_writing_an_entry_gets_its_verdict(daemon):
         found |= {row["statement_minor"]: "different" for row in result["differences"]}
         wrong += [(case, found.get(-index)) for index, case in enumerate(cases, 1) if found.get(-index, "same") != verdict]
         if verdict == "probable":
-            matches(r"(?s)6 of 6 entries match \(6 probable\).*SEPA transfer 8837261 +INV-1, DE",
+            matches(rf"(?s){len(cases)} of {len(cases)} entries match \(\d+ probable\).*SEPA transfer 8837261 +INV-1, DE",
                     daemon.ctl("reconcile", "bank.xml", "--account", verdict, "--bank-account", ACCOUNT))
     equal(wrong, [])
 
@@ -96,8 +130,9 @@ def equal_payments_are_told_apart(daemon):
             ([anna, anna], twice, 0), ([line(-5000, batch="RUN-3", parts=[anna, anna])], twice, 0), ([text, text], [twice[0], ("statement", text["text"])], 0),
             ([line(-5000, batch="RUN-3", name="Collective order")], [], 0), ([line(-5000, text="2 payments", parts=[])], [], 1),
             ([line(-5000, batch="RUN-3", **ANNA)], [*unpaid, twice[1]], 0), ([line(-5000, code="CWDL")], [*unpaid, ("statement", "")], 0),
+            ([line(-5000, code="CHRG")], [*unpaid, ("statement", "")], 0),
             ([anna, line(-2500, batch="RUN-3", parts=[line(-1250, **ANNA)] * 2)], [*twice, twice[1]], 0),
-            *(([line(-2500, reference="Salary"), line(-2500, account=one["account"])], [], 0) for one in (ANNA, BEN)),
+            *(([line(-2500, reference="Salary"), line(-2500, account=one["account"])], [], 1) for one in (ANNA, BEN)),
             ([anna, ben, stranger, stranger | {"minor": 2500, "reversal": "true", "role": "Cdtr"}], [], 0),
             ([anna, ben, ben | {"minor": 2500, "returned": "AC04", "role": "Cdtr", "owner": OWNER}], [("statement", BEN["name"])], 0)):
         result = daemon.reconcile(document(statement(rows)), "--dry-run", code=int(bool(expected)))
@@ -119,6 +154,48 @@ def an_entry_for_one_posting_does_not_pass_for_a_similar_one(daemon):
     equal(sorted(row["reference"] or row["counterparty"] for row in found if row["ledger_minor"]), ["Maximiliane Bergmann", "Parts"])
 
 
+def an_entry_that_fits_several_counterparties_is_probable(daemon):
+    open_payees(daemon)
+    uetr = "7c9e6679-7425-40de-944b-e07fc1f90ae7"
+    daemon.post([line(-1, reference="Salary March", uetr=uetr, **ANNA), line(-1, reference="Salary March", **BEN),
+                 line(-2, name="Anna Berg"), line(-2, name="Anton Berg"), *[line(-3, reference="Rent", **VELO)] * 2])
+    salary, others = line(-1, text="SEPA A. MUELLER Salary March", parts=[]), [line(-2, name="A. Berg"), line(-3, reference="Rent")] * 2
+    for first, probable in (salary, [-2, -2, -1, -1]), (line(-1, uetr=uetr), [-2, -2, -1]):
+        result = daemon.reconcile(document(statement([first, salary, *others])), "--dry-run", code=0)
+        equal(sorted(row["statement"]["minor"] for row in result["probable_matches"]), probable)
+    # If the bank books them a day later, only the rent is offset.
+    daemon.reconcile(document(statement([])))
+    found = daemon.reconcile(document(statement([salary, salary, *others], day(1))))["differences"]
+    equal(sorted(row["ledger_minor"] for row in found if row["ledger_minor"]), [-2, -2, -1, -1])
+
+
+def the_counterparty_may_have_the_same_account_name(daemon):
+    for node in "AB":
+        daemon.client.call("OpenAccounts", node=node, lines=[{"account": "880042", "currency": "EUR", "posted_minor": OPENING, "limit_minor": OPENING}])
+    rows = [line(100, name="Anna Berg"), line(-200, name="Omar Wang")]
+    daemon.post(rows, "880042", "880042")
+    strangers = [row | {"name": STRANGER["name"]} for row in rows]
+    for bank, expected in (rows, []), (strangers, [("ledger", "Anna Berg"), ("ledger", "Omar Wang"), *[("statement", STRANGER["name"])] * 2]):
+        result = daemon.reconcile(document(statement(bank, account="880042")), "--node", "A", "--dry-run", account="880042", code=int(bool(expected)))
+        equal((parties(result["differences"]), result["probable"]), (expected, 0))
+
+
+def another_counterparty_is_probable_on_a_mirror_account(daemon):
+    open_payees(daemon)
+    for kind, sign in ("mirror", -1), ("outside", -1), ("own", 1):
+        account = f"A/our-{kind}"
+        daemon.open(account, "A", "--kind", kind)
+        ledger = [line(1, f"E-{kind}", **VELO), *(line(number, reference=f"INV-{number}", **VELO) for number in (2, 3, 4))]
+        daemon.post(ledger, account)
+        by_id, by_reference, wrong, late = (row | STRANGER | {"minor": sign * row["minor"]} for row in ledger)
+        rows = [by_id, by_reference, wrong | {"reference": "INV-9"}]
+        first, second = (daemon.reconcile(document(one), "--bank-account", ACCOUNT, account=account)
+                         for one in (statement(rows, opening=sign * OPENING), statement([late], day(1), sign * OPENING + total(rows))))
+        unpaid = sorted(row["ledger_minor"] for row in second["differences"] if row["ledger_minor"])
+        equal((kind, first["matched"], [row["statement"]["minor"] for row in first["probable_matches"]], unpaid),
+              (kind, 0, [], [1, 2, 3, 4]) if kind == "own" else (kind, 2, [2], [3]))
+
+
 def differences_keep_their_ids(daemon):
     open_payees(daemon)
     anna, ben = (line(-2500, reference="Salary", **one) for one in (ANNA, BEN))
@@ -134,7 +211,7 @@ def differences_keep_their_ids(daemon):
 
 def as_a_bank_writes(rng, row):
     name, reference = row["name"].upper().replace("Ö", rng.choice(("O", "OE"))), row["reference"]
-    who = rng.choice([{"name": name[:18], "account": row["account"]}, {"account": row["account"][12:], "name": name}, {"name": name[:18]},
+    who = rng.choice([{"name": name[:18], "account": row["account"]}, {"account": row["account"][12:], "name": name}, {"name": name[:18], "cut": len(name) > 18},
                       {"name": ", ".join(name.split()[::-1])}, {"remark": f"Transfer to {name}"}])
     what = rng.choice([{"reference": reference.upper()}, {"reference": f"SVWZ+{reference} thank you"}, {"reference": "See advice", "invoice": reference},
                        {"reference": f"{reference[:2]}\n{reference[2:]}"}, {"remark": f"{who.get('remark', '')} /REMI/{reference}/"}])
@@ -166,8 +243,12 @@ def planted_faults_are_found_in_any_order(daemon):
             result = daemon.reconcile(document(statement(rows)), "--dry-run", code=int(faults > 0))
             missing = {(row["counterparty"], row["reference"]) for row in result["differences"] if row["kind"] == "only-in-ledger"}
             equal(missing ^ {(row["name"], row["reference"]) for row in unpaid}, set())
-            equal((result["matched"], result["probable"], len(result["differences"])), (len(paid), 0, 2 * faults))
+            equal((result["matched"], len(result["differences"])), (len(paid), 2 * faults))
+            # Only a cut name without an account is probable. Of two entries for one posting, either may match.
+            cut = sum(row.get("cut", 0) for row in bank)
+            assert cut - faults <= result["probable"] <= cut, (result["probable"], cut)
 
 
 CASES = [each_way_of_writing_an_entry_gets_its_verdict, equal_payments_are_told_apart, an_entry_for_one_posting_does_not_pass_for_a_similar_one,
-         differences_keep_their_ids, planted_faults_are_found_in_any_order]
+         an_entry_that_fits_several_counterparties_is_probable, the_counterparty_may_have_the_same_account_name,
+         another_counterparty_is_probable_on_a_mirror_account, differences_keep_their_ids, planted_faults_are_found_in_any_order]
