@@ -10,7 +10,7 @@ packages+=(chromium fonts-liberation clang-format clang-tidy-22 mypy poppler-uti
   openssl default-jdk-headless libbtm-java libgeronimo-jta-1.2-spec-java libslf4j-java libpostgresql-jdbc-java libmariadb-java
   python3-psycopg2 python3-pymysql rabbitmq-server redis-server python3-pika python3-redis python3-confluent-kafka
   etcd-server etcd-client nginx nftables iproute2 faketime tzdata python3-zstandard python3-jsonschema python3-openpyxl python3-xlsxwriter)
-packages+=(prometheus prometheus-alertmanager python3-aiosmtpd python3-seccomp)
+packages+=(prometheus prometheus-alertmanager python3-aiosmtpd python3-seccomp patchelf)
 command -v npm >/dev/null || packages+=(npm)  # Debian's package conflicts with other builds of Node.js.
 install_packages
 install_test_servers

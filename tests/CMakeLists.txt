@@ -256,6 +256,8 @@ add_test(NAME model.day_report_raft_test COMMAND /usr/bin/python3 -B ${CMAKE_CUR
 set_tests_properties(model.history_oracle_test model.day_report_test PROPERTIES LABELS model TIMEOUT 900 COST 600)
 set_tests_properties(model.history_oracle_long_test model.day_report_raft_test PROPERTIES LABELS "model;nightly" TIMEOUT 3600)
 if(INDOUBT_CONSOLE)
+  add_test(NAME packaging.bundle_test COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/packaging/bundle_test.py ${PROJECT_BINARY_DIR})
+  set_tests_properties(packaging.bundle_test PROPERTIES LABELS "packaging;nightly" TIMEOUT 900 SKIP_RETURN_CODE 77 RESOURCE_LOCK hosts)
   indoubt_tests(console GUI LINK console_shell console_imports console_watch console_desk console_timeline console_log console_money console_lab console_lessons console_feed
                 console_widgets console_plots console_theme cluster simulation import load PkgConfig::HTTPLIB)
   # The console's tests are a fifth of what the compiler has to do. They share so many headers that larger batches save a sixth of that, and
