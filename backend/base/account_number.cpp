@@ -84,7 +84,7 @@ std::string joined_number(std::string_view written, bool keep_identifiers) {
             in_groups = in_groups && c == ' ';
     }
     const std::string_view bare = std::string_view(joined).substr(joined.starts_with("IBAN") ? 4 : 0);
-    if (has_iban_shape(bare)) return std::string(keep_identifiers && is_identifier(bare) ? text : bare);
+    if (has_iban_shape(bare)) return std::string(keep_identifiers && bare == joined && is_identifier(bare) ? text : bare);
     return in_groups && begins_like_iban(joined) ? joined : std::string(text);
 }
 

@@ -100,7 +100,7 @@ class CsvReader {
         if (m_file.orders.empty()) return error_at(m_header.line + 1, msg("the file has no payments below its header"));
         if (auto settled = settle_open_cells(m_header, m_rows, readings, m_file, m_refusal); !settled) return settled;
         name_message();
-        events::SourceRow source{digest, static_cast<std::uint32_t>(m_file.orders.size()), map_digest(readings)};
+        events::SourceRow source{digest, static_cast<std::uint32_t>(m_file.orders.size()), reading_digest(readings)};
         for (PaymentOrder& order : m_file.orders) {
             order.source_row = source;
             --source.row;
@@ -112,6 +112,15 @@ class CsvReader {
     }
 
   private:
+    // Earlier versions could take other dollars for USD, and then stored the rows of the file under other keys. Today's reading counts as
+    // another mapping, so that those rows are suspected duplicates.
+    std::uint32_t reading_digest(const Readings& readings) const {
+        const bool other_dollars = std::ranges::any_of(m_file.orders, [](const PaymentOrder& order) {
+            return order.amount.currency.code() != "USD" && uses_dollar_sign(order.amount.currency);
+        });
+        return map_digest(readings) ^ (other_dollars ? 2u : 0u);
+    }
+
     Result<> take(CsvRow& row) {
         if (is_empty(row)) {
             m_gap = true;
@@ -380,7 +389,7 @@ class CsvReader {
                 const PaymentOrder& order = m_file.orders[i];
                 const DateReadings& date = m_rows.cells[i].date;
                 for (const std::string& part :
-                     {order.debtor.account, order.creditor.account, order.creditor.name, base::text(order.amount),
+                     {m_rows.cells[i].hashed_debtor, hashed_account(order.creditor.account), order.creditor.name, base::text(order.amount),
                       date.is_open() && (!reported || !date.year_first.empty()) ? date.day_first : order.execution_date, order.refs.reference})
                     (said += std::to_string(part.size()) += ':') += part;
             }

@@ -101,12 +101,15 @@ class Settling {
         const SaidAbove& title = m_header.debtor_account;
         const std::string& said = title.text.empty() ? m_readings.from : title.text;
         const base::AccountName from = base::parts_of(base::account_number(said));
+        const std::string hashed = from.bank.empty() ? hashed_account(from.number) : from.number;
         bool used = false;
         for (std::size_t i = 0; i < m_file.orders.size(); ++i) {
             events::Party& debtor = m_file.orders[i].debtor;
+            m_rows.cells[i].hashed_debtor = debtor.account.empty() ? hashed : hashed_account(debtor.account);
             if (!debtor.account.empty()) continue;
             if (from.number.empty()) return ask_who_pays(m_rows.cells[i].line);
             debtor.account = from.number;
+            if (hashed != from.number) m_file.orders[i].debtor_written = hashed;
             if (from.bank.empty()) m_file.orders[i].debtor_exact = exact_account(said, from.number);
             if (debtor.bic.empty()) debtor.bic = from.bank;
             used = true;
@@ -302,6 +305,11 @@ class Settling {
 };
 
 }  // namespace
+
+std::string hashed_account(const std::string& number) {
+    if (number.find('@') != std::string::npos || base::looks_like_iban(number)) return number;
+    return base::readings_of(number).back().number;
+}
 
 Result<> settle_open_cells(const CsvHeader& header, CsvRowsRead& rows, const Readings& readings, PaymentFile& file, FileRefusal& refusal) {
     return Settling(header, rows, readings, file, refusal).run();

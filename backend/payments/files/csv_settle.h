@@ -13,6 +13,10 @@
 
 namespace indoubt::workload {
 
+// The spelling of an account in message ids and keys, which must never change. `number` is a result of base::account_number(). Unlike
+// that function, it also joins an identifier that begins like an IBAN: de12ab34-5678-... becomes DE12AB345678...
+std::string hashed_account(const std::string& number);
+
 // Of one payment, beside PaymentFile::orders.
 struct OpenCells {
     std::size_t line = 0;
@@ -21,6 +25,7 @@ struct OpenCells {
     DateReadings date;
     base::Currency currency;   // in a column of its own
     bool bare_dollar = false;  // that column says only "$"
+    std::string hashed_debtor;
 };
 
 // What a row below them says of the payments above it: of all, or of those since the last such row.

@@ -11,7 +11,7 @@ import openpyxl
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "series"))
 from bank import run
-from process import equal
+from process import equal, eventually
 
 IBAN = "LU289990000000471200"
 BY_POSITION = ("--map", "1=creditor_account,2=amount", "--currency", "EUR")
@@ -115,6 +115,31 @@ def a_due_date_beside_the_date_paid(bank):
     equal(fates("--map", "Due date=execution_date"), ["refused", "now", "ahead"])
 
 
+def released_keys(bank):
+    """Release 8fe5d3c8 stored these rows under these keys. With other keys, an upgraded cluster would pay them again."""
+    uuid = "de12ab34-5678-4abc-9def-0123456789a"
+    files = [(["PAYER,,PAYEE,", f"PAYER,,{uuid}1,CHASUS33", f"{uuid}2,CHASUS33,PAYEE,", "PAYER,,be20-savings-account,CHASUS33"], []),
+             ([",CHASUS33,PAYEE,"], ["--from", f"{uuid}3"]), ([",,PAYEE,"], ["--from", f"{uuid}4@CHASUS33"])]
+    for rows, options in files:
+        (bank.directory / "keys.csv").write_text("debtor_account,debtor_bic,creditor_account,creditor_bic,amount,currency,execution_date\n"
+                                                 + "".join(f"{row},1.00,EUR,2028-03-01\n" for row in rows))
+        bank("import", "keys.csv", "--open-accounts", "5", *options)
+    released = {"008c06d55a476b8ee7cc7449282fd046", "2c7256995fb15c5203b4a48bd1e599a2", "42b77cc531d41d76a1f5ff7e4630a30f",
+                "70dda6621f37a5d552360084714984b2", "a641eaf6bf78717aa1a0672fc27c3760", "f74da4743284c920296e04e4ba7f006d"}
+    eventually(lambda: equal({row["key"].split("-")[1] for row in bank("scheduled", "list")["parked"]}, released))
+
+
+def dollars_that_were_paid_as_usd(bank):
+    """Without its blank, the title names no currency, so the same table is read as release 8fe5d3c8 read it."""
+    bank.open("US-PAYER", "A", "100", "USD")
+    bank.open("US-PAYEE", "B", "0", "USD")
+    for title, outcome in [("Payments inCAD", "committed"), ("Payments in CAD", "suspected")]:
+        (bank.directory / "dollars.csv").write_text(f"{title}\ndebtor_account,creditor_account,amount\nPAYER,PAYEE,7 EUR\nUS-PAYER,US-PAYEE,$5\n")
+        equal(bank("import", "dollars.csv", codes=(0, 1))[outcome], 2)
+        bank.restart("2028-02-20")
+    bank.expect_balances({"PAYEE": 700, "US-PAYEE": 500})
+
+
 def another_mapping(bank):
     def counts(columns, *options):
         report = bank("import", "again.csv", "--map", columns, "--currency", "EUR", *options, codes=(0, 1))
@@ -167,4 +192,5 @@ def sheets(bank):
 
 
 if __name__ == "__main__":
-    run(__doc__, [random_layouts, first_rows, mistakes, unclear_columns, a_due_date_beside_the_date_paid, another_mapping, sheets])
+    run(__doc__, [random_layouts, first_rows, mistakes, unclear_columns, a_due_date_beside_the_date_paid, released_keys,
+                  dollars_that_were_paid_as_usd, another_mapping, sheets])
