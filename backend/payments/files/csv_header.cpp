@@ -118,7 +118,9 @@ class HeaderRow {
                     quoted_name(header.name_of(debtor_name)), quoted_name(header.name_of(creditor_account))));
         for (std::size_t i = 0; i < m_names.size(); ++i) {
             if (is_type_column(m_written[i]) && (!is_used(header, i) || m_choices.contains(i))) header.types.push_back(i);
-            if ((!is_used(header, i) || m_names[i].column == execution_date) && is_done_column(m_written[i])) header.done.push_back(i);
+            // "Paid Y/N" is also read as a payment number, on which the keys of imported files depend.
+            const bool may_mark = !is_used(header, i) || m_names[i].column == execution_date || folded(m_written[i]).ends_with(" n");
+            if (may_mark && is_done_column(m_written[i])) header.done.push_back(i);
             if (is_used(header, i) || m_written[i].empty()) continue;
             if (is_time_column(m_written[i]) && header.has(execution_date)) header.time = i;
             if (m_names[i].column == execution_date && !m_choices.contains(i) && header.has(execution_date) &&

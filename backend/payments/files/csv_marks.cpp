@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "payments/files/csv_dates.h"
 #include "payments/files/letters.h"
 
 namespace indoubt::workload {
@@ -38,9 +39,25 @@ constexpr std::string_view words_paid =
     "ueberwiesen dejapaye regle reglee pagado pagada pagato pagata saldato betaald voldaan liquidado 已付 已支付 已付款 已打款 已转账 ";
 constexpr std::string_view words_beside_paid =
     " date dt on at when already out flag amount am datum bereits schon betrag le montant el fecha ya importe il in data gia importo op "
-    "al reeds bedrag em ja valor ";
+    "al reeds bedrag em ja valor invoice bill rechnung facture factura fattura factuur fatura is was has been status "
+    "y n j yes no nein dd mm yy yyyy tt jj jjjj aa aaaa ";
+// One of each, as in "Payment made", means the same as "paid".
+constexpr std::string_view words_payment =
+    " payment transfer wire zahlung uberweisung ueberweisung paiement virement reglement pago transferencia pagamento bonifico betaling ";
+constexpr std::string_view words_made =
+    " made sent done complete completed executed processed issued cleared erfolgt ausgefuhrt ausgefuehrt geleistet getatigt veranlasst "
+    "effectue envoye emis realizado realizada efectuado efectuada enviado effettuato eseguito efetuado feito gedaan uitgevoerd verricht ";
+// Before "paid", these say that it has not happened.
+constexpr std::string_view words_not_yet = " be not un no non nicht pas etre ser essere niet nao ";
+// Anywhere in the name, these say that the column is about a plan, a period or another payment.
+constexpr std::string_view words_of_other_payments =
+    " last year previous prior first next until till through thru from since due expected planned scheduled period leave holiday vacation "
+    "off break hours days overtime hourly weekly monthly quarterly annually tax vat deposit customer member "
+    "zuletzt bis ab seit soll wird werden urlaub anzahlung kunde dernier jusqu conge conges acompte ultimo hasta desde fino laatst tot "
+    "worden ate ";
 constexpr std::string_view other_done_columns =
-    " datepaid paiddate paidon paidat ispaid actualpaymentdate executedon dateexecuted transferredon datetransferred clearedon datecleared "
+    " datepaid datepayee paiddate paidon paidat ispaid actualpaymentdate executedon dateexecuted transferredon datetransferred clearedon "
+    "datecleared "
     "cancellationdate bezahltam bezahltdatum ausgefuhrtam ausgefuehrtam ausgleichsdatum stornodatum payele payeele dejapaye montantpaye "
     "pagoem pagaem valorpago 已付日期 已付款日期 已支付日期 实付日期 实际付款日期 实际支付日期 付讫日期 已付金额 已支付金额 作废日期 "
     "取消日期 ";
@@ -64,20 +81,63 @@ bool begins_with_mark(std::string_view cell) {
     return lists_word(words_cancelled, first) || lists_word(words_not_to_pay, first) || text.starts_with("on hold ");
 }
 
-}  // namespace
+// Without its accent, the French word could be "payee" or mean wages.
+std::string folded_column_name(std::string_view name) {
+    std::string text(name);
+    for (const std::string_view word : {"payée", "Payée", "PAYÉE", "payé", "Payé", "PAYÉ"})
+        if (const std::size_t at = text.find(word); at != text.npos) text.replace(at, word.size(), " paid");
+    return folded(text);
+}
 
-bool is_done_column(std::string_view name) {
+// "Date paid", "Payment sent": the name says nothing else, so any number in the column marks a row.
+bool says_only_done(std::string_view name) {
     name = name.substr(0, name.find('('));
     if (lists_word(other_done_columns, mark_in(name))) return true;
-    const std::string text = folded(name);
+    const std::string text = folded_column_name(name);
+    if (text.starts_with("no ") || text.starts_with("paid invoice")) return false;  // "No pagado", "Paid invoice no."
     auto words = words_of(text);
     std::erase_if(words, [](std::string_view word) { return lists_word(words_beside_paid, word); });
-    return words.size() == 1 && (lists_word(words_paid, words[0]) || lists_word(words_cancelled, words[0]));
+    const bool of_payment = std::erase_if(words, [](std::string_view word) { return lists_word(words_payment, word); }) > 0;
+    return words.size() == 1 &&
+           (lists_word(words_paid, words[0]) || lists_word(words_cancelled, words[0]) || (of_payment && lists_word(words_made, words[0])));
 }
+
+// "Supplier paid on": only a date or a yes marks a row.
+bool mentions_paid(std::string_view name) {
+    const std::string text = folded_column_name(name);
+    if (text.ends_with(" to") || text.find("to date") != text.npos) return false;
+    bool paid = false;
+    for (const std::string_view word : words_of(text)) {
+        if (lists_word(words_of_other_payments, word) || (!paid && lists_word(words_not_yet, word))) return false;
+        paid = paid || lists_word(words_paid, word) || word.starts_with("是否已付") || word.starts_with("是否已支付");
+    }
+    return paid;
+}
+
+bool marks_as_done(const std::string& cell, std::string_view column) {
+    for (const std::string_view tick : {"✓", "✔", "☑", "✅", "√"})
+        if (cell.find(tick) != cell.npos) return true;
+    if (cell.find_first_of("123456789") == cell.npos) {
+        const std::string text = folded(cell);
+        return lists_word(words_for_yes, text.substr(0, text.find(' ')));
+    }
+    const std::string name = folded(column);
+    const auto words = words_of(name);
+    if (std::ranges::any_of(words, [](std::string_view word) { return lists_word(" date datum fecha when ", word); }) ||
+        (!words.empty() && lists_word(" on at am le el il op em ", words.back())))
+        return true;
+    // An amount such as 46374.50 is also a spreadsheet's number of a day.
+    const bool number = cell.find_first_not_of("0123456789., ") == cell.npos && std::ranges::count(cell, '.') < 2;
+    return (!number && !read_date(cell).either().empty()) || says_only_done(column);
+}
+
+}  // namespace
+
+bool is_done_column(std::string_view name) { return says_only_done(name) || mentions_paid(name); }
 
 std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row) {
     for (const std::size_t i : header.done)
-        if (row.fields[i].find_first_of("123456789") != std::string::npos || lists_word(words_for_yes, mark_in(row.fields[i]))) return i;
+        if (marks_as_done(row.fields[i], header.written[i])) return i;
     for (const std::size_t i : header.at[reference])
         if (const std::string word = mark_in(row.fields[i]);
             lists_word(words_cancelled, word) || lists_word(words_paid, word) || forbids(row.fields[i]))

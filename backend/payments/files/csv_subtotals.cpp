@@ -30,6 +30,31 @@ bool is_total_word(std::string_view word) {
     return all.contains(word);
 }
 
+// The words of a folded text up to the one after its last word for a total, without numbers.
+std::string wording_of(std::string_view text) {
+    std::string words;
+    std::size_t end = std::string::npos;
+    bool after_total = false;
+    for (const std::string_view word : words_of(text)) {
+        if (word.find_first_not_of("0123456789") == word.npos) continue;
+        words += word;
+        if (after_total || is_total_word(word)) end = words.size();
+        after_total = is_total_word(word);
+    }
+    return words.substr(0, end);
+}
+
+bool has_own_id(const PaymentOrder& order, const PaymentOrder& neighbour) {
+    return order.refs.end_to_end_id != neighbour.refs.end_to_end_id && order.refs.end_to_end_id != "NOTPROVIDED";
+}
+
+// The row has no reference or id of its own, and lacks something that describes its neighbour.
+bool is_blank_beside(const PaymentOrder& order, const PaymentOrder& neighbour) {
+    if (!order.refs.reference.empty() || has_own_id(order, neighbour)) return false;
+    return !neighbour.refs.reference.empty() || has_own_id(neighbour, order) ||
+           (order.creditor.name.empty() && !neighbour.creditor.name.empty());
+}
+
 // A total may include or exclude the rows that the file marks as cancelled or paid.
 struct RowSum {
     std::size_t rows = 0;
@@ -44,6 +69,12 @@ struct RowSum {
     bool equals(const PaymentOrder& order, std::size_t rows_min = 1) const {
         const auto minor = static_cast<std::uint64_t>(order.amount.minor);
         return rows >= rows_min && (listed == minor || payable == minor);
+    }
+    // Each of several rows, and their total, may have been rounded by half a minor unit.
+    bool rounds_to(const PaymentOrder& order) const {
+        const auto minor = static_cast<std::uint64_t>(order.amount.minor);
+        const auto is_near = [&](std::uint64_t sum) { return std::max(sum, minor) - std::min(sum, minor) <= (rows + 1) / 2; };
+        return rows > 1 && (is_near(listed) || (payable > 0 && is_near(payable)));
     }
 };
 
@@ -86,13 +117,12 @@ class RowClassifier {
         return (mentioned && adds_up) || is_unlabelled_total(i) ? RowKind::possible_total : RowKind::payment;
     }
 
-    // The last row of a group equals the others and has no reference of its own.
+    // The row equals those above it and has no reference of its own.
     bool is_unlabelled_total(std::size_t i) const {
         const events::References &own = m_orders[i].refs, &above = m_orders[i - 1].refs;
-        const bool has_id = own.end_to_end_id != above.end_to_end_id && own.end_to_end_id != "NOTPROVIDED";
-        if (continues(i + 1) || has_id) return false;
+        if (has_own_id(m_orders[i], m_orders[i - 1])) return false;
         if (own.reference == above.reference) return m_signs[i].merged && m_run.equals(m_orders[i], 2);
-        return own.reference.empty() && m_run.equals(m_orders[i], m_signs[i].merged ? 1 : 2);
+        return own.reference.empty() && m_run.equals(m_orders[i], m_signs[i].merged && !continues(i + 1) ? 1 : 2);
     }
 
     RowKind first_of_group(std::size_t i) const {
@@ -116,6 +146,38 @@ class RowClassifier {
     RowSum m_all, m_since_total, m_group, m_run;  // A run is the part of a group since its latest total.
 };
 
+// Marks the rows that are blank or mention a total, and that are the rounded sum of the payments on one side of them. With `single_rows`,
+// a blank row can also be the total of one payment. Returns whether it found a blank total.
+bool mark_possible_totals(const std::vector<PaymentOrder>& orders, const std::vector<TotalSigns>& signs, bool upwards, bool single_rows,
+                          std::vector<RowKind>& kinds) {
+    RowSum all, since_total, group, run, since_blank;
+    std::size_t previous = 0;  // the latest payment
+    bool found = false, one_wording = true;
+    for (std::size_t step = 0; step < orders.size(); ++step) {
+        const std::size_t i = upwards ? orders.size() - 1 - step : step;
+        const PaymentOrder& order = orders[i];
+        if (order.creditor.account != orders[previous].creditor.account) group = run = since_blank = {};
+        // Words that all rows of a group share are a name or a purpose.
+        const bool same_wording = group.rows == 0 || (one_wording && signs[i].wording == signs[previous].wording);
+        const bool blank = group.rows > 0 && is_blank_beside(order, orders[previous]);
+        const std::array sums{&all, &since_total, &group, &run, &since_blank};
+        const bool adds_up = std::ranges::any_of(sums, [&](const RowSum* sum) { return sum->rounds_to(order); }) ||
+                             (single_rows && blank && since_blank.equals(order));
+        found = found || (blank && adds_up);
+        if (kinds[i] == RowKind::payment && adds_up && (blank || (signs[i].mentions != 0 && !same_wording)))
+            kinds[i] = RowKind::possible_total;
+        if (kinds[i] != RowKind::payment) {
+            since_total = run = since_blank = {};
+            continue;
+        }
+        for (RowSum* sum : sums) sum->add(order);
+        if (blank) since_blank = {};
+        one_wording = same_wording;
+        previous = i;
+    }
+    return found;
+}
+
 }  // namespace
 
 TotalSigns total_signs(const CsvRow& row, const workbook::Sheet* sheet, std::size_t account_at, std::size_t amount_at) {
@@ -132,6 +194,7 @@ TotalSigns total_signs(const CsvRow& row, const workbook::Sheet* sheet, std::siz
         const bool mentioned = std::ranges::any_of(words_of(text), is_total_word) ||
                                std::ranges::any_of(chinese_totals, [&](std::string_view word) { return text.find(word) != text.npos; });
         const bool qualified = mentioned && lists_word(unmistakable_totals, text.substr(0, text.find(' ')));
+        if (mentioned) signs.wording = (signs.wording * 31) + std::hash<std::string>{}(wording_of(text));
         std::erase(text, ' ');
         const bool labelled = qualified || is_total_word(text);
         if (!mentioned && !labelled) continue;
@@ -148,6 +211,8 @@ std::vector<RowKind> classify_rows(const std::vector<PaymentOrder>& orders, cons
     RowClassifier classifier(orders, signs);
     std::vector<RowKind> kinds;
     for (std::size_t i = 0; i < orders.size(); ++i) kinds.push_back(classifier.next(i));
+    for (const bool upwards : {false, true})
+        if (mark_possible_totals(orders, signs, upwards, false, kinds)) mark_possible_totals(orders, signs, upwards, true, kinds);
     return kinds;
 }
 

@@ -14,6 +14,7 @@ namespace indoubt::workload {
 struct TotalSigns {
     std::uint64_t mentions = 0;  // cells such as "Velo Total" or "Total Energies"
     std::uint64_t labels = 0;    // cells such as "Total" or "Subtotal Velo"
+    std::size_t wording = 0;     // a hash of the mentions, which "Total Energies May" and "Total Energies June" share
     bool unmistakable = false;   // a label that is no name or purpose, such as "Subtotal"
     bool in_account = false;     // "12345678 Total"
     bool formula = false;        // The amount adds up other cells of its column.

@@ -47,6 +47,26 @@ class CsvMarksTest : public QObject {
         QCOMPARE(withheld("Bezahlt am", "offen") + withheld("Notes", "Paid leave"), std::string());
     }
 
+    void a_column_may_say_more_than_paid() {
+        for (const char* column : {"Date paid DD/MM/YYYY", "Invoice paid on", "Date invoice paid", "Payment made", "Payment sent",
+                                   "Zahlung erfolgt am", "Date payée", "Date paid to supplier", "Virement effectué le", "Date (paid)"}) {
+            QVERIFY2(withheld(column, "16.11.2026").starts_with("column"), column);
+            QVERIFY2(withheld(column, "").empty(), column);
+        }
+        for (const char* column : {"Paid Y/N", "Paid (Y/N)", "Invoice paid Y/N", "Paid yes/no", "Bezahlt J/N", "Payment made",
+                                   "Paid by card", "Payé", "是否已付款"}) {
+            for (const char* yes : {"Y", "yes, by Anna", "✓"}) QVERIFY2(withheld(column, yes).starts_with("column"), column);
+            QVERIFY2(withheld(column, "N").empty(), column);
+        }
+        for (const char* column : {"To be paid", "Not paid", "No pagado", "Paid leave", "Paid monthly", "VAT paid", "Payee verified"})
+            QVERIFY2(withheld(column, "yes").empty(), column);
+        for (const char* column : {"Paid through", "Bezahlt bis", "Date last paid", "Deposit paid on", "Invoice sent",
+                                   "Payment reminder sent", "Payment to be made"})
+            QVERIFY2(withheld(column, "16.11.2026").empty(), column);
+        QVERIFY(withheld("Supplier paid on", "46374").starts_with("column"));
+        QCOMPARE(withheld("Paid YTD", "46374.50") + withheld("Paid invoice no.", "4711"), std::string());
+    }
+
     void a_mark_may_say_more() {
         for (const char* mark :
              {"storniert am 12.12.2026", "Cancelled by Anna", "bezahlt am 12. Dez.", "paid in cash", "on hold until January",

@@ -167,6 +167,24 @@ def subtotals(check):
     expect(as_csv([header, ["Ida", "12345678", 5], ["Ida", "12345678", 6], ["", "12345678 Total", 11]]), [5, 6], [11])
 
 
+def unlabelled_and_rounded_subtotals(check):
+    """Each row has an amount and perhaps a reference. Those with "!" must not be paid, and all others must."""
+    for case in ["5 a, 6 b, !11, 7 c, 8 d, !15", "5 a, 6 b, !11, 7 c, 8 d, !15, !26", "5 a, 6 b, !11, !11 Total", "5 a, 6 b, !10.99",
+                 "7 c, !7, 5 a, 6 b, !11, 3 d, !3", "5 a, 6 b total, !11 Total Velo", "5 a, 6 b, !11.01 Total Velo",
+                 "5 Total Energies, 6 Total Energies, !11 Total Energies Total", "!11, 5 a, 6 b", "!26, !11, 5 a, 6 b, !15, 7 c, 8 d",
+                 "!11.01 Total Velo, 5 a, 6 b, !15 Total Auto, 7 c, 8 d",
+                 "5, 5, 10, 20", "10, 5, 5", "5 a, 5, 5 b", "5 a, 6 b, 11.05", "11 a, 5 b, 6 c, 22 d", "5 rent, 5 rent, 10 rent",
+                 "5 Total Energies May, 5 Total Energies June, 10 Total Energies July", "5 R-1 total, 5 R-2 total, 10 R-3 total"]:
+        rows = [row.partition(" ")[::2] for row in case.split(", ")]
+        preview = check.preview(as_csv([["Account", "Amount", "Reference"], *(["OTHER", amount.lstrip("!"), text] for amount, text in rows)]))
+        equal((case, [row["position"] for row in preview["rows"] if row["code"] != "DS02"]),
+              (case, [position for position, (amount, _) in enumerate(rows, 1) if "!" not in amount]))
+    for column in ("Reference", "Name", "Payment ID"):
+        for account, rejected in [("OTHER", True), ("87654321", False)]:
+            rows = [["Account", "Amount", column], ["12345678", 5, "a"], ["OTHER", 6, "b"], [account, 11, ""]]
+            equal([row[3] == "DS02" for row in check.payments(as_csv(rows))[1]], [False, False, rejected])
+
+
 def skipped_rows_do_not_change_keys(check):
     """The message IDs and positions, from which keys are derived, are those that release 8fe5d3c8 gave to the same files."""
     paid = [["Account", "Amount", "Date paid"], ["OTHER", 64, "2026-11-16"], ["OTHER", 38, ""]]
@@ -268,7 +286,8 @@ def saved_by_libreoffice(check):
 def main():
     with Checker(argument_parser(__doc__).parse_args().bin) as check:
         for case in (layouts_and_strings, dates, amounts_and_accounts, random_amounts_stay_exact, formulas, sheets_and_hidden_rows,
-                     subtotals, skipped_rows_do_not_change_keys, dollars, utf_16, other_files_and_limits, a_list_is_paid_once, saved_by_libreoffice):
+                     subtotals, unlabelled_and_rounded_subtotals, skipped_rows_do_not_change_keys, dollars, utf_16,
+                     other_files_and_limits, a_list_is_paid_once, saved_by_libreoffice):
             report(case.__name__)
             case(check)
 
