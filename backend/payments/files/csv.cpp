@@ -69,6 +69,13 @@ bool stands_for_nothing(std::string_view text) {
     return std::find(std::begin(words), std::end(words), text) != std::end(words);
 }
 
+// What people write under "Date paid" in a row that is still to be paid.
+bool says_unpaid(std::string_view text) {
+    std::string word = folded(text);
+    std::erase(word, ' ');
+    return lists_word(" no notyet notpaid notyetpaid notpaidyet unpaid open outstanding nein offen nochnicht unbezahlt 未付 未付款 ", word);
+}
+
 // 100, 100.0 and 100,00.
 bool is_same(const AmountReadings& a, const AmountReadings& b) {
     const auto plain = [](std::string decimal) {
@@ -343,6 +350,9 @@ class CsvReader {
                             "AM12");
             }
         open.bare_dollar = cell(row, currency) == "$";
+        if (!m_header.done.empty() && !open.date_written.empty() && says_unpaid(open.date_written) &&
+            is_done_column(m_header.name_of(execution_date)))
+            open.date_written.clear();
         if (open.date_written.empty() || stands_for_nothing(open.date_written)) open.date_written = m_header.execution_date.text;
         if (!open.date_written.empty()) open.date = read_date(open.date_written);
         for (const std::size_t column : m_header.due) {

@@ -24,7 +24,7 @@ constexpr std::string_view words_not_to_pay =
     "angehalten gestoppt refuse refusee rejete bloque suspendu rechazado bloqueado suspendido rifiutato respinto bloccato sospeso "
     "afgewezen geweigerd geblokkeerd rejeitado recusado suspenso 拒绝 已拒绝 驳回 已驳回 冻结 已冻结 暂停 paid alreadypaid bezahlt "
     "bereitsbezahlt gezahlt beglichen erledigt uberwiesen paye payee dejapaye regle pagado pagada pagato pagata saldato betaald "
-    "voldaan liquidado 已付 已支付 已付款 已打款 已转账 已发放 ";
+    "partlypaid partiallypaid partpaid teilbezahlt teilweisebezahlt voldaan liquidado 已付 已支付 已付款 已打款 已转账 已发放 ";
 constexpr std::string_view names_of_marks =
     " storno paid bezahlt erledigt betaald pagato 已付 已支付 已付款 ";  // of columns, beside the first
 // Wherever they stand, and whatever else is said: "cancelled by Anna, do not pay".
@@ -56,7 +56,8 @@ constexpr std::string_view words_of_other_payments =
     "zuletzt bis ab seit soll wird werden urlaub anzahlung kunde dernier jusqu conge conges acompte ultimo hasta desde fino laatst tot "
     "worden ate ";
 constexpr std::string_view other_done_columns =
-    " datepaid datepayee paiddate paidon paidat ispaid actualpaymentdate executedon dateexecuted transferredon datetransferred clearedon "
+    " cleared cleareddate datepaid datepayee paiddate paidon paidat ispaid actualpaymentdate executedon dateexecuted transferredon "
+    "datetransferred clearedon "
     "datecleared "
     "cancellationdate bezahltam bezahltdatum ausgefuhrtam ausgefuehrtam ausgleichsdatum stornodatum payele payeele dejapaye montantpaye "
     "pagoem pagaem valorpago 已付日期 已付款日期 已支付日期 实付日期 实际付款日期 实际支付日期 付讫日期 已付金额 已支付金额 作废日期 "
@@ -119,7 +120,7 @@ bool marks_as_done(const std::string& cell, std::string_view column) {
         if (cell.find(tick) != cell.npos) return true;
     if (cell.find_first_of("123456789") == cell.npos) {
         const std::string text = folded(cell);
-        return lists_word(words_for_yes, text.substr(0, text.find(' ')));
+        return lists_word(words_for_yes, text.substr(0, text.find(' '))) && folded(column) != "cleared";  // It can mean "approved".
     }
     const std::string name = folded(column);
     const auto words = words_of(name);
@@ -145,6 +146,9 @@ std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row)
     for (const std::size_t i : header.unused) {
         const std::string word = mark_in(row.fields[i]), name = mark_in(header.written[i]);
         if (lists_word(words_cancelled, word) || lists_word(words_not_to_pay, word) || lists_word(words_paid, word)) return i;
+        if (lists_word(" status paymentstatus zahlungsstatus ", name) &&
+            lists_word(" done completed executed transferred ausgefuhrt ", word))
+            return i;
         if (begins_with_mark(row.fields[i]) || forbids(row.fields[i])) return i;
         // "Cancelled": "x", "yes", a day.
         const bool marked = row.fields[i].find_first_not_of(" 0.,-") != std::string::npos && !lists_word(words_for_no, word);

@@ -44,6 +44,14 @@ std::string wording_of(std::string_view text) {
     return words.substr(0, end);
 }
 
+// "Balance due", "2 invoices": these can also describe a payment, so they count only if the row is the sum of several others.
+bool is_summary(std::string text) {
+    if (const std::size_t word = text.find_first_not_of("0123456789"); word != 0 && word != text.npos) text.replace(0, word, "all");
+    std::erase(text, ' ');
+    return lists_word(" balance balancedue amountdue saldo allinvoices allbills allpayments allsuppliers allrechnungen allerechnungen ",
+                      text);
+}
+
 bool has_own_id(const PaymentOrder& order, const PaymentOrder& neighbour) {
     return order.refs.end_to_end_id != neighbour.refs.end_to_end_id && order.refs.end_to_end_id != "NOTPROVIDED";
 }
@@ -114,6 +122,7 @@ class RowClassifier {
         const bool adds_up = equals_sum_above(m_orders[i], 1);
         if (signs.formula || signs.unmistakable) return adds_up ? RowKind::total : RowKind::possible_total;
         if (labelled) return equals_sum_above(m_orders[i], signs.merged ? 1 : 2) ? RowKind::total : RowKind::possible_total;
+        if (mentioned && m_group.rows > 0 && is_blank_beside(m_orders[i], m_orders[i - 1])) return RowKind::possible_total;
         return (mentioned && adds_up) || is_unlabelled_total(i) ? RowKind::possible_total : RowKind::payment;
     }
 
@@ -164,7 +173,7 @@ bool mark_possible_totals(const std::vector<PaymentOrder>& orders, const std::ve
         const bool adds_up = std::ranges::any_of(sums, [&](const RowSum* sum) { return sum->rounds_to(order); }) ||
                              (single_rows && blank && since_blank.equals(order));
         found = found || (blank && adds_up);
-        if (kinds[i] == RowKind::payment && adds_up && (blank || (signs[i].mentions != 0 && !same_wording)))
+        if (kinds[i] == RowKind::payment && adds_up && (blank || (signs[i].wording != 0 && !same_wording)))
             kinds[i] = RowKind::possible_total;
         if (kinds[i] != RowKind::payment) {
             since_total = run = since_blank = {};
@@ -194,7 +203,7 @@ TotalSigns total_signs(const CsvRow& row, const workbook::Sheet* sheet, std::siz
         const bool mentioned = std::ranges::any_of(words_of(text), is_total_word) ||
                                std::ranges::any_of(chinese_totals, [&](std::string_view word) { return text.find(word) != text.npos; });
         const bool qualified = mentioned && lists_word(unmistakable_totals, text.substr(0, text.find(' ')));
-        if (mentioned) signs.wording = (signs.wording * 31) + std::hash<std::string>{}(wording_of(text));
+        if (mentioned || is_summary(text)) signs.wording = (signs.wording * 31) + std::hash<std::string>{}(wording_of(text));
         std::erase(text, ' ');
         const bool labelled = qualified || is_total_word(text);
         if (!mentioned && !labelled) continue;

@@ -37,7 +37,7 @@ class CsvMarksTest : public QObject {
              {"Date paid", "Paid on", "paid_at", "PaidDate", "Date paid (DD.MM.YYYY)", "Bezahlt am", "Überwiesen am", "Payé le",
               "Pagado el", "Pagato il", "Betaald op", "Pago em", "实际付款日期", "Cancelled on", "Storniert am"}) {
             QVERIFY2(withheld(column, "16.11.2026").starts_with("column"), column);
-            for (const char* nothing : {"", "-", "n/a"}) QCOMPARE(withheld(column, nothing), std::string());
+            for (const char* nothing : {"", "-", "n/a", "not yet"}) QCOMPARE(withheld(column, nothing), std::string());
         }
         for (const char* column : {"Payment date", "Due date", "To be paid on", "Zahlen am", "Last paid", "Paid until", "Date de paye"})
             QCOMPARE(withheld(column, "16.11.2026"), std::string());
@@ -64,6 +64,9 @@ class CsvMarksTest : public QObject {
                                    "Payment reminder sent", "Payment to be made"})
             QVERIFY2(withheld(column, "16.11.2026").empty(), column);
         QVERIFY(withheld("Supplier paid on", "46374").starts_with("column"));
+        QVERIFY(withheld("Cleared", "16.11.2026").starts_with("column"));
+        for (const char* status : {"Done", "partly paid"}) QVERIFY2(withheld("Status", status).starts_with("column"), status);
+        QCOMPARE(withheld("Cleared", "yes") + withheld("Approval", "Done"), std::string());
         QCOMPARE(withheld("Paid YTD", "46374.50") + withheld("Paid invoice no.", "4711"), std::string());
     }
 

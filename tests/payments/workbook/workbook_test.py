@@ -163,6 +163,7 @@ def subtotals(check):
     shared = grouped([*two, ["Due", 60]] * 2, formulas={4: "=C2+C3", 7: "=Z1"})
     expect(patched(patched(shared, "<f>Z1</f>", '<f t="shared" si="0"/>'), "<f>", '<f t="shared" ref="C4:C7" si="0">'), [41, 19] * 2)
     header = ["Name", "Account", "Amount"]
+    expect(as_csv([[*header, "Reference"], ["Velo", "OTHER", 5, "a"], ["Velo", "OTHER", 6, "b"], ["Velo Total", "OTHER", 12, ""]]), [5, 6], [12])
     expect(as_csv([header, *(["Total", "OTHER", amount] for amount in (5, 5, 10)), ["Total Energies", "12345678", 20]]), [5, 5, 10, 20])
     expect(as_csv([header, ["Ida", "12345678", 5], ["Ida", "12345678", 6], ["", "12345678 Total", 11]]), [5, 6], [11])
 
@@ -173,6 +174,7 @@ def unlabelled_and_rounded_subtotals(check):
                  "7 c, !7, 5 a, 6 b, !11, 3 d, !3", "5 a, 6 b total, !11 Total Velo", "5 a, 6 b, !11.01 Total Velo",
                  "5 Total Energies, 6 Total Energies, !11 Total Energies Total", "!11, 5 a, 6 b", "!26, !11, 5 a, 6 b, !15, 7 c, 8 d",
                  "!11.01 Total Velo, 5 a, 6 b, !15 Total Auto, 7 c, 8 d",
+                 "5 a, 6 b, !11 Balance due", "5 a, 6 b, !11 2 invoices", "5 Deposit, 5 Balance due",
                  "5, 5, 10, 20", "10, 5, 5", "5 a, 5, 5 b", "5 a, 6 b, 11.05", "11 a, 5 b, 6 c, 22 d", "5 rent, 5 rent, 10 rent",
                  "5 Total Energies May, 5 Total Energies June, 10 Total Energies July", "5 R-1 total, 5 R-2 total, 10 R-3 total"]:
         rows = [row.partition(" ")[::2] for row in case.split(", ")]
