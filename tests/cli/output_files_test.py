@@ -100,7 +100,7 @@ def inherited_descriptors(output):
 def all_options(bank):
     (bank.directory / "list.csv").write_text("Account,Amount\nPAYEE,5.00 EUR\n")
     report, statement = Output(bank, (*IMPORT, "--report"), "pain.002", ".xml"), Output(bank, STATEMENT, "camt.053", ".XML")
-    for name, target in [("loop", "loop"), ("lost", "missing/file"), ("folder", ".")]:
+    for name, target in [("loop", "loop"), ("lost", "missing/file"), ("folder", "."), ("input", "../list.csv")]:
         (report.folder / name).symlink_to(target)
         matches("--report", report.write(name, code=2))
     equal(bank(*IMPORT)["duplicates"], 0)

@@ -308,6 +308,10 @@ workload::ImportOptions ImportWords::options(const Context& context) const {
 }
 
 std::optional<workload::PaymentFile> read_file(Context& context, const ImportWords& words, ReportFile& report) {
+    if (std::error_code missing; std::filesystem::equivalent(words.file, words.report, missing)) {
+        context.fail(base::invalid_argument("--report: " + words.report + " is the file to import; choose another name"));
+        return std::nullopt;
+    }
     auto readings = words.readings();
     if (!context.take(readings)) return std::nullopt;
     workload::FileRefusal refusal;
