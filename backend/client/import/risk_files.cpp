@@ -178,10 +178,11 @@ class LabelledRows {
         const auto at_ns = read_time();
         if (!at_ns) return invalid(time, msg("a time such as 2026-11-20T09:15:30Z, or seconds since 1970"));
         for (const auto& [column, account] : {std::pair(payer, &payment.payer), std::pair(payee, &payment.payee)}) {
-            const std::string number = base::account_number(cell(column));
+            const base::AccountName name = base::read_account(cell(column));
+            const std::string number = base::account_number(name.number);
             if (number.empty() || base::shortened(number)) return invalid(column, msg("a complete account number"));
-            account->id = account->number_at_bank = risk::name_hash(number);
-            account->number = risk::name_hash(base::parts_of(number).number);
+            account->id = account->number_at_bank = risk::name_hash(events::account_name(number, base::is_iban(number) ? "" : name.bank));
+            account->number = risk::name_hash(number);
         }
         if (auto read = read_amount(payment.amount); !read) return read;
         const auto is_fraud = read_flag(fraud), is_counted = read_flag(counted);
