@@ -59,7 +59,7 @@ void History::count_in_flight(const Observation& payment, bool counts) {
     const auto change = [&](Sides& sides, const Account& account, const base::Amount& amount) {
         if (account.id == 0) return;
         Side& side = sides[account.id];
-        Sums& all = side.in_flight;
+        Sums& all = payment.due == 0 ? side.in_flight : side.scheduled;
         WindowSums& sums = all[amount.currency];
         if (counts)
             sums.insert({payment.at_ns, payment.key}, amount.minor);
@@ -86,8 +86,9 @@ History History::excerpt(std::span<const Observation> payments) const {
     const auto take = [&](Sides History::*sides, const Account& account) {
         const auto found = (this->*sides).find(account.id);
         if (found == (this->*sides).end() || !(copy.*sides).try_emplace(account.id, found->second).second) return;
-        for (const auto& [currency, sums] : found->second.in_flight)
-            for (const auto& [place, minor] : sums.amounts()) copy.m_flights.try_emplace(place.second, m_flights.at(place.second));
+        for (const Sums* flights : {&found->second.in_flight, &found->second.scheduled})
+            for (const auto& [currency, sums] : *flights)
+                for (const auto& [place, minor] : sums.amounts()) copy.m_flights.try_emplace(place.second, m_flights.at(place.second));
     };
     for (const Observation& payment : payments)
         each_currency(payment, [&](const Account& payer, const Account& payee, const base::Amount&) {
@@ -155,7 +156,7 @@ void History::drop_oldest() {
         }
         std::erase_if(*sides, [](const auto& account) {
             return account.second.entries.empty() && account.second.labels.empty() && account.second.in_flight.empty() &&
-                   account.second.displaced.empty();
+                   account.second.scheduled.empty() && account.second.displaced.empty();
         });
     }
 }
@@ -210,59 +211,61 @@ Measure History::idle(const Side& sent, const Observation& payment) const {
     return paid_ns == before_all_ns ? Measure{} : Measure{Measure::Kind::exact, std::max<std::int64_t>(payment.at_ns - paid_ns, 0)};
 }
 
-Measure History::turnover(const Side& side, const Observation& payment, std::int64_t window_ns) const {
-    const base::Currency currency = payment.amount.currency;
-    const std::int64_t after_ns = payment.at_ns - window_ns;
-    base::WideSum total = 0;
-    scan(side, payment, window_ns, [&](const Entry& entry) {
-        if (entry.committed && entry.currency == currency) total += entry.minor;
-        return true;
-    });
-    if (const auto sums = side.displaced.find(currency); sums != side.displaced.end()) total += sums->second.sum(payment.at_ns, window_ns);
-    if (const auto sums = side.in_flight.find(currency); sums != side.in_flight.end()) total += sums->second.sum(payment.at_ns, window_ns);
-    if (const auto [own, minor] = own_flight(side, payment); own && own->at_ns > after_ns) total -= minor;
-    return {complete_after() <= after_ns ? Measure::Kind::exact : Measure::Kind::at_least, total};
-}
-
-std::pair<const Observation*, std::int64_t> History::own_flight(const Side& side, const Observation& payment) const {
-    const auto flights = m_flights.find(payment.key);
-    const auto sums = side.in_flight.find(payment.amount.currency);
-    if (flights == m_flights.end() || sums == side.in_flight.end()) return {};
-    const Observation& own = flights->second.front();
+std::pair<const Observation*, std::int64_t> History::own_flight(const Sums& flights, const Observation& payment) const {
+    const auto submissions = m_flights.find(payment.key);
+    const auto sums = flights.find(payment.amount.currency);
+    if (submissions == m_flights.end() || sums == flights.end()) return {};
+    const Observation& own = submissions->second.front();
     const auto counted = sums->second.amounts().find({own.at_ns, own.key});
     if (counted == sums->second.amounts().end()) return {};
     return {&own, counted->second};
 }
 
-// The most that other payments are scheduled to move in any window that contains this payment's execution date.
-base::WideSum History::due_together(const Side& side, const Observation& payment, std::int64_t window_ns) const {
-    if (payment.due == 0) return 0;
-    const auto days = static_cast<events::Day>(std::max<std::int64_t>(window_ns / day_ns, 1));
-    const auto own = own_flight(side, payment);
-    const auto due_on = [&](events::Day day) -> base::WideSum {
-        const auto found = side.due.find({payment.amount.currency, day});
-        return found == side.due.end() ? 0 : found->second - (own.first && own.first->due == day ? own.second : 0);
-    };
-    base::WideSum total = 0, most = 0;
-    for (events::Day day = payment.due - days + 1; day < payment.due + days; ++day) {
-        total += due_on(day) - (day > payment.due ? due_on(day - days) : 0);
-        most = std::max(most, total);
-    }
-    return most;
+base::WideSum History::other_flights(const Sums& flights, const Observation& payment, std::int64_t window_ns) const {
+    const auto sums = flights.find(payment.amount.currency);
+    if (sums == flights.end()) return 0;
+    const auto [own, minor] = own_flight(flights, payment);
+    return sums->second.sum(payment.at_ns, window_ns) - (own && own->at_ns > payment.at_ns - window_ns ? minor : 0);
 }
 
-// In minor units.
-Measure History::sum(const Side& side, const Observation& payment, std::int64_t window_ns) const {
-    Measure total = turnover(side, payment, window_ns);
-    total.value = std::max(total.value, due_together(side, payment, window_ns)) + payment.amount.minor;
+base::WideSum History::turnover(const Side& side, const Observation& payment, std::int64_t window_ns) const {
+    const base::Currency currency = payment.amount.currency;
+    base::WideSum total = other_flights(side.in_flight, payment, window_ns);
+    scan(side, payment, window_ns, [&](const Entry& entry) {
+        if (entry.committed && entry.currency == currency) total += entry.minor;
+        return true;
+    });
+    if (const auto sums = side.displaced.find(currency); sums != side.displaced.end()) total += sums->second.sum(payment.at_ns, window_ns);
     return total;
 }
 
+// The largest sum, in minor units, of a window that contains the payment. Such a window ends with the payment itself, or on the
+// execution date of a later one.
+Measure History::sum(const Side& side, const Observation& payment, std::int64_t window_ns) const {
+    const base::Currency currency = payment.amount.currency;
+    const auto days = static_cast<events::Day>(std::max<std::int64_t>(window_ns / day_ns, 1));
+    const events::Day today = events::day_of_ns(payment.at_ns), day = std::max(today, payment.due);
+    const auto own = own_flight(side.scheduled, payment);
+    const auto past_ns = [&](events::Day last) { return window_ns - std::min(last - today, days) * day_ns; };
+    const auto due_after = [&](events::Day after) { return side.due.upper_bound({currency, after}); };
+    const auto sum_until = [&](events::Day last) {
+        base::WideSum total = past_ns(last) > 0 ? turnover(side, payment, past_ns(last)) : 0;
+        for (auto due = due_after(last - days), end = due_after(last); due != end; ++due)
+            total += due->second - (own.first && own.first->due == due->first.second ? own.second : 0);
+        return total;
+    };
+    base::WideSum most = sum_until(day);
+    for (auto due = due_after(day), end = due_after(day + days - 1); due != end; ++due) most = std::max(most, sum_until(due->first.second));
+    const bool complete = complete_after() <= payment.at_ns - std::max<std::int64_t>(past_ns(day), 0);
+    return {complete ? Measure::Kind::exact : Measure::Kind::at_least, most + payment.amount.minor};
+}
+
+// A scheduled payment counts from its submission here, as the assessed payment itself does.
 Measure History::pass_through(const Side& sent, const Observation& payment) const {
-    const Measure in = turnover(side_of(m_received, payment.payer), payment, day_ns);
-    if (in.kind != Measure::Kind::exact) return {Measure::Kind::unknown};
-    return in.value == 0 ? Measure{}
-                         : Measure{Measure::Kind::exact, 100 * (turnover(sent, payment, day_ns).value + payment.amount.minor), in.value};
+    if (complete_after() > payment.at_ns - day_ns) return {Measure::Kind::unknown};
+    const auto moved = [&](const Side& side) { return turnover(side, payment, day_ns) + other_flights(side.scheduled, payment, day_ns); };
+    const base::WideSum in = moved(side_of(m_received, payment.payer));
+    return in == 0 ? Measure{} : Measure{Measure::Kind::exact, 100 * (moved(sent) + payment.amount.minor), in};
 }
 
 // The ids are hashes, so they index an open-addressing table directly. Sorting them would dominate the cost for a busy shop.

@@ -102,9 +102,9 @@ class History {
         std::vector<Entry> entries;
         std::vector<Label> labels;
         std::int64_t dropped_ns = before_all_ns;
-        Sums displaced;  // the committed payments for which `entries` has no room, so that many small ones cannot hide a sum
-        Sums in_flight;
-        std::map<std::pair<base::Currency, events::Day>, base::WideSum> due;  // the same amounts by their execution dates
+        Sums displaced;             // the committed payments for which `entries` has no room, so that many small ones cannot hide a sum
+        Sums in_flight, scheduled;  // A payment in flight is in the second if it waits for its execution date.
+        std::map<std::pair<base::Currency, events::Day>, base::WideSum> due;  // the scheduled amounts by their execution dates
     };
     using Sides = std::unordered_map<std::uint64_t, Side>;
 
@@ -113,11 +113,11 @@ class History {
     static void add_label(Side& side, const Observation& payment);
     void drop_oldest();
     void count_in_flight(const Observation& payment, bool counts);
-    // What the account's other payments, committed or in flight, move in the payment's currency.
-    Measure turnover(const Side& side, const Observation& payment, std::int64_t window_ns) const;
-    base::WideSum due_together(const Side& side, const Observation& payment, std::int64_t window_ns) const;
-    // The earlier submission of the same payment that `side` counts, and its amount; null if there is none.
-    std::pair<const Observation*, std::int64_t> own_flight(const Side& side, const Observation& payment) const;
+    // What the account's other payments, committed or in flight, move in the payment's currency. It omits the scheduled ones.
+    base::WideSum turnover(const Side& side, const Observation& payment, std::int64_t window_ns) const;
+    base::WideSum other_flights(const Sums& flights, const Observation& payment, std::int64_t window_ns) const;
+    // The earlier submission of the same payment among these flights, and its amount; null if there is none.
+    std::pair<const Observation*, std::int64_t> own_flight(const Sums& flights, const Observation& payment) const;
     Measure sum(const Side& side, const Observation& payment, std::int64_t window_ns) const;
     // Visits the side's other payments within the window, newest first, until `visit` returns false. Returns false if some may be missing.
     template <class Visit>

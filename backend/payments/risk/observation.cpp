@@ -72,8 +72,8 @@ std::optional<Observation> from_legs(const events::Payment& payment, std::string
                      .payee = first.payee,
                      .amount = first.amount,
                      .type = name_hash(payment.type.empty() ? std::string_view("transfer") : payment.type),
-                     .at_ns = at_ns,
-                     .due = events::day_of(payment.execution_date).value_or(0)};
+                     .at_ns = at_ns};
+    if (const auto day = events::day_of(payment.execution_date); day && *day > events::day_of_ns(at_ns)) seen.due = *day;
     each_leg(payment, [&](const Leg& leg) {
         if (const std::uint64_t id = account_id(leg); id != seen.payer.id && id != seen.payee.id) seen.others.push_back(account_of(leg));
         const auto covers = [&](const CurrencyPart& part) { return part.amount.currency == leg.amount.currency; };

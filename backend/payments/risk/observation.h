@@ -43,8 +43,8 @@ struct Observation {
     bool counted = true;           // false: a backtest uses it only as history
     std::vector<CurrencyPart> other_currencies = {};
     std::optional<std::int64_t> aborted_ns = {};
-    bool started = false;  // it is a transaction, and so is in flight until it commits or aborts
-    events::Day due = 0;   // its execution date; 0: it has none
+    bool started = false;  // it became a transaction at `at_ns`, without waiting for a review
+    events::Day due = 0;   // its execution date; 0: it was not in the future at `at_ns`
 };
 
 // The same payment as the rules see it in one of its other currencies.

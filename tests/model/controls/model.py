@@ -73,13 +73,17 @@ class ControlledLedger(Ledger):
         counted = (each for each in recent if each.state in ("committed", "scheduled"))
         return sum(each.amount for each in counted if getattr(each, side) == account)
 
-    def due_around(self, day, side, account, window):
-        """The most that accepted payments are scheduled to move in a window that contains the day."""
-        if day is None:
-            return 0
-        waiting = [each for each in self.history if each.state == "scheduled" and getattr(each, side) == account]
-        days = max(1, WINDOW_HOURS[window] // 24)
-        return max(sum(each.amount for each in waiting if last - days < self.stored[each] <= last) for last in range(day, day + days))
+    def fullest_window(self, day, side, account, window):
+        """The most that the account moves in a window that contains the day. A scheduled payment counts on its execution date."""
+        day, days = max(day or 0, self.today), max(1, WINDOW_HOURS[window] // 24)
+
+        def counts(payment, last):
+            if payment.state == "scheduled":
+                return last - days < self.stored[payment] <= last
+            return payment.state == "committed" and first_hour(self.today) + 24 * (last - self.today) - self.history[payment] < WINDOW_HOURS[window]
+
+        own = [each for each in self.history if getattr(each, side) == account]
+        return max(sum(each.amount for each in own if counts(each, last)) for last in range(day, day + days))
 
     def committed_today(self):
         return [payment for payment in self.in_state("committed") if self.history.get(payment) == first_hour(self.today)]

@@ -51,7 +51,7 @@ class Sum:
 
     def matches(self, payment, model):
         account = getattr(payment, self.side)
-        others = max(model.moved(self.side, account, self.window), model.due_around(payment.request.day, self.side, account, self.window))
+        others = model.fullest_window(payment.request.day, self.side, account, self.window)
         return "/" not in account and others + payment.amount > self.limit
 
 

@@ -332,7 +332,7 @@ class ControlSequence(Commands):
                 term = PassThrough(100 * (sent + allowed * request.amount) // received + self.pick((0, 1)))
             else:
                 side, window = self.case("sum", fields).split()
-                term = Sum(side, window, self.model.moved(side, getattr(request, side), window) + allowed * request.amount - self.pick((0, 1)))
+                term = Sum(side, window, self.model.fullest_window(None, side, getattr(request, side), window) + allowed * request.amount - self.pick((0, 1)))
             self.check_accounts()
             self.load(rules=(Rule("limit", self.pick((REVIEW, REJECT)), (term,)),))
             self.pay_at_once("pass-through at once" if through else "sum at once", request, allowed + 2)

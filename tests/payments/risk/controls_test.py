@@ -104,18 +104,20 @@ def rows_in_flight_count_and_the_preview_agrees(bank):
 
 def scheduled_payments_count_until_they_are_cancelled(bank):
     load(bank, DAILY)
-    bank.pay("later", 1000, "--execution-date", "2028-03-01")
+    bank.pay("later", 1000, "--execution-date", "2028-02-01")
     file = write_rows(bank, "tomorrow", [("PAYEE", 500)] * 6, "2028-02-01")
     equal(fates(bank, file), ["ahead"] * 4 + ["refused"] * 2)
     equal(bank("import", file, codes=(1,))["rejected"], 2)
     restart(bank)
-    assert is_refused(bank.pay("over", "0.01", codes=(1,)))
+    assert is_refused(bank.pay("over", "0.01", "--execution-date", "2028-02-01", codes=(1,)))
     bank("scheduled", "cancel", "later", "--reason", "not needed")
-    equal(bank.pay("fits", 1000)["outcome"], "committed")
+    bank.pay("fits", 1000, "--execution-date", "2028-02-01")
+    equal(bank.pay("today", 3000)["outcome"], "committed")
 
     load(bank, DAILY + "rule weekly 100 payer.sum-7d>5000")  # Payments that are submitted weeks apart add up on their execution dates.
     restart(bank, "2028-02-01")
-    bank.expect_balances({"PAYEE": 300000})
+    bank.expect_balances({"PAYEE": 600000})
+    assert is_refused(bank.pay("this-week", 1, "--execution-date", "2028-02-05", codes=(1,)))
     restart(bank, "2028-02-10")
     bank.pay("first", 3000, "--execution-date", "2028-04-10")
     restart(bank, "2028-02-20")
