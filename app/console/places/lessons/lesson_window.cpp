@@ -336,7 +336,8 @@ void LessonWindow::askToSave(const QString& title, const QString& kind, const QS
     connect(dialog, &widgets::ExportDialog::chosen, this, [this, contents](const QString& path) {
         const auto saved = base::write_output(path.toStdString(), contents, {.interactive = true});
         const QString name = QDir::toNativeSeparators(path);
-        m_notice->announce(saved ? tr("Saved %1").arg(name) : tr("Cannot write %1: %2").arg(name, feed::errorText(saved.error())), !saved);
+        m_notice->announce(saved ? tr("Saved %1").arg(name) : tr("Cannot write %1: %2").arg(name, feed::localized(saved.error().message)),
+                           !saved);
     });
     dialog->open();
 }
