@@ -64,6 +64,11 @@ Result<std::int64_t> scan_for_risk(HistoryReading& reading, std::int64_t after_n
     return complete_after_ns;
 }
 
+std::optional<risk::Observation> observe_accepted(const events::Payment& payment) {
+    const auto& assessed = payment.assessment;
+    return assessed && assessed->verdict == events::RiskVerdict::accept ? risk::observe(payment, assessed->at_ns) : std::nullopt;
+}
+
 Text risk_limit_text(std::int64_t complete_after_ns) {
     return msg("only the latest %1 payments are used, which go back to %2", risk::history_payments_max,
                view::time_text(complete_after_ns, view::local_zone));
@@ -108,24 +113,24 @@ Result<> RiskHistory::read_past() {
     return complete ? Result<>(base::Ok{}) : base::unavailable(view::cause_text(reading->complete_until()));
 }
 
+bool RiskHistory::resume(const std::optional<risk::Observation>& payment) {
+    if (!payment || m_history.is_in_flight(payment->key)) return false;
+    m_history.add(*payment);
+    m_history.start(*payment);
+    return true;
+}
+
 // Finds the payments that were accepted before this history existed, and have not finished.
 void RiskHistory::resume_flights() {
     m_host.hub().with_view([this](const view::View& view) {
         const std::lock_guard lock(m_mutex);
-        const auto resume = [this](const std::optional<risk::Observation>& seen) {
-            if (!seen || m_history.is_in_flight(seen->key)) return false;
-            m_history.add(*seen);
-            m_history.start(*seen);
-            return true;
-        };
         for (std::size_t i = 0; i < view.size(); ++i) {
             const view::Transaction& one = view.at(i);
             if (one.state == view::PaymentState::committed || one.state == view::PaymentState::aborted) continue;
             if (const auto seen = risk::observe(one, false); resume(seen)) m_watched.push_back({seen->key, seen->at_ns, one.xid});
         }
         for (const view::ScheduledRow& row : view.scheduled())
-            if (const auto& assessed = row.payment()->assessment; !row.over && assessed && assessed->verdict == events::RiskVerdict::accept)
-                resume(risk::observe(*row.payment(), assessed->at_ns));
+            if (!row.over) resume(observe_accepted(*row.payment()));
     });
 }
 
@@ -146,6 +151,11 @@ void RiskHistory::follow(const view::View& view, const events::Event& event) {
     if (record.kind == events::RecordKind::decision && !record.coordinator && record.outcome == events::Outcome::commit) {
         if (std::exchange(m_followed.at(record.xid.counter % m_followed.size()), record.xid) == record.xid) return;
         if (const auto transaction = view.find(record.xid)) add(risk::observe(*transaction, true));
+    } else if (record.kind == events::RecordKind::scheduled && record.payment) {
+        // After a crash, Raft writes the latest scheduled payments again only once it has a leader.
+        const auto row = view.scheduled(record.idempotency_key);
+        const std::lock_guard lock(m_mutex);
+        if (!row || !row->over) resume(observe_accepted(*record.payment));
     } else if (record.kind == events::RecordKind::scheduled_over) {
         const std::uint64_t key = risk::key_hash(record.idempotency_key);
         if (const std::lock_guard lock(m_mutex); record.outcome == events::Outcome::commit)

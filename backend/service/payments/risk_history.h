@@ -48,6 +48,7 @@ class RiskHistory {
     void take_answers();  // m_mutex
     void check_flights();
     void resume_flights();
+    bool resume(const std::optional<risk::Observation>& payment);  // m_mutex; false: there was nothing to add
     Result<> read_past();
     void load();
     void follow(const view::View& view, const events::Event& event);

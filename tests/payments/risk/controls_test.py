@@ -109,6 +109,7 @@ def scheduled_payments_count_until_they_are_cancelled(bank):
     equal(fates(bank, file), ["ahead"] * 4 + ["refused"] * 2)
     equal(bank("import", file, codes=(1,))["rejected"], 2)
     restart(bank)
+    eventually(lambda: equal(bank("scheduled", "list", "--filter", "state:waiting")["matched"], 5))
     assert is_refused(bank.pay("over", "0.01", "--execution-date", "2028-02-01", codes=(1,)))
     bank("scheduled", "cancel", "later", "--reason", "not needed")
     bank.pay("fits", 1000, "--execution-date", "2028-02-01")
@@ -121,6 +122,7 @@ def scheduled_payments_count_until_they_are_cancelled(bank):
     restart(bank, "2028-02-10")
     bank.pay("first", 3000, "--execution-date", "2028-04-10")
     restart(bank, "2028-02-20")
+    bank.expect_scheduled("waiting", [("first", "2028-04-10")])
     for day, amount, refused in (10, 1, True), (4, 2001, True), (16, 2001, True), (17, 2001, False):
         equal(is_refused(bank.pay(f"on-{day}", amount, "--execution-date", f"2028-04-{day:02}", codes=(0, 1))), refused)
 
