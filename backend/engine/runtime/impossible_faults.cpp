@@ -78,7 +78,7 @@ bool may_force(const events::ClusterShape& shape, const commit::Protocol& entry,
     const bool manager = shape.manages(node), branch = shape.participates(node);
     const bool three_phase = protocol.termination != commit::Declared::none;
     if (record == "END") return false;
-    if (record == "BEGIN") return manager && (protocol.collects || protocol.uses_store);
+    if (record == "BEGIN") return manager && (protocol.collects || protocol.uses_store || protocol.acceptors);
     if (record == "COMMIT") return branch || !protocol.decides_elsewhere;
     if (record == "ABORT") return branch || (protocol.acks_abort && !protocol.presumes_commit) || !entry.payments;
     if (record == "PREPARED" || record == "REFUSED" || record == "DAMAGE" || record == "FORGET" || record.starts_with("HEURISTIC"))
