@@ -1,25 +1,26 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs `indoubtctl consume` against a real RabbitMQ. Each request must get one answer, and every balance must match the sender's model."""
 import json
-import tempfile
+import sys
 import time
-from contextlib import ExitStack
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 from consuming import PREFETCH, Sender, request
+from hosts.harness import Cluster
+from hosts.workload import DAEMON_OPTIONS
 from proxy import Proxy
 from publishing import Source
 from servers import RabbitMq
-from harness import Cluster, argument_parser, report
-from process import equal, eventually, matches
-from workload import DAEMON_OPTIONS
+from support.cases import argument_parser, report
+from support.checks import equal, eventually, matches
 
 HEARTBEAT_S = 5
 READY = "indoubtctl: waiting"
 
 
 def consume(source, sender, address=None, options=None):
-    consumer = source.spawn("indoubtctl", "consume", "--from", address or sender.address, *(options or sender.server.options))
+    consumer = source.in_background("indoubtctl", "consume", "--from", address or sender.address, *(options or sender.server.options))
     consumer.wait_for_line(READY)
     return consumer
 
@@ -37,7 +38,7 @@ def stop_in_mid_batch(source, sender):
 def bad_options(source, server, name):
     for address, message in [("-", "RabbitMQ queue"), (server.address("exchange=x"), "RabbitMQ queue"),
                              (server.address(f"queue={name}"), "no queue")]:
-        matches(message, source.ctl("consume", "--from", address, *server.options, exit_code=2).stderr)
+        matches(message, source.run("consume", "--from", address, *server.options, codes=(2,)).messages)
 
 
 def answers_and_dead_letters(source, server, name):
@@ -70,28 +71,28 @@ def answers_and_dead_letters(source, server, name):
     sender.send([*unreadable, json.dumps(sender.expect("paid"), indent=1).encode("utf-8-sig")])
     sender.verify(source.client, consumer, len(unreadable))
     matches(f"stored: {len(sender.sent)}, duplicates: {len(sender.sent) - 1}, dead letters: {len(unreadable)}", consumer.output())
-    eventually(lambda: matches("message-5.*larger than", source.ctl("audit", "--json").stdout))
+    eventually(lambda: matches("message-5.*larger than", source.run("audit", "--json").output))
     matches("not an ISO 4217 currency code", consumer.output())
-    source.ctl("scheduled", "list")
-    assert "Scheduled payments failed" not in source.ctl("alerts").stdout
+    source.run("scheduled", "list")
+    assert "Scheduled payments failed" not in source.run("alerts").output
 
 
 def final_rejections(source, server, name):
-    source.ctl("account", "open", "A-EMPTY", "--node", "A")
+    source.run("account", "open", "A-EMPTY", "--node", "A")
     sender = Sender(server, name, source.client)
     consumer = consume(source, sender)
     sender.send([sender.expect("AM04", debtor="A-EMPTY"), sender.expect("AC01", creditor="B-LATE"),
                  sender.expect("DS02", execution_date="2200-01-01")])
-    eventually(lambda: source.ctl("scheduled", "cancel", f"{name}/2", "--reason", "ordered by mistake"))
+    eventually(lambda: source.run("scheduled", "cancel", f"{name}/2", "--reason", "ordered by mistake"))
     sender.wait_for_answers(source.client)
-    source.ctl("account", "open", "B-LATE", "--node", "B")
+    source.run("account", "open", "B-LATE", "--node", "B")
     sender.send([sender.expect("paid", creditor="A-EMPTY")])
     sender.wait_for_answers(source.client)
-    source.daemon.kill()
+    source.kill()
     source.start()
     sender.send(sender.sent)
     again = ["submit", "--type", "transfer", "--from", "A-EMPTY", "--to", "B-000001", "--amount", "1.00", "--key", f"{name}/0"]
-    eventually(lambda: matches("use a new key", source.ctl(*again, exit_code=1).stdout))
+    eventually(lambda: matches("use a new key", source.run(*again, codes=(1,)).output))
     sender.verify(source.client, consumer)
 
 
@@ -119,12 +120,12 @@ def killed_daemon(source, server, name):
     """At the kill, some requests are acknowledged but wait for bank C, and others are in an unanswered call."""
     sender = Sender(server, name, source.client)
     consumer = consume(source, sender)
-    source.ctl("node", "crash", "C")
+    source.run("node", "crash", "C")
     sender.send_mixed(2 * PREFETCH)
     eventually(lambda: equal(sender.ready(), 0))
-    source.daemon.freeze()
+    source.process.freeze()
     sender.send_mixed(2 * PREFETCH)
-    source.daemon.kill()
+    source.kill()
     source.start()
     sender.verify(source.client, consumer)
 
@@ -133,10 +134,10 @@ def killed_under_load(source, server, name):
     sender = Sender(server, name, source.client)
     for _ in range(4):
         sender.send_mixed(500)
-        consumers = [source.spawn("indoubtctl", "consume", "--from", sender.address, *server.options) for _ in range(2)]
+        consumers = [source.in_background("indoubtctl", "consume", "--from", sender.address, *server.options) for _ in range(2)]
         while sender.ready() > 250:
             assert all(consumer.running() for consumer in consumers)
-        for process in source.daemon, *consumers:
+        for process in source.process, *consumers:
             process.kill()
         source.start()
     sender.verify(source.client, consume(source, sender))
@@ -146,10 +147,10 @@ def long_outage(source, server, name):
     """With a delivery limit of 0, a missed heartbeat or a requeued message would make dead letters."""
     sender = Sender(server, name, source.client, delivery_limit=0)
     consumer = consume(source, sender)
-    source.daemon.freeze()
+    source.process.freeze()
     sender.send_mixed(2 * PREFETCH)
     time.sleep(4 * HEARTBEAT_S)
-    source.daemon.kill()
+    source.kill()
     eventually(lambda: matches("retrying", consumer.output()))
     equal(sender.ready(), PREFETCH)
     source.start()
@@ -162,17 +163,17 @@ def restored_backup(source, server, name):
     consumer = consume(source, sender)
     sender.send_mixed(30)
     sender.wait_for_answers(source.client)
-    source.ctl("node", "stop", "C")
+    source.run("node", "stop", "C")
     waiting = sender.expect("paid", creditor="C-000001", with_legs=True)
     sender.send([waiting])
-    eventually(lambda: matches(f"{name}/30", source.ctl("scheduled", "list", "--json").stdout))
-    source.ctl("backup", source.directory / "backup")
-    source.ctl("node", "start", "C")
+    eventually(lambda: matches(f"{name}/30", source.run("scheduled", "list", "--json").output))
+    source.run("backup", source.directory / "backup")
+    source.run("node", "start", "C")
     sender.send_mixed(30)
     sender.verify(source.client, consumer)
-    source.daemon.kill()
+    source.kill()
     source.data = source.directory / "restored"
-    source.ctl("restore", source.directory / "backup", "--data", source.data)
+    source.run("restore", source.directory / "backup", "--data", source.data)
     source.start()
     sender.send([body for body in sender.sent if body is not waiting])
     consumer = consume(source, sender)
@@ -182,9 +183,7 @@ def restored_backup(source, server, name):
 
 def replicated_protocols(source, server, name):
     for protocol in "raft-2pc", "paxos-commit":
-        with ExitStack() as stack:
-            (source.directory / protocol).mkdir()
-            other = Source(stack, source.programs, source.directory / protocol, (*DAEMON_OPTIONS, "--protocol", protocol, "--faults", 1))
+        with Source(source.programs, (*DAEMON_OPTIONS, "--protocol", protocol, "--faults", 1)) as other:
             for case in final_rejections, killed_daemon, killed_under_load:
                 case(other, server, f"{name}-{protocol}-{case.__name__}")
 
@@ -211,15 +210,11 @@ SLOW = [killed_broker, long_outage, restored_backup, killed_under_load, replicat
 
 
 def main():
-    parser = argument_parser(__doc__)
+    parser = argument_parser(__doc__, QUICK + SLOW)
     parser.add_argument("--slow", action="store_true", help="run the slow cases instead of the quick ones")
-    parser.add_argument("--only", nargs="+", choices=[case.__name__ for case in QUICK + SLOW])
     arguments = parser.parse_args()
-    with ExitStack() as stack:
-        directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        server = stack.enter_context(RabbitMq(directory / "broker", HEARTBEAT_S))
-        source = Source(stack, arguments.bin, directory)
-        for case in map(globals().get, arguments.only) if arguments.only else SLOW if arguments.slow else QUICK:
+    with Source(arguments.bin) as source, RabbitMq(source.directory / "broker", HEARTBEAT_S) as server:
+        for case in arguments.only or (SLOW if arguments.slow else QUICK):
             case(source, server, case.__name__)
             report(f"passed: {case.__name__}")
 

@@ -5,10 +5,10 @@ import random
 from collections import defaultdict
 from contextlib import contextmanager
 
-import pika
+from hosts.workload import ACCOUNTS, OPENING_MINOR
 from publishing import COMMITTED, read_feed
-from process import equal, eventually
-from workload import ACCOUNTS, OPENING_MINOR
+from servers import pika
+from support.checks import equal, eventually
 
 PREFETCH = 64
 REFUSED = "indoubt.request.refused.v1"

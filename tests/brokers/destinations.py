@@ -3,11 +3,13 @@
 import json
 from contextlib import contextmanager
 
-import confluent_kafka
-
 from kafka_mock import PARTITIONS, KafkaProxy
 from proxy import Proxy
-from process import PATIENCE_S, equal
+from support.checks import PATIENCE_S, equal
+from support.requirements import require_modules
+
+require_modules("confluent_kafka")
+import confluent_kafka
 
 CONTENT_TYPE = "application/cloudevents+json"
 

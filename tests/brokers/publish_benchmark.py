@@ -3,18 +3,18 @@
 import json
 import re
 import subprocess
-import tempfile
+import sys
 import time
-from contextlib import ExitStack
 from datetime import datetime
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 from destinations import Queue, Stream, Topic
 from kafka_mock import Kafka
 from publishing import COMMITTED, Source, subscription, wait_until_published
 from servers import RabbitMq, Redis
-from harness import argument_parser, report
-from process import equal, eventually
+from support.cases import argument_parser, report
+from support.checks import equal, eventually
 
 ACCOUNTS = 1000
 EVENTS_PER_PAYMENT = 4  # bench_load pays across three banks.
@@ -31,9 +31,9 @@ def report_memory(samples):
 
 def steady_load(source, redis, publisher, rate, seconds):
     """The ID of a stream entry is the time at which Redis added it."""
-    traffic, samples, lags = source.spawn("indoubtctl", "traffic", "--rate", rate, "--seconds", seconds), [], []
+    traffic, samples, lags = source.in_background("indoubtctl", "traffic", "--rate", rate, "--seconds", seconds), [], []
     while traffic.running():
-        samples.append((memory_mb(publisher), memory_mb(source.daemon)))
+        samples.append((memory_mb(publisher), memory_mb(source.process)))
         lags.append(subscription(source.client, "redis").lag_ns / 1e6)
         time.sleep(0.5)
     equal(traffic.wait(), 0)
@@ -65,7 +65,7 @@ def catch_up(source, redis, publisher):
     eventually(lambda: redis.client.exists("redis"))
     first_ms, samples = int(redis.client.xrange("redis", count=1)[0][0].split(b"-")[0]), []
     while subscription(source.client, "redis").records_behind:
-        samples.append((memory_mb(publisher), memory_mb(source.daemon)))
+        samples.append((memory_mb(publisher), memory_mb(source.process)))
         redis.client.xtrim("redis", 1000)
         time.sleep(0.5)
     wait_until_published(source.client, "redis")
@@ -81,7 +81,7 @@ def report_rate(title, count, seconds):
 def measure_rate(source, title, destination, seconds):
     """Publishes the backlog until it ends or the time is up."""
     started = time.monotonic()
-    publisher = source.spawn("indoubtctl", "publish", destination.name, "--once", "--json", "--to", destination.address, *destination.server.options)
+    publisher = source.in_background("indoubtctl", "publish", destination.name, "--once", "--json", "--to", destination.address, *destination.server.options)
     try:
         publisher.child.wait(seconds)
     except subprocess.TimeoutExpired:
@@ -95,20 +95,19 @@ def main():
     parser.add_argument("--seconds", type=float, default=30, help="the duration of the steady load")
     parser.add_argument("--events", type=int, default=1_000_000, help="the size of the backlog")
     arguments = parser.parse_args()
-    with ExitStack() as stack:
-        directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        source = Source(stack, arguments.bin, directory, ["--bench-accounts", ACCOUNTS])
+    with Source(arguments.bin, ["--bench-accounts", ACCOUNTS]) as source:
+        directory = source.directory
         with Redis(directory / "redis") as redis:
             for name in "redis", "few-accounts":
-                source.ctl("subscription", "add", name, "--from", "now")
+                source.run("subscription", "add", name, "--from", "now")
             publisher = source.publish(Stream(redis, "redis"))
             eventually(lambda: len(redis.client.client_list()) > 1)
             steady_load(source, redis, publisher, arguments.rate, arguments.seconds)
             redis.client.delete("redis")
             redis.kill()
             for name in "rabbitmq", "kafka":
-                source.ctl("subscription", "add", name, "--from", "now")
-            make_backlog(source.spawn("bench_load", 256, ACCOUNTS, source.ready["address"], source.ready["token_file"], "",
+                source.run("subscription", "add", name, "--from", "now")
+            make_backlog(source.in_background("bench_load", 256, ACCOUNTS, source.ready["address"], source.ready["token_file"], "",
                                       stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True), arguments.events)
             catch_up(source, redis, publisher)
             publisher.stop()

@@ -1,11 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Publishes from a cluster on three hosts, and kills the primary gateway in the middle of a batch."""
+import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 from destinations import Stream
+from hosts.harness import Cluster
+from hosts.workload import DAEMON_OPTIONS, pay
 from publishing import BATCH, check_delivery, committed_keys, read_feed, wait_until_published
 from servers import Redis
-from harness import Cluster, argument_parser
-from process import equal, eventually
-from workload import DAEMON_OPTIONS, pay
+from support.cases import argument_parser
+from support.checks import equal, eventually
 
 
 def main():

@@ -2,20 +2,18 @@
 """Runs `indoubtctl publish` against one kind of broker. Each case has a new subscription with a backlog of more than two batches."""
 import json
 import os
-import tempfile
+import sys
 import time
-from contextlib import ExitStack
 from pathlib import Path
 
-import redis
-
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 import kafka_mock
 from destinations import Queue, Stream, Topic
 from kafka_mock import Kafka, KafkaProxy
 from publishing import BATCH, Source, check_delivery, committed_keys, read_feed, subscription, wait_until_published
-from servers import PASSWORD, USER, RabbitMq, Redis, make_certificate
-from harness import argument_parser, report
-from process import equal, eventually, matches
+from servers import PASSWORD, USER, RabbitMq, Redis, make_certificate, redis
+from support.cases import argument_parser, report
+from support.checks import equal, eventually, matches
 
 DESTINATIONS = {Redis: Stream, RabbitMq: Queue, Kafka: Topic}
 HEARTBEAT_S = 10
@@ -58,7 +56,7 @@ def killed_broker(source, server, name):
 
 def killed_daemon(source, server, name):
     destination, proxy, publisher = held_in_mid_batch(source, server, name)
-    source.daemon.kill()
+    source.kill()
     proxy.release()
     source.start()
     source.pay(5)
@@ -68,7 +66,7 @@ def killed_daemon(source, server, name):
 def broker_down_at_start(source, server, name):
     destination = DESTINATIONS[type(server)](server, name)
     server.kill()
-    matches("Connection refused", source.once(name, destination.address, *server.options, exit_code=1).stderr)
+    matches("Connection refused", source.once(name, destination.address, *server.options, codes=(1,)).messages)
     publisher = source.publish(destination)
     eventually(lambda: matches("retrying", publisher.output()))
     server.start()
@@ -88,23 +86,23 @@ def restored_backup(source, server, name):
     destination = DESTINATIONS[type(server)](server, name)
     publisher = source.publish(destination)
     wait_until_published(source.client, name)
-    source.ctl("backup", source.directory / "backup")
+    source.run("backup", source.directory / "backup")
     saved_keys = list(source.keys)
-    source.daemon.stop()
+    source.stop()
     source.start()
     source.pay(5, "lost")
     source.verify(destination, publisher)
     original = read_feed(source.client)
 
-    source.daemon.stop()
+    source.stop()
     source.data, source.keys = source.directory / "restored", saved_keys
-    source.ctl("restore", source.directory / "backup", "--data", source.data)
+    source.run("restore", source.directory / "backup", "--data", source.data)
     source.start()
     source.pay(8, "restored")
     publisher = source.publish(destination)
     eventually(lambda: matches("paused", publisher.output()))
     equal(len(destination.read()), len(original))
-    source.ctl("subscription", "resume", name)
+    source.run("subscription", "resume", name)
     wait_until_published(source.client, name)
     equal(publisher.stop(), 0)
     expected = list(dict.fromkeys(original + read_feed(source.client)))
@@ -117,9 +115,9 @@ def rewound_and_removed(source, server, name):
     publisher = source.publish(stream)
     source.verify(stream)
     server.client.delete(name)
-    source.ctl("subscription", "rewind", name, "--to", "start")
+    source.run("subscription", "rewind", name, "--to", "start")
     source.verify(stream)
-    source.ctl("subscription", "remove", name)
+    source.run("subscription", "remove", name)
     equal(publisher.wait(), 2)
 
 
@@ -153,33 +151,33 @@ def redis_full(source, server, name):
 
 def redis_credentials(source, server, name):
     stream = Stream(server, name)
-    matches("NOAUTH", source.ctl("publish", name, "--to", stream.address, exit_code=2).stderr)
-    matches("WRONGPASS", source.ctl("publish", name, "--to", stream.address, *wrong_password(source), exit_code=2).stderr)
+    matches("NOAUTH", source.run("publish", name, "--to", stream.address, codes=(2,)).messages)
+    matches("WRONGPASS", source.run("publish", name, "--to", stream.address, *wrong_password(source), codes=(2,)).messages)
     source.wait_for_error(name, "WRONGPASS")
     server.client.execute_command("ACL", "SETUSER", "a@b", "on", f">{PASSWORD}", f"~{name}", "+xadd", "+multi", "+exec", "+ping", "+select")
     (source.directory / "notepad").write_text(PASSWORD + "\r\n  \r\n", encoding="utf-8-sig")
     done = source.once(name, stream.address.replace("//", "//a%40b@") + "?db=3", "--password-file", source.directory / "notepad", "--json")
-    matches("cannot read the Redis configuration", done.stderr)
+    matches("cannot read the Redis configuration", done.messages)
     count = len(read_feed(source.client))
-    equal(json.loads(done.stdout), {"subscription": name, "published": count})
+    equal(json.loads(done.output), {"subscription": name, "published": count})
     equal(redis.Redis("127.0.0.1", server.port, 3, PASSWORD).xlen(name), count)
 
 
 def redis_without_auth(source, _, name):
-    """Redis quotes the arguments of an unknown command. Source.ctl() fails if the password is printed."""
+    """Redis quotes the arguments of an unknown command. Source.run() fails if the password is printed."""
     with Redis(source.directory / name, "--rename-command", "AUTH", "", password="") as server:
-        matches("unknown command", source.once(name, server.address(name), *server.options, exit_code=1).stderr)
-    matches("unknown command", source.ctl("subscription", "list", "--json").stdout)
+        matches("unknown command", source.once(name, server.address(name), *server.options, codes=(1,)).messages)
+    matches("unknown command", source.run("subscription", "list", "--json").output)
 
 
 def redis_settings(source, server, name):
     stream = Stream(server, name)
     server.client.set(name, "not a stream")
-    matches("WRONGTYPE", source.once(name, stream.address, *server.options, exit_code=1).stderr)
+    matches("WRONGTYPE", source.once(name, stream.address, *server.options, codes=(1,)).messages)
     server.client.delete(name)
-    equal(source.once(name, stream.address, *server.options).stderr, "")
+    equal(source.once(name, stream.address, *server.options).messages, "")
     server.client.config_set("appendfsync", "everysec")
-    matches("warning: .*appendfsync is 'everysec'", source.once(name, stream.address, *server.options).stderr)
+    matches("warning: .*appendfsync is 'everysec'", source.once(name, stream.address, *server.options).messages)
     server.client.config_set("appendfsync", "always")
     source.verify(stream)
 
@@ -187,15 +185,15 @@ def redis_settings(source, server, name):
 def json_lines(source, _, name):
     reading, writing = os.pipe()
     os.close(reading)
-    matches("Broken pipe", source.ctl("publish", name, "--to", "-", stdout=writing, exit_code=1).stderr)
+    matches("Broken pipe", source.run("publish", name, "--to", "-", stdout=writing, codes=(1,)).messages)
     with open("/dev/full", "w") as full:
-        matches("No space left", source.once(name, "-", stdout=full, exit_code=1).stderr)
+        matches("No space left", source.once(name, "-", stdout=full, codes=(1,)).messages)
     path = source.directory / "events.jsonl"
     path.write_text('{"half a line')
     for _ in range(2):
         source.pay(1)
         with path.open("a") as file:
-            equal(source.once(name, "-", "--json", stdout=file).stderr, "")
+            equal(source.once(name, "-", "--json", stdout=file).messages, "")
     lines = path.read_bytes().splitlines()[1:]
     check_delivery(lines, read_feed(source.client))
     equal(committed_keys(lines), sorted(source.keys))
@@ -221,9 +219,9 @@ def bad_input(source, server, name):
             ("together", f"amqps://{host}?queue=q", "--cert-file", file), ("PEM", f"amqps://{host}?queue=q", "--ca-file", file),
             ("ssl.ca.location", f"kafkas://{host}/t", "--ca-file", file), ("one line", f"redis://{host}/s", "--password-file", "/dev/null"),
             ("/dev/zero", f"redis://{host}/s", "--password-file", "/dev/zero")]:
-        matches(pattern, source.ctl("publish", name, "--to", *arguments, exit_code=2).stderr)
+        matches(pattern, source.run("publish", name, "--to", *arguments, codes=(2,)).messages)
     for unknown in "unknown", "":
-        matches("subscription", source.ctl("publish", unknown, "--to", "-", exit_code=2).stderr)
+        matches("subscription", source.run("publish", unknown, "--to", "-", codes=(2,)).messages)
 
 
 def check_tls(source, server, name, address, password_error):
@@ -231,19 +229,19 @@ def check_tls(source, server, name, address, password_error):
     other_name = address.replace("127.0.0.1", "localhost")
     for pattern, *arguments in [("certificate", address), ("certificate", address, "--ca-file", stranger),
                                 ("certificate", other_name, "--ca-file", server.ca), (password_error, address, "--ca-file", server.ca)]:
-        matches(pattern, source.ctl("publish", name, "--to", *arguments, *wrong_password(source), *server.client_options, exit_code=2).stderr)
+        matches(pattern, source.run("publish", name, "--to", *arguments, *wrong_password(source), *server.client_options, codes=(2,)).messages)
     source.once(name, address, *server.tls_options)
 
 
 def rabbitmq_tls(source, server, name):
     queue, address = Queue(server, name, {"x-queue-type": "quorum"}), server.address(f"queue={name}", tls=True)
-    matches("client certificate", source.once(name, address, *server.options, "--ca-file", server.ca, exit_code=1).stderr)
+    matches("client certificate", source.once(name, address, *server.options, "--ca-file", server.ca, codes=(1,)).messages)
     check_tls(source, server, name, address, "ACCESS_REFUSED")
     source.verify(queue)
 
 
 def rabbitmq_unroutable(source, server, name):
-    matches("no exchange", source.ctl("publish", name, "--to", server.address("exchange=none"), *server.options, exit_code=2).stderr)
+    matches("no exchange", source.run("publish", name, "--to", server.address("exchange=none"), *server.options, codes=(2,)).messages)
     queue = Queue(server, name, binding="nothing")
     publisher = source.publish(queue)
     source.wait_for_error(name, "no queue for the routing key indoubt")
@@ -307,7 +305,7 @@ def kafka_tls(source, server, name):
 def kafka_rejection(source, server, name):
     topic = Topic(server, name)
     server.mock("topic_set_error", name.encode(), kafka_mock.TOPIC_AUTHORIZATION_FAILED)
-    matches("authorization failed", source.ctl("publish", name, "--to", topic.address, exit_code=2).stderr)
+    matches("authorization failed", source.run("publish", name, "--to", topic.address, codes=(2,)).messages)
     server.mock("topic_set_error", name.encode(), 0)
     server.fail_requests([kafka_mock.MESSAGE_TOO_LARGE])
     publisher = source.publish(topic)
@@ -336,20 +334,16 @@ SUITES = {
 
 
 def main():
-    parser = argument_parser(__doc__)
+    parser = argument_parser(__doc__, [case for _, quick, slow in SUITES.values() for case in quick + slow])
     parser.add_argument("broker", choices=SUITES)
     parser.add_argument("--slow", action="store_true", help="run the slow cases instead of the quick ones")
-    parser.add_argument("--only", nargs="+", choices=sorted({case.__name__ for _, quick, slow in SUITES.values() for case in quick + slow}))
     arguments = parser.parse_args()
     make_server, quick, slow = SUITES[arguments.broker]
-    with ExitStack() as stack:
-        directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        server = stack.enter_context(make_server(directory / "broker"))
-        source = Source(stack, arguments.bin, directory)
+    with Source(arguments.bin) as source, make_server(source.directory / "broker") as server:
         source.pay(260)
-        for case in map(globals().get, arguments.only) if arguments.only else slow if arguments.slow else quick:
+        for case in arguments.only or (slow if arguments.slow else quick):
             name = case.__name__.replace("_", "-")
-            source.ctl("subscription", "add", name, "--from", "start")
+            source.run("subscription", "add", name, "--from", "start")
             case(source, server, name)
             report(f"passed: {case.__name__}")
 

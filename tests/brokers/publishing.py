@@ -1,16 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A daemon with payments and publishers, and the check of what a broker has received."""
 import json
-import subprocess
 from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
-import servers  # This makes the modules of tests/hosts available.
-from api import SERVICE, Client, grpc
-from indoubt.v1 import feed_pb2 as feed
-from process import PATH, PATIENCE_S, Process, equal, eventually, matches
-from workload import DAEMON_OPTIONS, pay
+from hosts.workload import DAEMON_OPTIONS, pay
+from support.api import SERVICE, feed
+from support.checks import PATIENCE_S, equal, eventually, matches
+from support.daemon import Daemon
 
 BATCH = 500
 COMMITTED = "indoubt.payment.committed.v1"
@@ -53,37 +50,20 @@ def check_delivery(received, expected, duplicates_max=0, partitioned=False, by_a
     assert sequences(received) == sequences(expected), "the events are out of order"
 
 
-class Source:
-    def __init__(self, stack, programs, directory, options=DAEMON_OPTIONS):
-        self.stack, self.programs, self.directory, self.options = stack, programs, directory, options
-        self.environment = {"PATH": PATH, "HOME": str(directory), "XDG_RUNTIME_DIR": str(directory), "LC_ALL": "C.UTF-8"}
-        self.data, self.keys, self.processes = directory / "data", [], []
-        stack.push(self._show_logs)
-        self.start()
+class Source(Daemon):
+    actor = "operator"
 
-    def _show_logs(self, failure, *_):
-        for process in self.processes[-3:] if failure else []:
-            print(f"--- {process.log.name}\n{process.output()[-2000:]}", flush=True)
+    def __init__(self, programs, options=DAEMON_OPTIONS):
+        super().__init__(programs, *options)
+        self.keys = []
 
-    def spawn(self, program, *arguments, **options):
-        process = Process([self.programs / program, *arguments], self.directory / f"{program}-{len(self.processes)}.log",
-                          env=self.environment, **options)
-        self.processes.append(process)
-        self.stack.callback(process.kill)
-        return process
+    def in_background(self, program, *arguments, **options):
+        return self.spawn(f"{program}-{len(self.processes)}", [self.programs / program, *arguments], **options)
 
-    def start(self):
-        self.daemon = self.spawn("indoubtd", "--json", "--data", self.data, *self.options)
-        self.ready = json.loads(self.daemon.wait_for_line("{"))
-        channel = grpc.insecure_channel(self.ready["address"], [("grpc.use_local_subchannel_pool", 1)])
-        self.client = Client(channel, Path(self.ready["token_file"]).read_text().strip())
-
-    def ctl(self, *arguments, exit_code=0, stdout=subprocess.PIPE):
-        done = subprocess.run([self.programs / "indoubtctl", *arguments], env=self.environment, stdin=subprocess.DEVNULL, stdout=stdout,
-                              stderr=subprocess.PIPE, text=True, timeout=PATIENCE_S, check=False)
-        assert done.returncode == exit_code, f"{arguments} ended with {done.returncode}: {done.stderr}"
-        assert "s3cret" not in f"{done.stdout}{done.stderr}", "the password was printed"
-        return done
+    def run(self, *arguments, **options):
+        reply = super().run(*arguments, **options)
+        assert "s3cret" not in reply.text, "the password was printed"
+        return reply
 
     def pay(self, count, prefix="payment"):
         """Returns when all three branches of each payment are in the feed."""
@@ -94,10 +74,10 @@ class Source:
         eventually(lambda: equal(sum(b'"indoubt.branch.booked.v1"' in body for body in read_feed(self.client)), 3 * len(self.keys)))
 
     def publish(self, destination):
-        return self.spawn("indoubtctl", "publish", destination.name, "--to", destination.address, *destination.server.options)
+        return self.in_background("indoubtctl", "publish", destination.name, "--to", destination.address, *destination.server.options)
 
     def once(self, name, address, *options, **expectations):
-        return self.ctl("publish", name, "--once", "--to", address, *options, **expectations)
+        return self.run("publish", name, "--once", "--to", address, *options, **expectations)
 
     def wait_for_error(self, name, pattern):
         eventually(lambda: matches(pattern, subscription(self.client, name).last_error))

@@ -5,12 +5,15 @@ import subprocess
 import sys
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from support.checks import eventually
+from support.ports import Ports
+from support.process import PATH, Process
+from support.requirements import require, require_modules
+
+require_modules("pika", "redis")
 import pika
 import redis
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "hosts"))
-from network import Loopback
-from process import PATH, Process, eventually
 
 USER, PASSWORD = "app", "s3cret:/@ %s word"
 RABBITMQ_BIN = Path("/usr/lib/rabbitmq/bin")
@@ -18,6 +21,7 @@ RABBITMQ_BIN = Path("/usr/lib/rabbitmq/bin")
 
 def make_certificate(directory, name, ca=None):
     """Writes NAME.pem and NAME.key, and returns their paths. The certificate is valid for 127.0.0.1 only, or is a CA if none is given."""
+    require("openssl")
     certificate, key = directory / f"{name}.pem", directory / f"{name}.key"
     signed = ["-CA", ca[0], "-CAkey", ca[1], "-addext", "subjectAltName=IP:127.0.0.1", "-addext", "basicConstraints=CA:FALSE"] if ca else []
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", f"/CN={name}",
@@ -29,7 +33,7 @@ class Server:
     def __init__(self, directory):
         self.directory = Path(directory)
         self.directory.mkdir(parents=True, exist_ok=True)
-        self.ports = Loopback()
+        self.ports = Ports()
         self.port = self.ports.first_port
         self.password_file = self.directory / "password"
         self.password_file.write_text(PASSWORD + "\n")
@@ -68,6 +72,7 @@ class Server:
 
 class Redis(Server):
     def __init__(self, directory, *settings, password=PASSWORD):
+        require("redis-server")
         super().__init__(directory)
         self.settings, self.password = settings, password
 
@@ -86,6 +91,7 @@ class RabbitMq(Server):
     """A start takes about ten seconds of processor time. The TLS port requires a client certificate."""
 
     def __init__(self, directory, heartbeat_s=60):
+        require(str(RABBITMQ_BIN / "rabbitmq-server"), "epmd")
         super().__init__(directory)
         self.tls_port = self.port + 1
         self.make_certificates()

@@ -9,9 +9,9 @@ import sys
 import tempfile
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / "payments" / "series"))
-from bank import run
-from process import PATIENCE_S, equal, matches
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from payments.series.bank import run
+from support.checks import PATIENCE_S, equal, matches
 
 IMPORT = ("import", "list.csv", "--from", "PAYER")
 STATEMENT = ("account", "statement", "PAYER", "--output")
@@ -24,10 +24,7 @@ class Output:
         self.folder = Path(tempfile.mkdtemp(dir=bank.directory))
 
     def write(self, name, code=None, **options):
-        done = subprocess.run([self.bank.programs / "indoubtctl", *self.command, self.folder / name], env=self.bank.environment,
-                              cwd=self.bank.directory, capture_output=True, text=True, timeout=PATIENCE_S, check=False, umask=0o022, **options)
-        assert done.returncode == (self.code if code is None else code), done
-        return done.stderr
+        return self.bank.run(*self.command, self.folder / name, codes=(self.code if code is None else code,), umask=0o022, **options).messages
 
     def expect(self, name, mode):
         matches(self.content, (self.folder / name).read_text())

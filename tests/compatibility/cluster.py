@@ -4,39 +4,18 @@
 Commands use the names of release f1b8ada6, which later versions accept as aliases.
 """
 import json
-import select
 import shlex
 import subprocess
-import tempfile
-import time
-from dataclasses import dataclass
-from pathlib import Path
 
+from support.checks import PATIENCE_S, wait_for
+from support.daemon import Daemon
+from support.requirements import require_modules
+
+require_modules("grpc")
 import grpc
 
-TIMEOUT_S = 180  # only ends a run that hangs
+TIMEOUT_S = PATIENCE_S
 MARA, VELO = "DE37900000010000471108", "LU289990000000471200"  # demo accounts at A and B
-
-
-class Failure(Exception):
-    pass
-
-
-@dataclass
-class Reply:
-    exit_code: int
-    json: object
-    messages: str
-
-
-def wait_for(what, condition, timeout_s=TIMEOUT_S):
-    """Polls until the condition returns a true value, and returns that value."""
-    deadline = time.monotonic() + timeout_s
-    while not (value := condition()):
-        if time.monotonic() > deadline:
-            raise Failure(f"timed out waiting for {what}")
-        time.sleep(0.05)
-    return value
 
 
 def varint(number):
@@ -81,68 +60,33 @@ def decode(data):
     return fields
 
 
-class Cluster:
-    """Owns a temporary directory, which is the home, runtime and working directory of both programs."""
-
-    def __init__(self, daemon, ctl):
-        self.daemon_program, self.ctl_program = daemon, ctl
-        self._temporary = tempfile.TemporaryDirectory(prefix="indoubt-")
-        self.directory = Path(self._temporary.name)
-        self.data = self.directory / "data"
-        self.daemon = None
-        self.daemon_environment = {}
-        self.environment = {"HOME": str(self.directory), "XDG_RUNTIME_DIR": str(self.directory), "TZ": "UTC", "LC_ALL": "C.UTF-8",
-                            "PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "INDOUBT_ACTOR": "owner"}
-
-    def __enter__(self):
-        return self
-
-    def __exit__(self, *_):
-        if self.daemon:
-            with self.daemon:
-                self.daemon.kill()
-        self._temporary.cleanup()
+class Cluster(Daemon):
+    actor, fixed_options = "owner", ("--prepare-timeout-ms", 600_000)
+    starts_on_entry, connects_explicitly = False, True
 
     def unpack(self, archive):
         self.data.mkdir(mode=0o700)
         subprocess.run(["tar", "-xzmf", archive, "-C", self.data, "--strip-components=1", "--no-same-owner"], check=True)
 
     def start(self, options=""):
-        command = [self.daemon_program, "--data", self.data, "--json", "--prepare-timeout-ms", "600000", *shlex.split(options)]
-        log = self.directory / "daemon.log"
-        with open(log, "ab") as messages:
-            self.daemon = subprocess.Popen(command, env=self.environment | self.daemon_environment, cwd=self.directory,
-                                           stdout=subprocess.PIPE, stderr=messages)
-        line = self.daemon.stdout.readline() if select.select([self.daemon.stdout], [], [], TIMEOUT_S)[0] else b""
-        if b'"address"' not in line:
-            raise Failure(f"indoubtd did not start: {line.decode()} {log.read_text()[-1000:]}")
-        ready = json.loads(line)
-        self.environment.update(INDOUBT_CONNECT=ready["address"], INDOUBT_TOKEN_FILE=ready["token_file"])
-        return ready
-
-    def stop(self):
-        self.daemon.terminate()
-        self.daemon.communicate(timeout=TIMEOUT_S)
-        self.daemon = None
+        return super().start(*shlex.split(options))
 
     def run(self, command):
         """Runs indoubtctl with --json. A leading "@ana" selects the token in the file ana.token."""
         words = shlex.split(command)
         if words[0].startswith("@"):
             words[:1] = ["--token-file", words[0][1:] + ".token"]
-        done = subprocess.run([self.ctl_program, "--json", *words], env=self.environment, cwd=self.directory,
-                              stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", timeout=TIMEOUT_S, check=False)
+        reply = self.execute([self.ctl_program, "--json", *words])
         try:
-            document = json.loads(done.stdout) if done.stdout.strip() else None
+            reply.json = json.loads(reply.output) if reply.output.strip() else None
         except json.JSONDecodeError:
-            raise Failure(f"{command}: the output is not one JSON document: {done.stdout[:500]}") from None
-        return Reply(done.returncode, document, done.stderr)
+            raise AssertionError(f"{command}: the output is not one JSON document: {reply.output[:500]}") from None
+        return reply
 
     def do(self, command, exit_code=0):
         """Runs a command that must end with the given exit code, and returns its JSON."""
         reply = self.run(command)
-        if reply.exit_code != exit_code:
-            raise Failure(f"{command}: exit code {reply.exit_code}: {json.dumps(reply.json)[:1000]} {reply.messages}")
+        assert reply.exit_code == exit_code, f"{command}: exit code {reply.exit_code}: {reply.output[:1000]} {reply.messages}"
         return reply.json
 
     def do_when_allowed(self, command):
@@ -152,7 +96,7 @@ class Cluster:
     def call(self, method, request, token=None):
         """Calls a unary method, by default with the owner's token. Returns the status code's name, the message and the decoded reply."""
         if token is None:
-            token = Path(self.environment["INDOUBT_TOKEN_FILE"]).read_text().strip()
+            token = self.owner_token
         with grpc.insecure_channel(self.environment["INDOUBT_CONNECT"]) as channel:
             try:
                 reply = channel.unary_unary(f"/indoubt.v1.OperatorService/{method}")(
@@ -162,7 +106,7 @@ class Cluster:
         return "OK", "", decode(reply)
 
     def token(self, user):
-        return (self.directory / f"{user}.token").read_text().strip()
+        return self.read_token(f"{user}.token")
 
     def payment(self, name):
         return self.run(f"tx show {name}").json
@@ -188,4 +132,4 @@ class Cluster:
     def wait_for_note(self, text, count=1, timeout_s=TIMEOUT_S):
         """Waits until the text occurs in so many rows of the audit log, written as "actor: action: reason"."""
         wait_for(f'"{text}" in the audit log', lambda: count <= sum(
-            text in f"{row['actor']}: {row['action']}: {row['reason']}" for row in self.audit()), timeout_s)
+            text in f"{row['actor']}: {row['action']}: {row['reason']}" for row in self.audit()), patience_s=timeout_s)

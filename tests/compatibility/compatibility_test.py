@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares JSON output, exit codes and gRPC status codes with those of release f1b8ada6."""
-import argparse
 import json
 import sys
 import time
@@ -10,13 +9,16 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-import golden  # noqa: E402
-from cluster import Cluster, Failure  # noqa: E402
-from scenarios import SCENARIOS  # noqa: E402
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+import golden
+from cluster import Cluster
+from scenarios import SCENARIOS
+from support.cases import argument_parser
+from support.checks import PATIENCE_S, attempts
+from support.clock import early_zone
 
 GOLDEN = Path(__file__).resolve().parent / "golden"
-READ_TIMEOUT_S = 30  # how long a reading command may take to reach the expected state
-STABLE_S = 0.5  # when recording, how long its output must stay the same
+STABLE_S = 0.5  # when recording, how long the output of a reading command must stay the same
 
 
 class Checker:
@@ -41,21 +43,21 @@ class Checker:
             self.expected[name] = self._stable(produce) if repeatable else golden.pattern_of(produce(), self.new_cluster)
             return
         if name not in self.expected:
-            raise Failure(f"{name}: this case has not been recorded")
-        deadline = time.monotonic() + (READ_TIMEOUT_S if repeatable and not self.problems else 0)
-        while (found := list(golden.differences(self.expected[name], produce()))) and time.monotonic() < deadline:
-            time.sleep(0.1)
+            raise AssertionError(f"{name}: this case has not been recorded")
+        for _ in attempts(PATIENCE_S if repeatable and not self.problems else 0):
+            if not (found := list(golden.differences(self.expected[name], produce()))):
+                break
         self.problems += [f"{name}: {line}" for line in found[:5]]
 
     def _stable(self, produce):
         previous = None
-        for _ in range(int(READ_TIMEOUT_S / STABLE_S)):
+        for _ in range(int(PATIENCE_S / STABLE_S)):
             pattern = golden.pattern_of(produce(), self.new_cluster)
             if pattern == previous:
                 return pattern
             previous = pattern
             time.sleep(STABLE_S)
-        raise Failure(f"{self.cases[-1]}: the output keeps changing")
+        raise AssertionError(f"{self.cases[-1]}: the output keeps changing")
 
     def _command(self, command, select):
         reply = self.cluster.run(command)
@@ -78,21 +80,21 @@ class Checker:
 
 
 def run_scenario(name, arguments):
-    with Cluster(arguments.bin.resolve() / "indoubtd", (arguments.ctl or arguments.bin / "indoubtctl").resolve()) as cluster:
-        # Settlement windows close by themselves at fixed local times. In this time zone the run starts between 02:00 and 03:00.
-        cluster.environment["TZ"] = f"TEST{time.gmtime().tm_hour - 2:+d}"
+    with Cluster(arguments.bin) as cluster:
+        if arguments.ctl:
+            cluster.ctl_program = arguments.ctl.resolve()
+        cluster.environment["TZ"] = early_zone()  # Settlement windows close by themselves at fixed local times.
         checker = Checker(name, cluster, arguments.record)
         try:
             SCENARIOS[name](checker, cluster)
             checker.finish()
-        except Failure as failure:
+        except AssertionError as failure:
             checker.problems.append(str(failure))
     return checker
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--bin", type=Path, required=True, metavar="DIR", help="the directory with indoubtd and indoubtctl")
+    parser = argument_parser(__doc__)
     parser.add_argument("--ctl", type=Path, metavar="PATH", help="another indoubtctl, such as the released one")
     parser.add_argument("--only", choices=SCENARIOS, action="append", help="run only this scenario")
     parser.add_argument("--record", action="store_true", help="write the golden files; use the programs of the release")

@@ -6,30 +6,27 @@ The daemon runs under libfaketime (Debian package faketime) with a clock that st
 older than every retention period, and it reads the same on any later day. The XA directory needs PostgreSQL and MariaDB.
 """
 import argparse
-import datetime
-import glob
 import json
 import socket
 import subprocess
 import sys
-import time
 from base64 import b64encode
 from pathlib import Path
 from unittest.mock import patch
 from urllib.parse import parse_qs, urlsplit
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "compatibility"))
-from cluster import MARA, VELO, Cluster, wait_for  # noqa: E402
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from compatibility.cluster import MARA, VELO, Cluster
+from support.checks import wait_for
+from support.clock import fake_clock, seconds_until
 
 PREPARED = ("prepared",) * 3
 
 
 def set_clock(cluster, moment):
     """Sets the time, in UTC, for the next start of the daemon."""
-    offset = datetime.datetime.fromisoformat(moment + "+00:00").timestamp() - time.time()
-    cluster.daemon_environment.update(LD_PRELOAD=glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0], FAKETIME=f"{offset:+.0f}",
-                                      FAKETIME_DONT_FAKE_MONOTONIC="1")
+    cluster.daemon_environment = fake_clock(seconds_until(moment + "+00:00"))
 
 
 def daemon_clock(cluster):
@@ -288,9 +285,9 @@ def main():
     arguments = parser.parse_args()
     programs = arguments.programs.resolve()
     for name in [arguments.only] if arguments.only else makers:
-        with Cluster(programs / "indoubtd", programs / "indoubtctl") as cluster:
+        with Cluster(programs) as cluster:
             makers[name](cluster)
-            if cluster.daemon:
+            if cluster.running():
                 cluster.stop()
             subprocess.run(["tar", "-C", cluster.directory, "--sort=name", "--owner=0", "--group=0", "--numeric-owner", "--exclude=run",
                             "--exclude=token", "--exclude=cluster.lock", "--exclude=*-shm", f"--transform=s/^data/{name}/",

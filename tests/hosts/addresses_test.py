@@ -2,11 +2,15 @@
 """Runs a cluster whose file has a host name or an IPv6 address for its hosts and etcd members."""
 import socket
 import sys
+from pathlib import Path
 
-from checker import verify
-from harness import Cluster, argument_parser
-from network import SKIPPED, Loopback
-from workload import DAEMON_OPTIONS, pay
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.checker import verify
+from hosts.harness import Cluster
+from hosts.network import Loopback
+from hosts.workload import DAEMON_OPTIONS, pay
+from support.cases import argument_parser
+from support.requirements import skip
 
 
 def main():
@@ -17,8 +21,7 @@ def main():
         try:
             socket.create_server(("::1", 0), family=socket.AF_INET6).close()
         except OSError:
-            print("Skipped: this machine has no IPv6.")
-            sys.exit(SKIPPED)
+            skip("this machine has no IPv6")
     with Cluster(arguments.bin, daemon_options=DAEMON_OPTIONS, network=Loopback(arguments.address)) as cluster:
         cluster.start()
         assert cluster.retry("cluster", "check").json["ok"]

@@ -3,12 +3,16 @@
 import itertools
 import random
 import shutil
+import sys
+from pathlib import Path
 
-from checker import Books, verify
-from harness import Cluster, argument_parser, report
-from node_log import read_log
-from process import eventually
-from workload import DAEMON_OPTIONS, Transfer, Workload
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.checker import Books, verify
+from hosts.harness import Cluster
+from hosts.node_log import read_log
+from hosts.workload import DAEMON_OPTIONS, Transfer, Workload
+from support.cases import argument_parser, report
+from support.checks import eventually
 
 
 def expect_rejection(cluster, words, *arguments, **options):

@@ -3,20 +3,22 @@
 
 It prints the figures, and fails only if a payment fails or the balances are wrong. The systems that await their turn are idle.
 """
-import json
 import os
 import re
 import subprocess
+import sys
 import time
 from collections import Counter
 from contextlib import ExitStack, suppress
 from pathlib import Path
 from statistics import median
 
-from api import Client, grpc
-from harness import Cluster, argument_parser, report
-from process import eventually
-from workload import BANKS, OPENING_MINOR, Workload, xid_text
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.harness import Cluster
+from hosts.workload import BANKS, OPENING_MINOR, Workload, xid_text
+from support.cases import argument_parser, report
+from support.checks import eventually
+from support.daemon import Daemon
 
 CLIENTS = 32
 WARM_UP_S = 1  # as in bench_load
@@ -136,9 +138,9 @@ def main():
         postgres = System("three PostgreSQL servers", start_clients(plain.directory / "decisions"), {})
         postgres.run(0.1)
         postgres.processes |= {f"postgres {number}": pid for number, pid in enumerate(children(postgres.clients.pid), 1)}
-        daemon = plain.spawn("single", [arguments.bin / "indoubtd", "--data", plain.directory / "single", "--json", *options])
-        ready = json.loads(daemon.wait_for_line("{"))
-        systems = [System("one process, 2pc-pa", start_clients(ready["address"], ready["token_file"], ""), {"indoubtd": daemon.pid})]
+        daemon = stack.enter_context(Daemon(arguments.bin, *options))
+        ready = daemon.ready
+        systems = [System("one process, 2pc-pa", start_clients(ready["address"], ready["token_file"], ""), {"indoubtd": daemon.process.pid})]
         for name, cluster in ("three hosts, 2pc-pa", plain), ("three hosts, etcd-2pc", with_etcd):
             cluster.start()
             processes = {host.name: host.daemon.pid for host in cluster.hosts.values()}
@@ -157,8 +159,7 @@ def main():
 
         failover = next(filter(all, (measure_failover(with_etcd, seed) for seed in range(10))))
         print("\nThe {} payments that a killed coordinator left in doubt ended after at most {:.1f} s.".format(*failover))
-        single = Client(grpc.insecure_channel(ready["uri"]), Path(ready["token_file"]).read_text().strip())
-        for client in single, plain.primary().client, with_etcd.primary().client:
+        for client in daemon.client, plain.primary().client, with_etcd.primary().client:
             eventually(lambda: check_balances(client, arguments.accounts))
 
 

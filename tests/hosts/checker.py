@@ -3,13 +3,16 @@
 
 The participants' logs are the reference. Each check yields pairs of a kind of violation and its details.
 """
+import sys
 from collections import Counter, defaultdict
 from dataclasses import dataclass
+from pathlib import Path
 
-from api import events, operator
-from node_log import read_log
-from process import eventually
-from workload import OUTCOMES, xid_text
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.node_log import read_log
+from hosts.workload import OUTCOMES, xid_text
+from support.api import events, operator
+from support.checks import eventually
 
 SIGNS = {events.LEG_KIND_DEBIT: -1, events.LEG_KIND_OWN_OUT: -1, events.LEG_KIND_CHECK: 0}
 

@@ -2,13 +2,17 @@
 """Runs clients against two gateways, and freezes the one that they use."""
 import re
 import subprocess
+import sys
+from pathlib import Path
 
-from api import ROOT
-from checker import verify
-from harness import run_cases
-from operations_test import paid_rows
-from process import equal, eventually, matches
-from workload import DAEMON_OPTIONS
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.checker import verify
+from hosts.harness import run_cases
+from hosts.operations_test import paid_rows
+from hosts.workload import DAEMON_OPTIONS
+from support.cases import ROOT
+from support.checks import equal, eventually, matches
+from support.requirements import require
 
 
 def the_example_of_the_manual_connects(cluster):
@@ -67,5 +71,6 @@ def load_generators_use_the_running_cluster(cluster):
 
 
 if __name__ == "__main__":
+    require("grpc_python_plugin")
     run_cases(__doc__, [the_example_of_the_manual_connects, clients_spread_over_the_gateways, an_import_leaves_a_frozen_gateway,
                         load_generators_use_the_running_cluster], [], etcd=False, init_options=("--gateways", 2), daemon_options=DAEMON_OPTIONS)

@@ -5,10 +5,14 @@ import os
 import shutil
 import signal
 import subprocess
+import sys
 from pathlib import Path
 
-from harness import Cluster, argument_parser, report
-from process import eventually
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.harness import Cluster
+from support.cases import argument_parser, report
+from support.checks import eventually
+from support.requirements import require
 
 
 def check(cluster, file):
@@ -87,6 +91,7 @@ def demo_survives_a_renewal_and_a_killed_host(cluster):
 
 
 def main():
+    require("openssl")
     programs = argument_parser(__doc__).parse_args().bin
     for test in (demo_names_a_missing_etcd, check_works_without_a_gateway, init_accepts_an_existing_etcd, demo_survives_a_renewal_and_a_killed_host):
         report(test.__name__)

@@ -4,7 +4,7 @@ import re
 import time
 from contextlib import contextmanager
 
-from process import eventually, matches
+from support.checks import eventually, matches
 
 ETCD_QUOTA_BYTES = 10 << 20
 

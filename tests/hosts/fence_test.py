@@ -4,14 +4,19 @@
 With the fence intact, etcd rejects the late COMMIT and the checker finds nothing. With the fence broken, the checker must report it.
 """
 import random
+import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
+from pathlib import Path
 
-from api import grpc, open_channel
-from checker import Books, read_logs, verify, violations
-from harness import Cluster, argument_parser, edited_json, report
-from process import PATIENCE_S, eventually
-from workload import BANKS, DAEMON_OPTIONS, Transfer, pay
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.checker import Books, read_logs, verify, violations
+from hosts.harness import Cluster, edited_json
+from hosts.workload import BANKS, DAEMON_OPTIONS, Transfer, pay
+from support.api import grpc, open_channel
+from support.cases import argument_parser, report
+from support.checks import PATIENCE_S, eventually
+from support.ports import free_port
 
 
 class EtcdProxy(grpc.GenericRpcHandler):
@@ -24,7 +29,7 @@ class EtcdProxy(grpc.GenericRpcHandler):
         ca, identity = (member.folder / "ca.pem").read_bytes(), member.certificate.read_bytes()
         self.channel = open_channel(member.etcd_address, ca, cluster.certificate_name("etcd"), identity)
         self.server = grpc.server(ThreadPoolExecutor(32), [self], options=[("grpc.http2.max_ping_strikes", 0)])
-        address = f"127.0.0.1:{next(cluster.network.spare_ports)}"
+        address = f"127.0.0.1:{free_port()}"
         self.server.add_secure_port(address, grpc.ssl_server_credentials([(identity, identity)], ca, require_client_auth=True))
         self.server.start()
         for host in cluster.hosts.values():

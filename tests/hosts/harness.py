@@ -9,42 +9,21 @@
 On a busy machine, any host may be unreachable or lose its lease at any time. Use retry() and eventually() for whatever that can delay.
 Set INDOUBT_KEEP=1 to keep the cluster's directory.
 """
-import argparse
 import json
-import os
-import shutil
-import subprocess
-import sys
-import tempfile
-import time
 from contextlib import contextmanager
-from dataclasses import dataclass
 from pathlib import Path
 
-from api import Client, open_channel
-from network import SKIPPED, Loopback
-from process import PATH, PATIENCE_S, Process, eventually
-
-
-def require(*programs):
-    for program in programs:
-        if not shutil.which(program, path=PATH):
-            print(f"Skipped: {program} is not installed.")
-            sys.exit(SKIPPED)
-
-
-def report(text):
-    print(time.strftime("%H:%M:%S", time.gmtime()), text, flush=True)
+from hosts.network import Loopback
+from hosts.workload import DAEMON_OPTIONS
+from support.api import Client, open_channel
+from support.cases import argument_parser, report
+from support.checks import eventually
+from support.requirements import require
+from support.sandbox import Sandbox
 
 
 def joined(address, port):
     return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
-
-
-def argument_parser(description):
-    parser = argparse.ArgumentParser(description=description)
-    parser.add_argument("--bin", type=lambda path: Path(path).resolve(), required=True, help="the directory of indoubtd and indoubtctl")
-    return parser
 
 
 @contextmanager
@@ -52,21 +31,6 @@ def edited_json(path):
     document = json.loads(path.read_text())
     yield document
     path.write_text(json.dumps(document))
-
-
-@dataclass
-class Reply:
-    exit_code: int
-    output: str
-    messages: str
-
-    @property
-    def json(self):
-        return json.loads(self.output or "{}")
-
-    @property
-    def text(self):
-        return self.output + self.messages
 
 
 class Host:
@@ -112,18 +76,19 @@ class Host:
                                  "--cert", self.certificate, "--key", self.certificate, "--write-out", "json", *arguments], **options)
 
 
-class Cluster:
+class Cluster(Sandbox):
+    actor = "owner"
+    run = Sandbox.execute
+
     def __init__(self, programs, etcd=True, init_options=(), daemon_options=(), network=None):
         if etcd:
             require("etcd", "etcdctl")
+        super().__init__()
         self.programs, self.has_etcd, self.daemon_options = Path(programs).resolve(), etcd, daemon_options
         self.network = network or Loopback()
-        self.directory = Path(tempfile.mkdtemp(prefix="indoubt-hosts-"))
         self.folder = self.directory / "pay"
         self.file, self.token_file = self.folder / "cluster.json", self.folder / "owner.token"
-        self.environment = {"PATH": PATH, "HOME": str(self.directory), "XDG_RUNTIME_DIR": str(self.directory), "LC_ALL": "C.UTF-8",
-                            "TZ": "UTC", "INDOUBT_ACTOR": "owner"}
-        self.processes, self.clients = [], []
+        self.clients = []
         hosts = [f"--host=h{index + 1}={joined(*self.network.endpoint(index))}" for index in range(3)]
         made = self.run([self.programs / "indoubtctl", "cluster", "init", self.folder, *hosts, "--environment", "sandbox",
                          *(["--etcd"] if etcd else []), *init_options])
@@ -135,36 +100,14 @@ class Cluster:
         self.hosts = {entry["name"]: Host(self, index, entry) for index, entry in enumerate(description["hosts"])}
         self.gateways = [host for host in self.hosts.values() if host.gateway]
 
-    def __enter__(self):
-        return self
-
-    def __exit__(self, failure, *_):
-        if failure:
-            for log in sorted(self.directory.glob("*.log")):
-                lines = log.read_text(errors="replace").splitlines()[-3 if log.name.startswith("etcd") else -25:]
-                print(f"--- {log.name}", *(line[:400] for line in lines), sep="\n", flush=True)
-        self.close()
-
     def close(self):
-        for process in self.processes:
-            process.kill()
         for client in self.clients:
             client.channel.close()
+        super().close()
         self.network.close()
-        if os.environ.get("INDOUBT_KEEP"):
-            report(f"The files are in {self.directory}.")
-        else:
-            shutil.rmtree(self.directory)
 
     def spawn(self, name, command, environment=None, **options):
-        """Starts a process that ends with the cluster. Its output goes to NAME.log."""
-        self.processes.append(Process(command, self.directory / f"{name}.log", cwd=self.folder, env=self.environment | (environment or {}), **options))
-        return self.processes[-1]
-
-    def run(self, command, stdin=""):
-        done = subprocess.run(list(map(str, command)), cwd=self.directory, env=self.environment, input=stdin, capture_output=True,
-                              encoding="utf-8", timeout=PATIENCE_S, check=False)
-        return Reply(done.returncode, done.stdout, done.stderr)
+        return super().spawn(name, command, environment, cwd=self.folder, **options)
 
     def certificate_name(self, name):
         return f"{name}.{self.identity}.indoubt.internal"
@@ -231,16 +174,22 @@ class Cluster:
         return eventually(succeeded)
 
 
+@contextmanager
+def running_cluster(programs):
+    """A healthy cluster with etcd and the accounts of the workload."""
+    with Cluster(programs, daemon_options=DAEMON_OPTIONS) as cluster:
+        cluster.start()
+        yield cluster
+
+
 def run_cases(description, quick, slow, **cluster_options):
     """Runs functions on one shared cluster. Each of them must leave it healthy."""
-    cases = {case.__name__: case for case in quick + slow}
-    parser = argument_parser(description)
+    parser = argument_parser(description, quick + slow)
     parser.add_argument("--slow", action="store_true", help="run the slow cases instead of the quick ones")
-    parser.add_argument("--only", nargs="+", choices=cases, default=[])
     arguments = parser.parse_args()
     with Cluster(arguments.bin, **cluster_options) as cluster:
         cluster.start()
-        for case in [cases[name] for name in arguments.only] or (slow if arguments.slow else quick):
+        for case in arguments.only or (slow if arguments.slow else quick):
             report(case.__name__)
             case(cluster)
             cluster.wait_until_healthy()

@@ -7,13 +7,16 @@ import random
 import shlex
 import sys
 import time
+from pathlib import Path
 
-import faults
-from checker import Books, verify
-from harness import Cluster, argument_parser, report
-from mutations import check_the_checker
-from network import Loopback, Namespaces
-from workload import DAEMON_OPTIONS, Workload
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts import faults
+from hosts.checker import Books, verify
+from hosts.harness import Cluster
+from hosts.mutations import check_the_checker
+from hosts.network import Loopback, Namespaces
+from hosts.workload import DAEMON_OPTIONS, Workload
+from support.cases import argument_parser, report
 
 # The first outage goes unnoticed, the second makes a host unreachable, and the others outlast its lease.
 DURATIONS_S = 0.5, 4, 8, 12

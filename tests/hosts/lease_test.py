@@ -1,13 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Kills a coordinator's host while its branches are prepared. Only the expiry of its lease can end the payment in time."""
 import random
+import sys
 import time
+from pathlib import Path
 
-from api import operator
-from checker import Books, read_logs, verify
-from harness import Cluster, argument_parser, report
-from process import equal, eventually
-from workload import DAEMON_OPTIONS, Transfer, pay
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.checker import Books, read_logs, verify
+from hosts.harness import Cluster
+from hosts.workload import DAEMON_OPTIONS, Transfer, pay
+from support.api import operator
+from support.cases import argument_parser, report
+from support.checks import equal, eventually
 
 PREPARE_TIMEOUT_MS = 600_000  # The test does not wait this long.
 

@@ -3,9 +3,9 @@
 from copy import deepcopy
 from dataclasses import replace
 
-from api import events
-from checker import violations
-from workload import Answer, xid_text
+from hosts.checker import violations
+from hosts.workload import Answer, xid_text
+from support.api import events
 
 
 def check_the_checker(history, logs, gateways):

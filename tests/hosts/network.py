@@ -1,35 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The networks that test hosts run on: a reserved range of loopback ports, or one network namespace per host."""
 import os
-import random
-import socket
 import subprocess
 import sys
 from pathlib import Path
 
-from process import PATH, Process, eventually
+from support.checks import eventually
+from support.ports import Ports
+from support.process import PATH, Process
+from support.requirements import require, skip
 
-SKIPPED = 77
 
-
-class Loopback:
-    """Reserves 100 ports below the ephemeral range. The lock is an abstract socket, which disappears with the process."""
-
+class Loopback(Ports):
     def __init__(self, address="127.0.0.1"):
+        super().__init__()
         self.address = address
-        blocks = range(20000, 32000, 100)
-        for self.first_port in random.SystemRandom().sample(blocks, len(blocks)):
-            self.lock = socket.socket(socket.AF_UNIX)
-            try:
-                self.lock.bind(f"\0indoubt-test-ports-{self.first_port}")
-                for port in range(self.first_port, self.first_port + 100):
-                    socket.create_server(("127.0.0.1", port)).close()
-                break
-            except OSError:
-                self.lock.close()
-        else:
-            raise RuntimeError("no range of ports is free")
-        self.spare_ports = iter(range(self.first_port + 60, self.first_port + 100))
 
     def endpoint(self, index):
         return self.address, self.first_port + 20 * index
@@ -37,18 +22,15 @@ class Loopback:
     def launcher(self, index):
         return []
 
-    def close(self):
-        self.lock.close()
-
 
 def isolate():
     """Restarts this script in a new network namespace, or skips the test if that is not permitted."""
     if os.environ.get("INDOUBT_ISOLATED_PID") == str(os.getpid()):
         return
+    require("unshare", "nsenter", "nft", "ip")
     unshare = ["unshare", "--net", *([] if os.geteuid() == 0 else ["--map-root-user"])]
     if subprocess.run([*unshare, "nft", "add", "table", "inet", "probe"], env={"PATH": PATH}, check=False).returncode != 0:
-        print("Skipped: this test needs network namespaces and nftables.")
-        sys.exit(SKIPPED)
+        skip("this test needs network namespaces and nftables")
     os.execvpe("unshare", [*unshare, sys.executable, "-B", *sys.argv], os.environ | {"INDOUBT_ISOLATED_PID": str(os.getpid())})
 
 

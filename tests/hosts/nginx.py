@@ -3,8 +3,9 @@
 import re
 from contextlib import contextmanager
 
-from api import ROOT
-from process import equal, eventually
+from support.cases import ROOT
+from support.checks import equal, eventually
+from support.ports import free_port
 
 PAGE = ROOT / "resources/docs/operating/gateways.md"
 
@@ -14,7 +15,7 @@ def load_balancer(cluster):
     """Yields the address of nginx."""
     page = PAGE.read_text(encoding="utf-8")
     equal(cluster.run(["bash", "-ec", re.search(r"^export IDENTITY=[^`]*", page, re.M)[0]]).exit_code, 0)
-    address = f"127.0.0.1:{next(cluster.network.spare_ports)}"
+    address = f"127.0.0.1:{free_port()}"
     site = re.search(r"```nginx\n([^`]*)", page)[1]
     replacements = {f"10.0.0.{host.index + 1}:7400": host.gateway_address for host in cluster.gateways}
     replacements |= {"listen 7443": f"listen {address}", "IDENTITY": cluster.identity, "/etc/nginx/indoubt": str(cluster.folder)}

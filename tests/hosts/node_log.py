@@ -7,9 +7,11 @@ import io
 import sqlite3
 from contextlib import closing
 
-import zstandard
+from support.api import events
+from support.requirements import require_modules
 
-from api import events
+require_modules("zstandard")
+import zstandard
 
 # The numbers of the fields that a block splits into columns of their own fields.
 LEG = {4: {}}

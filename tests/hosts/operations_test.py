@@ -4,15 +4,19 @@ import itertools
 import re
 import shutil
 import ssl
+import sys
 import time
 from functools import partial
+from pathlib import Path
 
-from api import SERVICE, operator
-from checker import Books, read_logs, verify
-from harness import require, run_cases
-from nginx import load_balancer
-from process import PATIENCE_S, equal, eventually, matches
-from workload import ACCOUNTS, DAEMON_OPTIONS, Workload, pay
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.checker import Books, read_logs, verify
+from hosts.harness import run_cases
+from hosts.nginx import load_balancer
+from hosts.workload import ACCOUNTS, DAEMON_OPTIONS, Workload, pay
+from support.api import SERVICE, operator
+from support.checks import PATIENCE_S, equal, eventually, matches
+from support.requirements import require
 
 
 def write_payroll(cluster, name, rows):
@@ -289,7 +293,7 @@ def a_restored_etcd_snapshot_is_rejected(cluster):
 
 
 if __name__ == "__main__":
-    require("nginx")
+    require("nginx", "openssl")
     run_cases(__doc__, [a_user_works_from_another_machine, certificates_are_renewed_under_load, nginx_balances_and_fails_over],
               [a_host_continues_with_an_empty_disk, a_lost_disk_is_replaced_from_the_mirrors, the_primary_is_killed_during_an_import,
                a_restored_etcd_snapshot_is_rejected, nginx_keeps_a_silent_stream, a_gateway_restarts_on_long_logs,

@@ -1,10 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Puts a host's disk back in time while the only gateway is away. The files keep their inodes, as in a snapshot of a virtual machine."""
-from checker import verify
-from harness import Cluster, argument_parser
-from node_log import read_log
-from process import equal, eventually, matches
-from workload import DAEMON_OPTIONS, pay
+import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.checker import verify
+from hosts.harness import Cluster
+from hosts.node_log import read_log
+from hosts.workload import DAEMON_OPTIONS, pay
+from support.cases import argument_parser
+from support.checks import equal, eventually, matches
 
 
 def image_of(host):

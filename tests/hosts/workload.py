@@ -8,8 +8,8 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 
-from api import events, grpc, operator
-from process import eventually, matches
+from support.api import events, grpc, operator
+from support.checks import eventually, matches
 
 BANKS = "ABC"
 ACCOUNTS = 50

@@ -15,6 +15,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from support.requirements import skip
+
 MARKUP = "<img src=x.png> </script><b>&amp;"
 LESSON = """
 title: "Title MARKUP" summary: "Summary MARKUP" compare_with: "3pc"
@@ -169,8 +172,5 @@ class HtmlExportTest(unittest.TestCase):
 
 if __name__ == "__main__":
     INDOUBTCTL = sys.argv.pop(1)
-    CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser")
-    if not CHROMIUM:
-        print("skipped: chromium is not on PATH")
-        sys.exit(77)
+    CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser") or skip("not installed: chromium")
     unittest.main()

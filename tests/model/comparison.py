@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from ledger import CONTINUES, Ledger, Request, Verdict
 from service import Failure
+from support.checks import attempts
 
 BANKS = ("A", "B", "C")
 SCHEDULE_STATES = {"scheduled": "waiting", "committed": "started", "failed": "refused", "cancelled": "withdrawn"}
@@ -55,16 +56,12 @@ class Comparison:
 
     def eventually(self, check):
         """Lists follow the ledger with a delay, so a check fails only if it keeps failing."""
-        deadline = time.monotonic() + self.patience_s
-        pause = 0.02
-        while True:
+        for _ in attempts(self.patience_s, longest_pause_s=0.5, sleep=self.service.wait):
             try:
                 return check()
-            except Failure:
-                if time.monotonic() > deadline:
-                    raise
-            self.service.wait(pause)
-            pause = min(2 * pause, 0.5)
+            except Failure as error:
+                failure = error
+        raise failure
 
     def query(self, *arguments):
         reply = self.service.query(*arguments)

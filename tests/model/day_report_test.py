@@ -4,7 +4,6 @@
 The daemon is restarted with its clock set to days around two clock changes, and the reports are read in several time zones. The list that
 each row's filter returns must be that row's payments.
 """
-import argparse
 import csv
 import datetime
 import math
@@ -14,13 +13,17 @@ import shlex
 import sys
 import time
 from pathlib import Path
-from zoneinfo import ZoneInfo
+from zoneinfo import ZoneInfo, available_timezones
 
-sys.path.append(str(Path(__file__).parents[1] / "compatibility"))
-from cluster import Cluster, wait_for
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from compatibility.cluster import Cluster
 from day_oracle import SECTIONS, amount_text, day_rows, figure, figures, local_time, reported
 from history_oracle import Account, Payment
 from history_oracle_test import expect
+from support.cases import argument_parser
+from support.checks import wait_for
+from support.clock import fake_clock, seconds_until
+from support.requirements import skip
 
 OPENING_MINOR = 10**9
 WEEK = datetime.timedelta(days=7)
@@ -45,12 +48,10 @@ class Run:
         self.accounts = [Account(f"{node}{currency}1", node, currency, "Mara") for currency in ("EUR", "JPY", "KWD") for node in "ABC"]
 
     def restart_at(self, text):
-        if self.cluster.daemon:
+        if self.cluster.running():
             self.cluster.stop()
-        self.offset_s = int(datetime.datetime.fromisoformat(text + "+00:00").timestamp() - time.time())
-        self.cluster.daemon_environment = {"LD_PRELOAD": str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))),
-                                           "FAKETIME": f"{self.offset_s:+}", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
-                                           "FAKETIME_FORCE_MONOTONIC_FIX": "0"}
+        self.offset_s = seconds_until(text + "+00:00")
+        self.cluster.daemon_environment = fake_clock(self.offset_s)
         self.cluster.start(f"--no-story-accounts --memory-payments 10 --protocol {self.protocol}")
 
     def now_ns(self):
@@ -256,12 +257,12 @@ class Run:
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--bin", type=Path, required=True)
+    parser = argument_parser(__doc__)
     parser.add_argument("--protocol", help="test only the risk results, with this protocol")
     arguments = parser.parse_args()
-    programs = arguments.bin.resolve()
-    with Cluster(programs / "indoubtd", programs / "indoubtctl") as cluster:
+    if not set(ZONES) <= available_timezones():
+        skip("not installed: tzdata")
+    with Cluster(arguments.bin) as cluster:
         run = Run(cluster, arguments.protocol or "2pc-pa")
         run.restart_at(TODAY if arguments.protocol else TIMES[0])
         run.open_accounts()

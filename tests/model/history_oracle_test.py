@@ -4,7 +4,6 @@
 The daemon keeps ten finished payments in memory, so nearly every answer depends on the read model. Between the comparisons the test crashes
 nodes, restarts and kills the daemon, stalls the follower, denies it disk space, and deletes or damages its file.
 """
-import argparse
 import collections
 import contextlib
 import csv
@@ -14,15 +13,16 @@ import re
 import resource
 import shlex
 import sqlite3
-import subprocess
 import sys
 import time
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).parents[1] / "compatibility"))
-from cluster import TIMEOUT_S, Cluster, Failure, decode, wait_for
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from compatibility.cluster import Cluster, decode
 from day_oracle import day_rows, figures, reported
 from history_oracle import NAMES, OPERATORS, Account, Payment, alerts_of, decimal, random_filter, utc
+from support.cases import argument_parser
+from support.checks import PATIENCE_S, wait_for
 
 OPENING_MINOR = 10**9
 ORDER_BY, ASCENDING = 6, 7  # fields of ListTransactionsRequest
@@ -32,7 +32,7 @@ ORDERS = {"begun": lambda p: p.submitted_ns, "reference": lambda p: p.reference,
 
 def expect(what, actual, expected):
     if actual != expected:
-        raise Failure(f"{what}:\n  actual   {actual}\n  expected {expected}")
+        raise AssertionError(f"{what}:\n  actual   {actual}\n  expected {expected}")
 
 
 def money(payments):
@@ -156,11 +156,9 @@ class Run:
     def kill(self):
         """Kills the daemon during a submit. The payee's balance then shows whether that payment committed."""
         payment, command = self.new_payment()
-        with subprocess.Popen([self.cluster.ctl_program, *command.split()], env=self.cluster.environment, stdout=subprocess.DEVNULL,
-                              stderr=subprocess.DEVNULL) as submit:
+        with self.cluster.begin([self.cluster.ctl_program, *command.split()]) as submit:
             time.sleep(self.random.uniform(0, 0.08))
-            with self.cluster.daemon:
-                self.cluster.daemon.kill()
+            self.cluster.kill()
             submit.kill()
         before = (self.started_ns, time.time_ns())
         self.start()
@@ -175,7 +173,7 @@ class Run:
             self.payments.append(payment)
 
     def stalled_follower(self):
-        with contextlib.closing(sqlite3.connect(self.cluster.data / "payments.sqlite", timeout=TIMEOUT_S, isolation_level=None)) as file:
+        with contextlib.closing(sqlite3.connect(self.cluster.data / "payments.sqlite", timeout=PATIENCE_S, isolation_level=None)) as file:
             file.execute("BEGIN IMMEDIATE")
             for _ in range(40):
                 self.submit()
@@ -185,10 +183,10 @@ class Run:
     @contextlib.contextmanager
     def no_room_for_the_history(self):
         """A file size limit applies to all files of a process, so the history's write-ahead log is first made larger than the others."""
-        path, pid = self.cluster.data / "payments.sqlite", self.cluster.daemon.pid
+        path, pid = self.cluster.data / "payments.sqlite", self.cluster.process.pid
         limit = max(file.stat().st_size for file in self.cluster.data.iterdir() if not file.name.startswith(path.name)) + 8 * 2**20
         usual = resource.prlimit(pid, resource.RLIMIT_FSIZE)
-        reader, writer = (sqlite3.connect(path, timeout=TIMEOUT_S, isolation_level=None) for _ in range(2))
+        reader, writer = (sqlite3.connect(path, timeout=PATIENCE_S, isolation_level=None) for _ in range(2))
         with contextlib.closing(reader), contextlib.closing(writer):
             reader.executescript("BEGIN; SELECT count(*) FROM sqlite_schema")  # SQLite cannot restart the log while this is open.
             writer.executescript(f"PRAGMA wal_autocheckpoint=0; CREATE TABLE filler AS SELECT zeroblob({limit}); DROP TABLE filler")
@@ -208,7 +206,7 @@ class Run:
             for command in "report shift", "audit", "alert-rule try --when count>1":
                 expect(f"the bound of {command}", self.do(command)["complete_until"]["reason"], "unwritable")
             expect("a bulk selection is complete", self.do("tx note --filter amount>0 unsent", exit_code=2)["summary"]["complete"], False)
-            expect("the warning of an export", "the history cannot be written" in self.export("*").stderr, True)
+            expect("the warning of an export", "the history cannot be written" in self.export("*").messages, True)
             self.release_votes(held)
         self.wait_until_idle()
         self.compare_bounded_list()
@@ -256,7 +254,7 @@ class Run:
         def attempt():
             answer = self.cluster.run(f"tx list --filter {shlex.quote(text)} --limit {limit}")
             if "complete" not in answer.json:
-                raise Failure(f"tx list --filter {text}: {answer}")
+                raise AssertionError(f"tx list --filter {text}: {answer}")
             return answer.json if answer.json["complete"] else None
         return wait_for(f"an exact answer for {text}", attempt)
 
@@ -289,8 +287,10 @@ class Run:
             self.random.choice([self.compare_export, self.compare_pages])(text, expected)
 
     def export(self, text):
-        return subprocess.run([self.cluster.ctl_program, "tx", "list", "--csv", "--filter", text], env=self.cluster.environment,
-                              capture_output=True, encoding="utf-8-sig", timeout=TIMEOUT_S, check=True)
+        reply = self.cluster.execute([self.cluster.ctl_program, "tx", "list", "--csv", "--filter", text])
+        expect(f"the exit code of the export ({reply.messages})", reply.exit_code, 0)
+        reply.output = reply.output.removeprefix("\ufeff")
+        return reply
 
     def page(self, text, order, ascending, limit, token):
         """Returns the references on one page, and the token of the next."""
@@ -299,7 +299,7 @@ class Run:
         return [re.search(rb"INV-Z\d+Q", decode(row)[2][0])[0].decode() for row in page.get(1, [])], page.get(5, [b""])[0]
 
     def compare_export(self, text, expected):
-        rows = [(row["xid"], row["amount"], row["creditor_account"]) for row in csv.DictReader(self.export(text).stdout.splitlines())]
+        rows = [(row["xid"], row["amount"], row["creditor_account"]) for row in csv.DictReader(self.export(text).output.splitlines())]
         expect(f"the export of {text}", rows, [(p.xid, decimal(p.minor), p.payee.number) for p in expected])
 
     def compare_pages(self, text, expected):
@@ -364,7 +364,7 @@ class Run:
 
     def compare_rule_trials(self):
         """The test knows only the interval in which a payment ended. It checks the exported time against that interval, and then uses it."""
-        rows = {row["xid"]: row for row in csv.DictReader(self.export("*").stdout.splitlines())}
+        rows = {row["xid"]: row for row in csv.DictReader(self.export("*").output.splitlines())}
         committed, ended = [p for p in self.payments if p.state == "committed"], {}
         for p in committed:
             ended[p.xid] = int(datetime.datetime.fromisoformat(rows[p.xid]["ended"]).timestamp())
@@ -413,12 +413,11 @@ class Run:
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--bin", type=Path, required=True)
+    parser = argument_parser(__doc__)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--rounds", type=int, default=1, help="each round has every disturbance once")
     arguments = parser.parse_args()
-    with Cluster(arguments.bin.resolve() / "indoubtd", arguments.bin.resolve() / "indoubtctl") as cluster:
+    with Cluster(arguments.bin) as cluster:
         Run(cluster, arguments.seed).run(arguments.rounds)
 
 

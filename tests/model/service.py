@@ -6,13 +6,13 @@ the morning or at midnight of that zone, so the real time of day has no effect o
 """
 import datetime
 import json
-import select
 import struct
-import subprocess
 import time
-from dataclasses import dataclass
 
-TIMEOUT_S = 120  # only ends a run that hangs
+from support.checks import PATIENCE_S
+from support.daemon import Daemon
+from support.process import reply_of
+
 DAY_S = 86400
 MORNING_S = 6 * 3600
 CLOCK_READ_S = 10  # a node trusts the date that it has read for this long
@@ -22,31 +22,14 @@ class Failure(Exception):
     pass
 
 
-@dataclass
-class Reply:
-    exit_code: int
-    json: dict
-    messages: str
+class Service(Daemon):
+    actor, fixed_options, connects_explicitly = "model", ("--prepare-timeout-ms", PATIENCE_S * 1000), True
 
-    def __str__(self):
-        return f"exit code {self.exit_code}: {json.dumps(self.json)[:2000]} {self.messages}"
-
-
-class Service:
     def __init__(self, programs, directory, log):
-        self.programs = programs
-        self.directory = directory
+        super().__init__(programs, "--no-story-accounts", directory=directory)
         self.log = log
-        self.daemon = None
-        self.options = ["--no-story-accounts"]
         self.first_day = int(time.time()) // DAY_S + 1
-        self.environment = {
-            "HOME": str(directory),
-            "XDG_RUNTIME_DIR": str(directory),
-            "TZ": f":{directory / 'zone'}",
-            "LC_ALL": "C.UTF-8",
-            "INDOUBT_ACTOR": "model",
-        }
+        self.environment["TZ"] = f":{directory / 'zone'}"
         self._set_time(0, MORNING_S)
 
     def date(self, day):
@@ -62,34 +45,13 @@ class Service:
         """Starts the daemon in the morning of a day, or just before the day begins. It returns when every node is in that day."""
         self._set_time(day, -2 if at_midnight else MORNING_S)
         self.start()
-        while time.time() + self.offset < (self.first_day + day) * DAY_S + CLOCK_READ_S:
-            time.sleep(0.05)
-
-    def start(self):
-        options = ["--data", self.directory / "data", "--json", *self.options, "--prepare-timeout-ms", str(TIMEOUT_S * 1000)]
-        with open(self.directory / "daemon.log", "ab") as log:
-            self.daemon = subprocess.Popen([self.programs / "indoubtd", *options], env=self.environment, stdout=subprocess.PIPE, stderr=log)
-        line = self.daemon.stdout.readline() if select.select([self.daemon.stdout], [], [], TIMEOUT_S)[0] else b""
-        if not line:
-            raise Failure("indoubtd did not start")
-        ready = json.loads(line)
-        self.environment.update(INDOUBT_CONNECT=ready["address"], INDOUBT_TOKEN_FILE=ready["token_file"])
+        time.sleep(max(0, (self.first_day + day) * DAY_S + CLOCK_READ_S - self.offset - time.time()))
 
     def stop(self, kill):
-        daemon, self.daemon = self.daemon, None
-        if daemon is None:
-            return
-        with daemon:
-            try:
-                if not kill:
-                    daemon.terminate()
-                    if daemon.wait(TIMEOUT_S) != 0:
-                        raise Failure(f"indoubtd stopped with exit code {daemon.returncode}")
-            finally:
-                daemon.kill()
-
-    def close(self):
-        self.stop(kill=True)
+        if kill:
+            self.kill()
+        elif exit_code := super().stop():
+            raise Failure(f"indoubtd stopped with exit code {exit_code}")
 
     def wait(self, seconds):
         time.sleep(seconds)
@@ -99,20 +61,15 @@ class Service:
         return f"{seconds}s"
 
     def _spawn(self, arguments):
-        command = [self.programs / "indoubtctl", "--json", *arguments]
-        pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
-        return subprocess.Popen(command, env=self.environment, cwd=self.directory, text=True, **pipes)
+        return self.begin([self.ctl_program, "--json", *arguments])
 
     @staticmethod
     def _reply(process):
-        with process:
-            try:
-                output, messages = process.communicate(timeout=TIMEOUT_S)
-            finally:
-                process.kill()
-        if process.returncode not in (0, 1, 2):
-            raise Failure(f"indoubtctl ended with {process.returncode}: {messages}")
-        return Reply(process.returncode, json.loads(output or "{}"), messages.strip())
+        reply = reply_of(process)
+        if reply.exit_code not in (0, 1, 2):
+            raise Failure(f"indoubtctl ended with {reply}")
+        reply.json, reply.messages = json.loads(reply.output or "{}"), reply.messages.strip()
+        return reply
 
     def run_at_once(self, arguments, times):
         replies = [self._reply(process) for process in [self._spawn(arguments) for _ in range(times)]]

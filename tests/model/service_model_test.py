@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Model-based test of the service: seeded random sequences of commands go to a real indoubtd and to the model in ledger.py."""
-import argparse
 import shlex
 import sys
 import tempfile
@@ -11,10 +10,15 @@ from collections import Counter
 from functools import partial
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 from controls import coverage
+from controls.deployment import Deployment
+from controls.steps import ControlSequence
 from sequence import Sequence
 from service import Failure, Service
 from simulated_service import SimulatedService
+from support.cases import argument_parser
+from support.requirements import require_modules
 
 # Each kind of step, with the outcomes that a run must have seen. The other outcomes are checked too, whenever they occur.
 OUTCOMES = {
@@ -57,9 +61,7 @@ def labels(table):
 
 def new_sequence(seed, arguments, directory):
     if arguments.controls:
-        # Only these modules need python3-grpcio.
-        from controls.deployment import Deployment
-        from controls.steps import ControlSequence
+        require_modules("grpc", "google.protobuf")  # for the example service
 
         return ControlSequence(seed, partial(Deployment, arguments.bin, directory), arguments.patience, arguments.features)
     service = partial(SimulatedService, seed=seed) if arguments.simulated else Service
@@ -87,8 +89,7 @@ def run_sequence(seed, arguments, wanted):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--bin", type=lambda text: Path(text).resolve(), required=True, help="directory of indoubtd and indoubtctl")
+    parser = argument_parser(__doc__)
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--simulated", action="store_true", help="run the service over a simulated cluster and clock")
     mode.add_argument("--controls", action="store_true", help="generate risk rules, reviews, standing orders, loans and external accounts")

@@ -8,7 +8,8 @@ import select
 import subprocess
 import time
 
-from service import CLOCK_READ_S, DAY_S, MORNING_S, TIMEOUT_S, Failure, Service
+from service import CLOCK_READ_S, DAY_S, MORNING_S, Failure, Service
+from support.checks import PATIENCE_S
 
 SECOND_NS = 10**9
 
@@ -16,18 +17,15 @@ SECOND_NS = 10**9
 class SimulatedService(Service):
     def __init__(self, programs, directory, log, seed):
         super().__init__(programs, directory, log)
-        data = directory / "data"
-        data.mkdir(mode=0o700)
-        command = [programs / "simulated_daemon", data, str(seed), str((self.first_day * DAY_S + MORNING_S) * SECOND_NS)]
-        with open(directory / "daemon.log", "ab") as errors:
-            pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": errors}
-            self.daemon = subprocess.Popen(command, env={**self.environment, "TZ": "UTC"}, bufsize=0, **pipes)
-        self.environment.update(INDOUBT_CONNECT=f"unix:{data / 'operator.sock'}", INDOUBT_TOKEN_FILE=str(data / "token"))
+        self.data.mkdir(mode=0o700)
+        command = [programs / "simulated_daemon", self.data, seed, (self.first_day * DAY_S + MORNING_S) * SECOND_NS]
+        self.daemon = self.spawn("daemon", command, {"TZ": "UTC"}, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0).child
+        self.environment.update(INDOUBT_CONNECT=f"unix:{self.data / 'operator.sock'}", INDOUBT_TOKEN_FILE=str(self.data / "token"))
 
     def _send(self, command):
         """Returns the virtual time after the command, in seconds."""
         self.daemon.stdin.write(f"{command}\n".encode())
-        line = self.daemon.stdout.readline() if select.select([self.daemon.stdout], [], [], TIMEOUT_S)[0] else b""
+        line = self.daemon.stdout.readline() if select.select([self.daemon.stdout], [], [], PATIENCE_S)[0] else b""
         if not line:
             raise Failure(f"simulated_daemon did not answer {command!r}")
         return int(line) / SECOND_NS
@@ -52,7 +50,3 @@ class SimulatedService(Service):
         if not kill:
             self.wait(1)  # A clean stop loses no record.
         self._send("kill")
-
-    def close(self):
-        with self.daemon:
-            self.daemon.kill()

@@ -4,12 +4,14 @@ import os
 import re
 import statistics
 import subprocess
+import sys
 import time
 from pathlib import Path
 
-from consumer import daemon, feed_replies
-from harness import argument_parser
-from workload import DAEMON_OPTIONS, pay
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from brokers.publishing import Source, feed_replies
+from hosts.workload import pay
+from support.cases import argument_parser
 
 
 def processor_seconds(process):
@@ -31,23 +33,23 @@ def measure_delay(source):
 
 
 def measure_catch_up(source):
-    source.daemon.stop()
+    source.stop()
     source.data, source.options = source.directory / "history", ()
     subprocess.run([source.programs / "history_generator", source.data, "235000"], check=True, stdout=subprocess.DEVNULL)
     source.start()
     used = -1
-    while processor_seconds(source.daemon) - used > 0.1:  # The daemon indexes the new logs first.
-        used = processor_seconds(source.daemon)
+    while processor_seconds(source.process) - used > 0.1:  # The daemon indexes the new logs first.
+        used = processor_seconds(source.process)
         time.sleep(5)
-    count, memory, began = 0, [memory_mb(source.daemon)], time.monotonic()
+    count, memory, began = 0, [memory_mb(source.process)], time.monotonic()
     for reply in feed_replies(source.client, "ReadFeed"):
         count += len(reply.events)
-        memory.append(memory_mb(source.daemon))
-    print(f"{count:,} events in {time.monotonic() - began:.1f} s; the daemon used {processor_seconds(source.daemon) - used:.1f} s of "
+        memory.append(memory_mb(source.process))
+    print(f"{count:,} events in {time.monotonic() - began:.1f} s; the daemon used {processor_seconds(source.process) - used:.1f} s of "
           f"processor time, and {memory[0]} MB before, {max(memory)} MB at most and {memory[-1]} MB at the end")
 
 
 if __name__ == "__main__":
-    with daemon(argument_parser(__doc__).parse_args().bin, *DAEMON_OPTIONS) as running:
+    with Source(argument_parser(__doc__).parse_args().bin) as running:
         measure_delay(running)
         measure_catch_up(running)

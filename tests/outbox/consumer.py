@@ -1,19 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A consumer of the feed that checks each event against the published schema and keeps its own books."""
 import json
-import sys
-import tempfile
 from collections import Counter
-from contextlib import ExitStack, contextmanager
 from datetime import datetime, timedelta
-from pathlib import Path
 
+from brokers.publishing import feed_replies
+from support.api import grpc
+from support.cases import ROOT
+from support.checks import equal, matches
+from support.requirements import require_modules
+
+require_modules("jsonschema")
 from jsonschema import Draft202012Validator
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "brokers"))
-from publishing import Source, feed_replies
-from api import ROOT, grpc
-from process import equal, matches
 
 # The published schema allows new properties. This copy does not, so that none stays undocumented.
 SCHEMA = json.loads((ROOT / "proto/indoubt/v1/feed.schema.json").read_text(),
@@ -21,12 +19,6 @@ SCHEMA = json.loads((ROOT / "proto/indoubt/v1/feed.schema.json").read_text(),
 Draft202012Validator.check_schema(SCHEMA)
 VALIDATOR = Draft202012Validator(SCHEMA)
 TYPES = {case["if"]["properties"]["type"]["const"] for case in SCHEMA["allOf"]}
-
-
-@contextmanager
-def daemon(programs, *options):
-    with tempfile.TemporaryDirectory() as directory, ExitStack() as stack:
-        yield Source(stack, programs, Path(directory), options)
 
 
 class Consumer:

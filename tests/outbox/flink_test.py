@@ -7,10 +7,11 @@ import subprocess
 import sys
 from pathlib import Path
 
-from consumer import ROOT, daemon
-from harness import argument_parser
-from network import SKIPPED
-from process import equal
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from brokers.publishing import Source
+from support.cases import ROOT, argument_parser
+from support.checks import equal
+from support.requirements import skip
 
 
 def windows(flink, directory, mode, sql):
@@ -28,14 +29,13 @@ def main():
     cache = "/var/cache" if os.getuid() == 0 else os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")
     flink = Path(os.environ.get("INDOUBT_TEST_SERVERS", f"{cache}/indoubt-test-servers")) / "flink"
     if not (flink / "bin/java").exists():
-        print(f"skipped; to install Flink: micromamba create -p {flink} -c conda-forge apache-flink-libraries=2.2 openjdk=17")
-        sys.exit(SKIPPED)
+        skip(f"Flink is not installed; run micromamba create -p {flink} -c conda-forge apache-flink-libraries=2.2 openjdk=17")
     sql = re.search(r"```sql.*?\n(.*?)```", (ROOT / "resources/docs/guides/stream-processing.md").read_text(), re.DOTALL)[1]
-    with daemon(programs) as source:
+    with Source(programs, ()) as source:
         for number in range(5):
-            source.ctl("submit", "--demo", "--key", f"key-{number}", "--wait", "applied")
-        source.ctl("subscription", "add", "analytics", "--from", "start")
-        events = [json.loads(line) for line in source.once("analytics", "-").stdout.splitlines()]
+            source.run("submit", "--demo", "--key", f"key-{number}", "--wait", "applied")
+        source.run("subscription", "add", "analytics", "--from", "start")
+        events = [json.loads(line) for line in source.once("analytics", "-").output.splitlines()]
         committed = [event for event in events if event["type"] == "indoubt.payment.committed.v1"]
         # Only the minutes are replaced, so that the payments fall into two known windows.
         for event, minute in zip(committed, "00111", strict=True):

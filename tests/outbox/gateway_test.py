@@ -1,10 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """One consumer reads through changing gateways while payments are made and the primary's host is killed."""
+import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
 from consumer import Consumer, feed_replies
-from api import grpc
-from harness import Cluster, argument_parser
-from process import equal, eventually
-from workload import DAEMON_OPTIONS, Workload
+from hosts.harness import Cluster
+from hosts.workload import DAEMON_OPTIONS, Workload
+from support.api import grpc
+from support.cases import argument_parser
+from support.checks import equal, eventually
 
 
 def follow(consumer, gateway, done):

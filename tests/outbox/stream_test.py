@@ -2,23 +2,27 @@
 """ReadFeed on a real daemon: every event type, masking, following, restores, damage and limits."""
 import json
 import sqlite3
+import sys
 from contextlib import closing
 from datetime import date, timedelta
+from pathlib import Path
 
-from consumer import TYPES, VALIDATOR, Consumer, daemon, feed_replies
-from harness import argument_parser, report
-from process import equal, eventually
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from brokers.publishing import Source
+from consumer import TYPES, VALIDATOR, Consumer, feed_replies
+from support.cases import argument_parser, report
+from support.checks import equal, eventually
 
 PAYER = "DE37900000010000471108"
 
 
 def pay(source, key, **expected):
-    source.ctl("submit", "--demo", "--key", key, "--reference", f"Invoice {key}", "--wait", "applied", **expected)
+    source.run("submit", "--demo", "--key", key, "--reference", f"Invoice {key}", "--wait", "applied", **expected)
 
 
 def cancel_scheduled(source):
-    eventually(lambda: source.ctl("submit", "--demo", "--key", "rent", "--execution-date", str(date.today() + timedelta(days=5))))
-    eventually(lambda: source.ctl("scheduled", "cancel", "rent", "--reason", "Mara paid in cash"))
+    eventually(lambda: source.run("submit", "--demo", "--key", "rent", "--execution-date", str(date.today() + timedelta(days=5))))
+    eventually(lambda: source.run("scheduled", "cancel", "rent", "--reason", "Mara paid in cash"))
 
 
 def every_type(source):
@@ -27,19 +31,19 @@ def every_type(source):
         equal(consumer.balances(), source.client.balances())
         return consumer
 
-    source.ctl("subscription", "add", "books", "--from", "start", "--full")
-    source.ctl("account", "open", "12345678", "--node", "B", "--holder", 'Noor "李" \\', "--max-balance", "1000.00")
-    source.ctl("account", "set", PAYER, "--overdraft", "500.00", "--daily-limit", "2000.00", "--reason", "Mara asked")
+    source.run("subscription", "add", "books", "--from", "start", "--full")
+    source.run("account", "open", "12345678", "--node", "B", "--holder", 'Noor "李" \\', "--max-balance", "1000.00")
+    source.run("account", "set", PAYER, "--overdraft", "500.00", "--daily-limit", "2000.00", "--reason", "Mara asked")
     pay(source, "paid")
-    source.ctl("submit", "--from", "12345678", "--to", PAYER, "--amount", "5.00", "--key", "unfunded", exit_code=1)
+    source.run("submit", "--from", "12345678", "--to", PAYER, "--amount", "5.00", "--key", "unfunded", codes=(1,))
     cancel_scheduled(source)
-    source.ctl("fault", "add", *"crash after force COMMIT at T".split())
-    pay(source, "damaged", exit_code=1)
-    eventually(lambda: source.ctl("tx", "resolve", "damaged", "--rollback", "--branch", "A", "--reason", "Mara called"))
+    source.run("fault", "add", *"crash after force COMMIT at T".split())
+    pay(source, "damaged", codes=(1,))
+    eventually(lambda: source.run("tx", "resolve", "damaged", "--rollback", "--branch", "A", "--reason", "Mara called"))
     equal(eventually(read_full).subjects(), ["paid"])
-    source.ctl("node", "restart", "T")
+    source.run("node", "restart", "T")
     eventually(lambda: equal(read_full().subjects(), ["damaged", "paid"]))
-    eventually(lambda: source.ctl("tx", "compensate", "damaged", "--reason", "T had committed"))
+    eventually(lambda: source.run("tx", "compensate", "damaged", "--reason", "T had committed"))
     full, masked = eventually(read_full), Consumer().read(source.client)
 
     equal({event["type"] for event in masked.events}, TYPES - {"indoubt.log.lost.v1"})
@@ -59,12 +63,12 @@ def following(source):
     consumer.take(next(stream))
     for key in "first", "second":
         eventually(lambda: pay(source, key) is None)
-        source.ctl("node", "stop", "A")
+        source.run("node", "stop", "A")
         assert key in Consumer().read(source.client).subjects()
         while key not in consumer.subjects():
             consumer.take(next(stream))
-        source.ctl("node", "restart", "A")
-    equal(source.daemon.stop(), 0)
+        source.run("node", "restart", "A")
+    equal(source.stop(), 0)
     source.start()
     pay(source, "third")
     equal(consumer.read(source.client).subjects(), ["first", "second", "third"])
@@ -73,11 +77,11 @@ def following(source):
 
 def restored_backup(source):
     pay(source, "saved")
-    source.ctl("backup", source.directory / "backup")
+    source.run("backup", source.directory / "backup")
     pay(source, "lost")
     consumer = Consumer().read(source.client)
-    source.ctl("restore", source.directory / "backup", "--data", source.directory / "copy")
-    source.daemon.stop()
+    source.run("restore", source.directory / "backup", "--data", source.directory / "copy")
+    source.stop()
     source.data = source.directory / "copy"
     source.start()
     for key in "new-1", "new-2":
@@ -92,10 +96,10 @@ def damaged_and_repaired_log(source):
         pay(source, key)
     before = Consumer().read(source.client)
     lsn = int(before.distinct("payment.committed")[1]["position"].split(":")[2])
-    source.ctl("node", "stop", "A")
+    source.run("node", "stop", "A")
     with closing(sqlite3.connect(source.data / "A.db")) as database, database:
         equal(database.execute("UPDATE records SET event = zeroblob(length(event)) WHERE lsn = ?", [lsn]).rowcount, 1)
-    source.ctl("node", "restart", "A", exit_code=2)
+    source.run("node", "restart", "A", codes=(2,))
     consumer = Consumer()
     for _ in range(2):
         consumer.fails(source.client, "DATA_LOSS", f"after record {lsn - 1} of node A", follow=True)
@@ -105,7 +109,7 @@ def damaged_and_repaired_log(source):
     for file in source.data.glob("A.db*"):
         if file.name in ("A.db", "A.db-wal", "A.db-shm"):
             file.unlink()
-    source.ctl("node", "restart", "A", "--accept-loss", "--reason", "the disk failed")
+    source.run("node", "restart", "A", "--accept-loss", "--reason", "the disk failed")
     consumer.position = consumer.fails(source.client, "OUT_OF_RANGE", "lost records").split()[-1]
     eventually(lambda: equal(consumer.read(source.client).subjects(), ["a", "b", "c"]))
     equal(len(consumer.distinct("log.lost")), 1)
@@ -119,7 +123,7 @@ def bad_requests(source):
     Consumer("A:1:99999").fails(source.client, "OUT_OF_RANGE", "A:1:99999")
     Consumer().fails(source.client, "INVALID_ARGUMENT", "the types are payment.committed", types=["paid"])
     Consumer("now").fails(source.client, "INVALID_ARGUMENT", "its own position", subscription="books")
-    source.ctl("subscription", "add", "books", "--from", "start")
+    source.run("subscription", "add", "books", "--from", "start")
     streams = [feed_replies(source.client, "ReadFeed", follow=True) for _ in range(64)]
     assert all(next(stream).events for stream in streams)
     Consumer().fails(source.client, "RESOURCE_EXHAUSTED", "64 readers")
@@ -144,7 +148,7 @@ def main():
     for case, *options in ([every_type], [following], [restored_backup], [damaged_and_repaired_log], [bad_requests],
                            [replicas_share_an_id, "--protocol", "raft-2pc", "--faults", 1], [many_accounts, "--bench-accounts", 510]):
         report(case.__name__)
-        with daemon(programs, *options) as source:
+        with Source(programs, options) as source:
             case(source)
 
 

@@ -12,9 +12,11 @@ import tempfile
 import unittest
 from pathlib import Path
 
-SOURCE = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(SOURCE / "tests/xa/end_to_end"))
-from servers import TIMEOUT_S, conda_programs, start_servers, wait_for
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from support.cases import ROOT
+from support.checks import PATIENCE_S, wait_for
+from support.requirements import require
+from xa.end_to_end.servers import conda_programs, start_servers
 
 SYSTEM_RUNTIME = re.compile(r"/(ld-linux[^/]*|lib(c|m|resolv|gcc_s|stdc\+\+|nss_\w+)|gconv/[^/]+)\.so")
 
@@ -23,7 +25,7 @@ class BundleTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         directory = Path(cls.enterClassContext(tempfile.TemporaryDirectory())).resolve()
-        subprocess.run(["bash", SOURCE / "packaging/bundle.sh", "--from", BUILD, "--output", directory], check=True)
+        subprocess.run(["bash", ROOT / "packaging/bundle.sh", "--from", BUILD, "--output", directory], check=True)
         (archive,) = directory.iterdir()
         cls.bundle, cls.links = directory / "course files", directory / "links"
         cls.bundle.mkdir()
@@ -39,7 +41,7 @@ class BundleTest(unittest.TestCase):
 
     def ctl(self, *words, **variables):
         return subprocess.run(["indoubtctl", *words], cwd=self.home, env=self.environment | variables, capture_output=True, text=True,
-                              timeout=TIMEOUT_S)
+                              timeout=PATIENCE_S)
 
     def start_and_pay(self, *command):
         """Returns the file that lists what the running program has mapped."""
@@ -69,7 +71,6 @@ class BundleTest(unittest.TestCase):
         for family in ("Inter", "JetBrains Mono", "WenQuanYi Micro Hei"):
             self.assertRegex(fonts, f"{self.bundle}/share/fonts/.*: {family}[,:]")
 
-    @unittest.skipUnless(conda_programs("mysql-8").exists(), "MySQL 8 is not installed")
     def test_a_mysql_login_uses_the_bundled_plugin(self):
         (server,) = start_servers(self.enterContext(contextlib.ExitStack()), {"bank": "mysql-8"}, 1)
         result = self.ctl("database", "add", "bank", server.uri(), LD_DEBUG="files")
@@ -94,4 +95,5 @@ class BundleTest(unittest.TestCase):
 
 if __name__ == "__main__":
     BUILD = sys.argv.pop(1)
+    require("fc-list", str(conda_programs("mysql-8") / "mysqld"))
     unittest.main()

@@ -2,9 +2,8 @@
 """Compares what clients were answered, what the nodes have logged and what the external accounts contain."""
 from collections import Counter
 
-import shared  # noqa: F401
-from api import events
-from checker import Books, check_books
+from hosts.checker import Books, check_books
+from support.api import events
 
 
 def violations(logs, stores, transfers):

@@ -1,18 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A daemon whose participants are the built-in ledger (A), PostgreSQL (B), MariaDB (C) and the Python example (D)."""
-import json
 import random
 from contextlib import ExitStack
-from pathlib import Path
 
-from stores import accounts_options, start_stores
-from api import Client, grpc, operator
+from accounts.end_to_end.stores import accounts_options, start_stores
 from atomicity import violations
-from harness import argument_parser, report
-from node_log import read_log
-from process import PATH, Process, equal, eventually, matches
-from programs import Indoubt
-from workload import DAEMON_OPTIONS, Transfer
+from hosts.node_log import read_log
+from hosts.workload import DAEMON_OPTIONS, Transfer
+from support.api import operator
+from support.cases import argument_parser, report
+from support.checks import equal, eventually, matches
+from xa.end_to_end.programs import Indoubt
 
 
 def fill(stores):
@@ -31,34 +29,13 @@ def fill(stores):
 class Deployment(Indoubt):
     def __init__(self, stack, programs, stores, *options, prepare_timeout_ms=600_000):
         """By default, a payment waits for a vote that the test holds back."""
-        super().__init__(stack, programs)
-        self.stores, self.data, self.timeout_ms = stores, self.home / "data", prepare_timeout_ms
+        super().__init__(stack, programs, "--hidden", "--prepare-timeout-ms", prepare_timeout_ms)
+        self.stores, self.data = stores, self.directory / "data"
         self.transfers, self.random, self.protocol = [], random.Random(1), None
         self.acceptors = {"A", "B"} if {"paxos-commit", "--colocated"} <= set(options) else set()
-        stack.push(self._show_log)
         # Later starts have no options, so they depend on the stored addresses.
         self.start(*accounts_options(stores), *DAEMON_OPTIONS, *options)
         fill(stores)
-
-    def _show_log(self, failure, *_):
-        if failure:
-            print(*(line[:400] for line in (self.home / "daemon.log").read_text().splitlines()[-25:]), sep="\n", flush=True)
-
-    def launch(self, *options, data=None, log="daemon.log"):
-        command = [self.programs / "indoubtd", "--json", "--hidden", "--data", data or self.data, "--prepare-timeout-ms", self.timeout_ms, *options]
-        daemon = Process(command, self.home / log, env=self.environment | {"PATH": PATH})
-        self.stack.callback(daemon.kill)
-        return daemon
-
-    def start(self, *options):
-        self.daemon = self.launch(*options)
-        ready = json.loads(self.daemon.wait_for_line("{"))
-        self.environment.update(INDOUBT_CONNECT=ready["address"], INDOUBT_TOKEN_FILE=ready["token_file"])
-        channel = grpc.insecure_channel(ready["address"], [("grpc.use_local_subchannel_pool", 1), ("grpc.max_reconnect_backoff_ms", 500)])
-        self.client = Client(channel, Path(ready["token_file"]).read_text().strip())
-
-    def kill(self):
-        self.daemon.kill()
 
     def call(self, name, timeout, **fields):
         """Lets Transfer.submit() use the chosen protocol."""
@@ -113,19 +90,15 @@ class Deployment(Indoubt):
 
 def run_cases(description, cases):
     """Gives each case a new cluster on the same stores. A case must leave nothing prepared."""
-    parser = argument_parser(description)
-    parser.add_argument("--only", nargs="+", choices=[case.__name__ for case in cases])
-    arguments = parser.parse_args()
+    arguments = argument_parser(description, cases).parse_args()
     with ExitStack() as servers:
         stores = start_stores(servers)
-        for case in cases:
-            if arguments.only and case.__name__ not in arguments.only:
-                continue
+        for case in arguments.only or cases:
             report(case.__name__)
             with ExitStack() as stack:
                 site = Deployment(stack, arguments.bin, stores)
                 case(site)
                 eventually(lambda: all(equal(store.prepared(), []) for store in stores.values()))
-                for file in [site.home / "daemon.log", *site.data.glob("*.db")]:
+                for file in [*site.directory.glob("daemon.*"), *site.data.glob("*.db")]:
                     assert not any(stores[node].password.encode() in file.read_bytes() for node in "BC"), f"{file} contains a password"
         report("All cases have passed.")

@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The command line names what a database or service reports, and advises only what works with external accounts."""
+import sys
 from contextlib import closing
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from deployment import run_cases
-from api import grpc
-from process import equal, eventually, matches
+from support.api import grpc
+from support.checks import equal, eventually, matches
 
 
 def shows(site, pattern, *arguments):
@@ -46,7 +49,7 @@ def outage(site):
     site.stores["B"].start()
     site.check()
     eventually(lambda: site.do("alerts"))
-    site.daemon.stop()
+    site.stop()
     site.start()
     shows(site, "external accounts of Banque du Lac are unavailable", "report", "shift")
 
@@ -70,7 +73,7 @@ def ended_by_hand(site):
         shows(site, "Correct the balances in the external accounts of B", *command, key)
         assert "tx compensate" not in site.do(*command, key).output
     site.do("tx", "forget", key, "--branch", "B", "--reason", "corrected")
-    site.daemon.stop()
+    site.stop()
     site.start()
     shows(site, "ended outside Indoubt", "tx", "list", "--filter", key)
     shows(site, "rolled back outside Indoubt", "report", "payment", key)

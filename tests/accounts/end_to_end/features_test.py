@@ -1,11 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each feature either works with external accounts, or is rejected with the reason."""
 import datetime
+import sys
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from deployment import run_cases
-from harness import edited_json
-from process import Process, equal, eventually, matches
+from hosts.harness import edited_json
+from support.checks import equal, eventually, matches
+from support.clock import fake_clock
 
 B, C, D = "B-000001@BLACLUL0", "C-000001@KSTLNLA0", "D-000001@FJRDNOO0"
 
@@ -50,7 +53,7 @@ def payments_and_types(site):
 def imports_and_scheduled_payments(site):
     later = (datetime.datetime.now(datetime.timezone.utc).date() + datetime.timedelta(days=3)).isoformat()
     site.stores["B"].open_accounts("A-000002", "LU289990000000471200")
-    (site.home / "pay.csv").write_text(
+    (site.directory / "pay.csv").write_text(
         "debtor_account,debtor_bic,creditor_account,creditor_bic,amount,currency,end_to_end_id,execution_date\n"
         "A-000001,,A-000002,BLACLUL0XXX,1.00,EUR,SAME-NUMBER,\n"
         "C-000001,KSTLNLA0,LU289990000000471200,BLACLUL0,2.00,EUR,IBAN,\n"
@@ -64,9 +67,8 @@ def imports_and_scheduled_payments(site):
     eventually(lambda: equal(site.client.balances()["A", "NEW-1"], 400))
     submit(site, "scheduled", "--from", B, "--to", "A-000001", "--amount", "16", "--execution-date", later)
     changed(site, expected)
-    site.daemon.stop()
-    site.environment.update(LD_PRELOAD=str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))), FAKETIME="+3d",
-                            FAKETIME_DONT_FAKE_MONOTONIC="1", FAKETIME_FORCE_MONOTONIC_FIX="0")
+    site.stop()
+    site.environment |= fake_clock(3 * 86400)
     site.start()
     changed(site, expected | {"B-000001": -1600, "C-000001": -1000, "D-000002": 800})
 
@@ -89,7 +91,7 @@ def ledger_features_are_rejected(site):
 
 
 def benchmark_uses_existing_accounts(site):
-    options = ["--participants", "2", "--accounts", "50", "--clients", "2", "--seconds", "1", "--warm-up", "0", "--dir", site.home]
+    options = ["--participants", "2", "--accounts", "50", "--clients", "2", "--seconds", "1", "--warm-up", "0", "--dir", site.directory]
     result = eventually(lambda: site.do("bench", "commit", "--json", *options, "--external", "B=" + site.stores["B"].address())).json
     assert result["committed"] > 0 and result["sums_agree"] is None and site.stores["B"].changes(), result
 
@@ -109,7 +111,7 @@ def bad_options_are_rejected(site):
     def ends(daemon, pattern):
         equal(daemon.wait(), 2)
         assert matches(pattern, daemon.output()) and "hunter2" not in daemon.output(), daemon.output()
-    site.daemon.stop()
+    site.stop()
     good, server = site.stores["D"].address(), f"127.0.0.1:{site.stores['B'].port}"
     secret = f"postgresql://bank:hunter2@{server}/postgres"
     ends(site.launch("--accounts", f"A={good}"), "created with the built-in ledger at A")
@@ -126,11 +128,11 @@ def bad_options_are_rejected(site):
         fails(site, pattern, *init, "--accounts", *options)
 
     site.do(*init)
-    file = site.home / "pay/h1/cluster.json"
+    file = site.directory / "pay/h1/cluster.json"
     for pattern, accounts in (("password", {"B": secret}), ("name of a participant", {secret: "B"}), ("object", [secret])):
         with edited_json(file) as document:
             document["accounts"] = accounts
-        ends(Process([site.programs / "indoubtd", "--cluster", file], site.home / "host.log"), pattern)
+        ends(site.spawn("host", [site.daemon_program, "--cluster", file]), pattern)
     site.start()
     site.pay()
 

@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every spelling of an account reaches that account and no other. The stores' own tables show where the money went."""
 import json
+import sys
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from deployment import run_cases
-from api import events, operator
 from features_test import changed, fails, submit
-from process import equal, eventually, matches
+from support.api import events, operator
+from support.checks import equal, eventually, matches
 
 PAYER, IBAN = "A-000001", "LU289990000000471200"
 UUID = "de12f3a4-5b6c-4d7e-8f90-a1b2c3d4e5f6"
@@ -27,7 +29,7 @@ def start(site, **accounts):
 
 
 def run_import(site, rows, *options, end_to_end_id="NOTPROVIDED", message="M"):
-    (site.home / "pay.csv").write_text(HEADER + "".join(f"{PAYER},{name},{bic},1.00,EUR,{end_to_end_id},{message}\n" for name, bic in rows))
+    (site.directory / "pay.csv").write_text(HEADER + "".join(f"{PAYER},{name},{bic},1.00,EUR,{end_to_end_id},{message}\n" for name, bic in rows))
     return site.run("import", "pay.csv", *options)
 
 
@@ -74,7 +76,7 @@ def banks_in_any_spelling(site):
     equal({(leg["node"], leg["account"], leg.get("bic")) for event in feed if event.get("subject") in keys["bob@BLACLUL0"]
            for leg in event["data"].get("legs", [])}, {("A", PAYER, None), ("B", "bob", None)})
     check_filters(site, keys)
-    site.daemon.stop()
+    site.stop()
     site.start("--memory-payments", "1")  # Now the read model answers.
     check_filters(site, keys)
 
@@ -92,7 +94,7 @@ def external_names_are_untouched(site):
     for name in names:
         submit(site, f"node-{name}", "--from", PAYER, "--to", name, "--to-node", "B", "--amount", "1")
         submit(site, f"typed-{name}", "--type", "transfer", "--from", PAYER, "--to", f"{name}@blaclul0xxx", "--amount", "1")
-    (site.home / "banks.txt").write_text("default=B\n")
+    (site.directory / "banks.txt").write_text("default=B\n")
     for message, bic, options in (("bic", "BLACLUL0", []), ("default", "", ["--mapping", "banks.txt"])):
         equal(counts(site, [(name, bic) for name in names], *options, end_to_end_id=message, message=message), (len(names), 0, 0))
     changed(site, dict.fromkeys(names, 400))
@@ -111,7 +113,7 @@ def one_name_at_two_participants(site):
             equal(counts(site, [row], end_to_end_id="E"), expected)
     equal(counts(site, [("alice@kstlnla0xxx", ""), ("bob", "BLACLUL0XXX")], end_to_end_id="E", message="again"), (0, 2, 0))
     matches("differ only in spelling", run_import(site, [("Bob", "BLACLUL0")], end_to_end_id="E"))
-    (site.home / "banks.txt").write_text("BLACLUL0=D\n")
+    (site.directory / "banks.txt").write_text("BLACLUL0=D\n")
     equal(counts(site, rows[:1], "--mapping", "banks.txt", end_to_end_id="E"), (0, 1, 0))
     matches("another participant", run_import(site, rows[:1], "--mapping", "banks.txt", end_to_end_id="E", message="again"))
     for node in "BC":

@@ -2,18 +2,21 @@
 """Kills the daemon or a store at each step of a payment, which must then commit or abort everywhere and leave nothing prepared."""
 import itertools
 import random
+import sys
 import threading
 import time
 from collections import Counter, namedtuple
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
+from pathlib import Path
 
-from stores import start_stores
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from accounts.end_to_end.stores import start_stores
 from deployment import Deployment
-from harness import argument_parser, report
-from process import equal, eventually
-from proxy import Breakpoint
-from workload import OPENING_MINOR, Answer
+from hosts.workload import OPENING_MINOR, Answer
+from support.cases import argument_parser, report
+from support.checks import equal, eventually
+from xa.end_to_end.proxy import Breakpoint
 
 VICTIMS = ("daemon", "B", "C", "D")
 # `action` is a call to a store, or the name of a forced record in capitals. On the abort path, A votes NO after the others have prepared.
@@ -125,7 +128,7 @@ def kill_under_load(site, kills, seed):
 def checker_detects_violations(site):
     def found():
         return {kind for kind, _ in site.violations()}
-    site.daemon.stop()
+    site.stop()
     site.transfer().answers.append(Answer("commit"))
     equal(found(), {"wrong answer"})
     site.transfers.pop()

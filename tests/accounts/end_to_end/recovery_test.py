@@ -1,16 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Faulty services, branches that people finish, lost data, copies of a cluster, and several hosts."""
 import shutil
+import sys
 import threading
+from pathlib import Path
 
-from stores import accounts_options, decoded
-from api import events, operator
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from accounts.end_to_end.stores import accounts_options, decoded
 from atomicity import violations
 from deployment import run_cases
-from harness import Cluster
-from node_log import read_log
-from process import equal, eventually, matches
-from workload import DAEMON_OPTIONS, pay
+from hosts.harness import Cluster
+from hosts.node_log import read_log
+from hosts.workload import DAEMON_OPTIONS, pay
+from support.api import events, operator
+from support.checks import equal, eventually, matches
+from support.requirements import require
 
 
 def logged(daemon, pattern):
@@ -34,10 +38,10 @@ def hanging_service_costs_only_its_own_payments(site):
         site.transfer("AD").submit(site, wait=operator.WAIT_NONE)
         site.pay("ABC")
     equal(site.transfer().submit(site, 120).outcome, "abort")
-    logged(site.daemon, "node D: the external accounts are unavailable")
+    logged(site.process, "node D: the external accounts are unavailable")
     site.pay("ABC")
     proxy.replies = {}
-    logged(site.daemon, "node D: the external accounts are available again")
+    logged(site.process, "node D: the external accounts are available again")
     site.check()
 
 
@@ -104,7 +108,7 @@ def lost_commit_is_repeated(site):
     assert site.violations()
     site.start()
     site.check()
-    logged(site.daemon, "node D: the external accounts have lost the commit")
+    logged(site.process, "node D: the external accounts have lost the commit")
 
 
 def lost_log_is_repaired(site):
@@ -119,7 +123,7 @@ def lost_log_is_repaired(site):
         site.start("--accept-loss", "B", "--reason", "the disk failed")
         site.pay("ACD")
         site.stores["B"].start()
-        logged(site.daemon, r"resolved \d payments? again")
+        logged(site.process, r"resolved \d payments? again")
         if "YES" in rule:  # No log proves a commit, and B cannot presume an abort, so the operator ends this branch.
             eventually(lambda: equal([kind for kind, _ in site.violations()], ["left prepared"]) and site.idle())
             site.stores["B"].sql(f"ROLLBACK PREPARED '{site.stores['B'].prepared()[0]}'")
@@ -132,14 +136,14 @@ def copies_leave_the_accounts_alone(site):
     site.check()
     site.do("backup", "backup")
     site.do("restore", "backup", "--data", "restored")
-    site.daemon.stop()
-    shutil.copytree(site.data, site.home / "copied", ignore=shutil.ignore_patterns("*.sock"))
+    site.stop()
+    shutil.copytree(site.data, site.directory / "copied", ignore=shutil.ignore_patterns("*.sock"))
     known = len(site.transfers)
     site.start()
     site.hold("hold COMMIT always")
     for name in ("restored", "copied"):
         for options, reason in (([], "not attached"), (["--attach-accounts"], r"by hand \(1 left"), ([], "not attached")):
-            copy = site.launch(*options, data=site.home / name, log="copy.log")
+            copy = site.launch(*options, data=site.directory / name, name="copy")
             for node in "BCD":
                 logged(copy, f"node {node}: .* is a copy.*{reason}")
             equal(copy.stop(), 0)
@@ -147,8 +151,8 @@ def copies_leave_the_accounts_alone(site):
     site.check()
 
     # The copy replaces the original. It must not reuse the XIDs that the accounts already know.
-    site.daemon.stop()
-    site.data = site.home / "copied"
+    site.stop()
+    site.data = site.directory / "copied"
     site.start("--attach-accounts")
     used = {answer.xid.rpartition(".")[0] for transfer in site.transfers[known:] for answer in transfer.answers}
     incarnation = site.pay().answers[-1].xid.rpartition(".")[0]
@@ -159,7 +163,7 @@ def copies_leave_the_accounts_alone(site):
 
 
 def several_hosts(site):
-    site.daemon.stop()
+    site.stop()
     with Cluster(site.programs, init_options=accounts_options(site.stores), daemon_options=DAEMON_OPTIONS) as cluster:
         cluster.start()
         transfers = [pay(cluster.primary().client, "first", "ABCD")]
@@ -178,6 +182,7 @@ def several_hosts(site):
 
 
 if __name__ == "__main__":
+    require("etcd", "etcdctl")
     run_cases(__doc__, [hanging_service_costs_only_its_own_payments, nonsense_costs_only_its_own_payments, branch_finished_by_hand_is_heuristic,
                         forced_outcomes_reach_the_accounts, lost_commit_is_repeated, copies_leave_the_accounts_alone, several_hosts,
                         lost_log_is_repaired])

@@ -8,13 +8,13 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
 
-from shared import ROOT
-from api import grpc
-from network import Loopback
-from process import Process
-from proxy import Proxy
-from servers import Mysql, Postgres
-from workload import ACCOUNTS, OPENING_MINOR
+from hosts.workload import ACCOUNTS, OPENING_MINOR
+from support.api import grpc, local_channel
+from support.cases import ROOT
+from support.ports import free_port
+from support.process import Process
+from xa.end_to_end.proxy import Proxy
+from xa.end_to_end.servers import Mysql, Postgres
 
 
 def decoded(value):
@@ -91,7 +91,7 @@ class ServiceStore(Store):
         self.process = Process(command, self.file.with_suffix(".log"))
         self.process.wait_for_line("listening")
         self.sql("DELETE FROM accounts WHERE name IN ('alice', 'bob')")
-        self.channel = grpc.insecure_channel(f"127.0.0.1:{self.port}", [("grpc.enable_http_proxy", 0), ("grpc.use_local_subchannel_pool", 1)])
+        self.channel = local_channel(f"127.0.0.1:{self.port}")
 
     def kill(self):
         self.process.kill()
@@ -111,16 +111,14 @@ class ServiceStore(Store):
 
 
 def start_stores(stack):
-    """Returns the stores by node. Their ports are reserved, so that they are still free after a kill."""
-    ports = stack.enter_context(closing(Loopback())).spare_ports
+    """Returns the stores by node."""
     stores = {"B": PostgresStore("postgresql", "B"), "C": MariadbStore("mariadb", "C", tls=False)}
     for server in stores.values():
         stack.callback(server.close)
-        server.port = next(ports)
         server.create(1)
         server.proxy = Proxy(server)
     directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="indoubt-test-service-")))
-    service = stores["D"] = ServiceStore("D", directory / "accounts.sqlite", next(ports))
+    service = stores["D"] = ServiceStore("D", directory / "accounts.sqlite", free_port())
     service.start()
     stack.callback(service.kill)
     service.proxy = ServiceProxy(service)

@@ -3,7 +3,9 @@
 import logging
 import sys
 import threading
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from services import example
 
 COMMITTED, ABORTED = ({"outcome": f"BRANCH_OUTCOME_{name}"} for name in ("COMMITTED", "ABORTED"))

@@ -5,9 +5,12 @@ import signal
 import subprocess
 import sys
 import unittest
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 import altered_service
-from services import BIN, OPENING, PYTHON, ROOT, Check, Service
+from services import BIN, OPENING, PYTHON, Check, Service
+from support.cases import ROOT
 
 
 class CheckTest(unittest.TestCase):

@@ -2,11 +2,11 @@
 """`indoubtctl participant check` against a database server that is killed on the way: database_check_test.py postgresql|mariadb"""
 import contextlib
 import sys
+from pathlib import Path
 
-from services import ROOT, Check
-
-sys.path.append(str(ROOT / "tests/xa/end_to_end"))
-import servers
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from services import Check
+from xa.end_to_end import servers
 
 
 class DurablePostgres(servers.Postgres):

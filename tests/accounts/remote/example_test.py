@@ -1,15 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests one example service alone, with the contract check and behind a daemon: example_test.py python|node"""
-import os
 import random
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 from pathlib import Path
 
-from services import BIN, NODE, NODE_MODULES, OPENING, PYTHON, TIMEOUT_S, Check, Service, pb
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from services import BIN, NODE, NODE_MODULES, OPENING, PYTHON, Check, Service, pb
+from support.checks import eventually
+from support.daemon import Daemon
+from support.requirements import require, skip
 
 COMMAND = {"python": PYTHON, "node": NODE}[sys.argv.pop(1)]
 
@@ -77,31 +79,20 @@ class ExampleTest(unittest.TestCase):
 
     def test_a_daemon_pays_through_it(self):
         payer, payee = Service(self, *COMMAND), Service(self, *PYTHON)
-        env = {"PATH": os.environ["PATH"], "HOME": payer.directory, "XDG_RUNTIME_DIR": payer.directory}
-        options = ["--data", payer.directory / "data", "--accounts", f"A={payer.address}", "--accounts", f"B={payee.address}"]
-        daemon = self.enterContext(subprocess.Popen([BIN / "indoubtd", *options], env=env, stdout=subprocess.PIPE, text=True))
-        self.addCleanup(daemon.terminate)
-        self.assertTrue(any(line.startswith("ready") for line in daemon.stdout))
+        daemon = self.enterContext(Daemon(BIN, "--accounts", f"A={payer.address}", "--accounts", f"B={payee.address}"))
 
         def submit(amount):
-            words = f"submit --from alice --from-node A --to bob --to-node B --amount {amount} --key pay-{amount}".split()
-            return subprocess.run([BIN / "indoubtctl", *words], env=env, stdout=subprocess.PIPE, text=True)
+            return daemon.run(*f"submit --from alice --from-node A --to bob --to-node B --amount {amount} --key pay-{amount}".split(), codes=(0, 1, 2))
 
         # On an overloaded machine, an attempt can time out. The key makes the retry safe.
-        self.eventually(lambda: submit("12.34").returncode == 0)
-        self.eventually(lambda: "alice has insufficient funds" in submit("987.67").stdout)
-        self.eventually(lambda: not payer.prepared() and not payee.prepared())
+        eventually(lambda: submit("12.34").exit_code == 0)
+        eventually(lambda: "alice has insufficient funds" in submit("987.67").output)
+        eventually(lambda: not payer.prepared() and not payee.prepared())
         self.assertEqual((payer.balances(), payee.balances()), (OPENING | {"alice": 98766}, OPENING | {"bob": 101234}))
-
-    def eventually(self, condition):
-        deadline = time.monotonic() + TIMEOUT_S
-        while not condition():
-            self.assertLess(time.monotonic(), deadline)
-            time.sleep(0.5)
 
 
 if __name__ == "__main__":
+    require("openssl", *["node"] * (COMMAND is NODE), path=None)
     if COMMAND is NODE and not NODE_MODULES.exists():
-        print(f"skipped: there is no {NODE_MODULES}; packaging/test.sh installs it")
-        sys.exit(77)
+        skip(f"there is no {NODE_MODULES}; packaging/test.sh installs it")
     unittest.main()

@@ -3,21 +3,25 @@
 import contextlib
 import json
 import os
-import random
-import socket
 import sqlite3
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
+from support.cases import ROOT
+from support.checks import PATIENCE_S, equal
+from support.ports import free_port
+from support.process import Process
+from support.requirements import require, require_modules
+
+require("protoc", path=None)
+require_modules("grpc", "google.protobuf")
 import grpc
 
-ROOT = Path(__file__).resolve().parents[3]
 EXAMPLES = ROOT / "resources/examples/accounts"
 BIN = Path(os.environ.get("INDOUBT_BIN", ROOT / "build/release/bin"))
 NODE_MODULES = BIN.parent / "node-example/node_modules"  # installed by packaging/test.sh
-TIMEOUT_S = 300  # only ends a run that hangs
 OPENING = {"alice": 100000, "bob": 100000}
 
 sys.path.append(str(EXAMPLES / "python"))
@@ -28,36 +32,28 @@ PYTHON = [sys.executable, "-B", EXAMPLES / "python/service.py"]
 NODE = ["env", f"NODE_PATH={NODE_MODULES}", "node", EXAMPLES / "node/service.js"]
 
 
-def restartable_port():
-    """It is below the ephemeral range, so no outgoing connection takes it while the service is down."""
-    while True:
-        with contextlib.suppress(OSError), socket.create_server(("127.0.0.1", random.randrange(12000, 20000))) as probe:
-            return probe.getsockname()[1]
-
-
 class Service:
     def __init__(self, test, *command):
         self.directory = Path(test.enterContext(tempfile.TemporaryDirectory()))
-        self.listen = f"127.0.0.1:{restartable_port()}"
+        self.listen = f"127.0.0.1:{free_port()}"
         self.address = f"grpc://{self.listen}"
         self.command = [*command, "--listen", self.listen, "--db", self.directory / "db"]
         self.start()
         test.addCleanup(self.kill)
 
     def start(self):
-        self.process = subprocess.Popen(["setpriv", "--pdeathsig", "KILL", *self.command], stdout=subprocess.PIPE, text=True)
-        assert self.process.stdout.readline() == f"listening on {self.listen}\n"
+        self.process = Process(self.command, self.directory / "log", self.directory / "output", env=os.environ)
+        equal(self.process.wait_for_line(), f"listening on {self.listen}")
 
     def kill(self):
-        with self.process:
-            self.process.kill()
+        self.process.kill()
 
     def restart(self):
         self.kill()
         self.start()
 
     def sql(self, statement, *values):
-        with contextlib.closing(sqlite3.connect(self.directory / "db", TIMEOUT_S, isolation_level=None)) as db:
+        with contextlib.closing(sqlite3.connect(self.directory / "db", PATIENCE_S, isolation_level=None)) as db:
             return db.execute(statement, values).fetchall()
 
     def balances(self):
@@ -70,7 +66,7 @@ class Service:
         method = pb.DESCRIPTOR.services_by_name["Accounts"].methods_by_name[name]
         request = getattr(pb, method.input_type.name)(**fields).SerializeToString()
         with grpc.insecure_channel(self.listen, [("grpc.enable_http_proxy", 0)]) as channel:
-            reply = channel.unary_unary(f"/indoubt.v1.Accounts/{name}")(request, TIMEOUT_S, wait_for_ready=True)
+            reply = channel.unary_unary(f"/indoubt.v1.Accounts/{name}")(request, PATIENCE_S, wait_for_ready=True)
         return getattr(pb, method.output_type.name).FromString(reply)
 
     def prepare(self, branch, *legs, currency="EUR"):
@@ -87,7 +83,7 @@ class Check:
         with subprocess.Popen(command + ["--restart-prompt"] * bool(at_prompt), **pipes) as process:
             if at_prompt and any("press Enter" in line for line in process.stderr):
                 at_prompt(process)
-            self.output, self.messages = process.communicate("\n", TIMEOUT_S)
+            self.output, self.messages = process.communicate("\n", PATIENCE_S)
         self.code, self.report = process.returncode, json.loads(self.output)
 
     def rules(self, status):

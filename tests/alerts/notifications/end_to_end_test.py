@@ -4,26 +4,30 @@ import logging
 import ssl
 import subprocess
 import sys
-import tempfile
 from pathlib import Path
 from urllib.parse import quote
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "hosts"))
-from harness import Cluster, argument_parser, report
-from process import PATH, PATIENCE_S, Process, equal, eventually, matches
-from receivers import Alertmanager, MailServer, Webhook
-from workload import DAEMON_OPTIONS, pay
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from hosts.harness import running_cluster
+from hosts.workload import pay
+from receivers import Alertmanager, MailServer
+from support.cases import run_parts
+from support.checks import PATIENCE_S, equal, eventually, matches
+from support.daemon import Daemon
+from support.process import PATH
+from support.requirements import require, require_modules
+from support.webhook import Webhook
 
 RULE = '<!channel> *Zoë* & "支付"'
 CONDITION = ("--when", "amount>0.01 EUR", "--within", "1h")
 LOGIN = f"{MailServer.USER}:{MailServer.PASSWORD}"
 
 
-class Daemon:
-    def __init__(self, programs, directory):
-        self.programs, self.directory = programs, directory
-        self.options = {"cwd": directory, "env": {"PATH": f"{directory}:{PATH}", "HOME": str(directory), "XDG_RUNTIME_DIR": str(directory),
-                                                  "INDOUBT_ACTOR": "Mara", "SSL_CERT_FILE": str(directory / "trusted.pem")}}
+class RestrictedDaemon(Daemon):
+    launcher = sys.executable, "-B", Path(__file__).resolve().with_name("restricted.py")
+
+    def set_up(self):
+        self.environment.update(PATH=f"{self.directory}:{PATH}", SSL_CERT_FILE=str(self.directory / "trusted.pem"))
         self.sendmail("exit 1")
         self.start()
 
@@ -31,21 +35,13 @@ class Daemon:
         (self.directory / "sendmail").write_text(f"#!/bin/sh\n{script}\n")
         (self.directory / "sendmail").chmod(0o700)
 
-    def start(self, data="data"):
-        command = [sys.executable, "-B", Path(__file__).resolve().with_name("restricted.py"), self.programs / "indoubtd", "--data", data, "--json"]
-        self.process = Process(command, self.directory / "log", **self.options)
-        self.process.wait_for_line("{")
+    def start(self):
+        super().start()
         matches(r"NoNewPrivs:\s1\nSeccomp:\s2", Path(f"/proc/{self.process.pid}/status").read_text())
 
-    def restart(self, data="data"):
-        self.process.kill()
-        self.start(data)
-
-    def ctl(self, *arguments, fails=False, stdin=""):
-        done = subprocess.run([self.programs / "indoubtctl", *arguments], input=stdin, capture_output=True, encoding="utf-8", timeout=PATIENCE_S,
-                              check=False, **self.options)
-        assert (done.returncode != 0) == fails, done
-        return done.stdout + done.stderr
+    def ctl(self, *arguments, fails=False, **options):
+        """Returns the output and the messages."""
+        return self.run(*arguments, codes=(1, 2) if fails else (0,), **options).text
 
     def test_mail(self, *settings, fails=False):
         self.ctl("channel", "set", *settings)
@@ -80,7 +76,7 @@ def an_alert_reaches_the_webhook_and_the_mailbox(daemon):
     daemon.ctl("channel", "set", "--webhook", hook.url, "--smtp", f"smtp://{server.address}", "--mail", "a@example.org,b@example.org",
                "--mail-from", "pay@example.org")
     daemon.fire("webhook,mail")
-    body, mail = hook.bodies[0], server.mails[0]
+    body, mail = hook.received[0], server.mails[0]
     matches("1.00 EUR", body["detail"])
     equal([body["text"], body["status"], body["severity"], body["cause"]], [f"[FIRING] {RULE} on Local sandbox: {body['detail']}", "firing", "warning", "rule"])
     equal(server.envelopes[0], ("pay@example.org", ["a@example.org", "b@example.org"]))
@@ -89,8 +85,8 @@ def an_alert_reaches_the_webhook_and_the_mailbox(daemon):
 
     daemon.ctl("channel", "set", "--webhook-format", "slack")
     daemon.ctl("alert-rule", "remove", RULE)
-    eventually(lambda: equal(hook.bodies[-1].get("mrkdwn"), False) and equal(server.mails[-1]["Subject"], f"Indoubt: {RULE} (resolved)"))
-    equal(hook.bodies[-1]["text"].split("\n")[0], '[RESOLVED] &lt;!channel&gt; *Zoë* &amp; "支付" on Local sandbox: the rule was removed')
+    eventually(lambda: equal(hook.received[-1].get("mrkdwn"), False) and equal(server.mails[-1]["Subject"], f"Indoubt: {RULE} (resolved)"))
+    equal(hook.received[-1]["text"].split("\n")[0], '[RESOLVED] &lt;!channel&gt; *Zoë* &amp; "支付" on Local sandbox: the rule was removed')
 
     matches("not for every recipient: 550 no mailbox gone@", daemon.test_mail("--mail", "gone@example.org,c@example.org", fails=True))
     equal(server.envelopes[-1][1], ["c@example.org"])
@@ -196,30 +192,12 @@ def the_next_primary_continues_the_notifications(cluster):
         eventually(lambda: f"Indoubt: {RULE} (resolved)" in [mail["Subject"] for mail in server.mails])
 
 
-def main():
-    cases = {"daemon": [an_alert_reaches_the_webhook_and_the_mailbox, a_password_goes_only_to_a_trusted_server, a_failed_sendmail_leaves_no_child,
-                        alertmanager_follows_an_alert_across_a_crash],
-             "slow": [mail_that_hangs_times_out, alertmanager_gets_a_later_expiry_every_minute],
-             "hosts": [the_next_primary_continues_the_notifications]}
-    parser = argument_parser(__doc__)
-    parser.add_argument("part", choices=cases)
-    arguments = parser.parse_args()
-    logging.getLogger("mail.log").disabled = True  # Some handshakes fail on purpose.
-    for case in cases[arguments.part]:
-        report(case.__name__)
-        if arguments.part == "hosts":
-            with Cluster(arguments.bin, daemon_options=DAEMON_OPTIONS) as cluster:
-                cluster.start()
-                case(cluster)
-            continue
-        with tempfile.TemporaryDirectory(prefix="indoubt-") as directory:
-            daemon = Daemon(arguments.bin, Path(directory))
-            try:
-                case(daemon)
-            finally:
-                daemon.process.kill()
-    report("All cases have passed.")
-
-
 if __name__ == "__main__":
-    main()
+    require("prometheus-alertmanager", "openssl")
+    require_modules("seccomp")
+    logging.getLogger("mail.log").disabled = True  # Some handshakes fail on purpose.
+    run_parts(__doc__,
+              daemon=(RestrictedDaemon, [an_alert_reaches_the_webhook_and_the_mailbox, a_password_goes_only_to_a_trusted_server,
+                                         a_failed_sendmail_leaves_no_child, alertmanager_follows_an_alert_across_a_crash]),
+              slow=(RestrictedDaemon, [mail_that_hangs_times_out, alertmanager_gets_a_later_expiry_every_minute]),
+              hosts=(running_cluster, [the_next_primary_continues_the_notifications]))

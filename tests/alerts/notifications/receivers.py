@@ -3,28 +3,17 @@
 import asyncio
 import email.policy
 import http.client
-import http.server
 import json
 import re
 import threading
 
+from support.checks import PATIENCE_S, eventually
+from support.process import Process
+from support.requirements import require_modules
+from support.webhook import Webhook
+
+require_modules("aiosmtpd")
 from aiosmtpd.smtp import SMTP, AuthResult
-from process import PATIENCE_S, Process, eventually
-
-
-class Webhook:
-    def __init__(self):
-        self.bodies = bodies = []
-
-        class Handler(http.server.BaseHTTPRequestHandler):
-            def do_POST(self):
-                bodies.append(json.loads(self.rfile.read(int(self.headers["Content-Length"]))))
-                self.send_response_only(204)
-                self.end_headers()
-
-        server = http.server.HTTPServer(("127.0.0.1", 0), Handler)
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        self.url = f"http://127.0.0.1:{server.server_port}/"
 
 
 class MailServer:
@@ -86,4 +75,4 @@ class Alertmanager:
         return [alert for alert in json.load(connection.getresponse()) if alert["labels"]["alertname"] == name]
 
     def forwarded(self, name):
-        return {(alert["status"], alert["fingerprint"]) for body in self.receiver.bodies for alert in body["alerts"] if alert["labels"]["alertname"] == name}
+        return {(alert["status"], alert["fingerprint"]) for body in self.receiver.received for alert in body["alerts"] if alert["labels"]["alertname"] == name}

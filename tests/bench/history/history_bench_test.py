@@ -5,7 +5,6 @@ Times are printed beside their targets and are not asserted. The answers are.
 INDOUBT_PAYMENTS sets the size (default 300000). INDOUBT_HISTORY names a directory in which the generated logs are kept for later runs.
 INDOUBT_PER_SECOND sets their rate (default 100); at 12, a million payments fill a day.
 """
-import argparse
 import datetime
 import json
 import os
@@ -17,8 +16,9 @@ import sys
 import time
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).parents[2] / "compatibility"))
-from cluster import Cluster, Failure
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from compatibility.cluster import Cluster
+from support.cases import argument_parser
 
 FILTER, LIMIT, WANTED = 1, 2, 8  # fields of ListTransactionsRequest
 ROWS, MATCHED, INCOMPLETE = 1, 2, 6  # fields of ListTransactionsReply
@@ -32,7 +32,7 @@ def show(what, value):
 
 def expect(what, actual, expected):
     if actual != expected:
-        raise Failure(f"{what}: {actual}, expected {expected}")
+        raise AssertionError(f"{what}: {actual}, expected {expected}")
 
 
 def utc(ns):
@@ -62,7 +62,7 @@ class Benchmark:
         self.cluster, self.history = cluster, history
 
     def daemon_peak(self):
-        status = Path(f"/proc/{self.cluster.daemon.pid}/status").read_text()
+        status = Path(f"/proc/{self.cluster.process.pid}/status").read_text()
         return f"daemon's peak so far {int(re.search(r'VmHWM:[^0-9]*([0-9]+)', status)[1]) // 1024} MB"
 
     def page(self, text, wanted):
@@ -160,13 +160,12 @@ class Benchmark:
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--bin", type=Path, required=True)
+    parser = argument_parser(__doc__)
     parser.add_argument("--generate-only", action="store_true", help="write the logs into INDOUBT_HISTORY and stop")
     parser.add_argument("--only-day", action="store_true", help="stop after the daily report")
     arguments = parser.parse_args()
-    programs, payments = arguments.bin.resolve(), int(os.environ.get("INDOUBT_PAYMENTS", "300000"))
-    with Cluster(programs / "indoubtd", programs / "indoubtctl") as cluster:
+    programs, payments = arguments.bin, int(os.environ.get("INDOUBT_PAYMENTS", "300000"))
+    with Cluster(programs) as cluster:
         directory = Path(os.environ.get("INDOUBT_HISTORY", cluster.directory)).resolve() / f"history-{payments}-{PER_SECOND}"
         history = generate(programs / "history_generator", directory, payments)
         if arguments.generate_only:

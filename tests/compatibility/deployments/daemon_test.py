@@ -1,8 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Continues the loans, standing orders, reviews, imports, differences and subscriptions of a daemon of release 8fe5d3c8."""
-from fixture import OPENED_ON, WRITTEN_ON, main, new_bank, subjects
-from bank import annuity
-from process import equal, eventually
+import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from fixture import OPENED_ON, WRITTEN_ON, main, subjects
+from payments.series.bank import Bank, annuity
+from support.checks import equal, eventually
 
 IBAN = "DE89370400440532013000"
 RULES = """rule large 60 amount>=500
@@ -26,7 +30,7 @@ def review(bank, verb, key):
 
 
 def write(programs, fixture):
-    with new_bank(programs) as bank:
+    with Bank(programs) as bank:
         bank.restart("2090-12-31")
         for account in ("PAYER", "A", 10000), ("PAYEE", "B", 0), ("MULE", "B", 0), ("shop-7", "B", 0), ("IDA", "A", 0), ("OLE", "A", 0), ("EVA", "A", 100):
             bank.open(*account)
@@ -55,14 +59,14 @@ def write(programs, fixture):
         bank.expect_balances({"PAYEE": 88000, "shop-7": 3000, "880042": 2500, IBAN: 2500})
 
         bank("subscription", "add", "books", "--from", "start", "--type", "payment.committed")
-        bank.text("publish", "books", "--to", "-", "--once")
+        bank.ctl("publish", "books", "--to", "-", "--once")
         bank("subscription", "pause", "books", "--reason", "maintenance")
-        bank.text("account", "statement", "shop-7", "--output", "statement.xml")
+        bank.ctl("account", "statement", "shop-7", "--output", "statement.xml")
         for number in 1, 2:  # Neither the subscription nor the statement has these payments.
             bank.pay(f"unread-{number}", number, "--wait", "applied", payee="shop-7")
         bank("reconcile", "statement.xml", "--account", "shop-7", codes=(1,))
         bank("difference", "resolve", open_differences(bank)[0], "--reason", "booked on the next day")
-        equal(bank.daemon.stop(), 0)
+        equal(bank.stop(), 0)
         fixture.pack(bank.directory, "data", "ben.token", "wages.csv", "statement.xml")
 
 
@@ -80,7 +84,7 @@ def correct(expected):
 def check(programs, fixture):
     if not fixture.record:
         correct(fixture.expected)
-    with new_bank(programs) as bank:
+    with Bank(programs) as bank:
         def output(*command):
             """Alerts that have fired since the start are no part of the stored audit log."""
             return bank(*command, *(["--filter", f"at<{OPENED_ON}"] if command == ("audit",) else []), codes=(0, 1))
@@ -91,7 +95,7 @@ def check(programs, fixture):
                                "scheduled list --filter 'not LATE'", "review list", "risk list", "risk try", "loan show CAR", "loan show LATE",
                                "difference list --all", "subscription list", "user list", "audit", "import wages.csv --check",
                                "reconcile statement.xml --account shop-7 --dry-run", f"report day --day {WRITTEN_ON}")
-        fixture.compare_feed(bank.text)
+        fixture.compare_feed(bank.ctl)
 
         equal([row["duplicate"] for row in bank("import", "wages.csv")["results"]], [True] * 7)
         assert bank.pay("held", 500)["held"] and bank.pay("released", 500)["duplicate"]
@@ -105,7 +109,7 @@ def check(programs, fixture):
         bank("subscription", "resume", "books")
         published = []
         def publish():
-            published.extend(subjects(bank.text("publish", "books", "--to", "-", "--once")))
+            published.extend(subjects(bank.ctl("publish", "books", "--to", "-", "--once")))
             return equal(sorted(published), ["held", "refund", "unread-1", "unread-2"])
         eventually(publish)
 

@@ -2,11 +2,15 @@
 """Continues with the tables and procedures that release 8fe5d3c8 created in PostgreSQL (B) and MariaDB (C)."""
 import json
 import subprocess
+import sys
 from contextlib import ExitStack, contextmanager
+from pathlib import Path
 
-from fixture import OPENED_ON, WRITTEN_ON, main, new_bank
-from process import equal, eventually
-from stores import MariadbStore, PostgresStore, decoded
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from accounts.end_to_end.stores import MariadbStore, PostgresStore, decoded
+from fixture import OPENED_ON, WRITTEN_ON, main
+from payments.series.bank import Bank
+from support.checks import equal, eventually
 
 IBAN, UUID = "LU289990000000471200", "7c9e6679-7425-40de-944b-e07fc1f90ae7"
 WAGES = f"""debtor_account,creditor_account,creditor_bic,amount,currency,end_to_end_id
@@ -29,7 +33,7 @@ def deployment(programs, *options):
             store.create(1)
             store.sql("DROP TABLE account")
         addresses = f"--accounts=B={postgres.uri()}", f"--accounts=C={mariadb.uri().replace('/?', '/bank?')}"
-        yield stack.enter_context(new_bank(programs, *addresses, *options)), postgres, mariadb
+        yield stack.enter_context(Bank(programs, *addresses, *options)), postgres, mariadb
 
 
 def mariadb_statements(server):
@@ -60,7 +64,7 @@ def write(programs, fixture):
         bank.pay("unlogged", 32, **ALICES)
         eventually(lambda: equal([node["node"] for node in bank("node", "list", codes=(0, 1))["nodes"] if node["state"] == "down"], ["B", "C"]))
         equal(postgres.changes() | mariadb.changes(), CHANGES)
-        bank.daemon.stop()
+        bank.stop()
         subprocess.check_call([postgres.program.with_name("pg_dump"), "--file", bank.directory / "postgresql.sql", postgres.uri()])
         (bank.directory / "mariadb.json").write_text(json.dumps(list(mariadb_statements(mariadb))))
         fixture.pack(bank.directory, "data", "wages.csv", "postgresql.sql", "mariadb.json")
@@ -75,7 +79,7 @@ def check(programs, fixture):
         bank.restart(OPENED_ON)
         eventually(lambda: equal(list(map(bank("tx", "show", "unlogged").get, ("state", "damage"))), ["committed", False]))
         fixture.compare_output(bank, "account list", "tx list --filter 'not unlogged'", "scheduled list", "import wages.csv --check")
-        fixture.compare_feed(bank.text)
+        fixture.compare_feed(bank.ctl)
 
         equal([row["duplicate"] for row in bank("import", "wages.csv")["results"]], [True] * 5)
         assert bank.pay("unlogged", 32, **ALICES)["duplicate"]

@@ -3,32 +3,14 @@
 import json
 import shlex
 import subprocess
-import sys
-import tempfile
 import time
-from contextlib import contextmanager
-from pathlib import Path
 
-TESTS = Path(__file__).resolve().parents[2]
-sys.path += [str(TESTS / folder) for folder in ("hosts", "compatibility", "payments/series", "accounts/end_to_end")]
-import golden
-from bank import Bank
-from harness import argument_parser, require
-from process import equal, eventually
+from compatibility import golden
+from support.cases import ROOT, argument_parser
+from support.checks import equal, eventually
 
 # These dates are far ahead, because a daemon whose clock libfaketime sets back keeps a processor busy.
 WRITTEN_ON, OPENED_ON = "2091-01-31", "2091-02-01"
-
-
-@contextmanager
-def new_bank(programs, *options):
-    with tempfile.TemporaryDirectory() as directory:
-        bank = Bank(programs, Path(directory), options)
-        try:
-            yield bank
-        finally:
-            if bank.daemon:
-                bank.daemon.kill()
 
 
 def events(output):
@@ -41,7 +23,7 @@ def subjects(output):
 
 class Fixture:
     def __init__(self, name, record):
-        self.archive, self.output = (TESTS / "formats/7/deployments" / (name + suffix) for suffix in (".tar.gz", ".json"))
+        self.archive, self.output = (ROOT / "tests/formats/7/deployments" / (name + suffix) for suffix in (".tar.gz", ".json"))
         self.record = record
         self.expected = {} if record else json.loads(self.output.read_text(encoding="utf-8"))
 
@@ -78,7 +60,6 @@ class Fixture:
 
 
 def main(description, name, write, check):
-    require("faketime")
     parser = argument_parser(description)
     parser.add_argument("--record", action="store_true", help="write the fixture first; use the programs of the release")
     arguments = parser.parse_args()

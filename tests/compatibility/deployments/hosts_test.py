@@ -7,11 +7,14 @@ The hosts use the real clock, so nothing in this fixture expires or falls due be
 import datetime
 import json
 import shutil
+import sys
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from fixture import main, subjects
-from checker import verify
-from harness import Cluster, edited_json, joined
-from process import equal, eventually
+from hosts.checker import verify
+from hosts.harness import Cluster, edited_json, joined
+from support.checks import equal, eventually
 
 IDENTITY = ("--identity", "8fe5d3c800000007")
 

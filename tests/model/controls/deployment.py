@@ -5,54 +5,47 @@ The windows of risk rules need time to pass, so libfaketime sets the clock of bo
 """
 import datetime
 import json
+import os
 import sqlite3
-import subprocess
 import sys
 import time
-from contextlib import ExitStack, closing
-from pathlib import Path
+from contextlib import closing
 
 from controls.model import FIRST_DATE, first_hour
 from controls.spellings import EXTERNAL
-from service import DAY_S, TIMEOUT_S, Failure, Service
+from service import DAY_S, Failure, Service
+from support.cases import ROOT
+from support.clock import fake_clock
+from support.process import reply_of
 
-EXAMPLE = Path(__file__).resolve().parents[3] / "resources/examples/accounts/python/service.py"
+EXAMPLE = ROOT / "resources/examples/accounts/python/service.py"
 
 
 class Deployment(Service):
     def __init__(self, programs, directory, log):
         super().__init__(programs, directory, log)
-        library = next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))
-        self.environment.update(TZ="UTC", LD_PRELOAD=str(library), FAKETIME_DONT_FAKE_MONOTONIC="1", FAKETIME_FORCE_MONOTONIC_FIX="0")
+        self.environment["TZ"] = "UTC"
         self.first_day = (FIRST_DATE - datetime.date(1970, 1, 1)).days
         self.set_day(0)
         self.options = ["--participants", "5"]
-        self.stores = ExitStack()
         for bank in EXTERNAL:
-            command = ["setpriv", "--pdeathsig", "KILL", sys.executable, "-B", EXAMPLE, "--listen", "127.0.0.1:0", "--db", directory / bank]
-            store = self.stores.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE, text=True))
-            self.stores.callback(store.kill)
-            self.options.append(f"--accounts={bank}=grpc://{store.stdout.readline().split()[-1]}")
+            store = self.spawn(bank, [sys.executable, "-B", EXAMPLE, "--listen", "127.0.0.1:0", "--db", directory / bank], env=os.environ)
+            self.options.append(f"--accounts={bank}=grpc://{store.wait_for_line('listening').split()[-1]}")
             self.sql(bank, "DELETE FROM accounts")
 
     def set_day(self, day):
-        self.environment["FAKETIME"] = f"{self.first_day * DAY_S + first_hour(day) * 3600 - time.time():+.0f}"
+        self.environment |= fake_clock(self.first_day * DAY_S + first_hour(day) * 3600 - time.time())
 
     def sql(self, bank, statement, *values):
-        with closing(sqlite3.connect(self.directory / bank, TIMEOUT_S, isolation_level=None)) as database:
+        with closing(sqlite3.connect(self.directory / bank, isolation_level=None)) as database:
             return database.execute(statement, values).fetchall()
 
     def publish(self, subscription):
-        with self._spawn(["publish", subscription, "--to", "-", "--once"]) as process:
-            output, messages = process.communicate(timeout=TIMEOUT_S)
-        if process.returncode != 0:
-            raise Failure(f"the feed cannot be read: {messages}")
-        return [json.loads(line) for line in output.splitlines()]
+        reply = reply_of(self._spawn(["publish", subscription, "--to", "-", "--once"]))
+        if reply.exit_code != 0:
+            raise Failure(f"the feed cannot be read: {reply.messages}")
+        return [json.loads(line) for line in reply.output.splitlines()]
 
     def stop(self, kill):
         """Always kills the daemon. With external accounts, a clean stop can hang under libfaketime."""
         super().stop(kill=True)
-
-    def close(self):
-        with self.stores:
-            super().close()

@@ -4,15 +4,11 @@
 A payment can also be in the states held and expired. A payment that is in flight counts like a committed one, so the model needs no state for it.
 """
 import datetime
-import sys
 from dataclasses import dataclass, replace
-from pathlib import Path
 
 from controls.rules import REJECT, REVIEW, WINDOW_HOURS, RuleFile
 from ledger import CAPTURES, NO_FUNDS, Account, Ledger, Leg, Payment, Rejected, Request, Verdict, command
-
-sys.path.append(str(Path(__file__).resolve().parents[2] / "payments/series"))
-from bank import annuity, months_after
+from payments.series.bank import annuity, months_after
 
 FIRST_DATE = datetime.date(2092, 1, 30)
 BLOCKED, BY_SCORE = "blocked", "rejected by score"

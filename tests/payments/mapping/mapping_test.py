@@ -7,11 +7,10 @@ import sys
 from decimal import Decimal
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 import openpyxl
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "series"))
-from bank import run
-from process import equal, eventually
+from payments.series.bank import run
+from support.checks import equal, eventually
 
 IBAN = "LU289990000000471200"
 BY_POSITION = ("--map", "1=creditor_account,2=amount", "--currency", "EUR")

@@ -1,8 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The controls hold when the money moves: block lists at the start of a payment, payments in flight, warnings and the preview."""
+import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from daemon_test import load, pay, restart, rules_of
-from bank import run
-from process import equal, eventually, matches
+from payments.series.bank import run
+from support.checks import equal, eventually, matches
 
 DAILY = "rule daily 100 payer.sum-24h>3000EUR\n"
 
@@ -47,12 +51,12 @@ def stored_payments_are_checked_when_they_start(bank):
     restart(bank, "2028-02-01")
     bank.expect_scheduled("rejected", [("held", "2028-01-31"), ("rent", "2028-02-01"), ("dated", "2028-02-01")])
     bank.expect_balances({"PAYEE": 100, "GOOD": 700})
-    eventually(lambda: "3 payments were not paid" in bank.text("alerts", codes=(0, 1)))
+    eventually(lambda: "3 payments were not paid" in bank.ctl("alerts", codes=(0, 1)))
 
     (bank.directory / "data/risk.txt").write_text("block")  # Nothing starts unchecked while the rules cannot be read.
-    bank.text("alerts", "--acknowledge", codes=(0, 1))
+    bank.ctl("alerts", "--acknowledge", codes=(0, 1))
     bank.restart("2028-02-02")
-    eventually(lambda: "payments were postponed" in bank.text("alerts", codes=(0, 1)))
+    eventually(lambda: "payments were postponed" in bank.ctl("alerts", codes=(0, 1)))
     load(bank, "block mules PAYEE")
     bank.expect_scheduled("waiting", [("rent", "2028-02-03")])
     load(bank, "")

@@ -2,10 +2,13 @@
 """Risk rules on a real daemon that is killed between the steps."""
 import datetime
 import random
+import sys
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from payments.series.bank import run
 from risk_model import DAY, TEXT, Payment, check_backtest, hits
-from bank import run
-from process import equal, eventually, matches
+from support.checks import equal, eventually, matches
 
 
 def await_history(bank):
@@ -55,7 +58,7 @@ def live_rules_and_the_backtest_equal_the_model(bank):
                 assessed[marked][0].fraud = rng.random() < 0.7
                 bank("tx", "mark", f"p-{marked}", "fraud" if assessed[marked][0].fraud else "good")
         if day == 2:  # The history must also come back if the read model is rebuilt from the logs.
-            bank.daemon.kill()
+            bank.kill()
             assert [file.unlink() for file in (bank.directory / "data").glob("payments.sqlite*")]
     eventually(lambda: check_backtest(bank("risk", "try"), assessed) or True)
 
@@ -131,7 +134,7 @@ def the_default_rules_find_planted_fraud(bank):
     eventually(lambda: equal(bank("tx", "list", "--filter", "is:open")["transactions"], []))
     result = bank("risk", "try", "--default")
     assert sent["fraud"]["marked"] >= 10 and result["precision"] > 2 * sent["fraud"]["marked"] / 1200, (sent, result)
-    bank.daemon.stop()
+    bank.stop()
     restart(bank)
     eventually(lambda: equal(bank("risk", "try", "--default"), result))
     load(bank, "rule all 50 *")

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`risk try` on CSV files: random payments against the model, the forms in which files are saved, and bad input."""
 import random
-import tempfile
+import sys
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from payments.series.bank import Bank
 from risk_model import DAY, HOUR, TEXT, Payment, check_backtest, hits
-from bank import Bank
-from harness import argument_parser
-from process import equal, matches
+from support.cases import argument_parser
+from support.checks import equal, matches
 
 HEADER = "time,payer,payee,amount,fraud\n"
 IBAN = "DE37900000010000471108"
@@ -77,9 +78,7 @@ def bad_input_names_the_cause(backtest):
 
 
 def main():
-    with tempfile.TemporaryDirectory() as directory:
-        ctl = Bank(argument_parser(__doc__).parse_args().bin, Path(directory), ())
-
+    with Bank(argument_parser(__doc__).parse_args().bin) as ctl:  # The daemon is never started.
         def backtest(rules, payments, *options, codes=(0,)):
             for name, content in ("rules", rules), ("payments", payments):
                 (ctl.directory / name).write_bytes(content if isinstance(content, bytes) else content.encode())

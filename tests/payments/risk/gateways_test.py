@@ -3,10 +3,11 @@
 import sys
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "hosts"))
-from harness import Cluster, argument_parser
-from process import equal, eventually
-from workload import DAEMON_OPTIONS
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from hosts.harness import Cluster
+from hosts.workload import DAEMON_OPTIONS
+from support.cases import argument_parser
+from support.checks import equal, eventually
 
 RULES = "rule known 1 payee.paid-before>0\nrule new 2 payee.paid-before:0\nrule mule 4 payee.latest-frauds:1\n"
 

@@ -1,12 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An independent model of the risk rules. It searches all earlier payments for each feature, and computes with fractions."""
 import statistics
-import sys
 from dataclasses import dataclass
 from fractions import Fraction
-from pathlib import Path
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "series"))
 
 HOUR, DAY = 3600, 86400
 

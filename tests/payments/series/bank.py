@@ -2,18 +2,14 @@
 """A private daemon whose calendar the test controls, and independent models of dates and annuities."""
 import calendar
 import datetime
-import json
 import math
-import subprocess
-import sys
-import tempfile
-import time
+from contextlib import contextmanager
 from fractions import Fraction
-from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[2] / "hosts"))
-from harness import argument_parser, require
-from process import PATH, PATIENCE_S, Process, equal, eventually
+from support.cases import argument_parser, run_each
+from support.checks import equal, eventually
+from support.clock import fake_clock, seconds_until
+from support.daemon import Daemon
 
 RULES = "rule large 60 amount>=100\nrule huge 60 amount>=1000\n"
 
@@ -38,34 +34,16 @@ def annuity(principal, percent, months):
     return rows if all(repaid > 0 for _, repaid in rows) else None
 
 
-class Bank:
-    def __init__(self, programs, directory, options):
-        self.programs, self.directory, self.options, self.daemon = programs, directory, options, None
-        self.environment = {"PATH": PATH, "HOME": str(directory), "XDG_RUNTIME_DIR": str(directory), "TZ": "UTC", "INDOUBT_ACTOR": "ana",
-                            "LD_PRELOAD": str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))),
-                            "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0"}
+class Bank(Daemon):
+    actor, fixed_options, starts_on_entry = "ana", ("--no-story-accounts",), False
 
     def restart(self, date=None):
-        """Kills the daemon and starts it again, in the morning of `date` if one is given."""
-        if self.daemon:
-            self.daemon.kill()
+        """Kills the daemon and starts it again, in the morning of `date` if one is given. The client has the same clock."""
         if date:
-            self.environment["FAKETIME"] = f"{datetime.datetime.fromisoformat(date + 'T06:00+00:00').timestamp() - time.time():+.0f}"
-        command = [self.programs / "indoubtd", "--data", self.directory / "data", "--json", "--no-story-accounts", *self.options]
-        self.daemon = Process(command, self.directory / "daemon.log", env=self.environment)
-        self.daemon.wait_for_line("{")
+            self.environment |= fake_clock(seconds_until(f"{date}T06:00+00:00"))
+        super().restart()
 
-    def __call__(self, *arguments, codes=(0,)):
-        return json.loads(self.text("--json", *arguments, codes=codes))
-
-    def text(self, *arguments, codes=(0,)):
-        done = subprocess.run([self.programs / "indoubtctl", *map(str, arguments)], env=self.environment, cwd=self.directory,
-                              stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=PATIENCE_S, check=False)
-        assert done.returncode in codes, f"{arguments}: exit code {done.returncode}: {done.stdout} {done.stderr}"
-        return done.stdout
-
-    def error(self, *arguments):
-        return self(*arguments, codes=(1, 2))["error"]["message"]
+    __call__ = Daemon.json
 
     def open(self, account, node, balance, currency="EUR"):
         self("account", "open", account, "--node", node, "--holder", account.title(), "--balance", balance, "--currency", currency)
@@ -89,17 +67,14 @@ class Bank:
 
 def run(description, cases, *daemon_options):
     """Runs each case on a new cluster, starting on 2028-01-31. Unknown options go to the daemon."""
-    require("faketime")
-    arguments, options = argument_parser(description).parse_known_args()
-    for case in cases:
-        print(case.__name__, flush=True)
-        with tempfile.TemporaryDirectory() as directory:
-            bank = Bank(arguments.bin, Path(directory), [*daemon_options, *options])
+    arguments, options = argument_parser(description, cases).parse_known_args()
+
+    @contextmanager
+    def new_bank():
+        with Bank(arguments.bin, *daemon_options, *options) as bank:
             bank.restart("2028-01-31")
-            try:
-                bank.open("PAYER", "A", "10000")
-                bank.open("PAYEE", "B", "0")
-                case(bank)
-                assert bank("log", "verify")["whole"]
-            finally:
-                bank.daemon.kill()
+            bank.open("PAYER", "A", "10000")
+            bank.open("PAYEE", "B", "0")
+            yield bank
+            assert bank("log", "verify")["whole"]
+    run_each(arguments.only or cases, new_bank)

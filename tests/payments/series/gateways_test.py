@@ -1,9 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Reviews, series and block lists on three hosts, through a standby gateway and after the primary was killed."""
+import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from bank import RULES
-from harness import Cluster, argument_parser
-from process import equal, eventually
-from workload import DAEMON_OPTIONS
+from hosts.harness import Cluster
+from hosts.workload import DAEMON_OPTIONS
+from support.cases import argument_parser
+from support.checks import equal, eventually
 
 
 def main():

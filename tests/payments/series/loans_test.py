@@ -5,11 +5,10 @@ import sys
 from decimal import Decimal
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from bank import annuity, months_after, run
-from process import equal, eventually, matches
-
-sys.path.append(str(Path(__file__).resolve().parents[2] / "alerts"))
-from on_call_test import Receiver
+from support.checks import equal, eventually, matches
+from support.webhook import Webhook
 
 ALERT = "Loans in arrears"
 DIGITS = {"EUR": 2, "JPY": 0, "KWD": 3}
@@ -99,7 +98,7 @@ def missed_instalments_stay_due(bank):
 
 
 def arrears_fire_one_alert_until_they_are_paid(bank):
-    receiver = Receiver()
+    receiver = Webhook()
     bank("channel", "set", "--webhook", receiver.url)
     bank.open("IN-EUR", "A", 0)
     bank(*terms("CAR", "EUR", 100000, "10", 12))
@@ -115,7 +114,7 @@ def arrears_fire_one_alert_until_they_are_paid(bank):
     equal([row["name"] for row in bank("loan", "list", "--overdue")["loans"]], ["CAR"])
     bank.environment["FAKETIME"] = cluster_time
 
-    eventually(lambda: matches("loan list --overdue", bank.text("alerts", codes=(0, 1))))
+    eventually(lambda: matches("loan list --overdue", bank.ctl("alerts", codes=(0, 1))))
     eventually(lambda: any(ALERT in file.read_text() for file in bank.directory.glob("data/alerts.json")))
     bank.restart("2028-05-01")
     eventually(lambda: matches("CAR has 263.76 EUR", bank("alerts", codes=(0, 1))))

@@ -1,7 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Held payments on a real daemon that is killed between the steps."""
+import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from bank import RULES, run
-from process import equal, eventually, matches
+from support.checks import equal, eventually, matches
 
 TODAY = "2028-01-31"
 
@@ -44,7 +48,7 @@ def a_review_decides_once(bank):
     eventually(lambda: equal(bank.pay("good", 101)["outcome"], "committed"))
 
     bank("backup", "copy")
-    bank.daemon.kill()
+    bank.kill()
     (bank.directory / "data").rename(bank.directory / "original")
     bank("restore", "copy", "--data", "data")
     bank.restart("2028-02-02")
@@ -108,11 +112,11 @@ def a_reused_reference_does_not_release_the_replacement(bank):
 def texts_say_what_became_of_a_payment(bank):
     bank.load_rules(RULES)
     order = "submit", "--from", "PAYER", "--to", "PAYEE", "--key", "rent", "--reference", "rent", "--amount", 100, "--every", "month"
-    matches("Once released, it repeats", bank.text(*order))
-    matches("no second payment", bank.text(*order))
+    matches("Once released, it repeats", bank.ctl(*order))
+    matches("no second payment", bank.ctl(*order))
     eventually(lambda: matches("is held for review", bank.error("tx", "show", "rent")))
     decide(bank, "reject", "rent")
-    equal(bank.text(*order, codes=(1,)).splitlines(), ["not started  100.00 EUR  rejected", "the bank does not permit this payment",
+    equal(bank.ctl(*order, codes=(1,)).splitlines(), ["not started  100.00 EUR  rejected", "the bank does not permit this payment",
                                                       "This idempotency key was already used; no new attempt was made."])
     eventually(lambda: matches("was rejected", bank.error("tx", "show", "rent")))
 

@@ -1,7 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Standing orders on a real daemon. Every change of date kills it."""
+import sys
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from bank import run
-from process import equal, eventually, matches
+from support.checks import equal, eventually, matches
 
 
 def orders_follow_the_calendar(bank):

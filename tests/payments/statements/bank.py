@@ -1,17 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A bank that writes camt.053, and a daemon whose date the tests control. They share no code with the product."""
 import datetime
-import json
-import subprocess
-import sys
-import tempfile
 import time
-from pathlib import Path
 from xml.sax.saxutils import escape
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "hosts"))
-from api import SERVICE, Client, events, grpc, operator
-from process import PATH, PATIENCE_S, Process, equal
+from support.api import SERVICE, events, grpc, operator
+from support.checks import PATIENCE_S, equal
+from support.clock import early_zone, fake_clock, seconds_until
+from support.daemon import Daemon
 
 ACCOUNT = "DE89370400440532013000"
 OPENING = 100_000_000
@@ -73,53 +69,26 @@ def document(*statements):
             f"<GrpHdr><MsgId>M</MsgId><CreDtTm>{day(0)}T23:00:00</CreDtTm></GrpHdr>\n{''.join(statements)}</BkToCstmrStmt></Document>\n")
 
 
-class Daemon:
+class Ledger(Daemon):
     """With `dated`, it runs at 09:00 in a zone where that is still the previous day in UTC."""
 
     def __init__(self, programs, *options, dated=True):
-        self.programs, self.options, self.dated, self.process, self.sent, self.offsets = programs, options, dated, None, 0, {}
-        self.temporary = tempfile.TemporaryDirectory(prefix="indoubt-")
-        self.directory = Path(self.temporary.name)
-        self.environment = {"PATH": PATH, "HOME": self.temporary.name, "XDG_RUNTIME_DIR": self.temporary.name, "INDOUBT_ACTOR": "Mara"}
+        super().__init__(programs, *options)
+        self.dated, self.sent, self.offsets = dated, 0, {}
+        if not dated:
+            self.environment["TZ"] = early_zone()
 
-    def __enter__(self):
-        try:
-            self.start(0)
-            self.open(ACCOUNT, "A")
-            self.open("OTHER", "B")
-        except BaseException:
-            self.__exit__()
-            raise
-        return self
+    def set_up(self):
+        self.restart_on(0)
+        self.open(ACCOUNT, "A")
+        self.open("OTHER", "B")
 
-    def __exit__(self, *_):
-        self.process.kill()
-        self.temporary.cleanup()
-
-    def start(self, number, data="data"):
+    def restart_on(self, number, data=None):
         """Kills the daemon, and starts it on that day."""
-        if self.process:
-            self.process.kill()
-        offset = self.offsets.setdefault(number, datetime.datetime.fromisoformat(f"{day(number)}T09:00+13:00").timestamp() - time.time())
-        clock = {"LD_PRELOAD": str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))), "FAKETIME": f"{offset:+.0f}", "TZ": "XXX-13",
-                 "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0"} if self.dated else {}
-        self.process = Process([self.programs / "indoubtd", "--data", data, "--json", *self.options], self.directory / "log",
-                               cwd=self.directory, env=self.environment | clock)
-        ready = json.loads(self.process.wait_for_line("{"))
-        channel = grpc.insecure_channel(ready["uri"], [("grpc.enable_http_proxy", 0), ("grpc.use_local_subchannel_pool", 1)])
-        self.client = Client(channel, (self.directory / ready["token_file"]).read_text().strip())
-
-    def ctl(self, *arguments, codes=(0,)):
-        done = subprocess.run([self.programs / "indoubtctl", *arguments], capture_output=True, timeout=PATIENCE_S, check=False,
-                              cwd=self.directory, env=self.environment)
-        assert done.returncode in codes, (arguments, done.returncode, done.stdout[:3000], done.stderr)
-        return done.stdout.decode()
-
-    def json(self, *arguments, **options):
-        return json.loads(self.ctl("--json", *arguments, **options))
-
-    def error(self, *arguments):
-        return self.json(*arguments, codes=(1, 2))["error"]["message"]
+        if self.dated:
+            offset_s = self.offsets.setdefault(number, seconds_until(f"{day(number)}T09:00+13:00"))
+            self.daemon_environment = fake_clock(offset_s) | {"TZ": "XXX-13"}
+        self.restart(data)
 
     def open(self, account, node, *options):
         self.ctl("account", "open", account, "--node", node, "--balance", "1000000", *options)

@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Prints how long it takes to export and to reconcile the statement of a busy account whose payments all have the same amount."""
 import os
+import sys
 import time
 from pathlib import Path
 
-from bank import ACCOUNT, Daemon, document, line, statement
-from harness import argument_parser
-from process import equal, eventually
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from bank import ACCOUNT, Ledger, document, line, statement
+from support.cases import argument_parser
+from support.checks import equal, eventually
 
 
 def main():
@@ -14,9 +16,9 @@ def main():
     parser.add_argument("--lines", type=int, default=100_000)
     arguments = parser.parse_args()
     rows = [line(100 * (-1) ** i, f"E2E-{i}", f"Invoice {i}") for i in range(arguments.lines)]
-    with Daemon(arguments.bin, dated=False) as daemon:
+    with Ledger(arguments.bin, dated=False) as daemon:
         def cpu_seconds():
-            ticks = Path(f"/proc/{daemon.process.child.pid}/stat").read_text().split()[13:15]
+            ticks = Path(f"/proc/{daemon.process.pid}/stat").read_text().split()[13:15]
             return sum(os.times()[2:4]), sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK")
 
         def timed(title, *command, code=0):

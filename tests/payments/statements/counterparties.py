@@ -4,8 +4,8 @@ import os
 import random
 
 from bank import ACCOUNT, OPENING, day, document, line, statement, total
-from harness import report
-from process import equal, matches
+from support.cases import report
+from support.checks import equal, matches
 
 
 def iban(number):
@@ -143,7 +143,7 @@ def equal_payments_are_told_apart(daemon):
     late = [anna, anna, line(-70, reference="Spare parts", structured="RF712348231"), line(-80, text="Online order, " * 12 + "PO-5518")]
     equal(parties(daemon.reconcile(document(statement(late, day(1))))["differences"]), twice)
     matches(f"Salary +{BEN['account']} Ben", daemon.ctl("difference", "list"))
-    daemon.start(0)
+    daemon.restart_on(0)
     daemon.reconcile(document(statement([ben, anna | {"minor": 2500, "reversal": "true"}], day(2), OPENING + total(late))), code=0)
 
 

@@ -4,17 +4,23 @@ import csv
 import io
 import random
 import re
+import sys
 import uuid
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, nullcontext
 from decimal import Decimal
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 import counterparties
-from bank import ACCOUNT, OPENING, SERVICE, Daemon, amount, day, document, entry, grpc, line, statement, total
+from bank import ACCOUNT, OPENING, Ledger, amount, day, document, entry, line, statement, total
 from camt_rules import VERSIONS, validated
-from harness import Cluster, argument_parser, report
-from indoubt.v1 import statement_pb2 as messages
-from process import PATIENCE_S, equal, eventually, matches
-from workload import DAEMON_OPTIONS, pay
+from hosts.harness import Cluster
+from hosts.workload import DAEMON_OPTIONS, pay
+from support.api import SERVICE, grpc, statements
+from support.cases import report, run_parts
+from support.checks import PATIENCE_S, equal, eventually, matches
+from support.clock import early_zone
 
 UETR = "7a562c67-ca16-48ba-b074-65581be6f011"
 
@@ -32,7 +38,7 @@ def exports_are_valid_and_each_day_continues_the_last(daemon):
             [], [line(1 + i, f"E{i}") for i in range(2100)], [line(-7)]]
     for number, rows in enumerate(days):
         if rows:
-            daemon.start(number)
+            daemon.restart_on(number)
             daemon.post(rows)
     balance, numbers = OPENING, []
     for number, rows in enumerate(days):
@@ -101,7 +107,7 @@ def planted_differences_stay_until_they_are_resolved(daemon):
     matches("reason", daemon.error("difference", "resolve", first, "--reason", " "))
     matches("not found", daemon.error("difference", "resolve", first, "zz", "--reason", "x"))
     daemon.ctl("difference", "resolve", first.upper(), "--reason", "the bank confirmed it")
-    daemon.start(0)
+    daemon.restart_on(0)
     matches("already closed by Mara", daemon.error("difference", "resolve", first, second, "--reason", "x"))
     rng.shuffle(bank)
     equal(daemon.reconcile(document(statement(bank)))["differences"], found[1:])
@@ -110,7 +116,7 @@ def planted_differences_stay_until_they_are_resolved(daemon):
     daemon.ctl("log", "verify")
     daemon.ctl("backup", "backup")
     daemon.ctl("restore", "backup", "--data", "copy")
-    daemon.start(0, "copy")
+    daemon.restart_on(0, "copy")
     equal(eventually(daemon.differences), found[1:])
     equal([daemon.differences("--all")[0][key] for key in ("state", "closed_by", "reason")], ["resolved", "Mara", "the bank confirmed it"])
 
@@ -160,7 +166,7 @@ def a_branch_forced_against_the_decision_shows_up(daemon):
                                                     ("before", "--commit", ("only-in-ledger", 0, -7000), 9)):
         xid = damage(crash, forced)
         equal(brief(reconcile(1)["differences"]), [expected])
-        daemon.start(compensated_on)
+        daemon.restart_on(compensated_on)
         equal([row["xid"] for row in daemon.differences()], [xid])
         daemon.ctl("tx", "compensate", xid, "--reason", "found by reconciliation")
         equal(reconcile(0)["closed"], 1)
@@ -234,10 +240,10 @@ def days_and_pages_are_joined_from_several_files(daemon):
 
 def statements_add_up_while_payments_run(daemon):
     rows = [line(1 + i % 50, f"E{i}") for i in range(2500)]
-    get = daemon.client.channel.unary_unary(f"/{SERVICE.full_name}/GetStatement", messages.GetStatementRequest.SerializeToString, messages.GetStatementReply.FromString)
+    get = daemon.client.channel.unary_unary(f"/{SERVICE.full_name}/GetStatement", statements.GetStatementRequest.SerializeToString, statements.GetStatementReply.FromString)
 
     def read_until(load):
-        request = messages.GetStatementRequest(account=ACCOUNT, first_day=day(0), last_day=day(0))
+        request = statements.GetStatementRequest(account=ACCOUNT, first_day=day(0), last_day=day(0))
         while not load.done():
             try:
                 page = get(request, PATIENCE_S, daemon.client.metadata)
@@ -252,7 +258,7 @@ def statements_add_up_while_payments_run(daemon):
         list(pool.map(read_until, [posting] * 2))
     eventually(lambda: equal(daemon.json("account", "statement", ACCOUNT)["entries"], len(rows)))
     equal(brief(daemon.reconcile(document(statement(rows[1:])))["differences"]), [("only-in-ledger", 0, 1)])
-    daemon.start(0)
+    daemon.restart_on(0)
     equal(len(eventually(daemon.differences)), 1)
 
 
@@ -271,7 +277,7 @@ def the_daily_report_has_the_open_differences_by_age(daemon):
     matches("differences,under-1d,EUR,3,6.30,", daemon.ctl("report", "day", "--csv"))
     daemon.ctl("difference", "resolve", next(one["id"] for one in found if one["end_to_end_id"] == "E3"), "--reason", "booked")
     for number, key in (2, "1d-7d"), (8, "over-7d"):
-        daemon.start(number)
+        daemon.restart_on(number)
         expect({key: (2, "1.30")})
 
 
@@ -293,28 +299,26 @@ def differences_survive_a_failover(cluster):
     eventually(lambda: equal(cluster.retry("difference", "list", via=primary.name).json, {"complete": True, "differences": found[1:]}))
 
 
-def main():
-    protocols = [("2pc-pa",), ("2pc-pc",), ("3pc",), ("paxos-commit", "--faults", "1"), ("raft-2pc", "--faults", "1")]
-    cases = {"files": [(exports_are_valid_and_each_day_continues_the_last,), (variants_read_the_same_or_name_the_cause,),
-                       (days_and_pages_are_joined_from_several_files,)],
-             "differences": [(planted_differences_stay_until_they_are_resolved,), (later_statements_close_only_what_they_explain,),
-                             (the_daily_report_has_the_open_differences_by_age,)],
-             "counterparties": [(case,) for case in counterparties.CASES],
-             "forced": [(a_branch_forced_against_the_decision_shows_up,)],
-             "protocols": [(statements_add_up_while_payments_run, "--protocol", *protocol) for protocol in protocols], "hosts": []}
-    parser = argument_parser(__doc__)
-    parser.add_argument("part", choices=cases)
-    arguments = parser.parse_args()
-    for case, *options in cases[arguments.part]:
-        report(" ".join([case.__name__, *options]))
-        with Daemon(arguments.bin, *options) as daemon:
-            case(daemon)
-    if arguments.part == "hosts":
-        with Cluster(arguments.bin, daemon_options=DAEMON_OPTIONS) as cluster:
-            cluster.start()
-            differences_survive_a_failover(cluster)
-    report("All cases have passed.")
+def statements_add_up_under_every_protocol(programs):
+    for protocol in "2pc-pa", "2pc-pc", "3pc", "paxos-commit --faults 1", "raft-2pc --faults 1":
+        report(protocol)
+        with Ledger(programs, "--protocol", *protocol.split()) as daemon:
+            statements_add_up_while_payments_run(daemon)
+
+
+@contextmanager
+def cluster_far_from_midnight(programs):
+    with Cluster(programs, daemon_options=DAEMON_OPTIONS) as cluster:
+        cluster.environment["TZ"] = early_zone()
+        cluster.start()
+        yield cluster
 
 
 if __name__ == "__main__":
-    main()
+    run_parts(__doc__,
+              files=(Ledger, [exports_are_valid_and_each_day_continues_the_last, variants_read_the_same_or_name_the_cause,
+                              days_and_pages_are_joined_from_several_files]),
+              differences=(Ledger, [planted_differences_stay_until_they_are_resolved, later_statements_close_only_what_they_explain,
+                                    the_daily_report_has_the_open_differences_by_age]),
+              counterparties=(Ledger, counterparties.CASES), forced=(Ledger, [a_branch_forced_against_the_decision_shows_up]),
+              protocols=(nullcontext, [statements_add_up_under_every_protocol]), hosts=(cluster_far_from_midnight, [differences_survive_a_failover]))

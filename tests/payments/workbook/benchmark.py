@@ -3,11 +3,14 @@
 import datetime
 import json
 import statistics
+import sys
 import time
+from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.cases import argument_parser
+from support.checks import equal
 from writers import Importer, as_csv, by_xlsxwriter
-from harness import argument_parser
-from process import equal
 
 
 def main():
@@ -16,8 +19,9 @@ def main():
     parser.add_argument("--reads", type=int, default=5)
     parser.add_argument("--imports", type=int, default=3)
     arguments = parser.parse_args()
+    today = datetime.datetime.now(datetime.timezone.utc).date()
     rows = [["end_to_end_id", "creditor_name", "creditor_account", "amount", "currency", "execution_date", "reference"]]
-    rows += [[f"PAY-{i}", f"Payee {i % 1000}", f"ACC-{i % 1000}", (1 + i % 997) / 100, "EUR", datetime.date.today(), f"Invoice {i}"]
+    rows += [[f"PAY-{i}", f"Payee {i % 1000}", f"ACC-{i % 1000}", (1 + i % 997) / 100, "EUR", today, f"Invoice {i}"]
              for i in range(arguments.rows)]
     files = [as_csv(rows), by_xlsxwriter(rows)]
 
@@ -26,10 +30,10 @@ def main():
             if read_only:  # Without a cluster, --check only reads the file.
                 importer.environment |= dict.fromkeys(("HOME", "XDG_RUNTIME_DIR"), str(importer.directory / "empty"))
             began = time.monotonic()
-            done = importer.run(data, *["--check"] * read_only)
+            done = importer.import_list(data, *["--check"] * read_only)
             elapsed = time.monotonic() - began
-        assert done.returncode == 0, done.stderr
-        result = json.loads(done.stdout)
+        assert done.exit_code == 0, done.messages
+        result = json.loads(done.output)
         equal((result["payments" if read_only else "accepted"], result.get("compared", False)), (arguments.rows, False))
         return elapsed
 

@@ -4,13 +4,15 @@ import datetime
 import json
 import random
 import struct
+import sys
 import zipfile
 from decimal import Decimal
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.cases import argument_parser, report
+from support.checks import equal, eventually, matches
 from writers import SHEET, Importer, as_csv, by_openpyxl, by_xlsxwriter, openpyxl, packed, patched, unpacked
-from harness import argument_parser, report
-from process import equal, eventually, matches
 
 DAY = datetime.date(datetime.date.today().year + 1, 3, 4)
 HEADER = ["Name", "IBAN", "Amount", "Execution date", "Reference"]
@@ -37,9 +39,9 @@ def second_sheet(rows, hidden=False):
 
 class Checker(Importer):
     def preview(self, data, *options):
-        done = self.run(data, "--check", *options)
-        assert done.returncode == 0, done.stderr
-        return json.loads(done.stdout)
+        done = self.import_list(data, "--check", *options)
+        assert done.exit_code == 0, done.messages
+        return json.loads(done.output)
 
     def payments(self, data, *options):
         """The message ID of a list without IDs is the digest of its accounts, names, amounts, dates and references."""
@@ -52,9 +54,9 @@ class Checker(Importer):
             equal((number, self.payments(data, *options)), (number, expected))
 
     def rejects(self, cause, data, *options):
-        done = self.run(data, *options)
-        matches(cause, done.stderr)
-        equal(done.returncode, 2)
+        done = self.import_list(data, *options)
+        matches(cause, done.messages)
+        equal(done.exit_code, 2)
 
 
 def layouts_and_strings(check):
@@ -126,7 +128,7 @@ def formulas(check):
     for writer in (by_openpyxl, by_xlsxwriter):
         total = writer([*ROWS, ["Total", None, "=SUM(C2:C4)"]])
         check.same(ROWS, total)
-        matches("C5 was not checked", check.run(total, "--check").stderr)
+        matches("C5 was not checked", check.import_list(total, "--check").messages)
         for cell in ("B3", "C3", "D3", "D1"):
             check.rejects(f"cell {cell}.*result of this formula", writer(changed(**{cell: "=Z1"})))
     for cell in ("A2", "C2", "D2"):
@@ -232,7 +234,7 @@ def utf_16(check):
 def sheets_and_hidden_rows(check):
     two, hidden = (by_openpyxl(ROWS, edit=second_sheet(ROWS[:2], state)) for state in (False, True))
     check.same(ROWS, hidden, by_openpyxl(ROWS, edit=second_sheet([])), by_openpyxl(ROWS, edit=second_sheet([["Notes"], ["Rate", 19]])))
-    matches('not imported: "Other"', check.run(hidden, "--check").stderr)
+    matches('not imported: "Other"', check.import_list(hidden, "--check").messages)
     check.same(ROWS[:2], two, hidden, options=["--sheet", "Other"])
     check.rejects('several sheets.*--sheet: "Other", "Sheet"', two)
     check.rejects("several sheets", by_openpyxl(ROWS, edit=second_sheet(changed(C1="Amuont"))))
@@ -273,10 +275,10 @@ def other_files_and_limits(check):
 def a_list_is_paid_once(check):
     for number, (column, first) in enumerate([("Reference", as_csv), ("Reference", by_openpyxl), ("end_to_end_id", as_csv), ("end_to_end_id", by_openpyxl)]):
         rows = [["IBAN", "Amount", column], ["OTHER", number + 0.25, 9001], ["OTHER", number + 0.5, "R-2"]]
-        eventually(lambda: check.run(first(rows)).returncode == 0)
+        eventually(lambda: check.import_list(first(rows)).exit_code == 0)
         for data in (as_csv(rows), by_xlsxwriter([["Copy"], *rows])):
             eventually(lambda: equal([row["fate"] for row in check.preview(data)["rows"]], ["paid_before"] * 2))
-            equal(check.run(data, "--allow-duplicates").returncode, 0)
+            equal(check.import_list(data, "--allow-duplicates").exit_code, 0)
     eventually(lambda: matches("1,000,015.00", check.ctl("account", "show", "OTHER")))
 
 

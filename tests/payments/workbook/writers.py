@@ -3,20 +3,14 @@
 import csv
 import io
 import re
-import subprocess
-import sys
 import zipfile
-from pathlib import Path
 
-try:
-    import openpyxl
-    import xlsxwriter
-except ImportError as missing:
-    print(f"python3-{missing.name} is not installed")
-    sys.exit(77)
+from payments.statements.bank import ACCOUNT, Ledger
+from support.requirements import require_modules
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "statements"))
-from bank import ACCOUNT, Daemon
+require_modules("openpyxl", "xlsxwriter")
+import openpyxl
+import xlsxwriter
 
 SHEET = "xl/worksheets/sheet1.xml"
 
@@ -71,11 +65,12 @@ def patched(data, pattern, replacement, part=SHEET):
     return packed(parts)
 
 
-class Importer(Daemon):
+class Importer(Ledger):
+    timeout_s = 900
+
     def __init__(self, programs):
         super().__init__(programs, dated=False)
 
-    def run(self, data, *options, before=("--json",)):
+    def import_list(self, data, *options, before=("--json",)):
         (self.directory / "list").write_bytes(data)
-        return subprocess.run([self.programs / "indoubtctl", *before, "import", "list", "--from", ACCOUNT, "--open-accounts", "0", *options],
-                              capture_output=True, text=True, timeout=900, check=False, cwd=self.directory, env=self.environment)
+        return self.run(*before, "import", "list", "--from", ACCOUNT, "--open-accounts", "0", *options, codes=(0, 1, 2))

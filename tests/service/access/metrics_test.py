@@ -5,14 +5,19 @@ import json
 import os
 import re
 import subprocess
+import sys
 import time
+from pathlib import Path
 from urllib.parse import quote
 
-from fixture import add_cluster_user, run
-from api import ROOT
-from harness import require
-from process import PATIENCE_S, Process, equal, eventually
-from workload import Transfer
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from fixture import DaemonWithUsers, add_cluster_user
+from hosts.harness import running_cluster
+from hosts.workload import Transfer
+from support.cases import ROOT, run_parts
+from support.checks import PATIENCE_S, equal, eventually
+from support.process import Process
+from support.requirements import require
 
 AGE = "indoubt_oldest_open_payment_age_seconds"
 MANUAL = (ROOT / "resources/docs/operating/monitoring.md").read_text()
@@ -162,7 +167,8 @@ def prometheus_scrapes_across_a_restart(daemon):
 
         euros = 'sum(indoubt_money_on_hold_minor_units{currency="EUR"})'
         eventually(lambda: equal(query(euros), ["0"]))
-        daemon.restart(metrics=target)
+        daemon.serve_metrics_at(target)
+        daemon.restart()
         drop_decisions(daemon)
         leave_in_doubt(daemon, 0, "A", "999999999.21", "EUR")
         eventually(lambda: equal(query(euros), ["99999999921"]))
@@ -202,5 +208,6 @@ def every_gateway_accepts_the_token_and_measures_its_host(cluster):
 
 if __name__ == "__main__":
     require("promtool", "prometheus")
-    run(__doc__, daemon=[the_values_match_and_unknown_is_not_zero, the_token_lasts_until_it_is_revoked],
-        prometheus=[prometheus_scrapes_across_a_restart], hosts=[every_gateway_accepts_the_token_and_measures_its_host])
+    run_parts(__doc__, daemon=(DaemonWithUsers, [the_values_match_and_unknown_is_not_zero, the_token_lasts_until_it_is_revoked]),
+              prometheus=(DaemonWithUsers, [prometheus_scrapes_across_a_restart]),
+              hosts=(running_cluster, [every_gateway_accepts_the_token_and_measures_its_host]))

@@ -3,10 +3,14 @@
 import hashlib
 import json
 import sys
+from pathlib import Path
 
-from fixture import Client, add_cluster_user, grpc, run
-from api import SERVICE, operator
-from process import PATIENCE_S, equal, eventually, matches
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from fixture import DaemonWithUsers, add_cluster_user
+from hosts.harness import running_cluster
+from support.api import SERVICE, Client, grpc, operator
+from support.cases import run_parts
+from support.checks import PATIENCE_S, equal, eventually, matches
 
 # Each key lists alternatives with "|", and permissions that are needed together with ",". The owner may make every call.
 METHODS = {
@@ -178,5 +182,6 @@ def resolving_keeps_approvals_and_reviews(daemon):
 
 
 if __name__ == "__main__":
-    run(__doc__, hosts=[every_rpc_through_a_standby_gateway],
-        daemon=[every_rpc_with_every_permission_after_a_restart, work_that_pays_and_changes_accounts_needs_both, resolving_keeps_approvals_and_reviews])
+    run_parts(__doc__, hosts=(running_cluster, [every_rpc_through_a_standby_gateway]),
+              daemon=(DaemonWithUsers, [every_rpc_with_every_permission_after_a_restart, work_that_pays_and_changes_accounts_needs_both,
+                                        resolving_keeps_approvals_and_reviews]))

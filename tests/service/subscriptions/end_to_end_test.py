@@ -2,21 +2,19 @@
 """Subscriptions on real daemons. The reader is a gRPC client that shares no code with the product."""
 import datetime
 import http.client
-import http.server
 import json
-import subprocess
 import sys
-import tempfile
-import threading
 import time
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "hosts"))
-from api import SERVICE, Client, grpc
-from harness import Cluster, argument_parser, report
-from indoubt.v1 import feed_pb2 as feed
-from process import PATH, PATIENCE_S, Process, equal, eventually, matches
-from workload import DAEMON_OPTIONS, pay
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from hosts.harness import running_cluster
+from hosts.workload import pay
+from support.api import SERVICE, feed, grpc
+from support.cases import run_parts
+from support.checks import PATIENCE_S, equal, eventually, matches
+from support.daemon import Daemon
+from support.webhook import Webhook
 
 COMMITTED = ("--type", "payment.committed")
 
@@ -55,36 +53,8 @@ class Reader:
         call(self.client, "AckFeed", **{"subscription": self.name, "reader": self.reply.reader, "position": self.reply.position} | fields)
 
 
-class Daemon:
-    def __init__(self, programs, directory, *arguments):
-        self.programs, self.directory, self.arguments = programs, directory, arguments
-        self.options = {"cwd": directory, "env": {"PATH": PATH, "HOME": str(directory), "XDG_RUNTIME_DIR": str(directory), "INDOUBT_ACTOR": "Mara"}}
-        self.start()
-
-    def start(self, data="data"):
-        self.process = Process([self.programs / "indoubtd", "--data", data, "--json", "--metrics", "127.0.0.1:0", *self.arguments],
-                               self.directory / "log", **self.options)
-        self.ready = json.loads(self.process.wait_for_line("{"))
-        self.client = self.connect(self.ready["token_file"])
-
-    def restart(self, data="data"):
-        self.process.kill()
-        self.start(data)
-
-    def connect(self, token_file):
-        channel = grpc.insecure_channel(self.ready["uri"], [("grpc.enable_http_proxy", 0), ("grpc.use_local_subchannel_pool", 1)])
-        return Client(channel, (self.directory / token_file).read_text().strip())
-
-    def ctl(self, *arguments, codes=(0,)):
-        done = subprocess.run([self.programs / "indoubtctl", *arguments], capture_output=True, text=True, timeout=PATIENCE_S, check=False, **self.options)
-        assert done.returncode in codes, done
-        return done.stdout
-
-    def json(self, *arguments, **options):
-        return json.loads(self.ctl("--json", *arguments, **options))
-
-    def error(self, *arguments):
-        return self.json(*arguments, codes=(1, 2))["error"]["message"]
+class MonitoredDaemon(Daemon):
+    fixed_options = "--metrics", "127.0.0.1:0"
 
     def pay(self, key):
         self.ctl("submit", "--from", "DE37900000010000471108", "--to", "LU289990000000471200", "--amount", "1.00", "--key", key, "--wait", "applied")
@@ -168,7 +138,7 @@ def full_data_requires_permission_and_is_audited(daemon):
     daemon.ctl("user", "add", "Ben", "--permissions", "approve", "--token-file", "ben")
     daemon.ctl("subscription", "add", "books", "--full", *COMMITTED)
     daemon.ctl("subscription", "add", "masked", *COMMITTED)
-    ana, ben = daemon.connect("ana"), daemon.connect("ben")
+    ana, ben = (daemon.connect(daemon.read_token(file)) for file in ("ana", "ben"))
     equal(status(call, ben, "ListSubscriptions"), "OK")
     equal([status(Reader, ben), status(call, ben, "AckFeed", subscription="books", error="x"),
            status(call, ben, "SetSubscription", action=feed.SUBSCRIPTION_ACTION_ADD, name="own", position="now", full=True)], ["PERMISSION_DENIED"] * 3)
@@ -235,17 +205,8 @@ def an_unreadable_file_and_an_unknown_position_fire_alerts(daemon):
 
 
 def lag_without_a_publisher_is_notified(daemon):
-    received = []
-
-    class Webhook(http.server.BaseHTTPRequestHandler):
-        def do_POST(self):
-            received.append(json.loads(self.rfile.read(int(self.headers["Content-Length"]))))
-            self.send_response(204)
-            self.end_headers()
-
-    server = http.server.HTTPServer(("127.0.0.1", 0), Webhook)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    daemon.ctl("channel", "set", "--webhook", f"http://127.0.0.1:{server.server_port}/")
+    webhook = Webhook()
+    daemon.ctl("channel", "set", "--webhook", webhook.url)
     daemon.ctl("subscription", "add", "books")
     daemon.ctl("subscription", "add", "rare", "--type", "log.lost")
     daemon.pay("one")
@@ -257,7 +218,7 @@ def lag_without_a_publisher_is_notified(daemon):
     eventually(lambda: equal(daemon.alerts(), firing))
     reader = Reader(daemon.client)
     eventually(lambda: reader.read() or reader.acknowledge() or not daemon.alerts())
-    eventually(lambda: equal([(one["rule"], one["rings"]) for one in received], [("subscription/books", True), ("subscription/books", False)]))
+    eventually(lambda: equal([(one["rule"], one["rings"]) for one in webhook.received], [("subscription/books", True), ("subscription/books", False)]))
 
 
 def the_position_survives_a_failover_and_an_etcd_outage(cluster):
@@ -295,29 +256,10 @@ def the_position_survives_a_failover_and_an_etcd_outage(cluster):
     matches('"books"', (cluster.directory / "backup/subscriptions.json").read_text())
 
 
-def main():
-    cases = {"daemon": [the_position_survives_a_crash_and_the_cluster_measures_the_lag, a_change_ends_the_only_reader,
-                        full_data_requires_permission_and_is_audited, bad_input_changes_nothing, a_restored_copy_is_paused,
-                        an_unreadable_file_and_an_unknown_position_fire_alerts],
-             "alert": [lag_without_a_publisher_is_notified], "hosts": [the_position_survives_a_failover_and_an_etcd_outage]}
-    parser = argument_parser(__doc__)
-    parser.add_argument("part", choices=cases)
-    arguments = parser.parse_args()
-    for case in cases[arguments.part]:
-        report(case.__name__)
-        if arguments.part == "hosts":
-            with Cluster(arguments.bin, daemon_options=DAEMON_OPTIONS) as cluster:
-                cluster.start()
-                case(cluster)
-            continue
-        with tempfile.TemporaryDirectory(prefix="indoubt-") as directory:
-            daemon = Daemon(arguments.bin, Path(directory))
-            try:
-                case(daemon)
-            finally:
-                daemon.process.kill()
-    report("All cases have passed.")
-
-
 if __name__ == "__main__":
-    main()
+    run_parts(__doc__,
+              daemon=(MonitoredDaemon, [the_position_survives_a_crash_and_the_cluster_measures_the_lag, a_change_ends_the_only_reader,
+                                        full_data_requires_permission_and_is_audited, bad_input_changes_nothing, a_restored_copy_is_paused,
+                                        an_unreadable_file_and_an_unknown_position_fire_alerts]),
+              alert=(MonitoredDaemon, [lag_without_a_publisher_is_notified]),
+              hosts=(running_cluster, [the_position_survives_a_failover_and_an_etcd_outage]))

@@ -5,11 +5,16 @@ import contextlib
 import datetime
 import shutil
 import subprocess
+import sys
 import time
 from pathlib import Path
 
-from programs import Indoubt, argument_parser, expect
-from servers import TIMEOUT_S, skip, start_servers
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.cases import argument_parser
+from support.checks import PATIENCE_S
+from support.requirements import skip
+from xa.end_to_end.programs import Indoubt, expect
+from xa.end_to_end.servers import start_servers
 
 CENTS = 25
 COPY_MARGIN_S = 62  # a decision may be missing from a copy that was made less than a minute after the prepare
@@ -26,7 +31,7 @@ class Application:
         self.command = ["java", "-XX:TieredStopAtLevel=1", "-cp", class_path, "Transfers", journal, source.jdbc_url(), target.jdbc_url()]
 
     def run(self, exit_code, *arguments):
-        done = subprocess.run([*self.command, *arguments], capture_output=True, text=True, timeout=TIMEOUT_S)
+        done = subprocess.run([*self.command, *arguments], capture_output=True, text=True, timeout=PATIENCE_S)
         expect(done.returncode, exit_code, f"the exit code of the application ({done.stderr})")
         return done
 
@@ -124,13 +129,13 @@ def main():
     with contextlib.ExitStack() as stack:
         orders, ledger = start_servers(stack, dict(zip(["pg-prod-01", "my-prod-01"], arguments.servers)), accounts=8)
         users = Indoubt(stack, arguments.bin), Indoubt(stack, arguments.bin)
-        class_path = ":".join([*jars, str(users[0].home)])
-        subprocess.run(["javac", "-cp", class_path, "-d", users[0].home, Path(__file__).with_name("transfers.java")], check=True)
+        class_path = ":".join([*jars, str(users[0].directory)])
+        subprocess.run(["javac", "-cp", class_path, "-d", users[0].directory, Path(__file__).with_name("transfers.java")], check=True)
         for turn, (source, target) in enumerate([(orders, ledger), (ledger, orders)]):
             indoubt = users[turn]
             indoubt.attach(orders)
             indoubt.attach(ledger)
-            application = Application(class_path, indoubt.home / "journal", source, target)
+            application = Application(class_path, indoubt.directory / "journal", source, target)
             crash_and_resolve(indoubt, application, source, target, first_account=4 * turn, from_a_copy=turn == 1,
                               late_copy=arguments.late_copy)
 

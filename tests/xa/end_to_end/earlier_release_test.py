@@ -5,13 +5,17 @@
 The earlier window hosted the daemon's service on a data directory of its own, so its daemon writes both stores here.
 """
 import contextlib
+import sys
 import tarfile
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 from interruptions_test import at_resolving_statement
-from programs import Indoubt, argument_parser, expect
-from proxy import Breakpoint, Proxy
-from servers import start_servers, wait_for
+from support.cases import argument_parser
+from support.checks import wait_for
+from xa.end_to_end.programs import Indoubt, expect
+from xa.end_to_end.proxy import Breakpoint, Proxy
+from xa.end_to_end.servers import start_servers
 
 CENTS = 25
 NAMES = ["mixed", "half-committed", "half-rolled-back", "conflict", "while-running", "only-seen"]  # the index is the account
@@ -30,8 +34,8 @@ def main():
         orders, ledger = start_servers(stack, {"orders": "postgresql", "ledger": "mariadb"}, len(NAMES))
         proxy = Proxy(ledger)
         earlier = Indoubt(stack, arguments.earlier)
-        today = Indoubt(stack, arguments.bin, earlier.home)
-        data = earlier.home / ".local/share/indoubt"
+        today = Indoubt(stack, arguments.bin, directory=earlier.directory)
+        data = earlier.directory / ".local/share/indoubt"
         earlier.attach(orders)
         earlier.attach(ledger, proxy.port)
         for account, name in enumerate(NAMES):
@@ -53,8 +57,7 @@ def main():
             earlier.do(*resolve(name, "--commit", "--server", "orders"))
         earlier.do("tx", "note", "half-committed", "the ledger follows tomorrow")
         earlier.do("tx", "claim", "half-committed")
-        window.terminate()
-        window.wait()
+        window.stop()
 
         daemon = start_earlier()
         earlier.do(*resolve("mixed", "--rollback"))

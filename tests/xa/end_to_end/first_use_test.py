@@ -3,16 +3,23 @@
 """What indoubtctl tells an administrator who attaches a server for the first time and makes the usual mistakes."""
 import contextlib
 import re
+import sys
 import threading
 import time
+from pathlib import Path
 
-from programs import Indoubt, argument_parser, expect, reply_of
-from servers import free_port, start_servers, wait_for
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.cases import argument_parser
+from support.checks import wait_for
+from support.ports import free_port
+from support.process import reply_of
+from xa.end_to_end.programs import Indoubt, expect
+from xa.end_to_end.servers import start_servers
 
 
 def localhost_with_a_port_is_reached_at_that_port(indoubt, server):
-    options = indoubt.home / "tunnel.cnf"
-    options.write_text(f"[client]\npassword={server.password}\nsocket={indoubt.home / 'other.sock'}\n")
+    options = indoubt.directory / "tunnel.cnf"
+    options.write_text(f"[client]\npassword={server.password}\nsocket={indoubt.directory / 'other.sock'}\n")
     reply = indoubt.do("database", "add", server.name, f"mysql://bank@localhost:{server.port}?defaults-file={options}")
     expect("1 branch prepared" in reply.output, True, f"the server behind the port ({reply})")
 
@@ -34,10 +41,10 @@ def a_check_counts_what_its_filter_leaves_out(indoubt, server):
 
 
 def a_server_that_rejects_the_account_is_not_called_unreachable(indoubt, server):
-    options = indoubt.home / "wrong.cnf"
+    options = indoubt.directory / "wrong.cnf"
     options.write_text("[client]\npassword=wrong\n")
     for reply in (indoubt.do("database", "add", server.name, f"mysql://bank@127.0.0.1:{server.port}?defaults-file={options}"),
-                  indoubt.do("database", "list"), indoubt.rejects("branches", "list"), reply_of(indoubt.spawn("branches", "check"))):
+                  indoubt.do("database", "list"), indoubt.rejects("branches", "list"), reply_of(indoubt.begin_ctl("branches", "check"))):
         text = reply.output + reply.messages
         expect("inaccessible" in text and "unreachable" not in text, True, f"the state of the server ({reply})")
 
@@ -54,7 +61,7 @@ def id_of(indoubt, global_id, server):
 def a_wrong_password_and_a_stopped_server_are_told_apart(indoubt, server):
     indoubt.attach(server)
     transaction = id_of(indoubt, "nightly-batch", server)
-    options = indoubt.home / "wrong.cnf"
+    options = indoubt.directory / "wrong.cnf"
     options.write_text("[client]\npassword=wrong\n")
     indoubt.do("database", "add", "denied", f"mysql://bank@127.0.0.1:{server.port}?defaults-file={options}")
     indoubt.do("database", "add", "stopped", server.uri(free_port()))

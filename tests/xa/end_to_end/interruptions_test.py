@@ -10,12 +10,18 @@ import itertools
 import re
 import shutil
 import subprocess
+import sys
 import threading
 import time
+from pathlib import Path
 
-from programs import Indoubt, argument_parser, expect, reply_of
-from proxy import Breakpoint, Proxy
-from servers import start_servers, wait_for
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.cases import argument_parser
+from support.checks import wait_for
+from support.process import reply_of
+from xa.end_to_end.programs import Indoubt, expect
+from xa.end_to_end.proxy import Breakpoint, Proxy
+from xa.end_to_end.servers import start_servers
 
 CENTS = 25
 ACCOUNTS = 10_000
@@ -113,7 +119,7 @@ class Trial:
 
         def action():
             if victim == "rival":
-                rivals.append(self.indoubt.spawn(*self.resolution(transfers, OPPOSITE[outcome])))
+                rivals.append(self.indoubt.begin_ctl(*self.resolution(transfers, OPPOSITE[outcome])))
                 with contextlib.suppress(subprocess.TimeoutExpired):
                     rivals[0].wait(RIVAL_S)
                 return True
@@ -127,7 +133,7 @@ class Trial:
         replies = []
         for command in commands:
             with started:
-                processes.append(self.indoubt.spawn(*command))
+                processes.append(self.indoubt.begin_ctl(*command))
             replies.append(reply_of(processes[-1]))
         self.proxies[server].set(None)
         try:
@@ -135,7 +141,6 @@ class Trial:
             claims += [OPPOSITE[outcome] for rival in rivals if reply_of(rival).exit_code == 0]
             if victim == "daemon":
                 daemon.kill()
-                daemon.wait()
             if victim == "server" and point.statement:
                 server.process.wait()
                 self.indoubt.run(*self.resolution(transfers, OPPOSITE[outcome]))
@@ -169,14 +174,14 @@ class Trial:
     def race(self, times):
         for _ in range(times):
             transfers = self.take(1)
-            processes = {outcome: self.indoubt.spawn(*self.resolution(transfers, outcome)) for outcome in OPPOSITE}
+            processes = {outcome: self.indoubt.begin_ctl(*self.resolution(transfers, outcome)) for outcome in OPPOSITE}
             winners = {outcome for outcome, process in processes.items() if reply_of(process).exit_code == 0}
             expect(self.states(transfers), {name: winners for name in transfers}, "the branches after a race with exactly one winner")
 
     def detects_a_lost_decision(self):
         """The checks can fail: without the decision record, the opposite outcome goes through."""
         def forget_everything():
-            shutil.rmtree(self.indoubt.home / ".config")
+            shutil.rmtree(self.indoubt.directory / ".config")
             for server, proxy in self.proxies.items():
                 self.indoubt.attach(server, proxy.port)
 

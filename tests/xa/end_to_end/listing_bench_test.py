@@ -3,10 +3,14 @@
 """Prints how long indoubtctl takes to list many prepared transactions and to resolve them all. It checks the results, not the times."""
 import contextlib
 import resource
+import sys
 import time
+from pathlib import Path
 
-from programs import Indoubt, argument_parser, expect
-from servers import start_servers
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.cases import argument_parser
+from xa.end_to_end.programs import Indoubt, expect
+from xa.end_to_end.servers import start_servers
 
 
 def timed(indoubt, *arguments):

@@ -6,7 +6,7 @@ import threading
 from dataclasses import dataclass
 from typing import Callable
 
-from servers import Postgres
+from xa.end_to_end.servers import Postgres
 
 
 def postgres_messages(stream):

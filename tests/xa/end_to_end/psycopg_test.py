@@ -5,9 +5,13 @@ import contextlib
 import multiprocessing
 import os
 import signal
+import sys
+from pathlib import Path
 
-from programs import Indoubt, argument_parser, expect
-from servers import start_servers
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from support.cases import argument_parser
+from xa.end_to_end.programs import Indoubt, expect
+from xa.end_to_end.servers import start_servers
 
 CENTS = 25
 COMMITTED, ROLLED_BACK, HALF_COMMITTED, SAME_NAME, OTHER_SAME_NAME, ODD_NAME = range(6)  # the accounts

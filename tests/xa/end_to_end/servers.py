@@ -8,43 +8,22 @@ import os
 import secrets
 import shutil
 import signal
-import socket
 import subprocess
-import sys
 import tempfile
 import time
 from pathlib import Path
 from urllib.parse import quote
 
-TIMEOUT_S = 120  # only ends a run that hangs
+from support.checks import PATIENCE_S, wait_for
+from support.ports import free_port
+from support.requirements import require_modules, skip
+
+require_modules("psycopg2", "pymysql")
+import psycopg2
+import pymysql
+
 OPENING_BALANCE = 1000
 FORMAT_ID = 4711
-
-
-def skip(reason):
-    print(f"skipped: {reason}")
-    sys.exit(77)
-
-
-try:
-    import psycopg2
-    import pymysql
-except ImportError as missing:
-    skip(f"python3-{missing.name} is not installed")
-
-
-def wait_for(what, condition):
-    deadline = time.monotonic() + TIMEOUT_S
-    while not (result := condition()):
-        if time.monotonic() > deadline:
-            raise AssertionError(f"timed out waiting for {what}")
-        time.sleep(0.02)
-    return result
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        return probe.getsockname()[1]
 
 
 def conda_programs(kind):
@@ -76,7 +55,7 @@ class Server:
                                     stdin=subprocess.DEVNULL, cwd=self.directory)
 
     def run(self, *command):
-        if self.spawn(*command).wait(TIMEOUT_S) != 0:
+        if self.spawn(*command).wait(PATIENCE_S) != 0:
             raise AssertionError((self.directory / "log").read_text(errors="replace"))
 
     def start(self):
