@@ -28,9 +28,9 @@ from support.requirements import skip
 OPENING_MINOR = 10**9
 WEEK = datetime.timedelta(days=7)
 # Berlin skips 02:00 on 28 March and repeats it on 31 October. Each time is 14 minutes before the next hour can begin in any zone.
-TIMES = ["2027-03-21T01:16", "2027-03-27T22:46", "2027-03-28T00:46", "2027-03-28T01:01", "2027-03-28T22:01",
-         "2027-10-24T00:16", "2027-10-31T00:16", "2027-10-31T01:16", "2027-10-31T22:46"]
-TODAY = "2027-11-07T10:01"
+TIMES = ["2055-03-21T01:16", "2055-03-27T22:46", "2055-03-28T00:46", "2055-03-28T01:01", "2055-03-28T22:01",
+         "2055-10-24T00:16", "2055-10-31T00:16", "2055-10-31T01:16", "2055-10-31T22:46"]
+TODAY = "2055-11-07T10:01"
 ZONES = ["Europe/Berlin", "Asia/Kathmandu", "Atlantic/Azores", "America/St_Johns"]  # The Azores change their clocks at midnight.
 RULES = """review 50
 reject 100
@@ -159,7 +159,7 @@ class Run:
         for zone in ZONES:
             for day in sorted({local_time(p, ZoneInfo(zone)).date() for p in self.payments}):
                 self.compare(day, zone)
-        for day, hours in ("2027-03-28", 23), ("2027-10-31", 25):
+        for day, hours in ("2055-03-28", 23), ("2055-10-31", 25):
             report = self.compare(day, "Europe/Berlin", in_depth=True)
             expect("the note on the clock change", f"{day} lasts {hours} h" in self.saved(day, "day.txt"), True)
         self.compare_latency(report["hours"][2]["latency"], report["hours"][2]["filter"])
@@ -215,20 +215,20 @@ class Run:
         expect("the headline", "rejected 2 and holds 1 for review" in " ".join(self.saved("today", "day.txt").split()), True)
         expect(f"the time of reviews: {times}", 0 < times["median_ns"] <= times["longest_ns"] < self.now_ns() - released.submitted_ns, True)
 
-        self.restart_at("2027-11-14T12:01")
+        self.restart_at("2055-11-14T12:01")
         wait_for("the review to expire", lambda: ("risk", "expired") in reported(self.exact(f"report day --day {TODAY[:10]}")))
         waiting.risk_results = ["expired"]
-        self.compare("2027-11-14", "UTC")
+        self.compare("2055-11-14", "UTC")
 
     def rebuild(self):
         """The view has forgotten the reviews by now."""
         self.cluster.stop()
         for file in self.cluster.data.glob("payments.sqlite*"):
             file.unlink()
-        self.restart_at("2028-02-01T12:01")
+        self.restart_at("2056-02-01T12:01")
         self.compare_latency(self.compare(TODAY[:10], "UTC")["latency"], f"at:{TODAY[:10]} state:committed")
         self.compare_risk_lists(TODAY[:10], day_rows(self.payments, datetime.date.fromisoformat(TODAY[:10]), ZoneInfo("UTC")))
-        self.compare("2027-10-31", "Europe/Berlin")
+        self.compare("2055-10-31", "Europe/Berlin")
 
     def long_list(self):
         self.load("risk", "rule any 100 amount>0\n")
@@ -244,9 +244,9 @@ class Run:
                (True, 500, self.payments[-1].reference))
 
     def arguments(self):
-        for text, day in ("Yesterday", "2028-01-31"), ("7 Nov", "2027-11-07"):
+        for text, day in ("Yesterday", "2056-01-31"), ("7 Nov", "2055-11-07"):
             expect(text, self.exact(f"report day --day '{text}'")["day"], day)
-        for options, cause in (("--day 2028-02-02", "has not begun"), ("--day 2027-02-30", "is not a day"), ("--day 09:15", "is not a day"),
+        for options, cause in (("--day 2056-02-02", "has not begun"), ("--day 2055-02-30", "is not a day"), ("--day 09:15", "is not a day"),
                                ("--day 1970-01-02", "before the year 2000"), ("--output day.pdf", "from the console"),
                                ("--output DAY.PDF", "from the console"), ("--list refused", "has no row")):
             reply = self.cluster.run(f"report day {options}")

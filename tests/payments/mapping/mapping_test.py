@@ -192,4 +192,5 @@ def sheets(bank):
 
 if __name__ == "__main__":
     run(__doc__, [random_layouts, first_rows, mistakes, unclear_columns, a_due_date_beside_the_date_paid, released_keys,
-                  dollars_that_were_paid_as_usd, another_mapping, sheets])
+                  dollars_that_were_paid_as_usd, another_mapping, sheets],
+        first_day="2028-01-31")  # The keys from an earlier release depend on the dates.

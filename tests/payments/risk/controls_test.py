@@ -42,26 +42,26 @@ def stored_payments_are_checked_when_they_start(bank):
     load(bank, "rule large 60 amount>=100")
     assert bank.pay("held", 100)["held"]
     bank.pay("rent", 1, "--every", "day")
-    bank.pay("dated", 20, "--execution-date", "2028-02-01")
-    bank.pay("good", 7, "--execution-date", "2028-02-01", payee="GOOD")
+    bank.pay("dated", 20, "--execution-date", "2056-02-01")
+    bank.pay("good", 7, "--execution-date", "2056-02-01", payee="GOOD")
     bank.expect_balances({"PAYEE": 100})
     load(bank, "block mules PAYEE\nshadow block watched GOOD\nrule later 1000 amount:7")
     bank("--as", "ben", "review", "release", "held", "--reason", "confirmed", codes=(0, 1))
-    bank.expect_scheduled("rejected", [("held", "2028-01-31")])
-    restart(bank, "2028-02-01")
-    bank.expect_scheduled("rejected", [("held", "2028-01-31"), ("rent", "2028-02-01"), ("dated", "2028-02-01")])
+    bank.expect_scheduled("rejected", [("held", "2056-01-31")])
+    restart(bank, "2056-02-01")
+    bank.expect_scheduled("rejected", [("held", "2056-01-31"), ("rent", "2056-02-01"), ("dated", "2056-02-01")])
     bank.expect_balances({"PAYEE": 100, "GOOD": 700})
     eventually(lambda: "3 payments were not paid" in bank.ctl("alerts", codes=(0, 1)))
 
     (bank.directory / "data/risk.txt").write_text("block")  # Nothing starts unchecked while the rules cannot be read.
     bank.ctl("alerts", "--acknowledge", codes=(0, 1))
-    bank.restart("2028-02-02")
+    bank.restart("2056-02-02")
     eventually(lambda: "payments were postponed" in bank.ctl("alerts", codes=(0, 1)))
     load(bank, "block mules PAYEE")
-    bank.expect_scheduled("waiting", [("rent", "2028-02-03")])
+    bank.expect_scheduled("waiting", [("rent", "2056-02-03")])
     load(bank, "")
-    bank.restart("2028-02-03")
-    bank.expect_scheduled("waiting", [("rent", "2028-02-04")])
+    bank.restart("2056-02-03")
+    bank.expect_scheduled("waiting", [("rent", "2056-02-04")])
     bank.expect_balances({"PAYEE": 200})
 
 
@@ -85,7 +85,7 @@ def money_that_goes_back_is_never_blocked(bank):
     follow("return", "transfer", "--code", "FRAD")
     bank("settle", "close")
     bank("settle", "run")
-    restart(bank, "2028-02-29")
+    restart(bank, "2056-02-29")
     bank.expect_balances({"PAYER": 991000, "PAYEE": 8900, "A/reserved": 0, "A/loan-CAR": 0, "A/clearing": 0})
 
 
@@ -108,33 +108,33 @@ def rows_in_flight_count_and_the_preview_agrees(bank):
 
 def scheduled_payments_count_until_they_are_cancelled(bank):
     load(bank, DAILY)
-    bank.pay("later", 1000, "--execution-date", "2028-02-01")
-    file = write_rows(bank, "tomorrow", [("PAYEE", 500)] * 6, "2028-02-01")
+    bank.pay("later", 1000, "--execution-date", "2056-02-01")
+    file = write_rows(bank, "tomorrow", [("PAYEE", 500)] * 6, "2056-02-01")
     equal(fates(bank, file), ["ahead"] * 4 + ["refused"] * 2)
     equal(bank("import", file, codes=(1,))["rejected"], 2)
     restart(bank)
     eventually(lambda: equal(bank("scheduled", "list", "--filter", "state:waiting")["matched"], 5))
-    assert is_refused(bank.pay("over", "0.01", "--execution-date", "2028-02-01", codes=(1,)))
+    assert is_refused(bank.pay("over", "0.01", "--execution-date", "2056-02-01", codes=(1,)))
     bank("scheduled", "cancel", "later", "--reason", "not needed")
-    bank.pay("fits", 1000, "--execution-date", "2028-02-01")
+    bank.pay("fits", 1000, "--execution-date", "2056-02-01")
     equal(bank.pay("today", 3000)["outcome"], "committed")
 
     load(bank, DAILY + "rule weekly 100 payer.sum-7d>5000")  # Payments that are submitted weeks apart add up on their execution dates.
-    restart(bank, "2028-02-01")
+    restart(bank, "2056-02-01")
     bank.expect_balances({"PAYEE": 600000})
-    assert is_refused(bank.pay("this-week", 1, "--execution-date", "2028-02-05", codes=(1,)))
-    restart(bank, "2028-02-10")
-    bank.pay("first", 3000, "--execution-date", "2028-04-10")
-    restart(bank, "2028-02-20")
-    bank.expect_scheduled("waiting", [("first", "2028-04-10")])
+    assert is_refused(bank.pay("this-week", 1, "--execution-date", "2056-02-05", codes=(1,)))
+    restart(bank, "2056-02-10")
+    bank.pay("first", 3000, "--execution-date", "2056-04-10")
+    restart(bank, "2056-02-20")
+    bank.expect_scheduled("waiting", [("first", "2056-04-10")])
     for day, amount, refused in (10, 1, True), (4, 2001, True), (16, 2001, True), (17, 2001, False):
-        equal(is_refused(bank.pay(f"on-{day}", amount, "--execution-date", f"2028-04-{day:02}", codes=(0, 1))), refused)
+        equal(is_refused(bank.pay(f"on-{day}", amount, "--execution-date", f"2056-04-{day:02}", codes=(0, 1))), refused)
 
 
 def a_released_payment_counts_when_it_moves(bank):
     load(bank, "rule hourly 50 payer.sum-1h>100")
     assert bank.pay("large", 500)["held"]
-    restart(bank, "2028-02-01")
+    restart(bank, "2056-02-01")
     bank("--as", "ben", "review", "release", "large", "--reason", "confirmed")
     bank.expect_balances({"PAYEE": 50000})
     assert bank.pay("small", 1)["held"]
@@ -158,9 +158,9 @@ def an_aborted_payment_stops_counting(bank):
 def an_account_stays_idle_after_90_days(bank):
     load(bank, "rule dormant 1 payer.idle>60d")
     equal(rules_of(pay(bank, "first", 1)), [])
-    restart(bank, "2028-05-10")
+    restart(bank, "2056-05-10")
     equal(rules_of(pay(bank, "second", 1)), ["dormant"])
-    eventually(lambda: equal(bank("risk", "try", "--from", "2028-05-10")["rules"][0]["payments"], 1))
+    eventually(lambda: equal(bank("risk", "try", "--from", "2056-05-10")["rules"][0]["payments"], 1))
 
 
 def rules_that_cannot_match_get_warnings(bank):

@@ -40,7 +40,7 @@ def live_rules_and_the_backtest_equal_the_model(bank):
     for account, node in zip(accounts, "ABCA"):
         bank.open(account, node, "500")
     for day in 0, 2, 91:
-        restart(bank, str(datetime.date(2028, 2, 1) + datetime.timedelta(day)))
+        restart(bank, str(datetime.date(2056, 2, 1) + datetime.timedelta(day)))
         for step in range(24):
             number = len(assessed)
             if number == 8:

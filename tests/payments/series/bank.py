@@ -65,14 +65,17 @@ class Bank(Daemon):
         eventually(lambda: equal(listed(), sorted(expected)))
 
 
-def run(description, cases, *daemon_options):
-    """Runs each case on a new cluster, starting on 2028-01-31. Unknown options go to the daemon."""
+def run(description, cases, *daemon_options, first_day="2056-01-31"):
+    """Runs each case on a new cluster. Unknown options go to the daemon.
+
+    The date is far ahead, because a daemon whose clock libfaketime sets back keeps a processor busy.
+    """
     arguments, options = argument_parser(description, cases).parse_known_args()
 
     @contextmanager
     def new_bank():
         with Bank(arguments.bin, *daemon_options, *options) as bank:
-            bank.restart("2028-01-31")
+            bank.restart(first_day)
             bank.open("PAYER", "A", "10000")
             bank.open("PAYEE", "B", "0")
             yield bank

@@ -44,7 +44,7 @@ def schedules_equal_the_model(bank):
             continue
         rows = bank(*command, "--check")["instalments"]
         equal([(row["interest_minor"], row["principal_minor"]) for row in rows], expected)
-        equal([row["date"] for row in rows], [months_after("2028-01-31", month + 1) for month in range(case[2])])
+        equal([row["date"] for row in rows], [months_after("2056-01-31", month + 1) for month in range(case[2])])
     for typed in "4,25", " 4.25 %", "04.2500":
         equal(bank(*terms("Q", "EUR", 1000, typed, 1), "--check")["rate_ppm"], 42500)
     equal(bank(*terms("Q", "EUR", 1000, 1, "012"), "--check")["months"], 12)
@@ -65,7 +65,7 @@ def loans_are_repaid_exactly(bank):
     matches("different", bank.error(*terms("EUR", "EUR", 200000, "10", 12)))
     for month in 0, 1, 8, 14:
         if month:
-            bank.restart(months_after("2028-01-31", month))
+            bank.restart(months_after("2056-01-31", month))
         bank.restart()
         for currency, loan in loans.items():
             interest, repaid = (sum(row[column] for row in annuity(*loan)[:month]) for column in (0, 1))
@@ -81,17 +81,17 @@ def missed_instalments_stay_due(bank):
     bank.expect_balances({"IN-EUR": 30000})
     matches("cannot have a follow-up", bank.error("submit", "--type", "return", "--of", "loan/CAR", "--code", "AC04"))
     bank.pay("spent", 300, payer="IN-EUR")
-    bank.restart("2028-04-15")
+    bank.restart("2056-04-15")
     eventually(lambda: equal([row["state"] for row in bank("loan", "show", "CAR")["instalments"]], ["overdue", "overdue", "planned"]))
     eventually(lambda: bank.pay("salary", 500, payee="IN-EUR"))
-    bank.expect_scheduled("waiting", [("CAR", "2028-04-30")])
+    bank.expect_scheduled("waiting", [("CAR", "2056-04-30")])
     matches("first cancel", bank.pay("early", 100, payer="IN-EUR", payee="A/loan-CAR", codes=(2,)))
     bank("scheduled", "cancel", "loan/CAR", "--reason", "repaid early")
     bank.pay("part", 30, payer="IN-EUR", payee="A/loan-CAR")
     expect_loan(bank, "CAR", state="stopped", outstanding_minor=7000)
     bank.pay("early", 70, payer="IN-EUR", payee="A/loan-CAR")
     expect_loan(bank, "CAR", state="repaid", outstanding_minor=0)
-    bank.restart("2028-07-01")
+    bank.restart("2056-07-01")
     expect_loan(bank, "CAR", state="repaid", outstanding_minor=0, arrears_minor=0, next_due=None)
     eventually(lambda: equal([row["state"] for row in bank("loan", "show", "CAR")["instalments"]], ["paid", "paid", "cancelled"]))
     bank.expect_balances({"IN-EUR": 20000, "A/loan-CAR": 0})
@@ -104,30 +104,30 @@ def arrears_fire_one_alert_until_they_are_paid(bank):
     bank(*terms("CAR", "EUR", 100000, "10", 12))
     bank.expect_balances({"IN-EUR": 100000})
     bank.pay("spent", 1000, "--wait", "applied", payer="IN-EUR")
-    bank.restart("2028-04-30")  # The third instalment is due today, so it is not overdue.
-    matches("CAR has 175.84 EUR overdue since 2028-02-29", receiver.expect(ALERT, "firing")["text"])
+    bank.restart("2056-04-30")  # The third instalment is due today, so it is not overdue.
+    matches("CAR has 175.84 EUR overdue since 2056-02-29", receiver.expect(ALERT, "firing")["text"])
 
     cluster_time = bank.environment["FAKETIME"]
     bank.environment["FAKETIME"] = f"{int(cluster_time) + 90 * 86400:+}"  # Only the client's calendar is ahead.
-    equal(bank("loan", "open", "FINE", "--account", "PAYER", "--amount", 5, "--rate", 1, "--months", 2)["payout_date"], "2028-04-30")
-    expect_loan(bank, "CAR", state="overdue", outstanding_minor=100000, arrears_minor=2 * 8792, overdue_instalments=2, overdue_since="2028-02-29")
+    equal(bank("loan", "open", "FINE", "--account", "PAYER", "--amount", 5, "--rate", 1, "--months", 2)["payout_date"], "2056-04-30")
+    expect_loan(bank, "CAR", state="overdue", outstanding_minor=100000, arrears_minor=2 * 8792, overdue_instalments=2, overdue_since="2056-02-29")
     equal([row["name"] for row in bank("loan", "list", "--overdue")["loans"]], ["CAR"])
     bank.environment["FAKETIME"] = cluster_time
 
     eventually(lambda: matches("loan list --overdue", bank.ctl("alerts", codes=(0, 1))))
     eventually(lambda: any(ALERT in file.read_text() for file in bank.directory.glob("data/alerts.json")))
-    bank.restart("2028-05-01")
+    bank.restart("2056-05-01")
     eventually(lambda: matches("CAR has 263.76 EUR", bank("alerts", codes=(0, 1))))
     eventually(lambda: bank.pay("salary", 500, payee="IN-EUR"))
     receiver.expect(ALERT, "firing", "resolved")
-    expect_loan(bank, "CAR", state="active", outstanding_minor=75924, arrears_minor=0, next_due="2028-05-31")
+    expect_loan(bank, "CAR", state="active", outstanding_minor=75924, arrears_minor=0, next_due="2056-05-31")
 
 
 def instalments_are_outside_the_daily_limit(bank):
     bank.open("IN-EUR", "A", 0)
     bank("account", "set", "IN-EUR", "--daily-limit", 50, "--reason", "test")
     bank(*terms("CAR", "EUR", 30000, "0", 3))
-    bank.restart("2028-03-31")
+    bank.restart("2056-03-31")
     bank.expect_balances({"A/loan-CAR": -10000})
     bank.restart()
     eventually(lambda: bank.pay("within", 50, payer="IN-EUR"))
@@ -137,15 +137,15 @@ def instalments_are_outside_the_daily_limit(bank):
 def an_overpayment_is_refunded_once(bank):
     bank.open("IN-EUR", "A", 0)
     bank(*terms("CAR", "EUR", 100000, "10", 12))
-    bank.expect_scheduled("waiting", [("CAR", "2028-02-29")])
+    bank.expect_scheduled("waiting", [("CAR", "2056-02-29")])
     bank("scheduled", "cancel", "loan/CAR", "--reason", "repaid early")
     bank.pay("early", 1100, "--wait", "applied", payee="A/loan-CAR")
-    bank.pay("later", 100, "--execution-date", "2028-02-01", payer="A/loan-CAR")
+    bank.pay("later", 100, "--execution-date", "2056-02-01", payer="A/loan-CAR")
     rows = "".join(f"A/loan-CAR,PAYEE,100.00,EUR,REFUND-{number}\n" for number in range(8))
     (bank.directory / "refunds.csv").write_text("debtor_account,creditor_account,amount,currency,reference\n" + rows)
     bank("import", "refunds.csv", codes=(1,))
-    bank.restart("2028-02-02")
-    bank.expect_scheduled("rejected", [("later", "2028-02-01")])
+    bank.restart("2056-02-02")
+    bank.expect_scheduled("rejected", [("later", "2056-02-01")])
     bank.expect_balances({"A/loan-CAR": 0, "PAYEE": 10000})
 
     bank.pay("again", 5, payee="A/loan-CAR")
@@ -163,12 +163,12 @@ def a_repayment_that_was_scheduled_before_the_payout_ends_the_collection(bank):
     bank(*terms("CAR", "EUR", 30000, "12", 3), codes=(0, 1))
     expect_loan(bank, "CAR", state="failed")
     bank("account", "set", "IN-EUR", "--max-balance", 0, "--reason", "test")
-    bank.pay("early", 300, "--execution-date", "2028-02-10", payee="A/loan-CAR")
+    bank.pay("early", 300, "--execution-date", "2056-02-10", payee="A/loan-CAR")
     bank(*terms("CAR", "EUR", 30000, "12", 3), codes=(0, 1))
     bank.expect_balances({"IN-EUR": 30000})
-    bank.restart("2028-02-10")
+    bank.restart("2056-02-10")
     bank.expect_balances({"A/loan-CAR": 0})
-    bank.restart("2028-05-01")
+    bank.restart("2056-05-01")
     bank.expect_scheduled("waiting", [])
     bank.expect_balances({"IN-EUR": 30000, "A/loan-CAR": 0})
     expect_loan(bank, "CAR", state="repaid", outstanding_minor=0)

@@ -7,7 +7,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))
 from bank import RULES, run
 from support.checks import equal, eventually, matches
 
-TODAY = "2028-01-31"
+TODAY = "2056-01-31"
 
 
 def decide(bank, verb, key, codes=(0,)):
@@ -19,12 +19,12 @@ def a_review_decides_once(bank):
     for key, amount in ("good", 101), ("bad", 102), ("late", 104):
         reply = bank.pay(key, amount)
         equal((reply["held"], reply["xid"], reply["reason"]), (True, None, "held for review"))
-    assert bank.pay("dated", 108, "--execution-date", "2028-02-02")["held"]
+    assert bank.pay("dated", 108, "--execution-date", "2056-02-02")["held"]
     assert bank.pay("rent", 116, "--every", "day", "--count", 2)["held"]
     reply = bank.pay("huge", 1000, codes=(1,))
     assert reply["outcome"] == "aborted" and "huge" not in reply["reason"], reply
     bank.restart()
-    bank.expect_scheduled("held", [(key, TODAY) for key in ("good", "bad", "late", "rent")] + [("dated", "2028-02-02")])
+    bank.expect_scheduled("held", [(key, TODAY) for key in ("good", "bad", "late", "rent")] + [("dated", "2056-02-02")])
     for row in bank("review", "list")["held"]:
         equal((row["score"], [hit["rule"] for hit in row["rules"]], row["by"]), (60, ["large"], "ana"))
 
@@ -37,7 +37,7 @@ def a_review_decides_once(bank):
     bank.expect_balances({"PAYEE": 0})
     for verb, key in ("release", "dated"), ("reject", "bad"), ("release", "rent"), ("release", "good"):
         decide(bank, verb, key)
-    bank.restart("2028-02-01")
+    bank.restart("2056-02-01")
     bank.expect_balances({"PAYEE": 10100 + 2 * 11600})
     bank.expect_scheduled("held", [("late", TODAY)])
     equal(bank.pay("bad", 102, codes=(1,))["outcome"], "aborted")
@@ -51,7 +51,7 @@ def a_review_decides_once(bank):
     bank.kill()
     (bank.directory / "data").rename(bank.directory / "original")
     bank("restore", "copy", "--data", "data")
-    bank.restart("2028-02-02")
+    bank.restart("2056-02-02")
     bank.expect_scheduled("expired", [("late", TODAY)])
     matches("not released in time", decide(bank, "release", "late", (1,)))
     bank.expect_balances({"PAYEE": 10100 + 2 * 11600 + 10800})
