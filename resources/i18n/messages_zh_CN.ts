@@ -3204,8 +3204,12 @@
         <translation>%1。请放回其最新文件后重启其主机，或用网关中最新的镜像替换这些文件，并在启动时加上 --accept-loss %2 --reason TEXT</translation>
     </message>
     <message>
-        <source>the loss was not accepted, because the mirror on gateway %1 has records that its log lacks. Stop both hosts, replace the node's files with gateway/%2.db* from the data directory of %1, and start with --accept-loss %2 again</source>
-        <translation>未接受记录丢失，因为网关 %1 上的镜像包含其日志缺少的记录。请停止两台主机，用 %1 数据目录中的 gateway/%2.db* 替换该节点的文件，然后再次以 --accept-loss %2 启动</translation>
+        <source>the loss was not accepted, because the mirror on gateway %1 has records that its log lacks. Stop both hosts, replace the node's files with gateway/%2.db* from the data directory of %1, and start with the same --accept-loss options again</source>
+        <translation>未接受记录丢失，因为网关 %1 上的镜像包含其日志缺少的记录。请停止两台主机，用 %1 数据目录中的 gateway/%2.db* 替换该节点的文件，然后再次以相同的 --accept-loss 选项启动</translation>
+    </message>
+    <message>
+        <source>the loss was not accepted, because node %1 cannot start. Keep this node's files, correct those of %1, and start with the same --accept-loss options again</source>
+        <translation>未接受记录丢失，因为节点 %1 无法启动。请保留本节点的文件，更正 %1 的文件，然后再次以相同的 --accept-loss 选项启动</translation>
     </message>
     <message>
         <source>go on without lost records</source>
@@ -15034,6 +15038,10 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>the loss was not accepted, because the mirror on gateway %1 has records that its log lacks. Stop both hosts, replace the node's files with gateway/%2.db* from the data directory of %1, and start with --accept-loss %2 again</source>
+        <translation type="vanished">未接受记录丢失，因为网关 %1 上的镜像包含其日志缺少的记录。请停止两台主机，用 %1 数据目录中的 gateway/%2.db* 替换该节点的文件，然后再次以 --accept-loss %2 启动</translation>
     </message>
     <message>
         <source>the import was stopped, and nothing was paid: %1</source>

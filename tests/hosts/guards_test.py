@@ -1,17 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Outages and configuration mistakes in a cluster without etcd. Each must get a clear message and leave the logs intact."""
-import itertools
+import re
 import shutil
 import sqlite3
+import sys
 import time
 from contextlib import closing, contextmanager
 from pathlib import Path
 
-from checker import Books, read_logs, verify
-from harness import Cluster, edited_json, require, run_cases
-from node_log import read_log
-from process import equal, eventually, matches
-from workload import DAEMON_OPTIONS, Workload, pay
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.checker import Books, read_logs, verify
+from hosts.harness import Cluster, edited_json, run_cases
+from hosts.node_log import read_log
+from hosts.workload import DAEMON_OPTIONS, Workload, pay
+from support.checks import equal, eventually, matches
+from support.requirements import require
 
 
 @contextmanager
@@ -46,6 +49,13 @@ def fake_time(**settings):
     return {"LD_PRELOAD": str(library), "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0", **settings}
 
 
+def replace_text(path, text):
+    """A process that reads the file at the same time never finds it empty."""
+    draft = path.with_suffix(".new")
+    draft.write_text(text)
+    draft.replace(path)
+
+
 def certificate_issued_at(cluster, host, offset):
     """Returns a certificate that is valid for one day from that offset to the current time."""
     issued = cluster.run(["faketime", "-f", offset, "openssl", "req", "-x509", "-key", host.certificate, "-days", 1, "-subj", f"/CN={host.name}",
@@ -57,6 +67,36 @@ def certificate_issued_at(cluster, host, offset):
 
 def node_status(cluster, name):
     return next(node for node in cluster.retry("node", "list").json["nodes"] if node["node"] == name)
+
+
+def start_result(host, node):
+    """Waits until the host has started or refused the node, and returns what it has logged about that."""
+    return eventually(lambda: re.search(f"node {node} (is up|stays down).*\n", host.daemon.output()))[0]
+
+
+def lose_disk(host):
+    host.kill()
+    shutil.rmtree(host.data)
+    host.data.mkdir(0o700)
+
+
+def copy_mirrors(gateway, host, nodes):
+    """Replaces the files of the nodes. Both hosts must be stopped."""
+    for path in [path for node in nodes for path in host.data.glob(f"{node}.db*")]:
+        path.unlink()
+    for path in gateway.mirror_files(nodes):
+        shutil.copy(path, host.data)
+
+
+def pay_while_h2_is_away(cluster, key):
+    """Stops h2 and leaves h1 with the longer mirror of C. Both have the same mirror of T3."""
+    ahead = cluster.hosts["h1"]
+    history = [pay(ahead.client, f"{key}-in-both-mirrors", "CC")]
+    verify(cluster, history)
+    cluster.hosts["h2"].stop()
+    history.append(pay(ahead.client, f"{key}-in-one-mirror", "CC"))
+    eventually(lambda: Books({"C": read_log(ahead.data / "gateway" / "C.db")}).posted.get(history[-1].key))
+    return history
 
 
 def bad_certificates_are_rejected(cluster):
@@ -108,12 +148,12 @@ def a_clock_that_jumps_pauses_the_nodes(cluster):
     host.start(environment=fake_time(FAKETIME_TIMESTAMP_FILE=str(offset), FAKETIME_CACHE_DURATION="1"))
     with Workload([cluster.primary().client], "clock", clients=2) as workload:
         workload.wait_for_progress(3)
-        offset.write_text("+20\n")
+        replace_text(offset, "+20\n")
         eventually(lambda: matches(r"clock.*\d s", cluster.primary().client.hosts()["h3"].problem))
         eventually(lambda: node_status(cluster, "C")["state"] != "up")
         newest_ns = max(log[-1].hlc for log in read_logs(cluster).values())
         assert newest_ns < time.time_ns() + 2 * 10**9, "the wrong time has entered a log"
-        offset.write_text("+0\n")
+        replace_text(offset, "+0\n")
         workload.wait_for_progress(3)
     host.kill()
     host.start()
@@ -124,6 +164,7 @@ def an_empty_or_outdated_data_directory_keeps_the_node_down(cluster):
     host, old, current = cluster.hosts["h3"], cluster.directory / "old", cluster.directory / "current"
     with stopped_and_unchanged(host):
         shutil.copytree(host.data, old)
+    cluster.wait_until_healthy()  # Every node has now written a record that the copy lacks.
     history = [pay(cluster.primary().client, "after-copy")]
     verify(cluster, history)
     with stopped_and_unchanged(host):
@@ -146,6 +187,7 @@ def an_accepted_loss_is_repaired_from_the_other_logs(cluster):
     host, old = cluster.hosts["h3"], cluster.directory / "before-loss"
     with stopped_and_unchanged(host):
         shutil.copytree(host.data, old)
+    cluster.wait_until_healthy()  # Every node has now written a record that the copy lacks.
     history = [pay(cluster.primary().client, "lost-at-C")]
     verify(cluster, history)
     expected = cluster.primary().client.balances()
@@ -164,26 +206,63 @@ def an_accepted_loss_is_repaired_from_the_other_logs(cluster):
 
 def a_loss_is_accepted_only_with_the_longest_mirror(cluster):
     behind, ahead, host = (cluster.hosts[name] for name in ("h2", "h1", "h3"))
-    history = [pay(ahead.client, "in-both-mirrors", "CC")]
-    verify(cluster, history)
-    behind.stop()
-    history.append(pay(ahead.client, "in-one-mirror", "CC"))
-    eventually(lambda: Books({"C": read_log(ahead.data / "gateway" / "C.db")}).posted.get("in-one-mirror"))
+    history = pay_while_h2_is_away(cluster, "longest")
     opening = Books(read_logs(cluster)).opening
-    for source in behind, None, ahead:
-        host.kill()
-        eventually(lambda: not ahead.client.hosts()["h3"].reachable)
-        shutil.rmtree(host.data)
-        host.data.mkdir(0o700)
-        if source:
-            source.stop()
-            for path in source.mirror_files(host.nodes):
-                shutil.copy(path, host.data)
-            source.start()
-        host.start_accepting_loss()
-        if source is not ahead:
-            eventually(lambda: matches("node C stays down: the loss was not accepted.* gateway h1 ", host.daemon.output()))
+    lose_disk(host)
+    copy_mirrors(behind, host, host.nodes)
+    behind.start()
+    copied = read_log(host.data / "T3.db")
+    host.start_accepting_loss()
+    matches("stays down: the loss was not accepted.* gateway h1 ", start_result(host, "C"))
+    # If T3 ran now, its log and its mirrors would grow while the operator is still choosing among them.
+    matches("stays down: the loss was not accepted.* node C ", start_result(host, "T3"))
+    host.stop()
+    equal(read_log(host.data / "T3.db"), copied)
+
+    lose_disk(host)
+    host.start_accepting_loss()
+    matches("stays down: the loss was not accepted.* gateway h1 ", start_result(host, "C"))
+    matches("stays down: the loss was not accepted.* gateway h[12] ", start_result(host, "T3"))
+
+    lose_disk(host)
+    ahead.stop()
+    copy_mirrors(ahead, host, host.nodes)
+    ahead.start()
+    host.start_accepting_loss()
+    cluster.wait_until_healthy()
     logs, _ = verify(cluster, [*history, pay(ahead.client, "after-longest-mirror")])
+    equal(Books(logs).opening, opening)
+
+
+def each_node_is_recovered_from_its_own_longest_mirror(cluster):
+    first, second, host = (cluster.hosts[name] for name in ("h1", "h2", "h3"))
+    history = pay_while_h2_is_away(cluster, "crossed")
+    opening = Books(read_logs(cluster)).opening
+    lose_disk(host)
+    first.stop()
+    for path in first.mirror_files(["T3"]):  # This leaves h2 with the longer mirror of T3.
+        path.unlink()
+    copy_mirrors(first, host, host.nodes)
+    first.start()
+    second.start()
+    host.start_accepting_loss()
+    matches("stays down: the loss was not accepted.* gateway h2 ", start_result(host, "T3"))
+    matches("stays down: the loss was not accepted.* node T3 ", start_result(host, "C"))
+    host.stop()
+    second.stop()
+
+    # The refused start has opened C's copy. That must not turn it into an ordinary log, which could start without h2.
+    host.start()
+    eventually(lambda: matches("new, copied or incomplete", first.client.nodes()["C"].problem))
+    host.stop()
+
+    copy_mirrors(second, host, ["T3"])
+    second.start()
+    host.start_accepting_loss()
+    cluster.wait_until_healthy()
+    for node in host.nodes:
+        matches(f"node {node} has lost records", host.daemon.output())
+    logs, _ = verify(cluster, [*history, pay(first.client, "after-crossed-mirrors")])
     equal(Books(logs).opening, opening)
 
 
@@ -221,19 +300,18 @@ def the_demo_payment_stays_the_same_when_a_bank_opens_its_fee_account(cluster):
 def an_unreachable_host_is_not_taken_for_down(cluster):
     """The standby has seen all votes but no decision. T may have decided since, so no outcome is safe."""
     first, standby = cluster.hosts["h1"], cluster.hosts["h2"]
+    with restored_afterwards(first.file):
+        with edited_json(first.file) as description:
+            description["prepare_timeout_ms"] = 3_600_000  # T must not abort the payment before its host is frozen.
+        first.stop()
+        first.start()
+    cluster.wait_until_healthy()
     cluster.retry("fault", "add", "hold YES from C to T always")
-    keys = (f"undecided-{attempt}" for attempt in itertools.count())
-
-    def frozen_before_decision():
-        first.daemon.thaw()
-        xid = cluster.ctl("submit", "--demo", "--key", next(keys), "--wait", "none").json.get("xid")
-        assert xid, "the payment did not begin"
-        eventually(lambda: equal(cluster.ctl("tx", "show", xid, via="h2").json.get("votes"), dict.fromkeys("ABC", "YES")), patience_s=5)
-        first.daemon.freeze()
-        eventually(lambda: equal(standby.client.nodes()["T"].state, "unreachable"))
-        return cluster.retry("tx", "show", xid, via="h2").json["state"] in ("in-doubt", "blocked") and xid
-
-    xid = eventually(frozen_before_decision)
+    xid = cluster.retry("submit", "--demo", "--key", "undecided", "--wait", "none").json["xid"]
+    eventually(lambda: equal(cluster.ctl("tx", "show", xid, via="h2").json.get("votes"), dict.fromkeys("ABC", "YES")))
+    first.daemon.freeze()
+    eventually(lambda: equal(standby.client.nodes()["T"].state, "unreachable"))
+    matches("^(in-doubt|blocked)$", cluster.retry("tx", "show", xid, via="h2").json["state"])
     matches(r"h1 .*unreachable since .*\d\d:\d\d", cluster.retry("node", "list", via="h2", as_json=False).text)
     advice = cluster.retry("tx", "advise", xid, via="h2")
     assert not advice.json["verdict"].startswith("safe"), advice
@@ -241,6 +319,8 @@ def an_unreachable_host_is_not_taken_for_down(cluster):
     first.daemon.thaw()
     cluster.wait_until_healthy()
     cluster.retry("fault", "clear")
+    first.stop()
+    first.start()  # This restores the usual timeout.
     verify(cluster)
 
 
@@ -297,11 +377,12 @@ def a_node_moves_to_another_host(cluster):
 
 
 if __name__ == "__main__":
-    require("faketime")
+    require("faketime", "openssl")
     run_cases(__doc__,
               [an_unreachable_host_is_not_taken_for_down, bad_certificates_are_rejected, a_host_cannot_run_the_node_of_another,
                a_host_with_a_wrong_clock_starts_no_node, an_empty_or_outdated_data_directory_keeps_the_node_down,
-               a_loss_is_accepted_only_with_the_longest_mirror, the_demo_payment_stays_the_same_when_a_bank_opens_its_fee_account],
+               a_loss_is_accepted_only_with_the_longest_mirror, each_node_is_recovered_from_its_own_longest_mirror,
+               the_demo_payment_stays_the_same_when_a_bank_opens_its_fee_account],
               [an_unreadable_log_affects_only_its_node, a_clock_that_jumps_pauses_the_nodes, a_certificate_expires_while_its_host_runs,
                a_standby_takes_over_on_request, an_accepted_loss_is_repaired_from_the_other_logs, a_node_moves_to_another_host],
               etcd=False, init_options=("--gateways", 2), daemon_options=DAEMON_OPTIONS)

@@ -24,8 +24,15 @@ Text with_remedy(base::NodeId node, const Text& missing) {
 Text mirror_is_ahead(base::NodeId node, const std::string& gateway) {
     return msg(
         "the loss was not accepted, because the mirror on gateway %1 has records that its log lacks. Stop both hosts, replace the node's "
-        "files with gateway/%2.db* from the data directory of %1, and start with --accept-loss %2 again",
+        "files with gateway/%2.db* from the data directory of %1, and start with the same --accept-loss options again",
         gateway, node.name());
+}
+
+Text another_is_refused(base::NodeId other) {
+    return msg(
+        "the loss was not accepted, because node %1 cannot start. Keep this node's files, correct those of %1, and start with the same "
+        "--accept-loss options again",
+        other.name());
 }
 
 std::uint64_t new_epoch() {
@@ -99,23 +106,37 @@ void HostedNodes::start_due(const StartGate::Hosts& answering, const std::vector
     StartGate::Hosts all{m_file.hosts.size()};
     for (const auto& host : m_file.hosts)
         if (host.gateway) all.gateways.insert(host.name);
+    const bool overdue = uptime_ns() - m_waiting_since_ns > verdict_wait_ns;
+    std::unique_lock lock(m_mutex);
+    std::map<base::NodeId, StartGate::Decision> decisions;
+    for (auto& [id, gate] : m_gates) {
+        if (const auto own = std::ranges::find(known, id.name(), &KnownWrite::writer); own != known.end()) gate.hear(*own);
+        decisions[id] = gate.decide(all, answering, overdue);
+    }
+    // The loss is accepted for all named nodes or for none. A node that started alone would write records, and the operator's next
+    // attempt could replace its log with a mirror that lacks them. A named node without a gate has a log that could not be opened.
+    bool undecided = false;
+    std::optional<base::NodeId> refused;
+    for (const base::NodeId id : m_options.accept_loss) {
+        const auto decision = decisions.contains(id) ? decisions.at(id) : StartGate::Decision::refuse;
+        if (decision == StartGate::Decision::wait) undecided = true;
+        if (decision == StartGate::Decision::refuse) refused = id;
+    }
+    const auto accepts_loss = [this](base::NodeId id) { return std::ranges::count(m_options.accept_loss, id) > 0; };
+    std::map<base::NodeId, StartGate> due;
+    for (const auto& [id, decision] : decisions)
+        if (accepts_loss(id) ? !undecided : decision != StartGate::Decision::wait) due.insert(m_gates.extract(id));
+    lock.unlock();
     for (const auto& node : m_members) {
-        std::unique_lock lock(m_mutex);
-        const auto gate = m_gates.find(node->id());
-        if (gate == m_gates.end()) continue;
-        if (const auto own = std::ranges::find(known, node->id().name(), &KnownWrite::writer); own != known.end()) gate->second.hear(*own);
-        const auto decision = gate->second.decide(all, answering, uptime_ns() - m_waiting_since_ns > verdict_wait_ns);
-        if (decision == StartGate::Decision::wait) continue;
-        runtime::Loss loss = gate->second.loss();
-        const std::string ahead = gate->second.gateway_ahead();
-        m_gates.erase(gate);
-        lock.unlock();
-        if (decision == StartGate::Decision::start)
-            start(*node, std::move(loss));
-        else if (std::ranges::count(m_options.accept_loss, node->id()) > 0)
-            refuse(*node, mirror_is_ahead(node->id(), ahead));
+        const base::NodeId id = node->id();
+        if (!due.contains(id)) continue;
+        const StartGate& gate = due.at(id);
+        if (decisions.at(id) == StartGate::Decision::refuse)
+            refuse(*node, accepts_loss(id) ? mirror_is_ahead(id, gate.gateway_ahead()) : with_remedy(id, gate.loss().what));
+        else if (accepts_loss(id) && refused)
+            refuse(*node, another_is_refused(*refused));
         else
-            refuse(*node, with_remedy(node->id(), loss.what));
+            start(*node, gate.loss());
     }
 }
 

@@ -17,9 +17,10 @@ base::Result<StartGate> StartGate::of(const Life& opened, const runtime::CoreCon
         if (!record->xid.empty() || record->kind == events::RecordKind::finished)
             wire::add_record_to_batch(gate.m_summary.records, *record);
     gate.m_missing = opened.missing();
-    // A mirror has a lock file too, but that does not name the incarnations in the log.
-    gate.m_replaced =
-        log.last_lsn == 0 || opened.copied() || !opened.remembered() || (accepts_loss && opened.last_begun() < core->incarnation());
+    // A mirror has a lock file too, but that does not name the incarnations in the log. Unlike copied(), this still shows after a
+    // start that was refused.
+    const bool from_mirror = (accepts_loss || opened.last_begun() == 0) && opened.last_begun() < core->incarnation();
+    gate.m_replaced = log.last_lsn == 0 || opened.copied() || !opened.remembered() || from_mirror;
     gate.m_doubtful = gate.m_replaced || accepts_loss;
     gate.m_accepts_loss = accepts_loss;
     return gate;
