@@ -49,8 +49,9 @@ class GiveWayTest : public QObject {
         QCOMPARE(::sched_getscheduler(0), before);
         for (int piece = 0; piece < 100; ++piece) QCOMPARE(base::let_others_pass().count(), 0);
         QCOMPARE(niceness, 19);
-        if (policy == before) QSKIP("this system keeps its threads' policy as it is");
-        QCOMPARE(policy, SCHED_BATCH);
+        // A thread needs a privilege to leave SCHED_IDLE, and in that policy it already gives way.
+        const bool stays_idle = before == SCHED_IDLE && policy == SCHED_IDLE;
+        QCOMPARE(policy, stays_idle ? SCHED_IDLE : SCHED_BATCH);
     }
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An account's life from the command line: opened with bounds, frozen, called by another name, closed.
 #include "cli/process.h"
+#include "support/midnight.h"
 #include "support/test_main.h"
 
 using namespace indoubt::tests;
@@ -17,6 +18,7 @@ class AccountLifeTest : public QObject {
 
   private slots:
     void init() {
+        avoid_utc_midnight();
         m_daemon = std::make_unique<Daemon>();
         QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
         for (const auto& row : m_daemon->json({"account", "list", "--filter", "Mara"}).json().value("accounts").toArray())

@@ -6,6 +6,7 @@
 #include "cli/process.h"
 #include "client/api/operator_client.h"
 #include "formats/unpack.h"
+#include "support/midnight.h"
 #include "support/test_main.h"
 
 using namespace indoubt::tests;
@@ -27,6 +28,8 @@ QStringList actions(const QJsonArray& rows) {
 class AuditTest : public QObject {
     Q_OBJECT
   private slots:
+    void init() { avoid_utc_midnight(); }
+
     void every_order_is_there_before_and_after_a_kill() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

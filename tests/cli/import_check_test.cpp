@@ -2,6 +2,7 @@
 // ctest: timeout=240
 // A file is shown before it pays: `import --check` says of each payment what `import` then does.
 #include "cli/process.h"
+#include "support/midnight.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -30,6 +31,8 @@ QString fate_of_result(const QJsonObject& result) {
 class ImportCheckTest : public QObject {
     Q_OBJECT
   private slots:
+    void init() { avoid_utc_midnight(); }
+
     void it_says_of_each_payment_what_the_import_then_does() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cli/process.h"
+#include "support/midnight.h"
 #include "support/test_main.h"
 
 using namespace indoubt::tests;
@@ -27,6 +28,7 @@ class RefusedOrdersTest : public QObject {
 
   private slots:
     void initTestCase() {
+        avoid_utc_midnight();
         m_daemon = std::make_unique<Daemon>(QStringList{"--prepare-timeout-ms", "60000"});
         QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
         const auto done = [&](const QStringList& words) {

@@ -2,6 +2,7 @@
 // ctest: timeout=180
 // "Look at this again tomorrow": whoever has the payment then is told.
 #include "cli/process.h"
+#include "support/midnight.h"
 #include "support/test_main.h"
 
 using namespace indoubt::tests;
@@ -9,6 +10,8 @@ using namespace indoubt::tests;
 class ReminderCommandTest : public QObject {
     Q_OBJECT
   private slots:
+    void init() { avoid_utc_midnight(); }
+
     void a_time_that_ana_sets_is_there_for_ben_and_after_a_kill() {
         Daemon daemon(QStringList{"--prepare-timeout-ms", "60000"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

@@ -3,6 +3,7 @@
 // Payments with a date ahead, as people have them: kept by the cluster through a kill, paid once on their day, withdrawn before. The next
 // day comes with the time zone: a computer in the farthest east is a day ahead.
 #include "cli/process.h"
+#include "support/midnight.h"
 #include "support/test_main.h"
 
 using namespace indoubt::tests;
@@ -35,6 +36,8 @@ std::string wages(const QStringList& ids) {
 class ScheduledCommandsTest : public QObject {
     Q_OBJECT
   private slots:
+    void init() { avoid_utc_midnight(); }
+
     void it_waits_through_a_kill_and_is_paid_on_its_day() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

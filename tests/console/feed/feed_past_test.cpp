@@ -4,7 +4,6 @@
 #include <QSignalSpy>
 #include <QThread>
 #include <QtTest>
-#include <atomic>
 
 #include "console/support/past_cluster.h"
 #include "feed/stream/feed.h"
@@ -196,26 +195,42 @@ class FeedPastTest : public QObject {
 
     // Half of yesterday would look like payments that are stuck.
     void nothing_is_shown_before_the_stream_has_caught_up() {
-        for (int round = 0; round < 20; ++round) {
-            auto cluster = std::make_shared<tests::PastCluster>(m_log, m_day.from);
-            std::atomic<qint64> paused = 0;
-            cluster->halting = [&](client::EventSink& sink, std::vector<events::Event> rest) {
-                QElapsedTimer clock;
-                clock.start();
-                QThread::msleep(120);
-                sink.events(std::move(rest));
-                paused = clock.elapsed();
-            };
-            Feed feed;
-            std::size_t open = 0;
-            connect(&feed, &Feed::arrived, this, [&] { open = std::max(open, feed.newest().open_transactions().size()); });
-            feed.attach(cluster);
-            QTRY_VERIFY(feed.newest().last_hlc() == m_log.back().hlc);
-            if (paused > 200) continue;  // so busy a machine that it looked like the end
-            QCOMPARE(open, std::size_t{0});
-            return;
-        }
-        QSKIP("the machine never came to it within 200 ms");
+        struct AnnouncingCluster : tests::PastCluster {
+            using PastCluster::PastCluster;
+            std::unique_ptr<client::Subscription> watch(client::EventSink& sink, std::uint64_t from) override {
+                sink.whole(false);
+                auto subscription = PastCluster::watch(sink, from);
+                sink.whole(true);
+                return subscription;
+            }
+        };
+        auto cluster = std::make_shared<AnnouncingCluster>(m_log, m_day.from);
+        cluster->halting = [](client::EventSink& sink, std::vector<events::Event> rest) {
+            QThread::msleep(silenceMs + 100);
+            sink.events(std::move(rest));
+        };
+        Feed feed;
+        std::size_t open = 0;
+        connect(&feed, &Feed::arrived, this, [&] { open = std::max(open, feed.newest().open_transactions().size()); });
+        feed.attach(cluster);
+        QTRY_VERIFY(feed.newest().last_hlc() == m_log.back().hlc);
+        QCOMPARE(open, std::size_t{0});
+    }
+
+    // An older service does not announce that it has caught up. A busy machine can only lengthen the wait that is measured here.
+    void a_stream_that_announces_nothing_is_shown_only_after_a_silence() {
+        auto cluster = std::make_shared<tests::PastCluster>(m_log, m_day.from);
+        cluster->halting = [](client::EventSink&, const std::vector<events::Event>&) {};
+        Feed feed;
+        QElapsedTimer clock;
+        qint64 shownAfterMs = -1;
+        connect(&feed, &Feed::arrived, this, [&] {
+            if (shownAfterMs < 0 && feed.newest().last_hlc() != 0) shownAfterMs = clock.elapsed();
+        });
+        clock.start();
+        feed.attach(cluster);
+        QTRY_VERIFY(shownAfterMs >= 0);
+        QVERIFY2(shownAfterMs >= silenceMs, qPrintable(QString::number(shownAfterMs)));
     }
 
     // Bytes, not events: what is kept follows from what it takes.
@@ -241,6 +256,7 @@ class FeedPastTest : public QObject {
     }
 
   private:
+    static constexpr int silenceMs = 300;  // After this silence, the feed assumes that an older service has caught up.
     Day m_day;
     std::vector<events::Event> m_log;
 };

@@ -115,8 +115,11 @@ class ShellReportTest : public QObject {
             QPrintDialog* dialog = nullptr;
             QTRY_VERIFY((dialog = window->findChild<QPrintDialog*>()) && dialog->isVisible());
             const QString paper = directory.filePath(QStringLiteral("paper.pdf"));
-            auto* file = dialog->findChild<QLineEdit*>(QStringLiteral("filename"));  // where no printer is: "Print to File (PDF)"
-            if (!file || !file->isEnabled()) QSKIP("a printer is installed, which must not print this");
+            auto* printers = dialog->findChild<QComboBox*>(QStringLiteral("printers"));
+            QVERIFY(printers);
+            printers->setCurrentIndex(printers->count() - 1);  // "Print to File (PDF)" follows the installed printers.
+            auto* file = dialog->findChild<QLineEdit*>(QStringLiteral("filename"));
+            QVERIFY(file && file->isEnabled());
             file->setText(paper);
             dialog->accept();
             QTRY_VERIFY(bytes(paper).startsWith("%PDF-"));

@@ -14,6 +14,7 @@
 #include "shell/frame/time_bar_link.h"
 #include "shell/startup/parts.h"
 #include "support/live_cluster.h"
+#include "support/midday_zone.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/time_bar.h"
@@ -213,6 +214,7 @@ class ShellTimeTest : public QObject {
 
     // C was down for longer than T, and both were said to be as old as C.
     void each_node_that_is_down_has_its_own_time() {
+        const tests::MiddayZone zone;
         tests::Script s(false);
         s.now = (QDateTime::currentMSecsSinceEpoch() / 1000 - 60) * a_second;  // of today: no date stands beside it
         s.start();

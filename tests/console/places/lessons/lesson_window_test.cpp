@@ -395,8 +395,8 @@ class LessonWindowTest : public QObject {
         QCOMPARE(visible("lesson.fullScreen").first()->text(), QStringLiteral("Exit full screen"));
     }
 
+    // The pictures are saved only if INDOUBT_SHOTS names a directory.
     void pictures_for_the_manual() {
-        if (!qEnvironmentVariableIsSet("INDOUBT_SHOTS")) QSKIP("INDOUBT_SHOTS is not set");
         open(lessons::open_lesson("coordinator-crash"));
         for (int i = 0; i < 20 && !m_window->player().question_open(); ++i) press(Qt::Key_PageDown);
         press(Qt::Key_PageDown);

@@ -10,6 +10,7 @@
 #include "places/log/audit_model.h"
 #include "places/log/audit_page.h"
 #include "support/live_cluster.h"
+#include "support/midday_zone.h"
 #include "support/test_main.h"
 #include "ui/widgets/delegates.h"
 #include "ui/widgets/filter_field.h"
@@ -305,6 +306,7 @@ class LogAuditTest : public QObject {
     }
 
     void a_node_was_suspended_and_not_paused_and_each_time_names_its_day() {
+        const tests::MiddayZone zone;
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         console.go(6);

@@ -11,6 +11,7 @@
 #include "places/watch/payments_model.h"
 #include "places/watch/payments_pane.h"
 #include "support/live_cluster.h"
+#include "support/midday_zone.h"
 #include "support/test_main.h"
 #include "ui/widgets/bar_chart.h"
 
@@ -33,7 +34,7 @@ class WatchDayTest : public QObject {
 
   private slots:
     void bars_lead_to_their_payments_and_the_report_is_saved() {
-        if (QTime::currentTime() > QTime(23, 57)) QSKIP("The payments could fall on two days.");
+        const tests::MiddayZone zone;
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         for (int i = 0; i < 5; ++i) {
@@ -73,7 +74,7 @@ class WatchDayTest : public QObject {
     }
 
     void a_risk_bar_lists_payments_that_never_started() {
-        if (QTime::currentTime() > QTime(23, 57)) QSKIP("The payments could fall on two days.");
+        const tests::MiddayZone zone;
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.client().risk().load("rule large 60 amount>=10\nrule huge 60 amount>=20\n", {"chen", "test"}, std::nullopt).ok());
