@@ -3,12 +3,9 @@
 
 The participants' logs are the reference. Each check yields pairs of a kind of violation and its details.
 """
-import sys
 from collections import Counter, defaultdict
 from dataclasses import dataclass
-from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parents[1]))
 from hosts.node_log import read_log
 from hosts.workload import OUTCOMES, xid_text
 from support.api import events, operator
