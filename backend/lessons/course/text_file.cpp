@@ -1,30 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lessons/course/text_file.h"
 
-#include <google/protobuf/io/tokenizer.h>
-
 #include <algorithm>
 #include <optional>
 
 #include "base/utf8.h"
 #include "lessons/course/lesson.h"
 #include "payments/files/charset.h"
+#include "wire/first_parse_error.h"
 
 namespace indoubt::lessons {
 
 namespace {
-
-class FirstError final : public google::protobuf::io::ErrorCollector {
-  public:
-    void AddError(int line, google::protobuf::io::ColumnNumber column, const std::string& message) override {
-        if (!text.empty()) return;
-        position = {std::max(line, 0), std::max(column, 0)};
-        text = message;
-    }
-
-    std::pair<int, int> position;
-    std::string text;
-};
 
 // The tokenizer's own message for these names only the number of a byte.
 Text syntax_cause(const std::string& message) {
@@ -58,13 +45,14 @@ base::Result<TextFile> TextFile::decode(std::string_view bytes, const std::strin
 base::Result<> TextFile::parse(google::protobuf::Message& message) {
     m_type = message.GetDescriptor();
     m_positions = std::make_shared<google::protobuf::TextFormat::ParseInfoTree>();
-    FirstError error;
+    wire::FirstParseError error;
     google::protobuf::TextFormat::Parser parser;
     parser.RecordErrorsTo(&error);
     parser.WriteLocationsTo(m_positions.get());
     if (parser.ParseFromString(m_text, &message)) return base::Ok{};
-    m_stopped_at = error.position;
-    return base::invalid_argument(locate(error.position.first, error.position.second, syntax_cause(error.text)));
+    const int line = std::max(error.line, 0), column = std::max(error.column, 0);
+    m_stopped_at = {line, column};
+    return base::invalid_argument(locate(line, column, syntax_cause(error.text)));
 }
 
 Text TextFile::locate(const FieldPath& path, const Text& cause) const {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "verify/simulation/scenario_plan.h"
 
-#include <google/protobuf/io/tokenizer.h>
 #include <google/protobuf/text_format.h>
 
 #include <algorithm>
@@ -13,6 +12,7 @@
 #include "verify/simulation/scenario_messages.h"
 #include "verify/simulation/scheduler.h"
 #include "verify/simulation/shape.h"
+#include "wire/first_parse_error.h"
 
 namespace indoubt::simulation {
 
@@ -20,15 +20,6 @@ namespace {
 
 using base::Result;
 constexpr std::int64_t longest_ms = 3'600'000;
-
-// The parser's first complaint, with its place.
-class Complaint final : public google::protobuf::io::ErrorCollector {
-  public:
-    void AddError(int line, google::protobuf::io::ColumnNumber column, const std::string& message) override {
-        if (text.empty()) text = "line " + std::to_string(line + 1) + ", column " + std::to_string(column + 1) + ": " + message;
-    }
-    std::string text;
-};
 
 // Only the command line reads scenario files, so these errors stay in English.
 base::Error invalid_argument(const std::string& message) { return base::invalid_argument(base::verbatim(message)); }
@@ -456,9 +447,11 @@ Result<ScenarioPlan> parse_scenario(std::string_view textproto, const std::strin
     if (textproto.size() > 4u << 20) return invalid_argument("the scenario is larger than 4 MiB");
     v1::Scenario file;
     google::protobuf::TextFormat::Parser parser;
-    Complaint complaint;
-    parser.RecordErrorsTo(&complaint);
-    if (!parser.ParseFromString(std::string(textproto), &file)) return invalid_argument(name + ": " + complaint.text);
+    wire::FirstParseError error;
+    parser.RecordErrorsTo(&error);
+    if (!parser.ParseFromString(std::string(textproto), &file))
+        return invalid_argument(name + ": line " + std::to_string(error.line + 1) + ", column " + std::to_string(error.column + 1) + ": " +
+                                error.text);
     auto plan = plan_of(file, name, options);
     if (!plan) return in(name, plan.error());
     return plan;
