@@ -12,8 +12,8 @@ include(IndoubtBuild)
 include(IndoubtPackages)
 
 add_subdirectory(proto)
+add_subdirectory(app)  # Ninja compiles in this order. The small libraries of the backend keep all cores busy at the end.
 add_subdirectory(backend)
-add_subdirectory(app)
 if(PROJECT_IS_TOP_LEVEL)  # what is installed of a larger project is its own decision
   include(IndoubtPackage)
 endif()

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # indoubtctl and indoubtd need no Qt.
-indoubt_library(arguments PRIVATE_LIBRARIES CLI11::CLI11)
+indoubt_library(arguments COMPILE_SOON PRIVATE_LIBRARIES CLI11::CLI11)
 target_include_directories(arguments PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 # The version is one small generated file, so that a new commit compiles nothing else.
 add_custom_target(indoubt_write_version BYPRODUCTS version.cpp VERBATIM COMMENT "Checking the version"

@@ -19,7 +19,7 @@ indoubt_library(net/etcd      COMPILE_SOON ARROWS commit ports security PRIVATE_
 
 # What the events say about payments, accounts and nodes.
 indoubt_library(view        LAYERS fold queries store filter timeline audit export ARROWS commit events ledger base)
-indoubt_library(view/advice ARROWS view commit events base)
+indoubt_library(view/advice COMPILE_SOON ARROWS view commit events base)
 indoubt_library(view/summary ARROWS view events base)
 
 # Business events for other systems, derived from the logs.
@@ -27,7 +27,7 @@ indoubt_library(outbox RUN_FAST ARROWS events base PRIVATE_LIBRARIES fmt::fmt)
 indoubt_library(subscriptions COMPILE_SOON ARROWS outbox PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 
 indoubt_library(payments/types    ARROWS events base)
-indoubt_library(payments/clearing ARROWS view events base)
+indoubt_library(payments/clearing COMPILE_SOON ARROWS view events base)
 indoubt_library(payments/risk     RUN_FAST ARROWS types view events base)
 indoubt_library(payments/workbook RUN_FAST ARROWS base LIBRARIES pugixml::pugixml PRIVATE_LIBRARIES PkgConfig::LIBZIP fmt::fmt)
 indoubt_library(payments/files    COMPILE_SOON ARROWS workbook events base LIBRARIES pugixml::pugixml fmt::fmt)
@@ -59,10 +59,11 @@ indoubt_library(xa/recovery COMPILE_SOON ARROWS databases storage view base)
 indoubt_library(xa/takeover COMPILE_SOON ARROWS recovery storage view)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
-indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc
+indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc COLD accounts actions settlement alerts grpc
                 ARROWS outbox subscriptions clearing risk statements types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
                 PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
-indoubt_library(cluster LAYERS config node repair history control xa ARROWS factory recovery databases service transport storage runtime)
+indoubt_library(cluster LAYERS config node repair history control xa COLD config repair history xa
+                ARROWS factory recovery databases service transport storage runtime)
 indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster hosts etcd)
 
 # What the console and the command line share.

@@ -7,10 +7,26 @@ set(lesson_proto ${CMAKE_CURRENT_SOURCE_DIR}/indoubt/v1/lesson.proto)
 set(accounts_proto ${CMAKE_CURRENT_SOURCE_DIR}/indoubt/v1/accounts_service.proto)
 list(REMOVE_ITEM message_protos ${service_protos} ${lesson_proto} ${accounts_proto})
 
+# These files describe settings and small replies. Their messages are encoded by reflection, which takes far less code to compile. It is an
+# option of protoc, not of the files, so that it does not affect the clients that users generate.
+set(small_code backup causes lesson people risk rules scenario settlement summary types operator_service)
+
 function(indoubt_messages target)
-  add_library(${target} STATIC ${ARGN})
-  protobuf_generate(TARGET ${target} LANGUAGE cpp IMPORT_DIRS ${CMAKE_CURRENT_SOURCE_DIR}
-                    PROTOC_OUT_DIR ${CMAKE_CURRENT_BINARY_DIR}/gen)
+  set(sources "")
+  foreach(proto ${ARGN})
+    cmake_path(GET proto STEM name)
+    file(RELATIVE_PATH stem ${CMAKE_CURRENT_SOURCE_DIR} ${proto})
+    string(REGEX REPLACE "(.*)\\.proto$" "${CMAKE_CURRENT_BINARY_DIR}/gen/\\1" stem ${stem})
+    set(mode "")
+    if(name IN_LIST small_code)
+      set(mode code_size:)
+    endif()
+    add_custom_command(OUTPUT ${stem}.pb.cc ${stem}.pb.h DEPENDS ${proto} protobuf::protoc VERBATIM COMMENT "Generating ${name}.pb.cc"
+                       COMMAND protobuf::protoc -I ${CMAKE_CURRENT_SOURCE_DIR} --cpp_out=${mode}gen ${proto})
+    list(APPEND sources ${stem}.pb.cc ${stem}.pb.h)
+  endforeach()
+  file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/gen)
+  add_library(${target} STATIC ${sources})
   target_include_directories(${target} SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR}/gen)
   target_link_libraries(${target} PUBLIC protobuf::libprotobuf Threads::Threads)
   set_target_properties(${target} PROPERTIES AUTOMOC OFF UNITY_BUILD OFF)
