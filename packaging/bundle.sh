@@ -24,8 +24,8 @@ else
   mkdir -p "$root/build"
   packages+=(patchelf)
   install_packages
-  configure_release -DINDOUBT_TESTS=OFF -DINDOUBT_WERROR=OFF
-  build_targets "the programs" 20 indoubt indoubtd indoubtctl
+  configure -DINDOUBT_TESTS=OFF -DINDOUBT_WERROR=OFF
+  build_targets "the programs" indoubt indoubtd indoubtctl
 fi
 for file in CMakeCache.txt bin/indoubt bin/indoubtd bin/indoubtctl; do
   [ -f "$build/$file" ] || fail "$build is not a finished build: $file is missing"

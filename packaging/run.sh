@@ -1,22 +1,21 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# From a fresh Debian 12 checkout to the console on the bundled cluster. Arguments are passed on to the console.
+# From a fresh checkout on Debian 12 or 13 to the console on the bundled cluster. Arguments are passed on to the console.
 # Without a display the console is not built, and the same first payment runs in the terminal.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/lib/setup.sh"
 mkdir -p "$root/build"
 
 install_packages
-# The first window is waited for; test.sh builds the tests. A compiler that warns of more than ours did is no reason to stop.
-configure_release -DINDOUBT_TESTS=OFF -DINDOUBT_WERROR=OFF
+configure -DINDOUBT_TESTS=OFF -DINDOUBT_WERROR=OFF
 
 if [ -z "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
-  build_targets "indoubtd and indoubtctl" 14 indoubtd indoubtctl
+  build_targets "indoubtd and indoubtctl" indoubtd indoubtctl
   step "No display (neither DISPLAY nor WAYLAND_DISPLAY is set): the first payment runs here, without the window"
   exec bash "$root/packaging/lib/first_payment.sh" "$build/bin"
 fi
 
-build_targets "the console" 15 indoubt
+build_targets "the console" indoubt
 step "Console"
 note "indoubtd and indoubtctl are built in the background; the output is in $build.tools.log"
 nice cmake --build "$build" --parallel "$(nproc)" --target indoubtd indoubtctl >"$build.tools.log" 2>&1 &

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Sourced by run.sh, test.sh and bundle.sh: from a bare Debian 12 to a Release build in build/release. Every step may be repeated at will;
-# what is already there is left alone.
+# Sourced by the scripts in packaging: installs packages, configures and builds. Every step can be repeated, and does only what is missing.
 # shellcheck shell=bash
 
 root="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)"
@@ -56,30 +55,53 @@ install_packages() {
     fail "the installation failed or was interrupted; see the messages above, then run this script again"
 }
 
-configure_release() {
+# configure [CMAKE OPTION...]: the name of the build directory is that of its preset.
+configure() {
   step "Configure ($build)"
-  (cd "$root" && cmake --preset release "$@") >"$build.configure.log" 2>&1 || {
+  (cd "$root" && cmake --preset "${build##*/}" "$@") >"$build.configure.log" 2>&1 || {
     tail -n 40 "$build.configure.log" >&2
     fail "CMake stopped; the whole output is in $build.configure.log"
   }
-  note "$(grep -E '^-- (Configuring|Generating) done' "$build.configure.log" | tr '\n' ' ')"
 }
 
-# build_targets WHAT MINUTES TARGET...: MINUTES is the processor time of a first build, which is scaled by the share of the object files
-# that are still missing. The longest single file takes about two minutes, however many cores there are.
-build_targets() {
-  local what=$1 minutes=$2 object all=0 missing=0
-  shift 2
-  step "Build $what (Release, $(nproc) jobs)"
+# Prints the processor time that the missing object files of the targets need, as a multiple of the time for the sample in
+# sample_milliseconds. That time is mostly proportional to the size of the sources.
+missing_work() {
+  local object files=0 bytes=0
   while read -r object; do
-    all=$((all + 1))
-    [ -e "$build/$object" ] || missing=$((missing + 1))
+    [ ! -e "$build/$object" ] || continue
+    files=$((files + 1))
+    if [[ $object == */Unity/* ]]; then
+      bytes=$((bytes + $(sed -n 's/^#include "\(.*\)"$/\1/p' "$build/${object%.o}" | xargs -d '\n' cat 2>/dev/null | wc -c)))
+    fi
   done < <(ninja -C "$build" -t commands "$@" | sed -n 's/.* -o \([^ ]*\.o\) -c .*/\1/p')
-  if [ "$missing" -eq 0 ]; then
+  echo $((files + bytes / 20000))
+}
+
+# Measures the speed of this machine: compiles a sample on all cores at once, and prints the milliseconds that it took.
+sample_milliseconds() {
+  local began=${EPOCHREALTIME/[.,]/} compilers=()
+  for _ in $(seq "$(nproc)"); do
+    g++ -std=c++20 -O1 -x c++ -c -o /dev/null - <<<$'#include <future>\nauto sample = std::async([] {});' &
+    compilers+=($!)
+  done
+  wait "${compilers[@]}"
+  echo $(((${EPOCHREALTIME/[.,]/} - began) / 1000))
+}
+
+# build_targets WHAT TARGET...
+build_targets() {
+  local what=$1 work jobs
+  shift
+  jobs=$(nproc)
+  step "Build $what ($jobs jobs)"
+  work=$(missing_work "$@")
+  if [ "$work" -eq 0 ]; then
     note "Only what has changed since the last build is compiled."
-  else
-    minutes=$((minutes * missing / all / $(nproc)))
+  elif [ "${build##*/}" = release ]; then
+    # The longest file is about a tenth of the work, so more than ten cores do not help.
+    local minutes=$(((work * $(sample_milliseconds) / (jobs < 10 ? jobs : 10) + 30000) / 60000))
     note "This takes about $((minutes > 2 ? minutes : 2)) minutes, or less if ccache has seen these files."
   fi
-  cmake --build "$build" --parallel "$(nproc)" --target "$@" || fail "the build stopped; the compiler's message is above"
+  cmake --build "$build" --parallel "$jobs" --target "$@" || fail "the build stopped; the compiler's message is above"
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs packaging/run.sh with the real CMake and Ninja on a miniature project that has the same three programs."""
+"""Runs packaging/run.sh and packaging/test.sh with the real CMake and Ninja on a miniature project that has the same three programs."""
 import os
 import pathlib
 import shutil
@@ -17,18 +17,28 @@ foreach(program indoubt indoubtd indoubtctl)
   add_executable(${program} main.cpp)
 endforeach()
 add_custom_command(TARGET indoubtctl PRE_LINK WORKING_DIRECTORY ${PROJECT_SOURCE_DIR} COMMAND timeout 60 sh gate.sh)
+add_custom_target(short_tests)
+enable_testing()
+foreach(name plain outside long sources nightly bench)
+  add_test(NAME ${name} COMMAND sh ${PROJECT_SOURCE_DIR}/test.sh ${name})
+  set_tests_properties(${name} PROPERTIES LABELS ${name} SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+endforeach()
 """,
     # With a display, indoubtctl cannot be linked until the console has started.
     "gate.sh": 'until [ -z "$DISPLAY" ] || [ -e started ]; do sleep 0.1; done\n[ ! -e broken ]\n',
     "main.cpp": '#include <stdio.h>\nint main(int, char** words) { fputs(words[1], fopen("started", "w")); return 7; }\n',
     "packaging/lib/first_payment.sh": "echo first payment\n",
+    "test.sh": 'echo "$1" >>ran\necho "skipped: no server"\nexit "$(cat "$1.code" || echo 0)"\n',
+    "resources/examples/accounts/node/package.json": "{}",
     # The test installs nothing.
-    "tools/dpkg-query": "#!/bin/sh\necho installed\n",
+    "tools/dpkg-query": '#!/bin/sh\necho "$3" >>wanted\necho installed\n',
+    "tools/micromamba": "#!/bin/sh\nexit 1\n",
+    "tools/npm": "#!/bin/sh\n",
     "tools/apt-get": "#!/bin/sh\nexit 1\n",
 }
 
 
-class RunScriptTest(unittest.TestCase):
+class MiniatureTest(unittest.TestCase):
     def setUp(self):
         self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name, text in FILES.items():
@@ -36,12 +46,19 @@ class RunScriptTest(unittest.TestCase):
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(text)
             path.chmod(0o755)
-        for name in ("CMakePresets.json", "packaging/run.sh", "packaging/lib/setup.sh"):
+        for name in ("CMakePresets.json", "packaging/run.sh", "packaging/test.sh", "packaging/lib/setup.sh", "packaging/lib/test_setup.sh",
+                     "packaging/lib/test_summary.py"):
             shutil.copy(SOURCE / name, self.root / name)
 
+    def bash(self, *words, display=""):
+        environment = dict(os.environ, DISPLAY=display, WAYLAND_DISPLAY="", PATH=f"{self.root}/tools:{os.environ['PATH']}",
+                           INDOUBT_TEST_SERVERS=str(self.root / "servers"))
+        return subprocess.run(["bash", *words], cwd=self.root, env=environment, capture_output=True, text=True)
+
+
+class RunScriptTest(MiniatureTest):
     def run_script(self, display):
-        environment = dict(os.environ, DISPLAY=display, WAYLAND_DISPLAY="", PATH=f"{self.root}/tools:{os.environ['PATH']}")
-        return subprocess.run(["bash", "packaging/run.sh", "--dark"], cwd=self.root, env=environment, capture_output=True, text=True)
+        return self.bash("packaging/run.sh", "--dark", display=display)
 
     def programs(self):
         return sorted(os.listdir(self.root / "build/release/bin"))
@@ -64,6 +81,35 @@ class RunScriptTest(unittest.TestCase):
         result = self.run_script(":0")
         self.assertEqual(result.returncode, 1)
         self.assertIn("indoubtd and indoubtctl were not built", result.stderr)
+
+
+class TestScriptTest(MiniatureTest):
+    def lines(self, name):
+        return sorted((self.root / name).read_text().split())
+
+    def test_the_short_run_installs_no_server_and_says_what_it_left_out(self):
+        result = self.bash("packaging/test.sh")
+        self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertEqual(self.lines("ran"), ["plain"])
+        self.assertIn("faketime", self.lines("wanted"))
+        self.assertNotRegex(" ".join(self.lines("wanted")), "postgresql|server|nginx|prometheus|chromium|jdk|npm")
+        self.assertFalse((self.root / "build/release/node-example").exists())
+        self.assertRegex(result.stdout, r"(Left out: 1 .*\n){5}1 passed, 0 failed, 0 skipped\n$")
+
+    def test_a_skipped_test_is_reported_and_fails_only_a_strict_run(self):
+        (self.root / "outside.code").write_text("77")
+        result = self.bash("packaging/test.sh", "--all")
+        self.assertEqual(result.returncode, 0, result.stderr)
+        self.assertEqual(self.lines("ran"), ["long", "outside", "plain", "sources"])
+        self.assertTrue(result.stdout.endswith("Skipped: outside: no server\n3 passed, 0 failed, 1 skipped\n"), result.stdout)
+        self.assertEqual(self.bash("packaging/test.sh", "--all", "--strict").returncode, 1)
+        self.assertEqual(self.bash("packaging/test.sh", "--all", "--strict", "-E", "outside").returncode, 0)
+
+    def test_a_failed_test_fails_the_run(self):
+        (self.root / "plain.code").write_text("1")
+        result = self.bash("packaging/test.sh")
+        self.assertEqual(result.returncode, 1)
+        self.assertRegex(result.stdout, r"Failed: plain\n.*\n0 passed, 1 failed, 0 skipped\n$")
 
 
 if __name__ == "__main__":

@@ -22,7 +22,8 @@ class Project(unittest.TestCase):
     def expect(self, code, text, script, *arguments):
         result = subprocess.run([sys.executable, "-B", script, *arguments], cwd=self.root, capture_output=True, text=True)
         if result.returncode == 77:
-            self.skipTest(result.stdout)
+            print(result.stdout, flush=True)
+            sys.exit(77)
         self.assertEqual(result.returncode, code, result.stdout + result.stderr)
         self.assertIn(text, result.stdout)
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: label=core
 #include "service/host/worker.h"
 
 #include <sys/resource.h>

@@ -25,7 +25,7 @@ struct ServerKind {
     auto start(std::vector<std::string> options = {}) const { return drill::PrivateServer::start(engine, {programs, std::move(options)}); }
 };
 
-// The same directory as in packaging/lib/test_servers.sh. It is read before main() gives the tests a temporary home directory.
+// The same directory as in packaging/lib/test_setup.sh. It is read before main() gives the tests a temporary home directory.
 inline const std::filesystem::path test_servers_directory = [] {
     const QString cache = ::geteuid() == 0 ? "/var/cache" : qEnvironmentVariable("XDG_CACHE_HOME", QDir::homePath() + "/.cache");
     return qEnvironmentVariable("INDOUBT_TEST_SERVERS", cache + "/indoubt-test-servers").toStdString();

@@ -94,5 +94,5 @@ class ExampleTest(unittest.TestCase):
 if __name__ == "__main__":
     require("openssl", *["node"] * (COMMAND is NODE), path=None)
     if COMMAND is NODE and not NODE_MODULES.exists():
-        skip(f"there is no {NODE_MODULES}; packaging/test.sh installs it")
+        skip(f"there is no {NODE_MODULES}; packaging/test.sh --all installs it")
     unittest.main()

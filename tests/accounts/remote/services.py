@@ -21,7 +21,7 @@ import grpc
 
 EXAMPLES = ROOT / "resources/examples/accounts"
 BIN = Path(os.environ.get("INDOUBT_BIN", ROOT / "build/release/bin"))
-NODE_MODULES = BIN.parent / "node-example/node_modules"  # installed by packaging/test.sh
+NODE_MODULES = BIN.parent / "node-example/node_modules"  # installed by packaging/test.sh --all
 OPENING = {"alice": 100000, "bob": 100000}
 
 sys.path.append(str(EXAMPLES / "python"))

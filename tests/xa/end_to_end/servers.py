@@ -37,7 +37,7 @@ class Server:
 
     def __init__(self, kind, name, program):
         if not program.exists():
-            skip(f"{kind} is not installed: there is no {program}; see packaging/test.sh")
+            skip(f"{kind} is not installed: there is no {program}; see packaging/test.sh --all")
         self.kind, self.name, self.program = kind, name, program
         self.port, self.password = free_port(), secrets.token_hex(16)
         self.directory = self.process = self.client = None

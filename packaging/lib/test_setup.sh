@@ -1,0 +1,80 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Sourced by test.sh and sanitize.sh after setup.sh: installs what the tests need, and runs them.
+# shellcheck shell=bash
+
+# None of these packages has a system service.
+install_for_short_tests() {
+  packages+=(curl dbus-daemon faketime openssl poppler-utils tzdata python3-jsonschema python3-openpyxl python3-xlsxwriter python3-zstandard)
+  install_packages
+}
+
+install_for_all_tests() {
+  packages+=(
+    postgresql mariadb-server-core mariadb-client-core python3-psycopg2 python3-pymysql
+    default-jdk-headless libbtm-java libgeronimo-jta-1.2-spec-java libslf4j-java libpostgresql-jdbc-java libmariadb-java
+    rabbitmq-server redis-server python3-pika python3-redis python3-confluent-kafka
+    etcd-server etcd-client nginx nftables iproute2
+    prometheus prometheus-alertmanager python3-aiosmtpd python3-seccomp
+    chromium fonts-liberation
+    git clang-format clang-tidy-22 mypy
+    desktop-file-utils dpkg-dev fish lintian man-db patchelf zsh
+  )
+  command -v npm >/dev/null || packages+=(npm)  # Debian's package conflicts with other builds of Node.js.
+  install_for_short_tests
+  install_test_servers
+  install_node_example
+}
+
+# Installs the database servers that Debian 12 lacks. A failure only makes their tests skip.
+install_test_servers() {
+  # The same directory as in tests/xa/server_kinds.h. Root's tests run PostgreSQL as the user postgres, who cannot read root's home.
+  local cache=${XDG_CACHE_HOME:-$HOME/.cache} server name directory
+  [ "$(id -u)" -ne 0 ] || cache=/var/cache
+  export INDOUBT_TEST_SERVERS=${INDOUBT_TEST_SERVERS:-$cache/indoubt-test-servers}
+  step "Database servers from conda-forge ($INDOUBT_TEST_SERVERS)"
+  for server in mysql-8:mysql-server=8 mysql-9:mysql-server=9 postgresql-18:postgresql=18; do
+    name=${server%%:*}
+    directory=$INDOUBT_TEST_SERVERS/$name
+    if [ -x "$directory/bin/mysqld" ] || [ -x "$directory/bin/postgres" ]; then
+      note "$name is installed"
+    elif ! command -v micromamba >/dev/null; then
+      note "$name is missing and there is no micromamba to install it; its tests are skipped"
+    elif [ -e "$directory" ]; then
+      note "$directory holds no server; remove it to install $name again. Its tests are skipped"
+    elif (umask 022 && timeout 600 micromamba create -y -q -p "$directory" --override-channels -c conda-forge "${server#*:}"); then
+      note "$name was installed"
+    else
+      rm -rf "$directory"
+      note "$name could not be installed; its tests are skipped"
+    fi
+  done
+}
+
+# The dependencies of the Node.js example go into the build directory. Unlike the servers above, they are required.
+install_node_example() {
+  local manifest=$root/resources/examples/accounts/node/package.json directory=$build/node-example
+  step "Dependencies of the Node.js example ($directory)"
+  if ! cmp -s "$manifest" "$directory/installed.json"; then
+    mkdir -p "$directory"
+    cp "$manifest" "$directory"
+    (cd "$directory" && npm install --ignore-scripts --no-audit --no-fund) || fail "npm could not install them; is the network up?"
+    cp "$manifest" "$directory/installed.json"
+  fi
+  note "they are installed"
+}
+
+# run_tests LEFT_OUT STRICT [CTEST OPTION...]: runs the tests of the build that have none of the labels LEFT_OUT, such as "a|b". If STRICT
+# is true, a skipped test counts as a failure.
+run_tests() {
+  local left_out=$1 strict=$2 status=0
+  shift 2
+  # Most tests wait for disks, timers and processes, so twice as many tests as cores keep the cores busy.
+  local at_once=$((2 * $(nproc)))
+  step "Tests ($at_once at a time)"
+  rm -f "$build/tests.xml"
+  ctest --test-dir "$build" --parallel "$at_once" --label-exclude "^($left_out)\$" --output-on-failure --no-tests=error --no-label-summary \
+    --output-junit "$build/tests.xml" "$@" || status=$?
+  step "Summary"
+  /usr/bin/python3 "$root/packaging/lib/test_summary.py" "$build" "$left_out" "$strict" || status=$?
+  return "$status"
+}

@@ -1,0 +1,65 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reports which tests of a ctest run failed, were skipped or were left out. Usage: test_summary.py BUILD LEFT_OUT STRICT
+
+LEFT_OUT lists the labels that the run excluded, as in "a|b". If STRICT is "true", a skipped test makes the exit code 1.
+"""
+import json
+import re
+import subprocess
+import sys
+from collections import Counter
+from pathlib import Path
+from xml.etree import ElementTree
+
+# A test with several of these labels is counted under the first.
+REASONS = {
+    "bench": "benchmarks (ctest --preset bench)",
+    "nightly": "very long tests (ctest --preset nightly)",
+    "outside": "tests with real servers, a browser or packaging tools (packaging/test.sh --all)",
+    "sources": "source checks (packaging/test.sh --all)",
+    "long": "long simulations and scenarios (packaging/test.sh --all)",
+}
+SKIP_MESSAGE = re.compile(r"^(?:SKIP +: \S+\(.*?\) |skipped: )(.*)", re.MULTILINE)
+
+
+def count_left_out(build: str, excluded: list[str]) -> Counter[str]:
+    listing = json.loads(subprocess.check_output(["ctest", "--test-dir", build, "--show-only=json-v1"], stderr=subprocess.DEVNULL))
+    counts: Counter[str] = Counter()
+    for test in listing["tests"]:
+        labels = [label for item in test.get("properties", []) if item["name"] == "LABELS" for label in item["value"]]
+        counts.update([label for label in REASONS if label in labels and label in excluded][:1])
+    return counts
+
+
+def main(build: str, left_out: str, strict: str) -> int:
+    report = Path(build, "tests.xml")
+    if not report.exists():
+        print("No test was run.")
+        return 1
+    counts = count_left_out(build, left_out.split("|"))
+    for label in reversed(REASONS):
+        if counts[label]:
+            print(f"Left out: {counts[label]} {REASONS[label]}")
+    passed = failed = skipped = 0
+    for case in ElementTree.parse(report).iter("testcase"):
+        not_run = case.find("skipped")
+        if case.get("status") == "run":
+            passed += 1
+        elif not_run is not None and not_run.get("message", "").startswith("SKIP_"):  # ctest also lists a missing program as skipped.
+            skipped += 1
+            reasons = dict.fromkeys(SKIP_MESSAGE.findall(case.findtext("system-out", "")))
+            print(f"Skipped: {case.get('name')}: {'; '.join(reasons)}")
+        else:
+            failed += 1
+            print(f"Failed: {case.get('name')}")
+    if failed:
+        print(f"To repeat one test: ctest --test-dir {build} --output-on-failure -R NAME")
+    skip_fails = skipped > 0 and strict == "true"
+    if skip_fails:
+        print("With --strict, a skipped test is a failure.")
+    print(f"{passed} passed, {failed} failed, {skipped} skipped")
+    return 1 if failed or skip_fails else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))
