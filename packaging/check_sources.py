@@ -18,7 +18,6 @@ import shlex
 import shutil
 import subprocess
 import sys
-import time
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -141,14 +140,9 @@ def check_format() -> int:
 
 
 def check_alone(build: str, count: str = "25") -> int:
-    """Within three minutes, the file that changed last first: on a slow machine the oldest have to wait for the next change."""
     commands = Commands(build)
-    last_start = time.monotonic() + 150
 
     def check(path: str) -> str:
-        if time.monotonic() > last_start:
-            print(f"no time left for {path}")
-            return ""
         flags, directory = commands.flags(path)
         if not flags:  # not part of this build
             return ""

@@ -3,13 +3,31 @@
 
 # These need programs that only `packaging/test.sh --all` installs.
 indoubt_label(outside
-  "accounts\\..*" "brokers\\..*" "sql\\..*" "xa_window\\..*" "xa\\..*" "etcd\\..*"
-  "hosts\\.(commands|client|backup|fence|lease|operations|guards|jepsen\\.short)"
+  "(accounts|brokers|etcd|sql|xa_window)\\..*"
+  "xa\\.(attaching|drill|server_tls|servers|typed_passwords)_test" "xa\\.(bitronix|first_use|interruptions|psycopg)\\..*"
+  "cli\\.(branches_.*|database_.*|xa_advice_test)"
+  "hosts\\.(commands|client|backup|fence|lease|operations|jepsen\\.short)"
   "remote\\.(example\\.node|database_check\\..*)" "compatibility\\.(databases|hosts)" "notifications\\.daemon" "access\\.metrics\\.daemon"
-  "cli\\.(database_nodes|database_passwords|xa_advice)_test" "lessons\\.html_export_test" "packaging\\.(completion|package)_test")
+  "docs\\.(install|payments-from-a-queue|publish-events|several-hosts|xa-recovery)"
+  "lessons\\.html_export_test" "packaging\\.(completion|package)_test")
 
-# These take too long for `packaging/test.sh` without `--all`.
-indoubt_label(long "simulation\\.seeds_.*")
+# Without `--all`, test.sh leaves out the tests that take more than about five seconds, except a few that are central to their layer.
+indoubt_label(long
+  "simulation\\.(seeds_.*|explore_(advisor|blocking|family|paxos|reductions|scenarios|three_phase|watched))_test"
+  "simulation\\.(live_parts|majority_ends_it|stuck_is_blocked|view_agrees|words_and_checks)_test" "view\\.(causes_life|simulated_fold)_test"
+  "service\\.(alert_evaluator|payment_history)_test" "read_model\\.payment_table_test"
+  "cluster\\.(backup|kill|kill_family|lost|past_causes|xa_host)_test"
+  "cli\\.(accounts|alerts|audit|backup|duplicates|exact_target|help|import|import_accounts|many_payments|measure|one_key|operations)_test"
+  "cli\\.(refund_keys|refused_orders|report_commands|restrictions|rule_commands|scheduled_commands|slow_past|standard_names|totals)_test"
+  "cli\\.(treasurer|usage)_test"
+  "console\\.(.*_pictures|console_oracle|desk_(approval|found|many|reminders)|feed_(invariants|past)|i18n_window|lab_teaching)_test"
+  "console\\.(log_(past|sort)|money_waits|pay_file|watch_history|working_day)_test"
+  "console\\.shell_(approval_notifier|design|keys|language|notifications|report|room|typed_text)_test"
+  "(model|statements|workbook|mapping|on_call|access)\\..*" "risk\\.(controls|daemon)" "series\\.(loans|review)" "outbox\\.stream_test"
+  "remote\\.(check|example\\.python)" "hosts\\.(guards|tls_link_test)" "compatibility\\.release" "docs\\.command_reference"
+  "packaging\\.(run_script|subproject)_test"
+  # These executables take long to compile for the few tests that they have.
+  "(external|external_accounts|formats|gateway|gateways|queued|standby|subscriptions)\\..*")
 
 indoubt_label(asan "(service|standby|gateway|cluster|distributed|storage|backup|read_model|console)\\..*" "subscriptions\\..*_test")
 indoubt_label(tsan "(base|events|commit|ledger|runtime|view|rules|types|clearing|checks|storage|read_model|golden)\\..*")

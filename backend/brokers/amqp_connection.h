@@ -2,7 +2,15 @@
 // A connection to RabbitMQ with one open channel. Blocking; one thread. Discard it after any error.
 // UNAVAILABLE means that a retry may succeed. The other codes point to the configuration: credentials, certificates or names.
 #pragma once
+#if __has_include(<rabbitmq-c/amqp.h>)  // The headers moved in rabbitmq-c 0.12.
+#include <rabbitmq-c/amqp.h>
+#include <rabbitmq-c/ssl_socket.h>
+#include <rabbitmq-c/tcp_socket.h>
+#else
 #include <amqp.h>
+#include <amqp_ssl_socket.h>
+#include <amqp_tcp_socket.h>
+#endif
 
 #include <chrono>
 #include <memory>

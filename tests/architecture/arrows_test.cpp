@@ -75,7 +75,7 @@ const Fence kFences[] = {
      "JSON belongs to the programs, the cluster file, the files of alert rules and of attached databases, Atomikos 4 logs, and what a webhook or broker gets"},
     {"^curl/|^systemd/|^httplib", "^(backend/(alerts/channels/|xa/databases/address\\.cpp$)|tests/alerts/channels/)", "only alerts/channels sends notifications; a URI is read like any other"},
     {"^libpq|^mysql", "^(backend/xa/databases/|tests/bench/)", "databases are spoken to in one folder"},
-    {"^amqp|^librdkafka/|^hiredis", "^backend/brokers/", "only the brokers library uses the clients of message brokers"},
+    {"^amqp|^rabbitmq-c/|^librdkafka/|^hiredis", "^backend/brokers/", "only the brokers library uses the clients of message brokers"},
     {"^Q[A-Z]|^Qt|^q[a-z]+\\.h$", "^(app/console/|tests/|packaging/cmake/)", "Qt belongs to the console and the tests"},
 };
 

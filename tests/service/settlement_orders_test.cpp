@@ -122,12 +122,12 @@ class SettlementOrdersTest : public QObject {
         QCOMPARE(owed("currency:USD"), std::string("B:"));
     }
 
-    // This waits for the scheduler's time limit of one minute.
     void a_payment_without_an_answer_is_not_reported_as_made() {
         SettlingService service;
         QVERIFY(service.scheduler.execute({.action = SettlementAction::set_agent, .bank = service.host.b}).ok());
         service.host.silent = true;
-        const auto made = service.scheduler.execute({.action = SettlementAction::close_window, .actor = "ana"});
+        operators::SettlementScheduler impatient(service.host, service.admission, std::chrono::milliseconds(10));
+        const auto made = impatient.execute({.action = SettlementAction::close_window, .actor = "ana"});
         QVERIFY(!made.ok());
         QCOMPARE(made.error().code, base::ErrorCode::unavailable);
     }

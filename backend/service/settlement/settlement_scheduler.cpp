@@ -30,7 +30,6 @@ namespace {
 using base::Currency;
 using namespace std::chrono_literals;
 
-constexpr auto payment_most = 60s;
 constexpr int windows_a_day = 99;
 constexpr int closes_at[] = {10 * 60, 14 * 60, 18 * 60};  // minutes of the day, as clocks say here
 constexpr auto looks_for_due_every = std::chrono::seconds(5);
@@ -146,7 +145,7 @@ Progress SettlementScheduler::pay(events::Payment payment, const std::string& ac
         });
     if (!sent) return failed_with(sent.error());
     std::unique_lock lock(shared->mutex);
-    if (!shared->changed.wait_for(lock, payment_most, [&] { return shared->over; }) && shared->last.xid.empty())
+    if (!shared->changed.wait_for(lock, m_payment_timeout, [&] { return shared->over; }) && shared->last.xid.empty())
         return failed_with(
             base::unavailable(msg("the coordinator did not respond, so it is unknown whether the settlement payment was made")));
     return shared->last;
@@ -335,9 +334,10 @@ base::Error SettlementScheduler::not_set_up() {
     return base::failed_precondition(msg("settlement is not set up; choose the settlement agent with `settle agent`"));
 }
 
-SettlementScheduler::SettlementScheduler(Host& host, PaymentAdmission& admission)
+SettlementScheduler::SettlementScheduler(Host& host, PaymentAdmission& admission, std::chrono::milliseconds payment_timeout)
     : m_host(host),
       m_admission(admission),
+      m_payment_timeout(payment_timeout),
       m_minute(minute_of_day(host.now_ns())),
       m_again_at_ns(host.now_ns() + again_after_ns),
       m_task(host.clock(), "settlement", looks_for_due_every, [this] { by_itself(); }) {

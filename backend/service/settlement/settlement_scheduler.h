@@ -48,7 +48,7 @@ using SettlementPayments = std::vector<SettlementPayment>;
 
 class SettlementScheduler {
   public:
-    SettlementScheduler(Host& host, PaymentAdmission& admission);
+    SettlementScheduler(Host& host, PaymentAdmission& admission, std::chrono::milliseconds payment_timeout = std::chrono::minutes(1));
     void stop() { m_task.stop(); }
 
     Result<SettlementPayments> execute(const SettlementOrder& order);
@@ -81,6 +81,7 @@ class SettlementScheduler {
 
     Host& m_host;
     PaymentAdmission& m_admission;
+    const std::chrono::milliseconds m_payment_timeout;
     std::mutex m_turn;          // one payment of clearing at a time: each rests on what the one before has left
     std::int64_t m_minute = 0;  // the minute of the day at the last run; used by m_task only
     // The currencies whose window is still to be closed by itself, and when that is tried again. m_turn
