@@ -3,7 +3,7 @@
 # Usage: packaging/sanitize.sh [asan|tsan [CTEST OPTION...]]
 # Installs what is missing, then builds and runs tests under the sanitizers. Without an argument, it runs both presets.
 #   asan  The service, cluster, storage and console tests under AddressSanitizer and UndefinedBehaviorSanitizer.
-#   tsan  The tests of the libraries that do not use gRPC or a window, under ThreadSanitizer.
+#   tsan  The tests that use threads but neither gRPC nor a window, under ThreadSanitizer.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/lib/setup.sh"
 source "$root/packaging/lib/test_setup.sh"
@@ -26,7 +26,8 @@ for preset in "${presets[@]}"; do
   rm -rf "$reports"
   mkdir "$reports"
   export ASAN_OPTIONS="log_path='$reports/asan'" UBSAN_OPTIONS="log_path='$reports/ubsan':print_stacktrace=1"
-  export TSAN_OPTIONS="log_path='$reports/tsan':suppressions='$root/tests/support/tsan.suppressions'"
+  # ThreadSanitizer takes a test that has started a program with QProcess for a forked child.
+  export TSAN_OPTIONS="log_path='$reports/tsan':die_after_fork=0:suppressions='$root/tests/support/tsan.suppressions'"
   run_tests 'nightly|bench|outside' false --label-regex "^$preset\$" --parallel "$(nproc)" "$@" || result=1
   if [ -n "$(ls -A "$reports")" ]; then
     grep -hE 'SUMMARY|runtime error' "$reports"/* | sort | uniq -c || true

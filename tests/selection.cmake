@@ -30,7 +30,9 @@ indoubt_label(long
   "(external|external_accounts|formats|gateway|gateways|queued|standby|subscriptions)\\..*")
 
 indoubt_label(asan "(service|standby|gateway|cluster|distributed|storage|backup|read_model|console)\\..*" "subscriptions\\..*_test")
-indoubt_label(tsan "(base|events|commit|ledger|runtime|view|rules|types|clearing|checks|storage|read_model|golden)\\..*")
+# ThreadSanitizer cannot follow the threads of gRPC, which Debian does not instrument.
+indoubt_label(tsan "(base|runtime|channels|storage|read_model)\\..*" "view\\.snapshot_thread_test" "simulation\\.explore_two_cores_test"
+  "service\\.(action_pipeline|alert_evaluator|authorisation_expiry|duplicate_detector|payment_admission|payment_history|settlement_orders|worker)_test")
 
 indoubt_test_target(short_tests WITHOUT nightly bench outside long sources)
 indoubt_test_target(asan_tests WITH asan WITHOUT nightly bench outside)

@@ -71,7 +71,8 @@ set(indoubt_strictness ${PROJECT_BINARY_DIR}/warnings.rsp)
 if(INDOUBT_WERROR)
   file(WRITE ${indoubt_strictness} "-Werror")
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  file(WRITE ${indoubt_strictness} "-Wno-maybe-uninitialized")  # With -Og, GCC reports this in the standard library's own code.
+  # With -Og, GCC reports the first in the standard library. Qt 6.8 deprecates functions whose replacements Qt 6.4 does not have.
+  file(WRITE ${indoubt_strictness} "-Wno-maybe-uninitialized -Wno-deprecated-declarations")
 else()
   file(WRITE ${indoubt_strictness} "-Wno-error")
 endif()

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The database servers that tests run against: Debian's, and those that packaging/test.sh installs from conda-forge.
+// The database servers that tests run against: Debian's, and those that packaging/test.sh --all installs from conda-forge.
 #pragma once
 #include <unistd.h>
 
 #include <QtTest>
 #include <filesystem>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "xa/drill/private_server.h"
@@ -21,7 +22,7 @@ struct ServerKind {
         return programs.empty() || std::filesystem::exists(programs / (engine == databases::Engine::mysql ? "mysqld" : "postgres"));
     }
     // The reason to give when a test is skipped.
-    std::string missing() const { return name + " is not installed in " + programs.string() + "; see packaging/test.sh"; }
+    std::string missing() const { return name + " is not installed in " + programs.string() + "; see packaging/test.sh --all"; }
     auto start(std::vector<std::string> options = {}) const { return drill::PrivateServer::start(engine, {programs, std::move(options)}); }
 };
 
@@ -43,10 +44,10 @@ inline const std::vector<ServerKind>& server_kinds() {
     return kinds;
 }
 
-inline const ServerKind& server_kind(const std::string& name) {
+inline const ServerKind& server_kind(std::string_view name) {
     for (const ServerKind& kind : server_kinds())
         if (kind.name == name) return kind;
-    qFatal("unknown kind of server: %s", name.c_str());
+    qFatal("unknown kind of server: %s", std::string(name).c_str());
 }
 
 }  // namespace indoubt::tests

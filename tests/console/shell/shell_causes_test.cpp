@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "console/support/menu_click.h"
 #include "console/support/story_support.h"
 #include "feed/text/cause_words.h"
 #include "support/live_cluster.h"
@@ -85,7 +86,7 @@ class ShellCausesTest : public QObject {
             if (keys)
                 QTest::keyClick(menu, Qt::Key_Return);
             else
-                QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(entry).center());
+                tests::clickMenuEntry(menu, entry);
             return true;
         };
         console.go(2);

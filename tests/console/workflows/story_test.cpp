@@ -6,6 +6,7 @@
 
 #include "base/demo_accounts.h"
 #include "console/support/barriers.h"
+#include "console/support/menu_click.h"
 #include "console/support/story_support.h"
 #include "places/desk/advice_words.h"
 #include "shell/tour/first_run.h"
@@ -313,7 +314,7 @@ class StoryTest : public QObject {
                 for (auto* action : menu->actions())
                     if (action->objectName() == QStringLiteral("force.rollback.") + QLatin1String(node)) {
                         chosen = true;
-                        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(action).center());
+                        tests::clickMenuEntry(menu, action);
                         return;
                     }
                 menu->close();

@@ -16,6 +16,7 @@
 #include <QSettings>
 #include <QTemporaryDir>
 
+#include "console/support/menu_click.h"
 #include "console/support/painted_text.h"
 #include "console/support/pictures.h"
 #include "shell/startup/language.h"
@@ -93,7 +94,7 @@ class LessonWindowTest : public QObject {
         const auto actions = menu->actions();
         const auto found = std::ranges::find_if(actions, [&](const QAction* action) { return action->text().startsWith(entry); });
         QVERIFY2(found != actions.end(), qPrintable(entry));
-        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(*found).center());
+        tests::clickMenuEntry(menu, *found);
         settle();
     }
     void chooseFrom(const char* button, const QString& entry) {
