@@ -212,6 +212,28 @@ class OpenTest : public QObject {
         QCOMPARE(last(), std::uint64_t{0});
     }
 
+    void a_copy_is_recognised_until_a_node_has_started_on_it() {
+        const QString original = fresh(), copy = fresh();
+        {
+            WaitedLog log(original.toStdString());
+            log.append_samples(5);
+            QVERIFY(log.wait_synced(5));
+            for (const char* suffix : {"", "-wal", ".lock"}) QVERIFY(QFile::copy(original + suffix, copy + suffix));
+        }
+        const auto open = [&] { return storage::SqliteLog::open(copy.toStdString(), {}, {}).value(); };
+        const std::uint64_t skipped_to = open().last_incarnation;  // The node's start is refused.
+        QVERIFY(skipped_to > 0);
+        {
+            const auto again = open();
+            QVERIFY(again.copied);
+            QCOMPARE(again.last_incarnation, skipped_to);
+            QVERIFY(again.log->begin_incarnation(skipped_to + 1).ok());
+        }
+        const auto started = open();
+        QVERIFY(!started.copied);
+        QCOMPARE(started.last_incarnation, skipped_to + 1);
+    }
+
     void a_write_ahead_log_that_was_removed_cut_or_damaged_is_noticed() {
         const QString path = fresh();
         {

@@ -47,6 +47,15 @@ SqliteLog::Writer::Writer(std::string path, LogOptions options, LogCallbacks cal
     : m_path(std::move(path)), m_options(std::move(options)), m_callbacks(std::move(callbacks)), m_vfs(m_options.vfs ? m_options.vfs : std::make_shared<VfsShim>()),
       m_reader(m_path, m_vfs->name()) {}
 
+// A copy has this place until an incarnation begins on it, because its start can still be refused. Real places are odd.
+constexpr std::uint64_t unstarted_copy = 2;
+
+base::Result<> SqliteLog::Writer::begin_incarnation(std::uint64_t number) {
+    auto begun = m_lock.begin_incarnation(number);
+    if (begun && m_lock.place() == unstarted_copy) m_lock.remember_place(FileLock::place_of(m_path));
+    return begun;
+}
+
 base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOptions options, LogCallbacks callbacks) {
     std::unique_ptr<Writer> writer(new Writer(path, std::move(options), std::move(callbacks)));
     auto lock = FileLock::take(path);
@@ -63,7 +72,7 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     // Nothing is changed before it is known that the files belong together, and that no record is gone.
     auto examined = examine(path, lock->database_was_made());
     if (!examined.ok()) return examined.error();
-    opened.copied = examined->logged && lock->place() != 0 && lock->place() != FileLock::place_of(path);
+    opened.copied = lock->place() == unstarted_copy || (examined->logged && lock->place() != 0 && lock->place() != FileLock::place_of(path));
     if (opened.copied && examined->read)
         if (const Text what = what_is_copied(path, examined->recovered.last_lsn, durable); !goes_on(what)) return base::data_loss(msg("%1; nothing was changed", what));
     if (examined->read)
@@ -80,7 +89,7 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     opened.remarks = std::move(schema->remarks);
     if (auto prepared = writer->prepare(); !prepared.ok()) return prepared.error();
     if (auto kept = writer->m_lock.remember_database(); !kept.ok()) return kept.error();
-    writer->m_lock.remember_place(FileLock::place_of(path));
+    writer->m_lock.remember_place(opened.copied ? unstarted_copy : FileLock::place_of(path));
 
     if (auto folded = writer->fold_all(); !folded.ok()) return folded.error();
     if (auto whole = writer->read_folded(*examined); !whole.ok()) return whole.error();
@@ -88,7 +97,7 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     opened.remarks.insert(opened.remarks.end(), examined->remarks.begin(), examined->remarks.end());
     opened.recovered = std::move(examined->recovered);
     opened.last_incarnation = writer->m_lock.incarnation();
-    if (opened.copied) opened.last_incarnation = copied_life(static_cast<base::Incarnation>(opened.last_incarnation), writer->m_lock.place());
+    if (opened.copied) opened.last_incarnation = copied_life(static_cast<base::Incarnation>(opened.last_incarnation), FileLock::place_of(path));
     writer->m_stats.appended_lsn = writer->m_stats.synced_lsn = opened.recovered.last_lsn;
     writer->m_stats.snapshot_lsn = opened.recovered.snapshot_lsn;
     if (auto read = writer->m_indexer.read_position(writer->m_connection); !read.ok()) return read.error();

@@ -30,7 +30,7 @@ class SqliteLog::Writer {
     void snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records);
     void keep(ports::PaidList list);
     PaidIndex& paid() { return m_paid; }
-    base::Result<> begin_incarnation(std::uint64_t number) { return m_lock.begin_incarnation(number); }
+    base::Result<> begin_incarnation(std::uint64_t number);
     enum class Stop : std::uint8_t { none, close, abandon };
     void stop(Stop how);
     bool catch_up(std::int64_t most_ms);
