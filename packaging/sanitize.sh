@@ -28,7 +28,7 @@ for preset in "${presets[@]}"; do
   export ASAN_OPTIONS="log_path='$reports/asan'" UBSAN_OPTIONS="log_path='$reports/ubsan':print_stacktrace=1"
   # ThreadSanitizer takes a test that has started a program with QProcess for a forked child.
   export TSAN_OPTIONS="log_path='$reports/tsan':die_after_fork=0:suppressions='$root/tests/support/tsan.suppressions'"
-  run_tests 'nightly|bench|outside' false --label-regex "^$preset\$" --parallel "$(nproc)" "$@" || result=1
+  run_tests "$(nproc)" 'nightly|bench|outside' false --label-regex "^$preset\$" "$@" || result=1
   if [ -n "$(ls -A "$reports")" ]; then
     grep -hE 'SUMMARY|runtime error' "$reports"/* | sort | uniq -c || true
     note "The sanitizers' reports are in $reports"

@@ -3,7 +3,7 @@
 # Usage: packaging/test.sh [--all] [--strict] [CTEST OPTION...]
 # Installs what is missing, builds the programs and tests every layer. It needs no database server, broker, browser, JDK or npm.
 #   --all     Also run the tests with real servers, the long simulations and the source checks. No system service is started or enabled.
-#   --strict  Fail if a test is skipped or the compiler warns, as CI does.
+#   --strict  Fail if a test is skipped or the compiler warns about a file that this run compiles, as CI does.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/lib/setup.sh"
 source "$root/packaging/lib/test_setup.sh"
@@ -27,4 +27,5 @@ else
 fi
 configure -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=$strict
 build_targets "the programs and the tests" $target
-run_tests "$left_out" $strict "${ctest_options[@]}"
+# Many tests wait for disks, timers and processes, so twice as many tests as cores keep the cores busy.
+run_tests $((2 * $(nproc))) "$left_out" $strict "${ctest_options[@]}"

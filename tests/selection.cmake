@@ -3,7 +3,7 @@
 
 # These need programs that only `packaging/test.sh --all` installs.
 indoubt_label(outside
-  "(accounts|brokers|etcd|sql|xa_window)\\..*"
+  "(accounts|brokers|sql|xa_window)\\..*" "etcd\\.(coordination|decision_store)_test"
   "xa\\.(attaching|drill|server_tls|servers|typed_passwords)_test" "xa\\.(bitronix|first_use|interruptions|psycopg)\\..*"
   "cli\\.(branches_.*|database_.*|xa_advice_test)"
   "hosts\\.(commands|client|backup|fence|lease|operations|jepsen\\.short)"
@@ -24,10 +24,10 @@ indoubt_label(long
   "console\\.(log_(past|sort)|money_waits|pay_file|watch_history|working_day)_test"
   "console\\.shell_(approval_notifier|design|keys|language|notifications|report|room|typed_text)_test"
   "(model|statements|workbook|mapping|on_call|access)\\..*" "risk\\.(controls|daemon)" "series\\.(loans|review)" "outbox\\.stream_test"
-  "remote\\.(check|example\\.python)" "hosts\\.(guards|tls_link_test)" "compatibility\\.release" "docs\\.command_reference"
+  "subscriptions\\.daemon" "remote\\.(check|example\\.python)" "hosts\\.(guards|tls_link_test)" "compatibility\\.release" "docs\\.command_reference"
   "packaging\\.(run_script|subproject)_test"
   # These executables take long to compile for the few tests that they have.
-  "(external|external_accounts|formats|gateway|gateways|queued|standby|subscriptions)\\..*")
+  "(external|external_accounts|formats|gateway|gateways|queued|standby|subscriptions)\\..*_test")
 
 indoubt_label(asan "(service|standby|gateway|cluster|distributed|storage|backup|read_model|console)\\..*" "subscriptions\\..*_test")
 # ThreadSanitizer cannot follow the threads of gRPC, which Debian does not instrument.

@@ -71,7 +71,7 @@ set(indoubt_strictness ${PROJECT_BINARY_DIR}/warnings.rsp)
 if(INDOUBT_WERROR)
   file(WRITE ${indoubt_strictness} "-Werror")
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # With -Og, GCC reports the first in the standard library. Qt 6.8 deprecates functions whose replacements Qt 6.4 does not have.
+  # With -Og, GCC finds uninitialised values in the standard library. Qt 6.8 deprecates functions whose replacements Qt 6.4 lacks.
   file(WRITE ${indoubt_strictness} "-Wno-maybe-uninitialized -Wno-deprecated-declarations")
 else()
   file(WRITE ${indoubt_strictness} "-Wno-error")
@@ -110,6 +110,9 @@ if(INDOUBT_SANITIZE)
   string(REPLACE ";" "," _sanitize "${INDOUBT_SANITIZE}")
   add_compile_options(-fsanitize=${_sanitize} -fno-omit-frame-pointer)
   add_link_options(-fsanitize=${_sanitize})
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND "undefined" IN_LIST INDOUBT_SANITIZE)
+    add_link_options(-static-libasan -static-libubsan)  # With GCC's shared runtimes, UBSan ignores its log_path option.
+  endif()
 endif()
 if(INDOUBT_FUZZ)  # what is fuzzed must be instrumented, or the fuzzer is blind there
   add_compile_options(-fsanitize=fuzzer-no-link -fno-sanitize-recover=undefined)
@@ -176,7 +179,7 @@ endfunction()
 # indoubt_library(FOLDER [TARGET name] [COMPILE_SOON | RUN_FAST] [LAYERS a b ...] [COLD a b ...] [ARROWS a b ...] [LIBRARIES X::Y ...])
 # One static library, by default named after the last part of FOLDER. ARROWS are the libraries it may include,
 # LIBRARIES everything foreign. tests/architecture reads the same lines.
-# COLD names the layers that are off the path of a payment. They are compiled as a second unit, with COMPILE_SOON.
+# COLD names layers that take little of the time of a payment. They are compiled as a second unit, with COMPILE_SOON.
 function(indoubt_library folder)
   cmake_parse_arguments(A "COMPILE_SOON;RUN_FAST" "TARGET" "LAYERS;COLD;ARROWS;LIBRARIES;PRIVATE_LIBRARIES" ${ARGN})
   get_filename_component(name ${folder} NAME)

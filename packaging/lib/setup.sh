@@ -75,7 +75,7 @@ missing_work() {
       bytes=$((bytes + $(sed -n 's/^#include "\(.*\)"$/\1/p' "$build/${object%.o}" | xargs -d '\n' cat 2>/dev/null | wc -c)))
     fi
   done < <(ninja -C "$build" -t commands "$@" | sed -n 's/.* -o \([^ ]*\.o\) -c .*/\1/p')
-  echo $((files + bytes / 20000))
+  echo $((3 * files + bytes / 11000))
 }
 
 # Measures the speed of this machine: compiles a sample on all cores at once, and prints the milliseconds that it took.
@@ -99,6 +99,7 @@ build_targets() {
   if [ "$work" -eq 0 ]; then
     note "Only what has changed since the last build is compiled."
   elif [ "${build##*/}" = release ]; then
+    sample_milliseconds >/dev/null  # The first run also reads the headers from the disk.
     # The longest file is about a tenth of the work, so more than ten cores do not help.
     local minutes=$(((work * $(sample_milliseconds) / (jobs < 10 ? jobs : 10) + 30000) / 60000))
     note "This takes about $((minutes > 2 ? minutes : 2)) minutes, or less if ccache has seen these files."

@@ -63,13 +63,11 @@ install_node_example() {
   note "they are installed"
 }
 
-# run_tests LEFT_OUT STRICT [CTEST OPTION...]: runs the tests of the build that have none of the labels LEFT_OUT, such as "a|b". If STRICT
-# is true, a skipped test counts as a failure.
+# run_tests AT_ONCE LEFT_OUT STRICT [CTEST OPTION...]: runs the tests of the build that have none of the labels LEFT_OUT, such as "a|b". If
+# STRICT is true, a skipped test counts as a failure.
 run_tests() {
-  local left_out=$1 strict=$2 status=0
-  shift 2
-  # Most tests wait for disks, timers and processes, so twice as many tests as cores keep the cores busy.
-  local at_once=$((2 * $(nproc)))
+  local at_once=$1 left_out=$2 strict=$3 status=0
+  shift 3
   step "Tests ($at_once at a time)"
   rm -f "$build/tests.xml"
   ctest --test-dir "$build" --parallel "$at_once" --label-exclude "^($left_out)\$" --output-on-failure --no-tests=error --no-label-summary \

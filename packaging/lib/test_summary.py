@@ -15,20 +15,25 @@ from xml.etree import ElementTree
 REASONS = {
     "bench": "benchmarks (ctest --preset bench)",
     "nightly": "very long tests (ctest --preset nightly)",
-    "outside": "tests with real servers, a browser or packaging tools (packaging/test.sh --all)",
+    "outside": "tests with database servers, brokers, etcd, Prometheus, a browser or packaging tools (packaging/test.sh --all)",
     "sources": "source checks (packaging/test.sh --all)",
-    "long": "long simulations and scenarios (packaging/test.sh --all)",
+    "long": "longer tests, such as the full simulations, the models, kills and gateways (packaging/test.sh --all)",
+    "": "other tests that the options did not select",
 }
 SKIP_MESSAGE = re.compile(r"^(?:SKIP +: \S+\(.*?\) |skipped: )(.*)", re.MULTILINE)
 
 
-def count_left_out(build: str, excluded: list[str]) -> Counter[str]:
+def print_left_out(build: str, excluded: list[str], ran: set[str]) -> None:
     listing = json.loads(subprocess.check_output(["ctest", "--test-dir", build, "--show-only=json-v1"], stderr=subprocess.DEVNULL))
     counts: Counter[str] = Counter()
     for test in listing["tests"]:
+        if test["name"] in ran:
+            continue
         labels = [label for item in test.get("properties", []) if item["name"] == "LABELS" for label in item["value"]]
-        counts.update([label for label in REASONS if label in labels and label in excluded][:1])
-    return counts
+        counts[next((label for label in REASONS if label in labels and label in excluded), "")] += 1
+    for label in reversed(REASONS):
+        if counts[label]:
+            print(f"Left out: {counts[label]} {REASONS[label]}")
 
 
 def main(build: str, left_out: str, strict: str) -> int:
@@ -36,12 +41,10 @@ def main(build: str, left_out: str, strict: str) -> int:
     if not report.exists():
         print("No test was run.")
         return 1
-    counts = count_left_out(build, left_out.split("|"))
-    for label in reversed(REASONS):
-        if counts[label]:
-            print(f"Left out: {counts[label]} {REASONS[label]}")
+    cases = list(ElementTree.parse(report).iter("testcase"))
+    print_left_out(build, left_out.split("|"), {case.get("name", "") for case in cases})
     passed = failed = skipped = 0
-    for case in ElementTree.parse(report).iter("testcase"):
+    for case in cases:
         not_run = case.find("skipped")
         if case.get("status") == "run":
             passed += 1

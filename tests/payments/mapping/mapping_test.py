@@ -8,9 +8,12 @@ from decimal import Decimal
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
-import openpyxl
 from payments.series.bank import run
 from support.checks import equal, eventually
+from support.requirements import require_modules
+
+require_modules("openpyxl")
+import openpyxl
 
 IBAN = "LU289990000000471200"
 BY_POSITION = ("--map", "1=creditor_account,2=amount", "--currency", "EUR")
