@@ -408,7 +408,8 @@ class ScreensAgreeTest : public QObject {
         for (const char* node : {"C", "T"}) QVERIFY(client.node(base::NodeId::of(node), client::NodeAction::crash, "Ana").ok());
         widgets::TimeBar bar;
         shell::TimeBarLink link(fed.context(), &bar, nullptr);
-        static const QRegularExpression both(QStringLiteral("^(T, C|C, T) as of [0-9:]+, others "));
+        // The two crashes can fall in different seconds.
+        static const QRegularExpression both(QStringLiteral("^((T, C|C, T) as of [0-9:]+, others |[CT] as of [0-9:]+; [CT] as of )"));
         QTRY_VERIFY2_WITH_TIMEOUT(bar.lag().contains(both), qPrintable(bar.lag()), 10'000);
     }
 
