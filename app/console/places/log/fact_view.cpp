@@ -93,7 +93,7 @@ void FactView::currentChanged(const QModelIndex& current, const QModelIndex& pre
     const Fact* fact = m_model->factAt(current);
     if (m_quiet || !fact) return;
     m_path = fact->path;
-    emit pathChosen(fact->path);
+    emit pathChosen(QString(m_path));
 }
 
 void FactView::drawRow(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
@@ -148,7 +148,8 @@ void FactView::paintEvent(QPaintEvent* event) {
 }
 
 void FactView::jump(const QModelIndex& index) {
-    if (const Fact* fact = m_model->factAt(index); fact && !fact->link.empty()) emit eventRequested(fact->link);
+    // The signal passes a copy, because a receiver replaces the facts.
+    if (const Fact* fact = m_model->factAt(index); fact && !fact->link.empty()) emit eventRequested(events::EventRef(fact->link));
 }
 
 void FactView::mousePressEvent(QMouseEvent* event) {
