@@ -26,7 +26,7 @@ class FeedInboxTest : public QObject {
                 if (++woken == 1) busy.set_value();
                 freed.wait();
             },
-            0);
+            0, [] { return base::MemoryUse(); });  // The engine would drop events if this process used much memory.
         const std::size_t batches = received.size();
         std::atomic<std::size_t> taken{0};
         auto teller = std::async(std::launch::async, [&] {
