@@ -99,9 +99,11 @@ build_targets() {
   if [ "$work" -eq 0 ]; then
     note "Only what has changed since the last build is compiled."
   elif [ "${build##*/}" = release ]; then
-    sample_milliseconds >/dev/null  # The first run also reads the headers from the disk.
+    # The first sample also reads the headers from the disk, and an installation may still be writing, so the fastest one counts.
+    local sample
+    sample=$(for _ in 1 2 3 4; do sample_milliseconds; done | sort -n | sed -n 1p)
     # The longest file is about a tenth of the work, so more than ten cores do not help.
-    local minutes=$(((work * $(sample_milliseconds) / (jobs < 10 ? jobs : 10) + 30000) / 60000))
+    local minutes=$(((work * sample / (jobs < 10 ? jobs : 10) + 30000) / 60000))
     note "This takes about $((minutes > 2 ? minutes : 2)) minutes, or less if ccache has seen these files."
   fi
   cmake --build "$build" --parallel "$jobs" --target "$@" || fail "the build stopped; the compiler's message is above"
