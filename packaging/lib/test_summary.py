@@ -13,11 +13,11 @@ from xml.etree import ElementTree
 
 # A test with several of these labels is counted under the first.
 REASONS = {
-    "bench": "benchmarks (ctest --preset bench)",
-    "nightly": "very long tests (ctest --preset nightly)",
+    "bench": "benchmarks (after --all: ctest --preset bench)",
+    "nightly": "very long tests (after --all: ctest --preset nightly)",
     "outside": "tests with database servers, brokers, etcd, Prometheus, a browser or packaging tools (packaging/test.sh --all)",
     "sources": "source checks (packaging/test.sh --all)",
-    "long": "longer tests, such as the full simulations, the models, kills and gateways (packaging/test.sh --all)",
+    "long": "longer tests, such as full simulations, killed processes and clusters on several hosts (packaging/test.sh --all)",
     "": "other tests that the options did not select",
 }
 SKIP_MESSAGE = re.compile(r"^(?:SKIP +: \S+\(.*?\) |skipped: )(.*)", re.MULTILINE)
