@@ -23,8 +23,8 @@ indoubt_library(view/advice COMPILE_SOON ARROWS view commit events base)
 indoubt_library(view/summary ARROWS view events base)
 
 # Business events for other systems, derived from the logs.
-indoubt_library(outbox RUN_FAST ARROWS events base PRIVATE_LIBRARIES fmt::fmt)
-indoubt_library(subscriptions COMPILE_SOON ARROWS outbox PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
+indoubt_library(messaging/outbox RUN_FAST ARROWS events base PRIVATE_LIBRARIES fmt::fmt)
+indoubt_library(messaging/subscriptions COMPILE_SOON ARROWS outbox PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 
 indoubt_library(payments/types    ARROWS events base)
 indoubt_library(payments/clearing COMPILE_SOON ARROWS view events base)
@@ -74,7 +74,7 @@ indoubt_library(client/load   COMPILE_SOON ARROWS client files)
 indoubt_library(client/report COMPILE_SOON ARROWS client batch advice statements summary databases view events base)
 
 # Clients of message brokers. Only the command line links them.
-indoubt_library(brokers COMPILE_SOON ARROWS outbox security base PRIVATE_LIBRARIES PkgConfig::RDKAFKA PkgConfig::RABBITMQ ${HIREDIS_LINK_LIBRARIES} OpenSSL::SSL
+indoubt_library(messaging/brokers COMPILE_SOON ARROWS outbox security base PRIVATE_LIBRARIES PkgConfig::RDKAFKA PkgConfig::RABBITMQ ${HIREDIS_LINK_LIBRARIES} OpenSSL::SSL
                 nlohmann_json::nlohmann_json)
 
 indoubt_library(verify/checks     ARROWS events commit base)

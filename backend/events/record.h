@@ -126,7 +126,7 @@ struct OperatorNote {
     Text action;
     std::string idempotency_key;
     std::uint64_t previous = 0;
-    Text evidence = {};         // what was on disk of the payment when a forced outcome was asked for or approved (view/fold/force_request.h)
+    Text evidence = {};         // what was on disk of the payment when a forced outcome was asked for or approved (view/fold/outcomes/force_request.h)
     bool owner = false;         // asked for or approved with the cluster's own token, whatever name it gave
     std::int64_t look_again_ns = 0;  // a remark: when somebody should look at the payment again; 0: as it was, look_no_more: never
     NoteFacts facts = {};            // what programs read; the strings above are rendered from it (events/notes.h). Not hashed

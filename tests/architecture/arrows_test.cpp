@@ -69,13 +69,13 @@ const Fence kFences[] = {
     {"^zip\\.h$", "^(backend/payments/workbook/archive\\.cpp$|tests/fuzz/)", "zip archives are unpacked in one place, which enforces the limits"},
     {"^pugixml", "^(backend/(payments/(files|camt|workbook)|client/import)/|tests/)", "XML is read and written only for payment files and statements"},
     {"^absl/", "^(backend/(net/transport/|engine/runtime/keys\\.h$)|packaging/cmake/.*_precompiled\\.h$)", "absl is what gRPC brings: it stays in transport, and in the one table of runtime whose speed rests on it"},
-    {"^openssl/", "^(backend/(net/security/|brokers/amqp_connection\\.cpp$|engine/runtime/digest\\.cpp$|xa/databases/xa_id\\.cpp$)|tests/)", "secrets are made and compared in security, a payment's digest in one file of runtime, and ids of databases are read in one of theirs"},
+    {"^openssl/", "^(backend/(net/security/|messaging/brokers/amqp_connection\\.cpp$|engine/runtime/digest\\.cpp$|xa/databases/xa_id\\.cpp$)|tests/)", "secrets are made and compared in security, a payment's digest in one file of runtime, and ids of databases are read in one of theirs"},
     {"^CLI/|^spdlog/", "^app/(arguments|cli|daemon)/", "options and log lines belong to the programs"},
-    {"^nlohmann/", "^(app/(cli|daemon)/|backend/(alerts/rules/(book|notified_channels)|alerts/channels/message|brokers/amqp_sink|net/hosts/cluster_json|service/grpc/enqueue|subscriptions/file|xa/databases/(attached|log_records))\\.cpp$)",
+    {"^nlohmann/", "^(app/(cli|daemon)/|backend/(alerts/rules/(book|notified_channels)|alerts/channels/message|messaging/brokers/amqp_sink|net/hosts/cluster_json|service/grpc/enqueue|messaging/subscriptions/file|xa/databases/(attached|log_records))\\.cpp$)",
      "JSON belongs to the programs, the cluster file, the files of alert rules and of attached databases, Atomikos 4 logs, and what a webhook or broker gets"},
     {"^curl/|^systemd/|^httplib", "^(backend/(alerts/channels/|xa/databases/address\\.cpp$)|tests/alerts/channels/)", "only alerts/channels sends notifications; a URI is read like any other"},
     {"^libpq|^mysql", "^(backend/xa/databases/|tests/bench/)", "databases are spoken to in one folder"},
-    {"^amqp|^rabbitmq-c/|^librdkafka/|^hiredis", "^backend/brokers/", "only the brokers library uses the clients of message brokers"},
+    {"^amqp|^rabbitmq-c/|^librdkafka/|^hiredis", "^backend/messaging/brokers/", "only the brokers library uses the clients of message brokers"},
     {"^Q[A-Z]|^Qt|^q[a-z]+\\.h$", "^(app/console/|tests/|packaging/cmake/)", "Qt belongs to the console and the tests"},
 };
 

@@ -11,8 +11,8 @@
 #include "service/history/journal.h"
 #include "support/paths.h"
 #include "support/test_main.h"
+#include "view/fold/causes/rejections.h"
 #include "view/fold/history_gaps.h"
-#include "view/fold/rejections.h"
 
 using namespace indoubt;
 

@@ -7,7 +7,7 @@
 #include "formats/unpack.h"
 #include "storage/backup/verify.h"
 #include "support/test_main.h"
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 
 using namespace indoubt;
 using base::NodeId;

@@ -8,7 +8,7 @@
 #include "cluster/left_log.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
-#include "view/fold/cause_text.h"
+#include "view/fold/causes/cause_text.h"
 
 using namespace indoubt;
 using base::NodeId;

@@ -2,7 +2,7 @@
 // A live cluster whose coordinator is replicated over three managers: payments go on while any one of them is down.
 #include "support/live_cluster.h"
 #include "support/test_main.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 using namespace indoubt;
 using base::NodeId;

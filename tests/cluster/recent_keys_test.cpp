@@ -4,7 +4,7 @@
 
 #include "cluster/control/rejections.h"
 #include "support/test_main.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 using namespace indoubt;
 using namespace std::chrono_literals;

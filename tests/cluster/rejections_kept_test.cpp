@@ -6,7 +6,7 @@
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "verify/checks/check.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 using namespace indoubt;
 using base::NodeId;

@@ -6,7 +6,7 @@
 #include "cluster/inquiries.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
 
 using namespace indoubt;
 using base::NodeId;

@@ -3,8 +3,8 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
-#include "outbox/cloud_event.h"
-#include "outbox/reader.h"
+#include "messaging/outbox/cloud_event.h"
+#include "messaging/outbox/reader.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

@@ -2,8 +2,8 @@
 // The feed of simulated runs, which include crashes, forced outcomes, compensations and lost disks.
 #include <map>
 
-#include "outbox/cloud_event.h"
-#include "outbox/reader.h"
+#include "messaging/outbox/cloud_event.h"
+#include "messaging/outbox/reader.h"
 #include "support/test_main.h"
 #include "verify/simulation/feed_check.h"
 #include "verify/simulation/lost_disks.h"

@@ -11,7 +11,7 @@
 #include "events/alert_names.h"
 #include "service/alert_host.h"
 #include "support/test_main.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 using namespace indoubt;
 using namespace std::chrono_literals;

@@ -4,7 +4,7 @@
 #include "events/notes.h"
 #include "service/hub/folded.h"
 #include "support/test_main.h"
-#include "view/fold/cause_text.h"
+#include "view/fold/causes/cause_text.h"
 
 using namespace indoubt;
 

@@ -10,7 +10,7 @@
 #include "base/prng.h"
 #include "service/history/log_cursor.h"
 #include "verify/simulation/seed.h"
-#include "view/fold/reachability.h"
+#include "view/fold/causes/reachability.h"
 
 namespace indoubt::tests {
 

@@ -14,7 +14,7 @@
 #include "service/log_host.h"
 #include "support/test_main.h"
 #include "verify/simulation/seed.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 using namespace indoubt;
 using base::NodeId;

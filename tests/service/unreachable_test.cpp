@@ -11,8 +11,8 @@
 #include "support/test_main.h"
 #include "view/advice/customer.h"
 #include "view/advice/evidence.h"
-#include "view/fold/cause_text.h"
-#include "view/fold/reachability.h"
+#include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/reachability.h"
 #include "view/script.h"
 
 namespace unreachable_test {

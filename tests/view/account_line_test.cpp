@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is special about an account: in words, in the fold, and for whoever looks for it.
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_line.h"
 #include "support/test_main.h"
 #include "view/filter/account_words.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/accounts/account_choice.h"
 #include "view/script.h"
 
 using namespace indoubt;

@@ -5,7 +5,7 @@
 
 #include "base/prng.h"
 #include "support/test_main.h"
-#include "view/fold/account_table.h"
+#include "view/fold/tables/account_table.h"
 #include "view/script.h"
 
 using namespace indoubt;

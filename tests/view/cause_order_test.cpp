@@ -3,8 +3,8 @@
 // payments: what else they wait for, how they end, and whether a node is silent.
 #include "events/notes.h"
 #include "support/test_main.h"
-#include "view/fold/cause_text.h"
-#include "view/fold/obstacles.h"
+#include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/obstacles.h"
 #include "view/script.h"
 
 using namespace indoubt;

@@ -11,8 +11,8 @@
 #include "support/test_main.h"
 #include "verify/simulation/seed_payments.h"
 #include "verify/simulation/world.h"
-#include "view/fold/cause_text.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/why.h"
 
 namespace indoubt::tests::causes_life {
 

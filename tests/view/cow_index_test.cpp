@@ -6,7 +6,7 @@
 
 #include "base/prng.h"
 #include "support/test_main.h"
-#include "view/fold/cow.h"
+#include "view/fold/tables/cow.h"
 
 using indoubt::base::Prng;
 using indoubt::view::CowIndex;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments that wait for the locks of others: who waits behind whom, as those end.
 #include "support/test_main.h"
+#include "view/fold/causes/why.h"
 #include "view/fold/view.h"
-#include "view/fold/why.h"
 #include "view/script.h"
 
 using namespace indoubt;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/fold/force_request.h"
+#include "view/fold/outcomes/force_request.h"
 
 #include "events/notes.h"
 #include "support/test_main.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/fold/forced_outcomes.h"
+#include "view/fold/outcomes/forced_outcomes.h"
 
 #include "support/test_main.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
 
 using namespace indoubt;
 using base::NodeId;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Since when outcomes are forced: as the records of those that are listed tell it, whoever folds them and however much came before.
 #include "support/test_main.h"
-#include "view/fold/cause_text.h"
+#include "view/fold/causes/cause_text.h"
 #include "view/script.h"
 
 using namespace indoubt;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 #include "view/queries/iso_status.h"
 
 #include "support/test_main.h"

@@ -6,7 +6,7 @@
 #include "support/test_main.h"
 #include "verify/simulation/seed_payments.h"
 #include "verify/simulation/world.h"
-#include "view/fold/cause_text.h"
+#include "view/fold/causes/cause_text.h"
 #include "view/fold/view.h"
 
 using namespace indoubt;

@@ -2,8 +2,8 @@
 // A coordinator loses its log. What still proves its decision is the same for the fold as for an order that delivers it.
 #include "events/compensation.h"
 #include "support/test_main.h"
-#include "view/fold/decision_record.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
+#include "view/fold/outcomes/decision_record.h"
 #include "view/queries/iso_status.h"
 #include "view/script.h"
 

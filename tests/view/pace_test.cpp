@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments that get on, but slowly: when that is a cause, for how long, and whose name it bears.
 #include "support/test_main.h"
-#include "view/fold/cause_text.h"
+#include "view/fold/causes/cause_text.h"
 #include "view/script.h"
 
 using namespace indoubt;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 #include "support/test_main.h"
 #include "view/script.h"

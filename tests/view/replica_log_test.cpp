@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // When a replica's copy of a COMMIT counts towards a majority: only behind an entry of the term in which it was written.
-#include "view/fold/replica_log.h"
+#include "view/fold/tables/replica_log.h"
 
 #include "support/test_main.h"
 

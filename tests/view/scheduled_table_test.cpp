@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/fold/scheduled_table.h"
+#include "view/fold/tables/scheduled_table.h"
 
 #include "events/likeness.h"
 #include "support/test_main.h"

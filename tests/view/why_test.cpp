@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
 
 #include "support/test_main.h"
 

@@ -6,8 +6,8 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "client/api/close_account.h"
-#include "view/fold/account_choice.h"
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_choice.h"
+#include "view/fold/accounts/account_line.h"
 
 namespace indoubt::cli {
 

@@ -18,9 +18,9 @@
 #include "cli/common/payments_at.h"
 #include "cli/common/render.h"
 #include "cli/common/time_given.h"
-#include "view/fold/account_choice.h"
-#include "view/fold/balance_at.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/account_choice.h"
+#include "view/fold/tables/balance_at.h"
+#include "view/fold/accounts/external.h"
 
 namespace indoubt::cli {
 

@@ -16,9 +16,9 @@
 #include "client/batch/prospects.h"
 #include "engine/commit/declared.h"
 #include "events/alert_names.h"
-#include "view/fold/cause_text.h"
-#include "view/fold/obstacles.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/obstacles.h"
+#include "view/fold/causes/rejections.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::cli {

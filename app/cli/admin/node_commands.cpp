@@ -7,7 +7,7 @@
 #include "cli/common/server_names.h"
 #include "client/api/host_problems.h"
 #include "engine/runtime/impossible_faults.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/external.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::cli {

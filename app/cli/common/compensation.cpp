@@ -2,8 +2,8 @@
 #include "cli/common/compensation.h"
 
 #include "cli/common/render.h"
-#include "view/fold/damage.h"
-#include "view/fold/external.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/fold/accounts/external.h"
 
 namespace indoubt::cli {
 

@@ -2,7 +2,7 @@
 #include "cli/common/consequence.h"
 
 #include "cli/common/render.h"
-#include "view/fold/decision_record.h"
+#include "view/fold/outcomes/decision_record.h"
 
 namespace indoubt::cli {
 

@@ -8,7 +8,7 @@
 
 namespace indoubt::cli {
 
-// How the decision is known, in words. What proves one: view/fold/decision_record.h.
+// How the decision is known, in words. What proves one: view/fold/outcomes/decision_record.h.
 struct Proof {
     events::Outcome outcome = events::Outcome::none;
     std::string text;

@@ -9,8 +9,8 @@
 #include "cli/common/json_fields.h"
 #include "cli/common/render.h"
 #include "events/series.h"
-#include "view/fold/account_choice.h"
-#include "view/fold/damage.h"
+#include "view/fold/accounts/account_choice.h"
+#include "view/fold/outcomes/damage.h"
 #include "view/export/fields.h"
 #include "view/queries/iso_status.h"
 

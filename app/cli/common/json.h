@@ -4,7 +4,7 @@
 #include "base/wide_sum.h"
 #include "verify/checks/check.h"
 #include "cli/common/context.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
 
 namespace indoubt::cli {
 

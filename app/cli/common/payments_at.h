@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "client/api/operator_client.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
 
 namespace indoubt::cli {
 

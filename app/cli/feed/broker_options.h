@@ -3,7 +3,7 @@
 #pragma once
 #include <CLI/CLI.hpp>
 
-#include "brokers/address.h"
+#include "messaging/brokers/address.h"
 
 namespace indoubt::cli {
 

@@ -10,8 +10,8 @@
 #include <memory>
 #include <vector>
 
-#include "brokers/amqp_consumer.h"
 #include "client/api/operator_client.h"
+#include "messaging/brokers/amqp_consumer.h"
 
 namespace indoubt::cli {
 

@@ -5,8 +5,8 @@
 #include <atomic>
 #include <chrono>
 
-#include "brokers/sink.h"
 #include "client/api/feed_calls.h"
+#include "messaging/brokers/sink.h"
 
 namespace indoubt::cli {
 

@@ -8,8 +8,8 @@
 #include "cli/common/time_given.h"
 #include "cli/feed/feed_commands.h"
 #include "client/api/feed_calls.h"
-#include "outbox/position.h"
-#include "outbox/subscription_text.h"
+#include "messaging/outbox/position.h"
+#include "messaging/outbox/subscription_text.h"
 #include "view/fold/written_time.h"
 
 namespace indoubt::cli {

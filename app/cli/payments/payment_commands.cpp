@@ -21,7 +21,7 @@
 #include "payments/files/csv_dates.h"
 #include "payments/files/text.h"
 #include "client/load/traffic_run.h"
-#include "view/fold/account_identity.h"
+#include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::cli {
 

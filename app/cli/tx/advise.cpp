@@ -13,9 +13,9 @@
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
-#include "view/fold/damage.h"
-#include "view/fold/external.h"
-#include "view/fold/forced_outcomes.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/fold/accounts/external.h"
+#include "view/fold/outcomes/forced_outcomes.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::cli {

@@ -5,7 +5,7 @@
 #include "cli/common/say.h"
 #include "cli/common/server_names.h"
 #include "client/report/xa_advice.h"
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::cli {

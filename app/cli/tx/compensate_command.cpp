@@ -8,7 +8,7 @@
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::cli {
 

@@ -3,7 +3,7 @@
 
 #include "base/reason_code.h"
 #include "cli/common/render.h"
-#include "view/fold/force_request.h"
+#include "view/fold/outcomes/force_request.h"
 
 namespace indoubt::cli {
 

@@ -33,7 +33,7 @@ class Gauge {
     void over_again(const view::Transaction& payment);
     // Nobody took so many payments: a share of refusals counts them, of a rule for all payments.
     void turned_away(std::int64_t at_ns, std::uint64_t payments);
-    // The same of one payment (view/fold/rejections.h), for a rule for some: its filter is asked.
+    // The same of one payment (view/fold/causes/rejections.h), for a rule for some: its filter is asked.
     void turned_away(const view::Transaction& payment);
     // Such a rule cannot tell from their number alone which of them it is for.
     bool asks_who_was_turned_away() const { return m_limit.measure == Measure::refused && !m_filter.empty(); }

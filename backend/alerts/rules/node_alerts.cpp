@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "view/fold/cause_text.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/rejections.h"
 
 namespace indoubt::rules {
 namespace {

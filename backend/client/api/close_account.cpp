@@ -7,7 +7,7 @@
 
 #include "base/account_number.h"
 #include "client/api/named_account.h"
-#include "view/fold/account_identity.h"
+#include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::client {
 namespace {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "client/api/rule_calls.h"
-#include "outbox/event.h"
-#include "outbox/subscription.h"
+#include "messaging/outbox/event.h"
+#include "messaging/outbox/subscription.h"
 
 namespace indoubt::client {
 

@@ -18,7 +18,7 @@
 #include "client/api/statement_calls.h"
 #include "client/api/watch.h"
 #include "events/notes.h"
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_line.h"
 #include "view/filter/filter.h"
 
 namespace indoubt::client {

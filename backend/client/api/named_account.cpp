@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "view/fold/account_identity.h"
+#include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::client {
 

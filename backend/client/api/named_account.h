@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Resolves an account that a person has written (view/fold/account_identity.h) against a running cluster. Blocking; any thread.
+// Resolves an account that a person has written (view/fold/accounts/account_identity.h) against a running cluster. Blocking; any thread.
 #pragma once
 #include "base/account_number.h"
 #include "client/api/operator_client.h"

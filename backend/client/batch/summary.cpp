@@ -5,7 +5,7 @@
 
 #include "view/advice/evidence.h"
 #include "view/filter/filter.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/external.h"
 
 namespace indoubt::batch {
 

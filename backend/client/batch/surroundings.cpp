@@ -8,8 +8,8 @@
 
 #include "client/api/read_state.h"
 #include "client/api/type_calls.h"
-#include "view/fold/obstacles.h"
-#include "view/fold/reachability.h"
+#include "view/fold/causes/obstacles.h"
+#include "view/fold/causes/reachability.h"
 
 namespace indoubt::batch {
 

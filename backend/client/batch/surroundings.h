@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "client/api/operator_client.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
 
 namespace indoubt::batch {
 

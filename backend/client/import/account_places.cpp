@@ -10,8 +10,8 @@
 
 #include "base/card_number.h"
 #include "payments/files/text.h"
-#include "view/fold/account_identity.h"
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_identity.h"
+#include "view/fold/accounts/account_line.h"
 
 namespace indoubt::workload {
 

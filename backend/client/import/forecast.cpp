@@ -13,8 +13,8 @@
 #include "events/clearing_leg.h"
 #include "events/likeness.h"
 #include "payments/files/text.h"
-#include "view/fold/account_choice.h"
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_choice.h"
+#include "view/fold/accounts/account_line.h"
 
 namespace indoubt::workload {
 

@@ -13,7 +13,7 @@
 #include "payments/files/currency_words.h"
 #include "payments/files/execution_time.h"
 #include "payments/files/text.h"
-#include "view/fold/account_identity.h"
+#include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::workload {
 

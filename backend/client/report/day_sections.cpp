@@ -11,9 +11,9 @@
 
 #include "base/duration_text.h"
 #include "events/clearing_leg.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
+#include "view/fold/causes/why.h"
 #include "view/fold/text_match.h"
-#include "view/fold/why.h"
 
 namespace indoubt::report {
 

@@ -9,8 +9,8 @@
 #include "base/duration_text.h"
 #include "client/report/databases.h"
 #include "client/report/flow_plots.h"
-#include "view/fold/rejections.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/rejections.h"
+#include "view/fold/causes/why.h"
 #include "view/summary/breaks.h"
 
 namespace indoubt::report {

@@ -6,7 +6,7 @@
 #include "client/report/words.h"
 #include "view/advice/at_server.h"
 #include "view/advice/customer.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
 
 namespace indoubt::report {
 

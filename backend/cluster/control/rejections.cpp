@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 namespace indoubt::cluster {
 namespace {

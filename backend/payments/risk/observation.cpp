@@ -9,7 +9,7 @@
 #include "events/series.h"
 #include "payments/types/bank_books.h"
 #include "payments/types/type.h"
-#include "view/fold/account_identity.h"
+#include "view/fold/accounts/account_identity.h"
 #include "view/fold/text_match.h"
 
 namespace indoubt::risk {

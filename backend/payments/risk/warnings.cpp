@@ -6,7 +6,7 @@
 
 #include "events/loan.h"
 #include "payments/types/bank_books.h"
-#include "view/fold/account_identity.h"
+#include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::risk {
 namespace {

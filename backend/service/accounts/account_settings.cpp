@@ -13,8 +13,8 @@
 #include "payments/types/bank_books.h"
 #include "service/accounts/chain.h"
 #include "service/accounts/client_legs.h"
-#include "view/fold/account_identity.h"
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_identity.h"
+#include "view/fold/accounts/account_line.h"
 
 namespace indoubt::operators {
 namespace {

@@ -9,8 +9,8 @@
 #include "base/text.h"
 #include "payments/types/bank_books.h"
 #include "service/accounts/client_legs.h"
-#include "view/fold/account_choice.h"
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_choice.h"
+#include "view/fold/accounts/account_line.h"
 
 namespace indoubt::operators {
 

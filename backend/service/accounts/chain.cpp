@@ -12,7 +12,7 @@
 #include "payments/types/bank_books.h"
 #include "service/history/past.h"
 #include "view/filter/lookups.h"
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 #include "view/queries/own_accounts.h"
 
 namespace indoubt::operators {

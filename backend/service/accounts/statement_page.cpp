@@ -9,7 +9,7 @@
 #include "service/history/past.h"
 #include "service/host/barrier.h"
 #include "service/host/page_token.h"
-#include "view/fold/account_identity.h"
+#include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::operators {
 namespace {

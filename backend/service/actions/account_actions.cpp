@@ -11,8 +11,8 @@
 #include "service/accounts/aliases.h"
 #include "service/host/barrier.h"
 #include "service/payments/account_resolver.h"
-#include "view/fold/account_choice.h"
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_choice.h"
+#include "view/fold/accounts/account_line.h"
 
 namespace indoubt::operators {
 namespace {

@@ -2,7 +2,7 @@
 #include "service/actions/action_serializer.h"
 
 #include "events/notes.h"
-#include "view/fold/force_request.h"
+#include "view/fold/outcomes/force_request.h"
 
 namespace indoubt::operators {
 

@@ -7,7 +7,7 @@
 #include "events/notes.h"
 #include "service/history/past.h"
 #include "service/host/operator_notes.h"
-#include "view/fold/force_request.h"
+#include "view/fold/outcomes/force_request.h"
 
 namespace indoubt::operators {
 

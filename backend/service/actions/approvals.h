@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Four-eyes approval. A forced outcome above a threshold is logged as a request, which another user approves or declines. The request
-// expires when one of the facts that it rests on changes (view/fold/force_request.h).
+// expires when one of the facts that it rests on changes (view/fold/outcomes/force_request.h).
 #pragma once
 #include "base/text.h"
 #include "events/notes.h"

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "events/notes.h"
 #include "service/host/operator_notes.h"
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::operators {
 namespace {

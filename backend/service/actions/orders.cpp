@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "service/history/past.h"
-#include "view/fold/damage.h"
-#include "view/fold/decision_record.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/decision_record.h"
 
 namespace indoubt::operators {
 namespace {

@@ -12,7 +12,7 @@
 #include "service/history/payment_history.h"
 #include "service/host/act_parts.h"
 #include "storage/read_model/actions.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 namespace indoubt::operators {
 namespace {

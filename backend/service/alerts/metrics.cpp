@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "events/notes.h"
-#include "outbox/subscription_text.h"
+#include "messaging/outbox/subscription_text.h"
 #include "service/alerts/disk_use.h"
 #include "service/alerts/open_payments.h"
 

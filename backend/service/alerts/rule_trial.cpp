@@ -14,7 +14,7 @@
 #include "service/history/journal.h"
 #include "service/history/payment_history.h"
 #include "view/filter/written_limit.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 namespace indoubt::operators {
 namespace {

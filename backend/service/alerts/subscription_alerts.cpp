@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "events/alert_names.h"
-#include "outbox/subscription_text.h"
+#include "messaging/outbox/subscription_text.h"
 
 namespace indoubt::operators {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "outbox/event.h"
-#include "outbox/position.h"
+#include "messaging/outbox/event.h"
+#include "messaging/outbox/position.h"
 #include "service/host/host.h"
 
 namespace indoubt::operators {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "outbox/reader.h"
+#include "messaging/outbox/reader.h"
 #include "service/host/host.h"
 
 namespace indoubt::operators {

@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-#include "outbox/subscription.h"
+#include "messaging/outbox/subscription.h"
+#include "messaging/subscriptions/file.h"
 #include "service/feed/feed_reader.h"
-#include "subscriptions/file.h"
 
 namespace indoubt::operators {
 

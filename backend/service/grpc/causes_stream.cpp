@@ -12,7 +12,7 @@
 #include "service/grpc/coverage.h"
 #include "service/grpc/handlers.h"
 #include "service/hub/hub.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {

@@ -4,7 +4,7 @@
 #include <chrono>
 #include <thread>
 
-#include "outbox/cloud_event.h"
+#include "messaging/outbox/cloud_event.h"
 #include "service/feed/host_logs.h"
 #include "service/grpc/paced_stream.h"
 

@@ -4,10 +4,10 @@
 #include <chrono>
 #include <utility>
 
+#include "messaging/subscriptions/file.h"
 #include "net/transport/channel.h"
 #include "service/grpc/service.h"
 #include "storage/disk/directory_files.h"
-#include "subscriptions/file.h"
 
 namespace indoubt::operators {
 namespace {

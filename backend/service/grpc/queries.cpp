@@ -12,7 +12,7 @@
 #include "service/host/barrier.h"
 #include "service/host/page_token.h"
 #include "service/history/past.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/accounts/account_choice.h"
 #include "view/filter/account_words.h"
 #include "view/filter/filter.h"
 #include "wire/codec.h"

@@ -12,7 +12,7 @@
 #include "service/host/host.h"
 #include "view/audit/order_result.h"
 #include "view/filter/order_filter.h"
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::operators {
 namespace {

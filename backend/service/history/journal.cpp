@@ -10,8 +10,8 @@
 
 #include "base/text.h"
 #include "service/host/host.h"
+#include "view/fold/causes/rejections.h"
 #include "view/fold/history_gaps.h"
-#include "view/fold/rejections.h"
 
 namespace indoubt::operators {
 namespace {

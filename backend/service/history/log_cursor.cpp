@@ -5,7 +5,7 @@
 #include <iterator>
 #include <utility>
 
-#include "view/fold/reachability.h"
+#include "view/fold/causes/reachability.h"
 
 namespace indoubt::operators {
 namespace {

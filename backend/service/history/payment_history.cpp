@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "service/history/follower.h"
-#include "view/fold/reachability.h"
+#include "view/fold/causes/reachability.h"
 
 namespace indoubt::operators {
 

@@ -6,8 +6,8 @@
 #include <set>
 
 #include "service/history/journal.h"
+#include "view/fold/causes/rejections.h"
 #include "view/fold/history_gaps.h"
-#include "view/fold/rejections.h"
 #include "view/summary/breaks.h"
 
 namespace indoubt::operators {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/host/barrier.h"
 
-#include "view/fold/reachability.h"
+#include "view/fold/causes/reachability.h"
 
 namespace indoubt::operators {
 

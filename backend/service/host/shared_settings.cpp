@@ -6,9 +6,9 @@
 
 #include "alerts/rules/book.h"
 #include "alerts/rules/notified_channels.h"
+#include "messaging/subscriptions/file.h"
 #include "net/security/files.h"
 #include "storage/disk/directory_files.h"
-#include "subscriptions/file.h"
 
 namespace indoubt::operators {
 namespace {

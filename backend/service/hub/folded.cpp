@@ -8,12 +8,12 @@
 #include <utility>
 
 #include "base/account_number.h"
-#include "view/fold/account_line.h"
-#include "view/fold/cow.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/account_line.h"
+#include "view/fold/accounts/external.h"
+#include "view/fold/causes/reachability.h"
 #include "view/fold/history_gaps.h"
-#include "view/fold/reachability.h"
 #include "view/fold/retries.h"
+#include "view/fold/tables/cow.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -110,7 +110,8 @@ bool may_abandon(const events::Event& event) {
     return event.kind == events::EventKind::restart || event.topic() == events::NoteTopic::reachable;
 }
 
-// The payment has no branch in doubt, and a view that knows the current state of the nodes ends or drops it (view/fold/abandoned.cpp).
+// The payment has no branch in doubt, and a view that knows the current state of the nodes ends or drops it
+// (view/fold/apply/abandoned.cpp).
 bool is_abandoned(const std::vector<events::Event>& list, const view::View& nodes) {
     const auto decides = [](const events::Event& event) { return event.record() && event.record()->outcome != events::Outcome::none; };
     if (list.empty() || std::ranges::any_of(list, is_prepared) || std::ranges::any_of(list, decides)) return false;

@@ -12,7 +12,7 @@
 #include "base/prng.h"
 #include "base/text.h"
 #include "events/fetch_ahead.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 namespace indoubt::operators {
 namespace {

@@ -8,7 +8,7 @@
 #include "service/accounts/aliases.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
-#include "view/fold/account_identity.h"
+#include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::operators {
 namespace {

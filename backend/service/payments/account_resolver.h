@@ -5,7 +5,7 @@
 // that bank is read from the participant's log and stored there as a setting of the account.
 #pragma once
 #include "service/host/host.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/accounts/account_choice.h"
 
 namespace indoubt::operators {
 

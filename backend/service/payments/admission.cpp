@@ -12,7 +12,7 @@
 #include "service/accounts/client_legs.h"
 #include "service/payments/account_resolver.h"
 #include "service/payments/series_admission.h"
-#include "view/fold/reachability.h"
+#include "view/fold/causes/reachability.h"
 
 namespace indoubt::operators {
 namespace {

@@ -12,7 +12,7 @@
 #include "service/accounts/own_accounts.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
-#include "view/fold/account_identity.h"
+#include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::operators {
 namespace {

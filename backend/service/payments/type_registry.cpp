@@ -20,7 +20,7 @@
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
 #include "storage/disk/directory_files.h"
-#include "view/fold/account_identity.h"
+#include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::operators {
 

@@ -22,7 +22,7 @@
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
 #include "service/settlement/positions.h"
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_line.h"
 
 namespace indoubt::operators {
 namespace {

@@ -9,12 +9,12 @@
 #include "base/bounded_read.h"
 #include "base/disk_limits.h"
 #include "base/text.h"
+#include "messaging/subscriptions/file.h"
 #include "net/security/files.h"
 #include "net/security/token.h"
 #include "storage/disk/directory_files.h"
 #include "storage/history/journal_file.h"
 #include "storage/log/log_copy.h"
-#include "subscriptions/file.h"
 
 namespace indoubt::backup {
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "outbox/reader.h"
+#include "messaging/outbox/reader.h"
 
 namespace indoubt::simulation {
 namespace {

@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "outbox/facts.h"
+#include "messaging/outbox/facts.h"
 #include "verify/simulation/world.h"
 
 namespace indoubt::simulation {

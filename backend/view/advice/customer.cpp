@@ -7,9 +7,9 @@
 
 #include "base/text.h"
 #include "view/advice/evidence.h"
-#include "view/fold/damage.h"
-#include "view/fold/external.h"
-#include "view/fold/reachability.h"
+#include "view/fold/accounts/external.h"
+#include "view/fold/causes/reachability.h"
+#include "view/fold/outcomes/damage.h"
 #include "view/queries/same_payer.h"
 
 namespace indoubt::advice {

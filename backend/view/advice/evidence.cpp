@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "engine/commit/machine.h"
-#include "view/fold/damage.h"
-#include "view/fold/decision_record.h"
-#include "view/fold/reachability.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/decision_record.h"
+#include "view/fold/causes/reachability.h"
 
 namespace indoubt::advice {
 

@@ -5,9 +5,9 @@
 
 #include "base/text.h"
 #include "view/advice/evidence.h"
-#include "view/fold/damage.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/external.h"
 #include "view/fold/node_names.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::advice {
 

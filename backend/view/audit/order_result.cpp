@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "events/order.h"
 #include "view/filter/order_filter.h"
-#include "view/fold/force_request.h"
+#include "view/fold/outcomes/force_request.h"
 
 namespace indoubt::view {
 

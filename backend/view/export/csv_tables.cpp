@@ -7,8 +7,8 @@
 
 #include "base/money.h"
 #include "events/references.h"
-#include "view/fold/account_choice.h"
-#include "view/fold/why.h"
+#include "view/fold/accounts/account_choice.h"
+#include "view/fold/causes/why.h"
 
 namespace indoubt::view {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "view/fold/cause_text.h"
+#include "view/fold/causes/cause_text.h"
 #include "view/filter/filter_node.h"
 
 namespace indoubt::view {

@@ -5,12 +5,12 @@
 #include "events/clearing_leg.h"
 #include "events/display_text.h"
 #include "events/references.h"
-#include "view/fold/account_identity.h"
-#include "view/fold/damage.h"
+#include "view/fold/accounts/account_identity.h"
+#include "view/fold/outcomes/damage.h"
 #include "view/filter/filter_node.h"
 #include "view/queries/iso_status.h"
 #include "view/queries/party_nodes.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
 
 namespace indoubt::view {
 

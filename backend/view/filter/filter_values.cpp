@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "view/filter/filter_node.h"
-#include "view/fold/causes.h"
+#include "view/fold/causes/causes.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::view {

@@ -10,7 +10,7 @@
 #include "events/order_record.h"
 #include "events/reconciliation.h"
 #include "view/filter/filter_node.h"
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_line.h"
 
 namespace indoubt::view {
 

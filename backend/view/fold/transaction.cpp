@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::view {
 

@@ -12,7 +12,7 @@
 #include "events/event.h"
 #include "events/lock_blockers.h"
 #include "events/stake.h"
-#include "view/fold/force_request.h"
+#include "view/fold/outcomes/force_request.h"
 
 namespace indoubt::view {
 

@@ -7,7 +7,7 @@
 #include <unordered_set>
 
 #include "events/loan.h"
-#include "view/fold/state.h"
+#include "view/fold/tables/state.h"
 
 namespace indoubt::view {
 

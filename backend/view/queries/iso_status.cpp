@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "events/iso_status.h"
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::view {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/queries/waited.h"
 
-#include "view/fold/causes.h"
+#include "view/fold/causes/causes.h"
 #include "view/fold/text_match.h"
 
 namespace indoubt::view {

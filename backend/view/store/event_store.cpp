@@ -7,8 +7,8 @@
 #include "base/text.h"
 #include "events/fields.h"
 #include "events/replication.h"
-#include "view/fold/external.h"
-#include "view/fold/reachability.h"
+#include "view/fold/accounts/external.h"
+#include "view/fold/causes/reachability.h"
 #include "view/store/payload_codec.h"
 
 namespace indoubt::view {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "events/event.h"
-#include "view/fold/cow.h"
+#include "view/fold/tables/cow.h"
 
 namespace indoubt::view {
 

@@ -7,7 +7,7 @@
 
 #include "events/alert_names.h"
 #include "events/notes.h"
-#include "view/fold/cause_text.h"
+#include "view/fold/causes/cause_text.h"
 #include "view/summary/past_cause.h"
 
 namespace indoubt::summary {

@@ -8,12 +8,12 @@
 #include <utility>
 
 #include "engine/commit/declared.h"
-#include "view/fold/cause_text.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/external.h"
+#include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/link_fault.h"
+#include "view/fold/causes/reachability.h"
+#include "view/fold/causes/rejections.h"
 #include "view/fold/history_gaps.h"
-#include "view/fold/link_fault.h"
-#include "view/fold/reachability.h"
-#include "view/fold/rejections.h"
 #include "view/fold/text_match.h"
 #include "view/queries/waited.h"
 

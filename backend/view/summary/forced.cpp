@@ -5,8 +5,8 @@
 #include <map>
 #include <utility>
 
-#include "view/fold/cause_text.h"
-#include "view/fold/damage.h"
+#include "view/fold/causes/cause_text.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::summary {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "view/fold/obstacles.h"
+#include "view/fold/causes/obstacles.h"
 #include "view/fold/text_match.h"
 
 namespace indoubt::summary {

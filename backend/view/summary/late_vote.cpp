@@ -19,8 +19,8 @@ base::NodeId decider_of(const view::Transaction& payment) {
     return payment.decided_at.empty() ? payment.xid.coordinator : payment.decided_at;
 }
 
-// As in the live view (view/fold/causes.cpp), the cause is the node of the latest vote. If several votes were all late, it is the deciding
-// node.
+// As in the live view (view/fold/causes/causes.cpp), the cause is the node of the latest vote. If several votes were all late, it is the
+// deciding node.
 std::optional<base::NodeId> decision_waited_for(const view::Transaction& payment, const std::vector<events::Event>& events) {
     constexpr std::int64_t never = std::numeric_limits<std::int64_t>::max();
     const base::NodeId decider = decider_of(payment);

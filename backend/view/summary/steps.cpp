@@ -5,8 +5,8 @@
 #include <map>
 #include <utility>
 
-#include "view/fold/external.h"
-#include "view/fold/rejections.h"
+#include "view/fold/accounts/external.h"
+#include "view/fold/causes/rejections.h"
 #include "view/summary/breaks.h"
 
 namespace indoubt::summary {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "base/limits.h"
-#include "view/fold/damage.h"
-#include "view/fold/forced_outcomes.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/forced_outcomes.h"
 #include "view/fold/xa.h"
 #include "view/queries/waited.h"
 #include "view/summary/action_lines.h"

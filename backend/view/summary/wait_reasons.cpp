@@ -5,8 +5,8 @@
 #include <optional>
 
 #include "base/limits.h"
-#include "view/fold/cause_text.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/why.h"
 #include "view/summary/late_vote.h"
 
 namespace indoubt::summary {

@@ -5,7 +5,7 @@
 #include "base/duration_text.h"
 #include "base/text.h"
 #include "events/compensation.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/external.h"
 #include "view/fold/xa.h"
 #include "view/timeline/timeline_parts.h"
 

@@ -5,9 +5,9 @@
 #include "base/text.h"
 #include "engine/commit/declared.h"
 #include "events/notes.h"
+#include "view/fold/causes/why.h"
 #include "view/fold/retries.h"
 #include "view/fold/view.h"
-#include "view/fold/why.h"
 #include "view/timeline/timeline_parts.h"
 
 namespace indoubt::view {

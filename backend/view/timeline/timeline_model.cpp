@@ -10,7 +10,7 @@
 #include "base/duration_text.h"
 #include "events/clearing_leg.h"
 #include "events/replication.h"
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 #include "view/timeline/timeline_parts.h"
 #include "view/fold/retries.h"
 #include "view/fold/view.h"

@@ -8,7 +8,7 @@
 #include "base/prng.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 using namespace indoubt;
 using rules::Gauge;

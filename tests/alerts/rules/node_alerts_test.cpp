@@ -3,7 +3,7 @@
 
 #include "alerts/rules/book.h"
 #include "support/test_main.h"
-#include "view/fold/reachability.h"
+#include "view/fold/causes/reachability.h"
 
 using namespace indoubt;
 

@@ -5,9 +5,9 @@
 #include "client/api/rule_calls.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
-#include "view/fold/cause_text.h"
-#include "view/fold/obstacles.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/obstacles.h"
+#include "view/fold/causes/rejections.h"
 
 using namespace indoubt;
 

@@ -6,7 +6,7 @@
 
 #include "client/fake_cluster.h"
 #include "events/notes.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 #include "view/queries/waited.h"
 #include "view/summary/forced.h"
 #include "view/summary/incidents.h"

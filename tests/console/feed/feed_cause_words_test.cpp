@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A cause has a sentence, which the command line prints too (view/fold/cause_text.h), and the console's card a short title. Both tell the
-// same.
+// A cause has a sentence, which the command line prints too (view/fold/causes/cause_text.h), and the console's card a short title. Both
+// tell the same.
 #include <algorithm>
 #include <map>
 
@@ -10,7 +10,7 @@
 #include "service/hub/folded.h"
 #include "support/test_main.h"
 #include "support/typed_note.h"
-#include "view/fold/cause_text.h"
+#include "view/fold/causes/cause_text.h"
 #include "view/script.h"
 
 using namespace indoubt;

@@ -9,7 +9,7 @@
 #include "shell/cluster_commands.h"
 #include "shell/frame/hosts_bar.h"
 #include "support/test_main.h"
-#include "view/fold/reachability.h"
+#include "view/fold/causes/reachability.h"
 
 using namespace indoubt;
 

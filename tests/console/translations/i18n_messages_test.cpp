@@ -17,8 +17,8 @@
 #include "verify/checks/check.h"
 #include "verify/simulation/seed.h"
 #include "view/advice/remedy.h"
-#include "view/fold/cause_text.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/cause_text.h"
+#include "view/fold/causes/rejections.h"
 #include "view/fold/view.h"
 
 using namespace indoubt;

@@ -10,7 +10,7 @@
 #include "verify/simulation/world.h"
 #include "view/advice/evidence.h"
 #include "view/advice/remedy.h"
-#include "view/fold/reachability.h"
+#include "view/fold/causes/reachability.h"
 #include "view/script.h"
 #include "view/summary/incidents.h"
 #include "view/summary/steps.h"

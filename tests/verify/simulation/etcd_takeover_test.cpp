@@ -10,7 +10,7 @@
 #include "verify/simulation/seed_payments.h"
 #include "verify/simulation/world.h"
 #include "view/advice/evidence.h"
-#include "view/fold/cause_text.h"
+#include "view/fold/causes/cause_text.h"
 
 using namespace indoubt;
 using namespace indoubt::simulation;

@@ -10,8 +10,8 @@
 #include "view/advice/customer.h"
 #include "view/advice/evidence.h"
 #include "view/advice/remedy.h"
-#include "view/fold/damage.h"
-#include "view/fold/decision_record.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/fold/outcomes/decision_record.h"
 #include "view/queries/waited.h"
 #include "view/timeline/timeline_model.h"
 

@@ -8,7 +8,7 @@
 
 #include "feed/text/cause_words.h"
 #include "feed/text/localized.h"
-#include "view/fold/cause_text.h"
+#include "view/fold/causes/cause_text.h"
 
 namespace indoubt::console::feed {
 

@@ -2,8 +2,8 @@
 #include "feed/stream/time_marks.h"
 
 #include "feed/text/wording.h"
+#include "view/fold/causes/obstacles.h"
 #include "view/fold/history_gaps.h"
-#include "view/fold/obstacles.h"
 
 namespace indoubt::console::feed {
 

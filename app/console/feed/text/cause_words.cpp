@@ -13,10 +13,10 @@
 #include "view/advice/evidence.h"
 #include "feed/text/fault_words.h"
 #include "feed/text/localized.h"
-#include "view/fold/cause_text.h"
-#include "view/fold/external.h"
-#include "view/fold/obstacles.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/cause_text.h"
+#include "view/fold/accounts/external.h"
+#include "view/fold/causes/obstacles.h"
+#include "view/fold/causes/rejections.h"
 
 namespace indoubt::console::feed {
 

@@ -2,7 +2,7 @@
 #pragma once
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::console::feed {
 

@@ -16,9 +16,9 @@
 #include "events/references.h"
 #include "feed/text/localized.h"
 #include "feed/text/shown_reference.h"
-#include "view/fold/damage.h"
-#include "view/fold/external.h"
-#include "view/fold/forced_outcomes.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/fold/accounts/external.h"
+#include "view/fold/outcomes/forced_outcomes.h"
 
 namespace indoubt::console::feed {
 

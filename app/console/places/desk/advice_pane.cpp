@@ -31,7 +31,7 @@
 #include "ui/widgets/aimed.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/external.h"
 
 namespace indoubt::console::desk {
 

@@ -13,12 +13,12 @@
 #include "feed/text/discrepancy.h"
 #include "feed/text/localized.h"
 #include "feed/queries/vote_time.h"
-#include "view/fold/damage.h"
-#include "view/fold/external.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/fold/accounts/external.h"
 #include "view/fold/node_names.h"
 #include "view/queries/same_payer.h"
-#include "view/fold/why.h"
-#include "view/fold/reachability.h"
+#include "view/fold/causes/why.h"
+#include "view/fold/causes/reachability.h"
 
 namespace indoubt::console::desk {
 

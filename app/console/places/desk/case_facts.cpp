@@ -15,11 +15,11 @@
 #include "feed/text/reasons.h"
 #include "feed/text/localized.h"
 #include "places/timeline/follow_dialog.h"
-#include "view/fold/damage.h"
-#include "view/fold/external.h"
-#include "view/fold/forced_outcomes.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/fold/accounts/external.h"
+#include "view/fold/outcomes/forced_outcomes.h"
 #include "view/queries/iso_status.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
 
 namespace indoubt::console::desk {
 

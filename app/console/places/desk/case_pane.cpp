@@ -41,7 +41,7 @@
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/typed_text.h"
 #include "ui/widgets/wrapping_delegate.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/external.h"
 
 namespace indoubt::console::desk {
 

@@ -6,7 +6,7 @@
 #include "places/desk/force_dialog.h"
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
 

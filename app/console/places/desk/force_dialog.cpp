@@ -19,7 +19,7 @@
 #include "feed/text/wording.h"
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/external.h"
 #include "view/queries/approval_threshold.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"

@@ -7,7 +7,7 @@
 #include "places/desk/words.h"
 #include "view/advice/evidence.h"
 #include "feed/text/wording.h"
-#include "view/fold/damage.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::console::desk {
 

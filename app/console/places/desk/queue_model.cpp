@@ -10,8 +10,8 @@
 #include "places/desk/request_box.h"
 #include "feed/filter/cause_filter.h"
 #include "feed/text/wording.h"
-#include "view/fold/damage.h"
-#include "view/fold/why.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/fold/causes/why.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/roles.h"
 

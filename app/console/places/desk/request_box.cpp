@@ -17,7 +17,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/labels.h"
-#include "view/fold/force_request.h"
+#include "view/fold/outcomes/force_request.h"
 #include "view/queries/approval_threshold.h"
 
 namespace indoubt::console::desk {

@@ -9,9 +9,9 @@
 #include "places/desk/case_cells.h"
 #include "places/desk/case_facts.h"
 #include "places/desk/words.h"
-#include "view/fold/damage.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/external.h"
 #include "view/fold/node_names.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::console::desk {
 

@@ -10,7 +10,7 @@
 #include "base/spelling.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/accounts/account_choice.h"
 
 namespace indoubt::console::imports {
 

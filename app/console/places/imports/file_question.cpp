@@ -10,7 +10,7 @@
 #include "feed/text/wording.h"
 #include "places/imports/account_box.h"
 #include "ui/widgets/labels.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/accounts/account_choice.h"
 
 namespace indoubt::console::imports {
 

@@ -11,7 +11,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/fold/retries.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 
 namespace indoubt::console::log {
 namespace {

@@ -13,7 +13,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/labels.h"
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_line.h"
 
 namespace indoubt::console::money {
 

@@ -5,7 +5,7 @@
 
 #include "base/account_number.h"
 #include "view/filter/order_filter.h"
-#include "view/fold/account_line.h"
+#include "view/fold/accounts/account_line.h"
 
 namespace indoubt::console::money {
 

@@ -13,7 +13,7 @@
 #include "places/imports/account_box.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/segmented_control.h"
-#include "view/fold/account_choice.h"
+#include "view/fold/accounts/account_choice.h"
 
 namespace indoubt::console::money {
 

@@ -38,7 +38,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/segmented_control.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/external.h"
 
 namespace indoubt::console::money {
 

@@ -13,8 +13,8 @@
 #include "places/money/account_dialogs.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/segmented_control.h"
-#include "view/fold/account_identity.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/account_identity.h"
+#include "view/fold/accounts/external.h"
 
 namespace indoubt::console::money {
 

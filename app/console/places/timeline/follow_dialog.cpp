@@ -13,7 +13,7 @@
 #include "payments/types/words.h"
 #include "places/timeline/legs_preview.h"
 #include "ui/widgets/labels.h"
-#include "view/fold/account_identity.h"
+#include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::console::timeline {
 

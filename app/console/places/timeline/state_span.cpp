@@ -2,7 +2,7 @@
 #include "places/timeline/state_span.h"
 
 #include "feed/text/wording.h"
-#include "view/fold/forced_outcomes.h"
+#include "view/fold/outcomes/forced_outcomes.h"
 #include "view/queries/waited.h"
 
 namespace indoubt::console::timeline {

@@ -9,7 +9,7 @@
 #include "feed/text/cause_words.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
-#include "view/fold/cause_text.h"
+#include "view/fold/causes/cause_text.h"
 #include "view/queries/waited.h"
 
 namespace indoubt::console::watch {

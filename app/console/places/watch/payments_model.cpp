@@ -14,7 +14,7 @@
 #include "places/watch/payments_columns.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/roles.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
 
 namespace indoubt::console::watch {
 

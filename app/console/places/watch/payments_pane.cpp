@@ -23,7 +23,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
-#include "view/fold/obstacles.h"
+#include "view/fold/causes/obstacles.h"
 #include "places/watch/cluster_pane.h"
 #include "places/watch/payments_columns.h"
 #include "places/watch/payments_file.h"

@@ -9,7 +9,7 @@
 #include "feed/text/cause_words.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
-#include "outbox/subscription_text.h"
+#include "messaging/outbox/subscription_text.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/cells_model.h"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "feed/stream/place.h"
-#include "outbox/subscription.h"
+#include "messaging/outbox/subscription.h"
 #include "ui/widgets/fwd.h"
 
 namespace indoubt::console::watch {

@@ -16,7 +16,7 @@
 #include "places/imports/file_page.h"
 #include "places/imports/file_run.h"
 #include "ui/theme/metrics.h"
-#include "view/fold/rejections.h"
+#include "view/fold/causes/rejections.h"
 #include "places/watch/acknowledgements.h"
 #include "places/watch/causes_pane.h"
 #include "places/watch/cluster_map.h"

@@ -25,7 +25,7 @@
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
-#include "view/fold/external.h"
+#include "view/fold/accounts/external.h"
 
 namespace indoubt::console::shell {
 

@@ -7,7 +7,7 @@
 #include "feed/text/wording.h"
 #include "shell/frame/action_notice.h"
 #include "shell/frame/place_stack.h"
-#include "view/fold/why.h"
+#include "view/fold/causes/why.h"
 
 namespace indoubt::console::shell {
 

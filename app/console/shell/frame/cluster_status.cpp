@@ -12,7 +12,7 @@
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/rail.h"
 #include "ui/widgets/typed_text.h"
-#include "view/fold/reachability.h"
+#include "view/fold/causes/reachability.h"
 
 namespace indoubt::console::shell {
 

@@ -13,7 +13,7 @@
 #include "shell/notifications/open_look.h"
 #include "shell/notifications/taken_over.h"
 #include "ui/widgets/alert_bar.h"
-#include "view/fold/force_request.h"
+#include "view/fold/outcomes/force_request.h"
 
 namespace indoubt::console::shell {
 

@@ -7,8 +7,8 @@
 #include "base/limits.h"
 #include "events/alert_names.h"
 #include "events/notes.h"
+#include "view/fold/causes/obstacles.h"
 #include "view/fold/history_gaps.h"
-#include "view/fold/obstacles.h"
 #include "view/queries/waited.h"
 #include "view/summary/incidents.h"
 

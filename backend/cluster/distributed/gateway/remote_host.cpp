@@ -2,7 +2,7 @@
 #include "cluster/distributed/gateway/remote_host.h"
 
 #include "service/host/act_parts.h"
-#include "view/fold/reachability.h"
+#include "view/fold/causes/reachability.h"
 #include "wire/codec.h"
 
 namespace indoubt::cluster {

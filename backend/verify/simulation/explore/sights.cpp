@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "view/fold/reachability.h"
+#include "view/fold/causes/reachability.h"
 
 namespace indoubt::simulation::explore {
 

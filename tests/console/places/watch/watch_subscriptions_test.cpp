@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/api/feed_calls.h"
 #include "console/support/story_support.h"
+#include "messaging/subscriptions/file.h"
 #include "net/security/files.h"
-#include "subscriptions/file.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/widgets/alert_bar.h"

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "messaging/outbox/cloud_event.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+
+#include "events/clearing_leg.h"
+#include "events/iso_status.h"
+#include "messaging/outbox/json_writer.h"
+
+namespace indoubt::outbox {
+namespace {
+
+std::string rfc3339(std::int64_t time_ns) {
+    using namespace std::chrono;
+    const sys_time<microseconds> time{microseconds(time_ns / 1000)};
+    const year_month_day date(floor<days>(time));
+    const hh_mm_ss clock(time - floor<days>(time));
+    return fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}.{:06}Z", int(date.year()), unsigned(date.month()), unsigned(date.day()),
+                       clock.hours().count(), clock.minutes().count(), clock.seconds().count(), clock.subseconds().count());
+}
+
+// Screens show short numbers almost in full, so this is stricter than events::mask_account. A bank's own accounts are not personal data.
+std::string masked_number(NodeId node, const std::string& number) {
+    if (events::is_own_name(number) && number.starts_with(node.name() + "/")) return number;
+    constexpr std::size_t shortest_iban = 15;
+    const bool plain = std::ranges::all_of(number, [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z'); });
+    const std::size_t shown = plain ? std::min<std::size_t>(4, number.size() / 2) : 0;
+    if (shown == 0) return "..";
+    return (number.size() >= shortest_iban ? number.substr(0, 4) + " .. " : ".. ") + number.substr(number.size() - shown);
+}
+
+// It hashes the masked number, because the hidden digits could be recovered from a hash of the full one by trying them all.
+std::string partition_key(const Fact& fact) {
+    base::Hasher hasher;
+    if (fact.type == Type::request_refused) {
+        hasher.add(fact.record->idempotency_key);
+    } else if (fact.type == Type::payment_committed || fact.type == Type::payment_aborted) {
+        const auto legs = legs_of(fact);
+        const auto payer = std::ranges::find(legs, events::LegKind::debit, &events::Leg::kind);
+        if (payer == legs.end()) return fact.node.name();
+        hasher.add((*payer)->node.packed()).add(masked_number((*payer)->node, (*payer)->account));
+    } else {
+        return fact.node.name();
+    }
+    return fmt::format("{:08x}", hasher.value() >> 32);
+}
+
+class DataWriter {
+  public:
+    DataWriter(JsonWriter& json, const Fact& fact, bool full) : m_json(json), m_fact(fact), m_record(*fact.record), m_full(full) {}
+
+    void write() {
+        const std::string_view outcome = m_record.outcome == events::Outcome::commit ? "commit" : "abort";
+        switch (m_fact.type) {
+            case Type::payment_committed:
+                payment();
+                if (lacks_other_legs(*m_fact.origin)) m_json.flag("legs_incomplete", true);
+                return;
+            case Type::payment_aborted:
+                payment();
+                return m_json.text("reason_code", events::iso_reason(m_record.refusal, m_record.text.english(), *m_fact.origin->payment));
+            case Type::branch_booked:
+                return branch("cause", booking_cause(m_record));
+            case Type::branch_forced:
+                branch("outcome", outcome);
+                return m_json.flag("external", events::ended_externally(m_record));
+            case Type::branch_damaged:
+                return branch("decision", outcome);
+            case Type::request_refused:
+                m_json.text("state", word(m_record.parking->end));
+                m_json.text("reason_code", events::iso_reason(m_record.refusal));
+                if (!m_record.parking->xid.empty()) m_json.text("xid", m_record.parking->xid.text());
+                return personal("reason", m_record.text.english());
+            case Type::account_changed:
+                return account_change(m_record.accounts[m_fact.line]);
+            case Type::log_lost:
+                return m_json.text("node", m_fact.node.name());
+        }
+    }
+
+  private:
+    void personal(std::string_view name, std::string_view value) {
+        if (m_full) m_json.text(name, value);
+    }
+    void money(std::string_view name, std::int64_t minor, base::Currency currency) {
+        m_json.open(name, '{');
+        m_json.text("minor", std::to_string(minor));
+        m_json.text("currency", currency.code());
+        m_json.close('}');
+    }
+    void account(NodeId node, const std::string& number, const std::string& bank) {
+        m_json.text("node", node.name());
+        m_json.text("account", m_full ? number : masked_number(node, number));
+        m_json.text("bic", bank);
+    }
+    void legs() {
+        m_json.open("legs", '[');
+        for (const events::Leg* leg : legs_of(m_fact)) {
+            m_json.open({}, '{');
+            account(leg->node, leg->account, leg->bank);
+            m_json.text("kind", word(leg->kind));
+            money("amount", leg->signed_minor(), leg->amount.currency);
+            m_json.close('}');
+        }
+        m_json.close(']');
+    }
+    void payment() {
+        const events::Payment& payment = *m_fact.origin->payment;
+        m_json.text("xid", m_record.xid.text());
+        m_json.text("type", payment.type);
+        money("amount", payment.amount.minor, payment.amount.currency);
+        legs();
+        m_json.text("follows", payment.follows);
+        m_json.text("return_reason_code", payment.reason_code);
+        m_json.text("uetr", payment.refs.uetr);
+        personal("end_to_end_id", payment.refs.end_to_end_id);
+        personal("reference", payment.refs.reference);
+        personal("debtor_name", payment.debtor.name);
+        personal("creditor_name", payment.creditor.name);
+    }
+    void branch(std::string_view name, std::string_view value) {
+        m_json.text("xid", m_record.xid.text());
+        m_json.text("node", m_fact.node.name());
+        m_json.text(name, value);
+        legs();
+    }
+    void account_change(const events::AccountLine& line) {
+        const bool opened = m_record.kind == events::RecordKind::account;
+        m_json.text("change", opened ? "opened" : m_record.kind == events::RecordKind::lost ? "recovered" : "updated");
+        account(m_fact.node, line.account, line.bank);
+        personal("holder", line.holder);
+        m_json.text("currency", line.currency.code());
+        m_json.text("kind", word(line.kind));
+        m_json.text("state", word(line.state));
+        if (opened) money("opening_balance", line.posted_minor, line.currency);
+        if (line.floor_minor != 0) money("minimum_balance", line.floor_minor, line.currency);
+        if (line.ceiling_minor != 0) money("maximum_balance", line.ceiling_minor, line.currency);
+        if (line.limit_minor >= 0) money("payment_limit", line.limit_minor, line.currency);
+        if (line.day_limit_minor != 0) money("daily_limit", line.day_limit_minor, line.currency);
+    }
+
+    JsonWriter& m_json;
+    const Fact& m_fact;
+    const events::Record& m_record;
+    const bool m_full;
+};
+
+}  // namespace
+
+Event cloud_event(const Fact& fact, std::uint64_t cluster_identity, bool full) {
+    Event event{id_of(fact), full_name(fact.type), partition_key(fact), {}, fact.time_ns};
+    JsonWriter json;
+    json.text("specversion", "1.0");
+    json.text("id", event.id);
+    json.text("source", fmt::format("urn:indoubt:{:016x}", cluster_identity));
+    json.text("type", event.type);
+    json.text("subject", fact.origin ? fact.origin->payment->idempotency_key : fact.record->idempotency_key);
+    json.text("time", rfc3339(fact.time_ns));
+    json.text("datacontenttype", "application/json");
+    json.text("partitionkey", event.partition_key);
+    json.text("position", position_text({{fact.node, fact.place}}));
+    json.open("data", '{');
+    DataWriter(json, fact, full).write();
+    json.close('}');
+    event.json = std::move(json).finish();
+    return event;
+}
+
+}  // namespace indoubt::outbox

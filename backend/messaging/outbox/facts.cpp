@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "messaging/outbox/facts.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "events/compensation.h"
+
+namespace indoubt::outbox {
+namespace {
+
+using events::RecordKind;
+
+// The one branch that announces the payment: the first with a debit, or else the first that moves money.
+NodeId lead_branch(const events::Record& origin) {
+    if (!lacks_other_legs(origin))
+        for (const events::Enrolled& branch : origin.enrolled) {
+            const auto debits = [&branch](const events::Leg& leg) {
+                return leg.node == branch.node && leg.kind == events::LegKind::debit && leg.moves_money();
+            };
+            if (std::ranges::any_of(origin.payment->legs, debits) || std::ranges::any_of(origin.payment->elsewhere, debits))
+                return branch.node;
+        }
+    const auto first = std::ranges::find_if(origin.enrolled, &events::Enrolled::updater);
+    return first == origin.enrolled.end() ? NodeId() : first->node;
+}
+
+std::vector<Type> candidate_types(const events::Record& record) {
+    using enum Type;
+    const bool commits = record.outcome == events::Outcome::commit;
+    switch (record.kind) {
+        case RecordKind::decision:
+            if (record.coordinator) return commits ? std::vector<Type>() : std::vector{payment_aborted};
+            if (events::compensates(record)) return {branch_booked};
+            if (!commits) return {};
+            // A forced commit has posted the money already.
+            return record.heuristic == events::Heuristic::none ? std::vector{branch_booked, payment_committed}
+                                                               : std::vector{payment_committed};
+        case RecordKind::heuristic:
+            return commits ? std::vector{branch_forced, branch_booked} : std::vector{branch_forced};
+        case RecordKind::damage:
+            return commits ? std::vector{branch_damaged, payment_committed} : std::vector{branch_damaged};
+        case RecordKind::scheduled_over:
+            if (!record.parking || record.parking->end == events::ParkedEnd::started) return {};
+            return {request_refused};
+        case RecordKind::account:
+        case RecordKind::account_set:
+            return {account_changed};
+        case RecordKind::lost:  // Only the first LOST record of a repair names incarnations (events/losses.h).
+            if (!record.accounts.empty()) return {account_changed};
+            return record.spans.empty() ? std::vector<Type>() : std::vector{log_lost};
+        default:
+            return {};
+    }
+}
+
+}  // namespace
+
+Result<std::vector<Fact>> facts_of(const events::Event& next, const Types& selected, Origins& origins) {
+    std::vector<Fact> facts;
+    for (const Type type : candidate_types(*next.record())) {
+        if (!selected.empty() && !selected.contains(type)) continue;
+        Fact fact{type, next.node, record_id(next), next.hlc, std::get<events::RecordPtr>(next.payload)};
+        if (type == Type::account_changed) {
+            for (; fact.line < fact.record->accounts.size(); ++fact.line) facts.push_back(fact);
+            continue;
+        }
+        if (type != Type::request_refused && type != Type::log_lost) {
+            auto origin = origins.find(next);
+            if (!origin) return origin.error();
+            fact.origin = std::move(*origin);
+            if (!fact.origin && type == Type::payment_aborted) continue;
+            if (!fact.origin)
+                return base::data_loss(msg("the PREPARED record of payment %1 is damaged or missing", fact.record->xid.text()));
+            if (type == Type::payment_committed && lead_branch(*fact.origin) != next.node) continue;
+        }
+        facts.push_back(std::move(fact));
+    }
+    return facts;
+}
+
+// Repairs and replicas write some records again in another place, so the ids of their events do not name a place.
+std::string id_of(const Fact& fact) {
+    const events::Record& record = *fact.record;
+    switch (fact.type) {
+        case Type::payment_committed:
+            return record.xid.text() + "/committed";
+        case Type::payment_aborted:
+            return record.xid.text() + "/aborted";
+        case Type::branch_booked:
+            return fmt::format("{}/{}/booked/{}", record.xid.text(), fact.node.name(), booking_cause(record));
+        case Type::branch_forced:
+            return fmt::format("{}/{}/forced", record.xid.text(), fact.node.name());
+        case Type::branch_damaged:
+            return fmt::format("{}/{}/damaged", record.xid.text(), fact.node.name());
+        case Type::request_refused:
+            return fmt::format("{:016x}/{}/refused", base::Hasher().add(record.idempotency_key).value(), record.low_water);
+        case Type::account_changed:
+            return fmt::format("{}/{}/account", position_text({{fact.node, fact.place}}), fact.line);
+        case Type::log_lost:
+            break;
+    }
+    return position_text({{fact.node, fact.place}}) + "/lost";
+}
+
+std::vector<const events::Leg*> legs_of(const Fact& fact) {
+    std::vector<const events::Leg*> legs;
+    const auto add = [&legs](const std::vector<events::Leg>& more) {
+        for (const events::Leg& leg : more)
+            if (leg.moves_money()) legs.push_back(&leg);
+    };
+    add(fact.origin->payment->legs);
+    if (fact.type == Type::payment_committed) add(fact.origin->payment->elsewhere);
+    return legs;
+}
+
+std::string_view booking_cause(const events::Record& record) {
+    if (record.kind == RecordKind::heuristic) return "forced";
+    return events::compensates(record) ? "compensation" : "decision";
+}
+
+bool lacks_other_legs(const events::Record& origin) {
+    return !origin.coordinator && origin.payment->elsewhere.empty() &&
+           std::ranges::count_if(origin.enrolled, &events::Enrolled::updater) > 1;
+}
+
+}  // namespace indoubt::outbox

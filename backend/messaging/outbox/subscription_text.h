@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How the command line, the console and the metrics present a subscription.
+#pragma once
+#include <cstdint>
+#include <string_view>
+
+#include "base/duration_text.h"
+#include "messaging/outbox/subscription.h"
+
+namespace indoubt::outbox {
+
+inline constexpr std::int64_t lag_alert_ns = 60'000'000'000;  // A greater lag fires an alert.
+
+// Programs read these words.
+inline std::string_view state_name(SubscriptionState state) {
+    switch (state) {
+        case SubscriptionState::disconnected:
+            return translatable("disconnected");
+        case SubscriptionState::connected:
+            return translatable("connected");
+        case SubscriptionState::failing:
+            return translatable("failing");
+        case SubscriptionState::paused:
+            return translatable("paused");
+        case SubscriptionState::blocked:
+            return translatable("blocked");
+        case SubscriptionState::unknown:
+            break;
+    }
+    return translatable("unknown");
+}
+
+// No waiting event was found, but a log that was not read may have one.
+inline bool lag_unknown(const Subscription& subscription) { return subscription.lag_ns == 0 && !subscription.unread_nodes.empty(); }
+
+inline Text lag_text(const Subscription& subscription) {
+    if (lag_unknown(subscription)) return msg("unknown");
+    const Text lag = base::duration_text(subscription.lag_ns);
+    return subscription.unread_nodes.empty() ? lag : msg("at least %1", lag);
+}
+
+}  // namespace indoubt::outbox

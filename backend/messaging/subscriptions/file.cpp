@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "messaging/subscriptions/file.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <utility>
+#include <vector>
+
+#include "base/reason_code.h"
+#include "base/text.h"
+
+namespace indoubt::subscriptions {
+namespace {
+
+using Json = nlohmann::ordered_json;
+constexpr int file_format = 1;
+
+base::Error damaged(const Text& why) { return base::data_loss(msg("cannot read %1: %2", file_name, why)); }
+
+// Throws if a member is missing or has another type.
+base::Result<Table> table_of(const Json& json) {
+    if (const int format = json.at("format").get<int>(); format > file_format)
+        return base::failed_precondition(
+            msg("%1 was written by a newer version of Indoubt (format %2; this version reads format %3); use the newer version", file_name,
+                format, file_format),
+            base::ReasonCode::data_too_new);
+    Table table;
+    for (const auto& [name, entry] : json.at("subscriptions").get_ref<const Json::object_t&>()) {
+        if (const auto valid = check_name(name); !valid) return damaged(valid.error().message);
+        auto types = outbox::parse_types(entry.at("types").get<std::vector<std::string>>());
+        if (!types) return damaged(types.error().message);
+        auto position = outbox::parse_position(entry.at("position").get<std::string>());
+        if (!position) return damaged(position.error().message);
+        table[name] = {.types = std::move(*types),
+                       .full = entry.at("full").get<bool>(),
+                       .paused = entry.at("paused").get<bool>(),
+                       .position = std::move(*position),
+                       .acknowledged_ns = entry.at("acknowledged_ns").get<std::int64_t>(),
+                       .last_error = entry.at("last_error").get<std::string>()};
+    }
+    return table;
+}
+
+}  // namespace
+
+base::Result<> check_name(std::string_view name) {
+    const auto alphanumeric = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); };
+    const auto allowed = [&](char c) { return alphanumeric(c) || c == '-' || c == '_' || c == '.'; };
+    if (!name.empty() && name.size() <= name_bytes_max && alphanumeric(name.front()) && std::ranges::all_of(name, allowed))
+        return base::Ok{};
+    return base::invalid_argument(
+        msg("a subscription name has 1 to %1 ASCII letters, digits, dots, hyphens or underscores, and begins with a letter or digit",
+            name_bytes_max));
+}
+
+std::string file_text(const Table& table) {
+    Json entries = Json::object();
+    for (const auto& [name, stored] : table)
+        entries[name] = {{"types", outbox::short_names(stored.types)},
+                         {"full", stored.full},
+                         {"paused", stored.paused},
+                         {"position", outbox::position_text(stored.position)},
+                         {"acknowledged_ns", stored.acknowledged_ns},
+                         {"last_error", stored.last_error}};
+    return Json{{"format", file_format}, {"subscriptions", entries}}.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+base::Result<Table> parse_file(std::string_view text) {
+    try {
+        return table_of(Json::parse(text));
+    } catch (const Json::parse_error& error) {
+        // The library's message quotes the input, which may not be UTF-8.
+        return damaged(msg("invalid JSON at byte %1", error.byte));
+    } catch (const Json::exception& error) {
+        return damaged(base::verbatim(error.what()));
+    }
+}
+
+std::string with_all_paused(const std::string& text) {
+    auto table = parse_file(text);
+    if (!table) return text;
+    for (auto& [name, stored] : *table) stored.paused = true;
+    return file_text(*table);
+}
+
+}  // namespace indoubt::subscriptions

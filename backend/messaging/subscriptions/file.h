@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The file in the data directory that stores the subscriptions.
+#pragma once
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "base/result.h"
+#include "messaging/outbox/event.h"
+#include "messaging/outbox/position.h"
+
+namespace indoubt::subscriptions {
+
+inline constexpr std::string_view file_name = "subscriptions.json";
+inline constexpr std::size_t file_bytes_max = 1U << 20, count_max = 32, name_bytes_max = 40, error_bytes_max = 500;
+
+struct Stored {
+    outbox::Types types = {};
+    bool full = false;
+    bool paused = false;
+    outbox::Position position = {};
+    std::int64_t acknowledged_ns = 0;
+    std::string last_error = {};
+    friend bool operator==(const Stored&, const Stored&) = default;
+};
+using Table = std::map<std::string, Stored>;  // by name
+
+base::Result<> check_name(std::string_view name);
+
+std::string file_text(const Table& table);
+// Errors: DATA_LOSS if it is damaged, FAILED_PRECONDITION if a newer version wrote it.
+base::Result<Table> parse_file(std::string_view text);
+// Returns an unreadable file unchanged, because no subscription can be read from it.
+std::string with_all_paused(const std::string& text);
+
+}  // namespace indoubt::subscriptions
