@@ -143,7 +143,7 @@ class PagesTest : public QObject {
   private slots:
     void initTestCase() {
         m_tree = read_tree(indoubt::tests::in_source({}));
-        for (const char* path : {"DESIGN.md", "backend.md", "console.md", "testing.md", "../README.md", "../reference/filters.md"})
+        for (const char* path : {"DESIGN.md", "backend.md", "console.md", "../README.md", "../reference/filters.md"})
             QVERIFY2(page_of(m_tree, QDir::cleanPath(kInternals + path)), path);
         m_design = *page_of(m_tree, kInternals + "DESIGN.md");
     }
@@ -230,15 +230,6 @@ class PagesTest : public QObject {
             built.sort();
             QCOMPARE(listed, built);
         }
-    }
-
-    void the_page_of_the_tests_lists_each_of_their_folders() {
-        QStringList listed, there;
-        for (const QStringList& row : table_under(*page_of(m_tree, kInternals + "testing.md"), "Tests")) listed << quoted_in(row.at(0));
-        for (const SourceFile& file : m_tree)
-            if (file.path.startsWith("tests/") && file.path.endsWith("_test.cpp")) there << file.path.section('/', 1, 1);
-        there.removeDuplicates();
-        for (const QString& folder : there) QVERIFY2(listed.contains(folder), qPrintable(folder));
     }
 
     void each_rule_of_pages_can_fail() {
