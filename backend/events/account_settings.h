@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What can be changed of an account once it is open. A further setting is a field here, and has a line wherever `alone` has one: in
-// SetAccountRequest (proto), its two conversions, the command line, and whatever shows accounts.
+// The settings that can be changed on an open account. To add one, add a field here and handle it wherever `alone` is handled: in
+// SetAccountRequest (proto), its two conversions, the command line, and the code that displays accounts.
 #pragma once
 #include <optional>
 
@@ -8,15 +8,15 @@
 
 namespace indoubt::events {
 
-struct AccountSettings {  // what is not named stays as it is
+struct AccountSettings {  // unset fields stay unchanged
     std::optional<bool> alone = {};
-    // Of an account whose number alone is its name; several with a blank between them: payments named all of these.
+    // The bank of an account that is identified by its number alone. If payments have named several, they are separated by spaces.
     std::optional<std::string> bank = {};
     std::optional<AccountState> state = {};
     std::optional<std::int64_t> floor_minor = {}, ceiling_minor = {}, day_limit_minor = {};  // as in AccountLine
-    std::optional<std::string> aliases = {};                                                 // all of them; empty: none
+    std::optional<std::string> aliases = {};                                                 // replaces all aliases; empty: none
     friend bool operator==(const AccountSettings&, const AccountSettings&) = default;
-    // What may or may not happen to money that is somebody's: nobody changes that without a reason.
+    // A change that affects what can be done with a customer's money requires a reason.
     bool needs_reason() const { return state || floor_minor || ceiling_minor || day_limit_minor; }
 };
 
@@ -31,7 +31,8 @@ inline AccountLine with_settings(AccountLine line, const AccountSettings& settin
     return line;
 }
 
-// The world beyond has any amount, and a bank's picture of its account at the agent goes as far below zero as that one above.
+// These kinds have no overdraft limit. An outside account stands for unlimited external funds, and a mirror account is as far below zero as
+// the bank's account at the agent is above it.
 constexpr bool has_floor(AccountKind kind) { return kind != AccountKind::outside && kind != AccountKind::mirror; }
 
 }  // namespace indoubt::events

@@ -9,9 +9,9 @@ namespace indoubt::events {
 
 namespace {
 
-constexpr std::size_t waiters_most = 20;  // in one event; there may be hundreds
+constexpr std::size_t waiters_most = 20;  // per event; a server may have hundreds
 
-// Fields may hold anything: a backslash, a tab and the end of a line are written as \\, \t and \n.
+// Fields may contain any character. Backslash, tab and newline are escaped as \\, \t and \n.
 std::string line_of(std::string_view key, std::initializer_list<std::string_view> fields) {
     std::string line = '\n' + std::string(key);
     for (const std::string_view field : fields) {

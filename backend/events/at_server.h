@@ -16,25 +16,25 @@ namespace indoubt::events {
 struct AtServer {
     struct Table {
         std::string name;
-        std::optional<std::uint64_t> rows;  // locked; nothing: not known
+        std::optional<std::uint64_t> rows;  // number of locked rows, if known
         friend bool operator==(const Table&, const Table&) = default;
     };
     struct Waiter {
         std::string session, user, query;
-        std::optional<std::int64_t> waits_ms;  // nothing: not known
+        std::optional<std::int64_t> waits_ms;  // empty if unknown
         friend bool operator==(const Waiter&, const Waiter&) = default;
     };
-    std::string database, owner;         // empty: the server keeps none with it
+    std::string database, owner;         // empty if the server does not record them
     std::optional<std::int64_t> age_ms;  // since it was prepared, by the server's clock
-    std::uint64_t dead_rows_of = 0;      // transactions since, whose dead rows VACUUM keeps
-    bool keeps_undo = false;             // of every change since
-    bool looked = true;                  // false: what it has locked, and who waits, is not known
+    std::uint64_t dead_rows_of = 0;      // number of later transactions whose dead rows VACUUM must keep
+    bool keeps_undo = false;             // the server must keep the undo log of all later changes
+    bool looked = true;                  // false: its locks and waiting sessions are unknown
     std::vector<Table> tables;
-    std::vector<Waiter> waiters;         // an event names the first of them
-    std::uint64_t more_wait = 0;         // besides those
-    std::vector<std::string> connected;  // sessions of its owner: its application may still be at it
-    std::vector<Text> missing;           // in words: what the server did not tell, and what would help
-    std::string commit, rollback;        // what settles it in the server's own client; empty: it is to be left alone
+    std::vector<Waiter> waiters;         // an event lists only the first few
+    std::uint64_t more_wait = 0;         // number of waiting sessions that are not listed
+    std::vector<std::string> connected;  // its owner's sessions; the application may still be working on it
+    std::vector<Text> missing;           // what the server did not report, and how to obtain it
+    std::string commit, rollback;        // commands that resolve it in the server's client; empty: do not resolve it
     friend bool operator==(const AtServer&, const AtServer&) = default;
 };
 
@@ -48,7 +48,7 @@ ServerReport report_of(std::vector<AtServer> branches);
 
 Text text(const std::vector<AtServer>& branches);
 
-// The text without what changes by itself while time passes.
+// The text without the values that change merely with time.
 std::string without_ages(const std::vector<AtServer>& branches);
 
 }  // namespace indoubt::events

@@ -9,7 +9,7 @@ namespace indoubt::events {
 static constexpr std::int64_t second_ns = 1'000'000'000;
 
 bool is_own_name(std::string_view account) {
-    const std::size_t purpose = account.find('/') + 1;  // account numbers may have one, too, before digits
+    const std::size_t purpose = account.find('/') + 1;  // a customer's number may also have a slash, followed by digits
     return purpose > 1 && purpose < account.size() && account[purpose] >= 'a' && account[purpose] <= 'z';
 }
 

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The accounts of clearing and settlement, by their names. They are ordinary accounts, one for each currency: "A/clearing",
-// "A/clearing-USD". For a bank A and the agent D:
-//   A/clearing  what A owes the others. Each payment between banks has a leg there, so that its legs sum to zero at every bank, and the
-//               balance is the bank's position: above zero it owes, below zero it is owed
-//   D/due-A     how much of that fell due in closed windows and is not settled yet
-//   D/for-A     A's money at the agent; A/at-D is A's own picture of it, with the other sign
+// The names of the clearing and settlement accounts. They are ordinary accounts, one for each currency, such as "A/clearing" and
+// "A/clearing-USD". For a bank A and the settlement agent D:
+//
+// A/clearing is A's position: positive if A owes the other banks, negative if it is owed. Every interbank payment has a leg on it, so that
+// the payment's legs sum to zero at each bank.
+//
+// D/due-A is the part of the position that fell due in closed windows and is not yet settled.
+//
+// D/for-A holds A's funds at the agent. A/at-D is A's mirror of that account, with the opposite sign.
 #pragma once
 #include <string>
 #include <string_view>
@@ -14,7 +17,7 @@
 namespace indoubt::events {
 
 inline constexpr std::string_view settlement_type = "settlement", window_type = "clearing-window", funding_type = "settlement-funding";
-// A window's, or a settlement's: no customer's money.
+// Whether the payment closes a window or settles one. Such payments move no customer funds.
 inline bool is_of_clearing(const Payment& payment) { return payment.type == window_type || payment.type == settlement_type; }
 
 inline std::string settling_account(NodeId bank, const std::string& purpose, Currency currency) {
@@ -32,20 +35,20 @@ inline std::string mirror_account(NodeId agent, NodeId bank, Currency currency) 
     return settling_account(bank, "at-" + agent.name(), currency);
 }
 
-// "A/fees", "D/for-A": a bank's own, which payment types and settlement use, and no customer has.
+// Whether this is a bank's internal account, such as "A/fees" or "D/for-A". Payment types and settlement use these; customers have none.
 bool is_own_name(std::string_view account);
-NodeId due_from(const Leg& leg);  // whose due account the leg is on; empty: it is another one
+NodeId due_from(const Leg& leg);  // The bank whose due account the leg is on. Empty for any other account.
 
-// Of a window: every COMMIT up to there is in it, or in an earlier one. Its remark says so.
+// A window's cut-off, which is stored in its remark. Every COMMIT up to that time belongs to this window or an earlier one.
 std::string cut_text(std::int64_t hlc);
 std::int64_t cut_of(const Payment& window);
 
-// On a bank's own picture of what it has at the agent.
+// Whether the leg is on a bank's mirror of its account at the agent.
 inline bool is_at_agent(const Leg& leg) {
     return (leg.kind == LegKind::own_in || leg.kind == LegKind::own_out) && leg.account.starts_with(leg.node.name() + "/at-");
 }
 
-// The service adds such a leg, and nobody else: it says nothing of what was ordered.
+// Only the service adds such a leg. It is not part of the client's request.
 inline bool keeps_position(const Leg& leg) {
     return (leg.kind == LegKind::own_in || leg.kind == LegKind::own_out) && leg.account == clearing_account(leg.node, leg.amount.currency);
 }

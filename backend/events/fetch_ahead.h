@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// For a loop over many events that another thread has made, or that are old. An event points to its payload, and that to a payment: read
-// one after the other, each waits for memory. Here the processor is asked for them some steps before. Nothing changes but the time.
+// Prefetching for loops over many events that are old or were created by another thread. An event points to its payload and the payload to
+// a payment, so each access would be a cache miss. These functions prefetch them a few iterations ahead, which affects only speed.
 #pragma once
 #include "events/event.h"
 
@@ -40,7 +40,7 @@ inline void legs(const Record* record) {
 
 }  // namespace fetching
 
-// `ahead(n)`: a pointer to the event that the loop comes to in n steps, or null.
+// `ahead(n)` returns a pointer to the event n iterations ahead, or null.
 template <class Ahead>
 void fetch_ahead(const Ahead& ahead) {
     fetching::object<Event>(ahead(8));
@@ -53,7 +53,7 @@ void fetch_ahead(const Ahead& ahead) {
     if (const Event* event = ahead(1)) fetching::legs(event->record());
 }
 
-// In a list of pointers to events, at the one with this index.
+// The same for a list of pointers to events, given the current index.
 template <class Pointers>
 void fetch_ahead(const Pointers& events, std::size_t index) {
     fetch_ahead([&](std::size_t steps) -> const Event* { return index + steps < events.size() ? &*events[index + steps] : nullptr; });

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Does a list of fields name every member of its struct, and the ids of every Text? Asked while compiling:
+// Checks at compile time that a field list names every member of its struct and the ids of every Text:
 // static_assert(events::whole<Payment>).
 #pragma once
 #include <memory>
@@ -9,7 +9,7 @@
 
 namespace indoubt::events {
 
-// Counts the members that a list names. It needs their addresses only, so no struct is ever made.
+// Counts the members in a field list. It needs only their addresses, so no struct is constructed.
 struct Members : ByType<Members> {
     const void* seen[64] = {};
     std::size_t count = 0;

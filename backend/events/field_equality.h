@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two structs compared through the list of fields: shared values by what they point to, all others as they compare themselves.
+// Compares two structs through their field list. Shared pointers are compared by their targets, and other members with their own operator.
 #pragma once
 #include "events/fields.h"
 #include "events/pointees.h"
@@ -16,7 +16,7 @@ class Same : public ByType<Same> {
     template <class T>
     void field(int, const char*, const T& x) {
         if (&x == m_beside[0] || &x == m_beside[1]) return;
-        // The member of `b` that lies where x lies in `a`.
+        // The member of `b` at the same offset as x in `a`.
         if (m_holds) m_holds = equal(x, *reinterpret_cast<const T*>(m_b + (reinterpret_cast<const char*>(&x) - m_a)));
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What goes through the list of fields in every build: that it is whole, and equality.
+// The uses of the field lists that every build has: the completeness checks and equality.
 #include "events/fields.h"
 
 #include "events/field_count.h"
@@ -7,7 +7,7 @@
 
 namespace indoubt::events {
 
-// Whoever adds a member to a struct adds it to fields.h, too, and to proto/indoubt/v1/event.proto.
+// A new member of one of these structs must also be added to fields.h and to proto/indoubt/v1/event.proto.
 static_assert(whole<Amount> && whole<EventRef> && whole<ProtocolChoice> && whole<Enrolled> && whole<Leg> && whole<Party> &&
               whole<References>);
 static_assert(whole<Payment> && whole<QueuedRequest> && whole<SourceRow>);

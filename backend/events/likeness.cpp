@@ -18,8 +18,7 @@ namespace {
 constexpr std::string_view row_prefix = "import-", undated = "undated", banks_prefix = "-at";
 constexpr std::size_t row_size = row_prefix.size() + 32;
 
-// An account as it is compared: nobody means another one with a hyphen or small letters. Older versions have stored it as it was spelt in
-// the file.
+// Normalises an account for comparison, ignoring hyphens and case. Older versions stored it as it was spelt in the file.
 std::string plain(std::string_view account) {
     const std::string number = base::account_number(account);
     std::string out;
@@ -52,10 +51,10 @@ std::string short_digest(const std::string& text) {
     return digits;
 }
 
-std::string id_of(const std::string& id) { return id == "NOTPROVIDED" ? std::string() : id; }  // what ISO 20022 writes where there is none
+std::string id_of(const std::string& id) { return id == "NOTPROVIDED" ? std::string() : id; }  // the ISO 20022 placeholder for a missing id
 
-// Older versions have stored an apostrophe that keeps a spreadsheet from computing the text. End-to-end ids still have it, and the index on
-// disk rests on those.
+// Older versions stored the apostrophe that stops a spreadsheet from evaluating the text. End-to-end ids still have it, and the on-disk
+// index depends on those.
 std::string_view without_guard(std::string_view reference) {
     const std::size_t sign = reference.find_first_not_of('\'');
     const bool guarded = sign != 0 && sign != reference.npos && std::string_view("=+-@").find(reference[sign]) != std::string_view::npos;
@@ -115,7 +114,7 @@ Likeness likeness_of(const Payment& payment) {
     like.end_to_end_id = id_of(payment.refs.end_to_end_id);
     like.instruction_id = id_of(payment.refs.instruction_id);
     like.reference =
-        without_guard(base::beginning(payment.refs.reference, base::limits::text_bytes_max));  // earlier versions kept no more of it
+        without_guard(base::beginning(payment.refs.reference, base::limits::text_bytes_max));  // earlier versions truncated it here
     like.message_id = payment.refs.message_id;
     like.key = payment.idempotency_key;
     like.date = day_of(payment.execution_date);
@@ -150,7 +149,8 @@ Payment with_date(const Payment& payment) {
     if (dated.execution_date.empty()) dated.execution_date = date_in_remark(payment.remark.english());
     if (dated.execution_date.empty() && payment.due_at_ns != 0) dated.execution_date = date_text(day_of_ns(payment.due_at_ns));
     dated.idempotency_key = dated_key(payment.idempotency_key, dated.execution_date);
-    // Where no id names the payment its reference does: files of one message id may hold another invoice at the same place.
+    // A payment without ids is identified by its reference, because files with the same message id may have different invoices in the same
+    // row.
     const Likeness like = likeness_of(payment);
     if (!like.has_ids() && !payment.refs.reference.empty()) dated.idempotency_key += '-' + short_digest(payment.refs.reference);
     if (!like.written_banks.empty()) dated.idempotency_key += std::string(banks_prefix) + short_digest(like.written_banks);

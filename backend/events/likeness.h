@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a payment is compared by, to find out whether it repeats an earlier one (service/payments/duplicates.h has the rule). The index of
-// what was paid (storage/tables/duplicate_index.h) and the service read it from the same payment in the same way.
+// The attributes that are compared to detect a duplicate payment. The rule is in service/payments/duplicates.h. The index of paid payments
+// (storage/tables/duplicate_index.h) and the service both derive them with these functions.
 #pragma once
 #include <cstdint>
 #include <memory>
@@ -13,12 +13,12 @@
 namespace indoubt::events {
 
 using Day = std::int32_t;                          // since 1970-01-01
-std::optional<Day> day_of(std::string_view date);  // "2026-12-18"; nothing: no such date
-Day day_of_ns(std::int64_t utc_ns);                // in the time zone of the process, as whoever pays counts days
+std::optional<Day> day_of(std::string_view date);  // parses "2026-12-18"; empty for an invalid date
+Day day_of_ns(std::int64_t utc_ns);                // in the local time zone of the process
 std::string date_text(Day day);                    // "2026-12-18"
 
 struct Likeness {
-    // Who pays whom, and how much: payments that differ in it are never the same. Empty: the payment does not say it.
+    // The payer, the payee and the amount. Payments that differ in this are never duplicates. Empty if the payment does not specify them.
     std::string money;
     // `money` ignores banks, case and punctuation, because the stored index does. These tell apart accounts that are not IBANs.
     struct Account {
@@ -28,9 +28,9 @@ struct Likeness {
     };
     Account payer, payee;
     std::string written_banks;                  // the banks that the file gives beside these names; empty: none
-    std::string end_to_end_id, instruction_id;  // "NOTPROVIDED" is none
+    std::string end_to_end_id, instruction_id;  // "NOTPROVIDED" counts as empty
     std::string reference, message_id, key;
-    std::optional<Day> date;  // the execution date; nothing: none was named
+    std::optional<Day> date;  // the execution date, if one was given
     SourceRow source = {};
 
     bool has_ids() const { return !end_to_end_id.empty() || !instruction_id.empty(); }
@@ -39,31 +39,31 @@ Likeness likeness_of(const Payment& payment);
 
 struct Record;
 
-// What a row of a file may repeat: a payment that was made, one that waits for its day, or one that waited and never began.
+// A payment that a row of a file may duplicate: one that was made, one that is scheduled, or a scheduled one that never started.
 struct EarlierPayment {
     Xid xid;
     Likeness like;
-    std::string file;  // that it came from
+    std::string file;  // the file that it came from
     Day paid = 0;
-    bool decided = true;                           // false: its payer's bank is prepared, and it may still be paid or not
-    bool scheduled = false;                        // it waits for its day, `paid`, and has no XID yet
-    std::shared_ptr<const Record> over = nullptr;  // of one that never began: how its waiting ended. `paid` is the day it had waited for
+    bool decided = true;                           // false: the payer's bank is prepared, and the outcome is still open
+    bool scheduled = false;                        // it is scheduled for the date `paid`, and has no XID yet
+    std::shared_ptr<const Record> over = nullptr;  // how it ended, if it never started; `paid` is then its execution date
     bool held = false;                             // scheduled: it is held for review
 };
-inline constexpr Day repeat_days = 5;  // so far apart may two payments be and still be one that was sent twice
+inline constexpr Day repeat_days = 5;  // the maximum number of days between a payment and its duplicate
 
-// A row of a payment file, as its references or its key say. Any other payment has a key of its own, and that alone decides.
+// Whether its references or its key mark it as a row of a payment file. Other payments are deduplicated by their idempotency key alone.
 bool comes_from_file(const Payment& payment);
 
-// The key of a row of a file is "import-", 32 digits that name the row, and its execution date or "undated". Importers before the date
-// was part of it ended after the digits, and gave the date in the remark and the due time alone.
-std::string_view row_of(std::string_view key);  // without the date; empty: no importer made it
+// The key of an imported row consists of "import-", 32 digits that identify the row, and its execution date or "undated". Keys of older
+// importers end after the digits, and their date is only in the remark and the due time.
+std::string_view row_of(std::string_view key);  // without the date; empty if it is not an importer's key
 bool made_before_dates(std::string_view key);
 std::string dated_key(std::string_view row, std::string_view execution_date);
 // The digits do not cover the banks. A row that gives a bank beside a number that is not an IBAN has a suffix for them, which the keys of
 // earlier versions lack.
 std::string_view key_without_banks(std::string_view key);
-// The same payment as an importer of today sends it.
+// The same payment as the current importer would submit it.
 Payment with_date(const Payment& payment);
 
 }  // namespace indoubt::events

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which branches of a database server a PREPARED record stands for, as its bytes keep them. So they are known after a restart, and when
-// the server has long forgotten them.
+// The branches at a database server that a PREPARED record stands for. They are stored in the record, so they are known after a restart and
+// after the server has forgotten them.
 #pragma once
 #include <algorithm>
 #include <string>
@@ -10,9 +10,9 @@
 namespace indoubt::events {
 
 struct ListedBranch {
-    std::string server;  // what tells this server from another one at its address
+    std::string server;  // distinguishes this server from another one at the same address
     std::string database, owner, transaction;
-    std::string id;  // as the server lists it; it may hold any sign but NUL
+    std::string id;  // as the server lists it; may contain any character except NUL
 };
 
 inline std::string bytes_of(const ListedBranch& branch) {

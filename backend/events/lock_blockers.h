@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whom a branch waits for that cannot have its lock: read from its event (EventKind::wait), and said in words.
+// The transactions that block a branch's lock request, as read from its event (EventKind::wait), and their description.
 #pragma once
 #include <vector>
 
@@ -8,13 +8,13 @@
 namespace indoubt::events {
 
 struct LockBlockers {
-    std::vector<Xid> xids;    // of very many the first
-    std::uint64_t count = 0;  // how many there are
+    std::vector<Xid> xids;    // only the first ones if there are many
+    std::uint64_t count = 0;  // the total number
     bool empty() const { return xids.empty(); }
     friend bool operator==(const LockBlockers&, const LockBlockers&) = default;
 };
 LockBlockers lock_blockers(const Note& wait);
-// "7f3a..91c2", "7f3a..91c2 and 11aa..0921", "7f3a..91c2, 11aa..0921 and 812 more": the first eight by name.
+// "7f3a..91c2", "7f3a..91c2 and 11aa..0921", "7f3a..91c2, 11aa..0921 and 812 more". It lists at most eight XIDs.
 Text text(const LockBlockers& them);
 
 }  // namespace indoubt::events

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a node's log is known to miss, from its LOST records. A value.
+// What a node's log is known to lack, according to its LOST records. This is a value.
 //
-// A log is a prefix of what the node has written: an old copy was put back, its end was cut off, or the file is new. Whatever is not in
-// it may have been in the part that is gone, so absence proves nothing for a transaction that was under way before the node came back
-// without that part. For every later one the log is whole, and the protocols' presumptions hold as ever.
+// After a loss, the log is a prefix of what the node has written: an old copy was restored, the file was truncated, or the file is new. The
+// absence of a record therefore proves nothing about a transaction that began before the node restarted with that log. For later
+// transactions the log is complete, and the protocols' presumptions hold as usual.
 //
-// A LOST record has in `spans` the node's own lives that may miss records; `incarnation`, the last of them; `low_water`, the last lsn that
-// was durable, if known; agreement->entries, of each manager the newest XID that the missing records may have known, ->ballot, where a
-// group replicates decisions, a term in which the node may have voted; `order`, who let the node go on; `enrolled`, whose logs are to be
-// asked for what is missing. One with an outcome says that those it enrols were asked; ABORT: they had lost records, too. One with
-// `accounts` names those that payments prove, and whose openings are gone: their balances lack what they were opened with.
+// In a LOST record, `spans` has the node's incarnations that may lack records, and `incarnation` is the last of them. `low_water` is the
+// last durable LSN, if known. agreement->entries has, for each manager, the newest XID that the lost records may have mentioned. With
+// replicated decisions, agreement->ballot is a term in which the node may have voted. `order` names the operator who let the node continue,
+// and `enrolled` the nodes whose logs must be searched for the lost records.
+//
+// A LOST record with an outcome states that the logs in `enrolled` have been searched; ABORT means that they had lost records too. A LOST
+// record with `accounts` lists accounts that payments refer to, but whose opening records are lost. Their balances lack the opening
+// balance.
 #pragma once
 #include <map>
 #include <set>
@@ -24,18 +27,18 @@ class Losses {
   public:
     void add(const RecordPtr& lost);
     bool any() const { return !m_records.empty(); }
-    const std::set<NodeId>& unread() const { return m_unread; }  // whose logs may still tell something
+    const std::set<NodeId>& unread() const { return m_unread; }  // nodes whose logs remain to be searched
     bool open() const { return !m_unread.empty(); }
-    bool asked(NodeId node) const;            // its log is one of those, or was
-    bool unsure() const { return m_unsure; }  // one of them had lost records itself: what no log tells may have been all the same
+    bool asked(NodeId node) const;            // its log has been searched, or remains to be
+    bool unsure() const { return m_unsure; }  // one of those logs had losses too, so absence from all logs proves nothing
     // May records of this transaction be missing at `self`?
     bool cover(const Xid& xid, NodeId self) const;
 
-    // By events::account_name; the line has the currency and, if a payment named it, the holder.
+    // Accounts whose opening record is lost, by events::account_name. The line has the currency and, if a payment named it, the holder.
     const std::map<std::string, AccountLine>& unopened() const { return m_unopened; }
-    bool reopened(const std::string& account) { return m_unopened.erase(account) > 0; }  // somebody has said what it was opened with
+    bool reopened(const std::string& account) { return m_unopened.erase(account) > 0; }  // its opening balance has been supplied
 
-    std::vector<RecordPtr> records() const;  // for snapshots: their replay is this
+    std::vector<RecordPtr> records() const;  // for snapshots; replaying them restores this value
     std::uint64_t hash() const;
     friend bool operator==(const Losses& a, const Losses& b) {
         return a.m_own == b.m_own && a.m_newest == b.m_newest && a.m_unread == b.m_unread && a.m_unopened == b.m_unopened &&
@@ -43,8 +46,8 @@ class Losses {
     }
 
   private:
-    std::vector<RecordPtr> m_records;  // without those of accounts
-    std::vector<Span> m_own;           // lives
+    std::vector<RecordPtr> m_records;  // except those that list accounts
+    std::vector<Span> m_own;           // this node's incarnations
     std::map<NodeId, Xid> m_newest;    // per manager
     std::map<std::string, AccountLine> m_unopened;
     std::set<NodeId> m_unread;

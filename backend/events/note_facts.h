@@ -44,7 +44,7 @@ struct ApprovalRequest {
     friend bool operator==(const ApprovalRequest&, const ApprovalRequest&) = default;
 };
 
-// One fact on which a request for approval rests: what is on disk of the payment, or which node cannot be asked.
+// One fact on which a request for approval is based: a durable record of the payment, or a node that is unreachable.
 struct EvidenceFact {
     enum class Kind : std::uint8_t {
         recorded = 0,

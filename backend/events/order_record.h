@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which records say by themselves what a person ordered: who did what, when and why. What an order has caused names it too (a forced
-// branch, a decision that was delivered): those stand behind the record of the order, and are not it.
+// Identifies the log records that document an operator action: who did what, when and why. Records that result from an action, such as a
+// forced outcome or a delivered decision, also name it. They follow the record of the action and do not count as one.
 //
-// Who made a payment by hand stands in the record that holds the payment, so it costs no write of its own. For the rows of a payment file
-// one order stands ("pay file"): a payroll would bury all others.
+// The operator who entered a payment manually is stored in the payment's own record, which needs no extra write. A payment file is recorded
+// as a single action ("pay file"), because the rows of a payroll would bury all other actions.
 #pragma once
 #include <string>
 
@@ -19,16 +19,16 @@ constexpr bool may_record_action(RecordKind kind) {
 
 inline bool made_by_hand(const Payment& payment) { return !payment.by.empty() && !comes_from_file(payment); }
 
-// Many accounts that are opened at once take several records, of which the last is forced: it stands for all.
+// Opening many accounts at once writes several records. Only the last is forced, and it represents the action.
 inline bool records_action(const Record& record) {
     if (record.kind == RecordKind::scheduled) return record.order || (record.payment && made_by_hand(*record.payment));
-    if (record.kind == RecordKind::begin)  // a stored one was recorded when it was accepted, and begins by itself
+    if (record.kind == RecordKind::begin)  // a stored payment was recorded when it was accepted, and starts automatically
         return record.payment && made_by_hand(*record.payment) && record.payment->execution_date.empty() &&
                !is_stored_first(*record.payment);
     return record.order && may_record_action(record.kind) && (record.kind != RecordKind::account || record.forced);
 }
 
-// An order that a group of managers has agreed on is in each of their logs, under the same name. Empty: it is in one log alone.
+// The name that identifies a replicated action in the logs of all replicas. Empty if the action is in only one log.
 inline std::string agreed_order(const Record& record) {
     const bool agreed = record.kind == RecordKind::scheduled || record.kind == RecordKind::scheduled_over;
     if (!agreed || record.proof_lsn == 0) return {};

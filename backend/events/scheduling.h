@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A payment that has not begun yet: why it waits, from when on it may begin, and how its waiting ended. It has no XID, for an open one
-// would hold back the forgetting of all newer ones; its idempotency key names it.
+// A payment that has not started: why it waits, when it may start, and how the wait ended. It is identified by its idempotency key. It has
+// no XID, because an open XID would prevent all newer ones from being forgotten.
 #pragma once
 #include <algorithm>
 #include <cstdint>
@@ -12,13 +12,14 @@
 
 namespace indoubt::events {
 
-// started: it is an ordinary payment now. refused: by a bank, on its day. withdrawn: by a person. expired: it could not begin for too long.
+// started: it is an ordinary payment now. refused: a bank rejected it on its execution date. withdrawn: a user cancelled it. expired: it
+// could not start in time.
 enum class ParkedEnd : std::uint8_t { none = 0, started = 1, refused = 2, withdrawn = 3, expired = 4 };
 inline constexpr int scheduled_ends = 4;
 std::string_view word(ParkedEnd end);  // "waiting", "started", ...
 
-// dated: its execution date is ahead. queued: it came from a message queue (QueuedRequest).
-// review: the risk rules hold it. A release replaces its record with a dated or queued one. risk: they rejected it, so it never starts.
+// dated: its execution date is in the future. queued: it came from a message queue (QueuedRequest). review: the risk rules hold it, and a
+// release replaces its record with a dated or queued one. risk: the rules rejected it, so it never starts.
 enum class ParkingReason : std::uint8_t { dated = 0, queued = 1, review = 2, risk = 3 };
 inline constexpr int parking_reasons = 3;  // the highest value
 std::string_view word(ParkingReason reason);
@@ -27,19 +28,19 @@ struct Parking {
     std::string why;  // word(reason), which released clients display
     std::string due;  // not before this day, YYYY-MM-DD
     ParkedEnd end = ParkedEnd::none;
-    base::Xid xid;  // started, refused: the transaction that it was
+    base::Xid xid;  // started, refused: its transaction
     ParkingReason reason = ParkingReason::dated;
     std::int64_t held_ns = 0;  // since when it is or was held for review; 0: never
     friend bool operator==(const Parking&, const Parking&) = default;
 };
 
 inline constexpr int review_days = 1;            // a held payment expires at the end of this many days after it was due
-inline constexpr int scheduled_late_days = 10;   // so long after its day it is still begun; then it expires, and a person decides
-inline constexpr int scheduled_shown_days = 30;  // so long after its day one that never began is still listed
-// The end of that time, UTC. It counts from the payment's day, not from its withdrawal: a file is imported again around its day, and the
-// withdrawal has to be known then. `due`: in days since 1970-01-01.
+inline constexpr int scheduled_late_days = 10;   // It may start up to this many days late. Then it expires, and an operator must decide.
+inline constexpr int scheduled_shown_days = 30;  // A payment that never started is listed for this many days after its execution date.
+// The end of that period, in UTC. It counts from the execution date and not from the withdrawal, because a file tends to be imported again
+// around that date, and the withdrawal must still be known then. `due` is in days since 1970-01-01.
 inline std::int64_t scheduled_listed_until_ns(std::int32_t due, std::int64_t over_ns) {
-    constexpr std::int64_t day_ns = 86'400'000'000'000, last_day = 100'000;  // in 2243: a clock in nanoseconds goes on until 2262
+    constexpr std::int64_t day_ns = 86'400'000'000'000, last_day = 100'000;  // in 2243; a nanosecond clock overflows in 2262
     return std::max(std::min<std::int64_t>(due, last_day) * day_ns, over_ns) + scheduled_shown_days * day_ns;
 }
 

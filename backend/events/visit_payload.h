@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What an event carries, case by case. With base::Overloaded a kind of payload that has no case does not compile.
+// Visits the payload of an event. With base::Overloaded, a missing case is a compile error.
 #pragma once
 #include <type_traits>
 #include <variant>
@@ -9,7 +9,7 @@
 
 namespace indoubt::events {
 
-// Calls `f` with the Message, the Record, the Note, or with std::monostate for nothing.
+// Calls `f` with the Message, the Record or the Note, or with std::monostate if there is no payload.
 template <class F>
 auto visit_payload(const Event& event, const F& f) {
     return std::visit(

@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::size_t reference_most = 35;
 constexpr std::string_view dots = "..";
-constexpr std::size_t number_digits = 16;  // the last ones say which payment of its coordinator it is
+constexpr std::size_t number_digits = 16;  // the trailing digits identify the payment at its coordinator
 
 }  // namespace
 
@@ -28,7 +28,7 @@ std::optional<Xid> xid_named(std::string_view text, const ClusterShape& shape) {
     const std::size_t at = reference.find(dots);
     if (at == reference.npos || reference.size() < at + dots.size() + number_digits) return std::nullopt;
     for (const NodeId manager : shape.managers()) {
-        const std::string any = Xid{manager, 1, 1, shape.tag()}.text();  // all of a manager begin alike
+        const std::string any = Xid{manager, 1, 1, shape.tag()}.text();  // all XIDs of a manager share their prefix
         const auto xid = Xid::parse(any.substr(0, any.size() - number_digits) + reference.substr(reference.size() - number_digits));
         if (xid && xid_reference(*xid) == reference) return *xid;
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An XID where ISO 20022 has room for 35 characters: its beginning and its end, as in a short XID but longer,
-// "7f3ab0412c55d1e9..0a3...91c2". Whoever takes a short XID takes it too, and within its cluster it names one payment.
+// Abbreviates an XID to the 35 characters that ISO 20022 allows. Like a short XID, it keeps the beginning and the end:
+// "7f3ab0412c55d1e9..0a3...91c2". It is accepted wherever a short XID is, and is unique within its cluster.
 #pragma once
 #include <optional>
 #include <string>
@@ -11,7 +11,7 @@
 namespace indoubt::events {
 
 std::string xid_reference(const Xid& xid);
-// The payment of that cluster that a whole XID or such a reference names, whether it exists or not; nothing: the text is neither.
+// Parses a full XID or such a reference of this cluster, whether or not the payment exists. Returns nothing for any other text.
 std::optional<Xid> xid_named(std::string_view text, const ClusterShape& shape);
 
 }  // namespace indoubt::events

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The driver and the index of what was paid: who waits for its answers, and how keys get there from the core (engine/ports/paid.h).
+// The driver's use of the index of paid keys (engine/ports/paid.h): lookups, and moving keys from the core to the index.
 #include "base/overloaded.h"
 #include "engine/runtime/digest.h"
 #include "engine/runtime/driver.h"
@@ -15,7 +15,7 @@ bool Driver::submit(Submit&& submit) {
 
 bool Driver::deliver(events::Envelope&& envelope, bool faults) {
     const events::Message& message = *envelope.message;
-    // Also for a coordinator that has lost records: a branch may be the only one who remembers.
+    // The key is also checked if the coordinator has lost records, because this branch may have the only record of its use.
     const bool guarded = message.kind == events::MessageKind::prepare && message.payment && (m_core.guards_keys() || message.lost);
     if (!guarded || message.payment->idempotency_key.empty() || !m_paid_lookup.must_ask(m_core.keys(), message.payment->idempotency_key))
         return receive(std::move(envelope), faults, std::nullopt);
@@ -50,11 +50,11 @@ void Driver::scan_keys(KeyScan&& scan) {
 }
 
 void Driver::hand_over(bool all) {
-    if (!m_core.started()) return;  // inputs that wait in the core rest on its table as it is
+    if (!m_core.started()) return;  // inputs that are queued in the core need its key table unchanged
     KeyTable& keys = m_core.keys();
     if (keys.has_older() && m_ports.log.knows_all()) {
         m_paid_lookup.note(keys);
-        // The index has read them in the log, but for those whose record could not be read there: so it is given all of them.
+        // The index has read these keys from the log, except those whose records were unreadable, so it is given all of them.
         for (const ports::Paid& paid : keys.sorted()) keys.put(paid.key, {paid.xid, paid.ended_s, paid.payment});
         keys.drop_older();
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The driver and payments that wait for their day: it tells the core which day it is, and submits those whose day has come, as it submits
-// any payment. That is a timer's work, never part of another input's step: a step's records are appended in their order.
+// The driver's handling of scheduled payments. It tells the core the date, and submits due payments like any other payment. This runs from
+// a timer and never inside the step of another input, because the records of a step are appended in order.
 #include "base/text.h"
 #include "engine/runtime/driver.h"
 
@@ -12,7 +12,8 @@ bool Driver::tell_day() {
     const events::Day today = m_ports.clock.today();
     m_day_until_ns = m_ports.clock.today_until_ns();
     const bool began = today != std::exchange(m_day, today);
-    // The trace names the day only where a payment waits. A group may agree to one after its day has begun: the day is named then.
+    // The date is traced only while a scheduled payment is waiting. If a replica group accepts one after the day has begun, the date is
+    // traced then.
     if (m_core.scheduled().waiting() == 0 || today == m_day_named) return !began || step(DayBegan{today}, {});
     m_day_named = today;
     events::Note note;

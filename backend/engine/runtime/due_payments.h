@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Orders and paces the scheduled payments whose day has come. The state is volatile: a new incarnation or leader starts over.
+// Orders and paces the scheduled payments that are due. The state is volatile: a new incarnation or leader starts over.
 //
 // Payments start in their order of entry, and those that do not depend on each other run concurrently. A payment is held while an earlier
 // one that credits its debit account is not booked yet, and so are later debits of that account. A payment that is stuck stops holding
@@ -45,7 +45,7 @@ class DuePayments {
     // The payment is booked, or will not be attempted again.
     void forget(const Key& key);
 
-    // Any payment has been booked. Null: its legs are not known here, so it may have credited any account.
+    // Reports that a payment has been booked. Null means that its legs are unknown here, so it may have credited any account.
     void booked(const events::Payment* payment, std::int64_t now_ns);
     void funds_changed(const AccountId& id, std::int64_t now_ns);
     void retry_all();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whether a log ends too soon for what the others say of it. What they rest on was on its node's disk before they heard of it. One rule,
-// for a start, which reads the end of every log (cluster/repair/witnesses.h), and for `log verify`, which reads all of them
-// (storage/backup/cross_check.h).
+// Detects a truncated log by comparing it with the other nodes' logs. A record that another node relies on was durable before that node
+// learned of it. The same check is used at startup, which reads the end of every log (cluster/repair/witnesses.h), and by `log verify`,
+// which reads the logs in full (storage/backup/cross_check.h).
 #pragma once
 #include <map>
 #include <string>
@@ -11,27 +11,27 @@
 
 namespace indoubt::runtime {
 
-// How a log stands to a payment in which its node took part.
+// The state of a payment in the log of a node that took part in it.
 enum class Stands : std::uint8_t { unheard, in_doubt, over };
-// What it lacks of one that was committed on its vote. `ended`: and its coordinator has heard from all that they had booked it. Empty:
-// nothing, as far as this shows.
+// Describes what a log lacks of a payment that was committed with its node's vote. Empty if nothing is known to be missing. `ended`: all
+// branches have acknowledged the commit to the coordinator.
 Text lacking(const base::Xid& xid, Stands stands, bool ended);
-// Is the END of a coordinator proof that every branch had booked the commit? Not where nobody acknowledges it.
+// Whether a coordinator's END proves that every branch has booked the commit. It does not if commits are not acknowledged.
 bool proves_bookings(const events::Record& end);
 
-// The lives and records of each node that others name.
+// The incarnations and records of each node that other nodes' logs refer to.
 class Expected {
   public:
     void hear(base::NodeId writer, const events::Record& record);
-    base::Incarnation life(base::NodeId node) const;  // the last that was heard of; 0: none
-    // Of a log that ends with record `last_lsn`, while the last life of its node that is known to have begun is `life`.
+    base::Incarnation life(base::NodeId node) const;  // the latest that another log refers to; 0: none
+    // Describes what a log lacks, given its last record and the latest incarnation that its node is known to have started.
     Text lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnation life) const;
 
   private:
     struct Named {
         base::Incarnation life = 0;
         std::uint64_t lsn = 0;
-        base::NodeId by;  // who rests on it
+        base::NodeId by;  // the node that relies on record `lsn`
     };
     std::map<base::NodeId, Named> m_named;
 };

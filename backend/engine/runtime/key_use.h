@@ -20,7 +20,7 @@ struct KeyUse {
     std::optional<ports::Paid> undecided;  // the payment that this node coordinates under it
     base::Xid branch;                      // the open branch that holds it here; empty if there is none
     events::RecordPtr scheduled;           // the PARKED record of the payment that is scheduled under it, or of a rejected queued request
-    bool leads = false;                    // the node is the established Raft leader, so it knows all that the group has agreed on
+    bool leads = false;                    // the node is the established Raft leader, so it has all committed entries
 };
 
 struct KeyQuery {

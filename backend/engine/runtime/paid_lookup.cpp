@@ -10,7 +10,7 @@ namespace indoubt::runtime {
 
 namespace {
 
-constexpr std::size_t page_keys = 256;  // they fit into one message
+constexpr std::size_t page_keys = 256;  // so that a page fits into one message
 constexpr std::size_t scan_page_keys = 8192;
 
 bool by_key(const ports::Paid& a, const ports::Paid& b) { return a.key < b.key; }
@@ -110,7 +110,7 @@ std::optional<Output> PaidLookup::take_page(const ports::PaidAnswer& answer, con
     auto& out = std::get<OutSend>(snapshot.output.body);
     const auto at = m_replicas.find(out.message->to);
     if (at == m_replicas.end() || at->second.page != snapshot.page || at->second.from != snapshot.from)
-        return std::nullopt;  // it was sent again since
+        return std::nullopt;  // superseded by a later send
     Replica& replica = at->second;
 
     const auto first = std::upper_bound(replica.recent.begin(), replica.recent.end(), ports::Paid{snapshot.from, {}, 0, {}}, by_key);
@@ -122,7 +122,7 @@ std::optional<Output> PaidLookup::take_page(const ports::PaidAnswer& answer, con
     auto says = std::make_shared<events::Agreement>(*out.message->agreement);
     says->granted = true;
     says->entries.clear();
-    if (keys.empty()) {  // should the snapshot be lost, it is sent again from here
+    if (keys.empty()) {  // a lost snapshot is resent from this point
         replica.recent = {};
         const bool reported = replica.scheduled_end != 0 && snapshot.page >= replica.scheduled_end;
         if (reported || (scheduled.size() == 0 && scheduled.applied() == 0)) return std::move(snapshot.output);

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where payments wait while the index on disk is asked whether they were paid before (engine/ports/paid.h): new ones, and PREPAREs at
-// branches that guard keys. Also pages of keys on their way to another replica.
+// Holds inputs while their idempotency keys are looked up in the on-disk index of paid keys (engine/ports/paid.h): new payments, and
+// PREPAREs at branches that guard keys. It also sends pages of keys to other replicas.
 //
-// Nothing is paid in the gap between an answer and the step that rests on it. A key is always in the core's table or in the index: it
-// leaves the table only once the index has it. An answer may be older than that, so what leaves the table is noted here first, with
-// whoever waits. Two submissions of one key both step after their answers, one after the other; the second finds the first in the core.
+// A key that is paid between a lookup and the step that uses its result is not missed. A key is always in the core's table or in the index,
+// because it leaves the table only once the index has it. A lookup may predate that move, so keys that leave the table are first copied to
+// the inputs that wait for them. Two submissions of one key are stepped one after the other when their lookups return, so the second finds
+// the first in the core.
 //
-// Part of the driver: one thread.
+// Part of the driver; single-threaded.
 #pragma once
 #include <map>
 #include <optional>
@@ -18,7 +19,7 @@ namespace indoubt::runtime {
 
 struct WaitingPrepare {
     events::Envelope envelope;
-    bool faults = false;  // whether it still has to pass them
+    bool faults = false;  // whether the fault rules still have to be applied
 };
 
 class PaidLookup {
@@ -30,22 +31,22 @@ class PaidLookup {
     };
     explicit PaidLookup(ports::Log& log) : m_log(&log) {}
 
-    // Whether the index may know more of this key than the table does.
+    // Whether the index may have information on this key that the table lacks.
     bool must_ask(const KeyTable& recent, const std::string& key) const;
     void ask(Input&& input);
-    // Before the table drops what the index has.
+    // Call this before the table drops keys that the index has stored.
     void note(const KeyTable& recent);
-    // None: it was no question of this kind, or of an earlier life.
+    // Returns nothing if the answer belongs to another kind of query or to an earlier incarnation.
     std::optional<Answered> take(const ports::PaidAnswer& answer);
-    // Who submitted what waits for this answer; 0: nobody.
+    // The client request that waits for this lookup, or 0 if there is none.
     std::uint64_t request_of(std::uint64_t question) const;
 
     void ask_scan(KeyScan&& scan);
-    // Answers the scan that waited for this page. False: none did.
+    // Answers the scan that waited for this page. Returns false if there is none.
     bool take_scan(const ports::PaidAnswer& answer);
 
-    // A leader's snapshot says what is open. The keys of all that ended before go ahead of it, a page at each of its sendings, until there
-    // are no more; then what waits for its day; then it goes itself.
+    // A leader's snapshot covers only open payments. Each attempt to send it sends one page instead, first of the keys of finished payments
+    // and then of the scheduled payments. The snapshot itself follows the last page.
     void ask_page(const KeyTable& recent, Output&& snapshot);
     std::optional<Output> take_page(const ports::PaidAnswer& answer, const ScheduledPayments& scheduled);
 
@@ -55,14 +56,14 @@ class PaidLookup {
         base::Digest128 key;
         std::optional<ports::Paid> paid;
     };
-    // Keys go to a replica in their order. Those that were only in the table when it began are kept here: they may reach the index behind
-    // the place that has been read by then.
+    // Keys are sent to a replica in key order. Those that were only in the table when the transfer began are kept here, because they may
+    // enter a part of the index that has already been read.
     struct Replica {
         std::uint64_t page = 0;
         base::Digest128 from, next;
         std::vector<ports::Paid> recent;
         base::Digest128 scheduled_from, scheduled_next;
-        std::uint64_t scheduled_end = 0;  // the first page behind them; 0: they are not all sent
+        std::uint64_t scheduled_end = 0;  // the first page after the scheduled payments; 0: not all have been sent
     };
     struct Snapshot {
         Output output;

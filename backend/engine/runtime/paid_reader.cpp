@@ -33,7 +33,7 @@ class Reader {
     }
 
   private:
-    // A decision names its key; what was paid stands in the BEGIN before it.
+    // The decision record has the key, and the preceding BEGIN has the payment.
     void coordinator(const Record& record, std::int64_t at_s, std::vector<Paid>& found) {
         if (record.kind == RecordKind::begin && record.payment) m_begun[record.xid] = payment_digest(*record.payment);
         if (record.kind != RecordKind::decision) return;
@@ -44,7 +44,7 @@ class Reader {
         if (begun != m_begun.end()) m_begun.erase(begun);
     }
 
-    // Of a replicated decision log, what is committed for sure: what was summed up, and keys that another replica has sent.
+    // In a replicated decision log, only two sources are certain to be committed: snapshots, and keys that another replica has sent.
     static void replica(const Record& record, std::int64_t at_s, std::vector<Paid>& found) {
         const auto& entries = record.agreement->entries;
         if (record.kind == RecordKind::raft_snapshot) {
@@ -59,8 +59,8 @@ class Reader {
         }
     }
 
-    // As Core::unguard: a branch keeps its key once it is over and has committed, by decision or by force, unless that was taken back.
-    // Where branches guard no keys, only if the commit was not its coordinator's word.
+    // As in Core::unguard, a finished branch keeps its key if it committed, by decision or heuristically, and the commit was not reversed.
+    // If branches do not guard keys, it keeps the key only if the commit did not come from its coordinator.
     void branch(const Record& record, std::int64_t at_s, std::vector<Paid>& found) {
         if (record.kind == RecordKind::prepared) {
             if (record.payment && !record.payment->idempotency_key.empty())

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the records of a node's log say was paid, whatever its age: a log of an older program has no index of it (engine/ports/paid.h), and
-// that program forgot keys in time. The core learns the same from the same records, and a test holds the two to each other.
+// Derives the paid keys from a node's log, whatever their age. Older versions kept no index of them (engine/ports/paid.h) and let keys
+// expire. The core derives the same keys from the same records, and a test checks that the two agree.
 #pragma once
 #include "engine/runtime/core.h"
 
 namespace indoubt::runtime {
 
-// For a log from its first record on, read in order; a reader of its own for each pass.
+// The reader must be given the log in order, from its first record. Use a new reader for each pass.
 ports::PaidReader read_paid(const CoreConfig& config);
 
 }  // namespace indoubt::runtime

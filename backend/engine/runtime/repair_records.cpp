@@ -95,7 +95,7 @@ events::RecordPtr supposed(base::NodeId lost, const std::vector<events::Event>& 
     if (!proof || ready.empty()) return nullptr;
     const events::Record& any = *ready.begin()->second;
     const base::Currency currency = any.payment->amount.currency;
-    std::int64_t debited = 0, booked = 0;  // by the others
+    std::int64_t debited = 0, booked = 0;  // by the other branches
     for (const auto& enrolled : any.enrolled) {
         if (!enrolled.updater || enrolled.node == lost) continue;
         if (!ready.contains(enrolled.node)) return nullptr;
@@ -115,7 +115,7 @@ events::RecordPtr supposed(base::NodeId lost, const std::vector<events::Event>& 
     if (part.legs.empty() || debit < 0 || credit < 0) return nullptr;
     for (const auto& leg : part.legs) {
         if (leg.account.empty()) return nullptr;
-        for (const auto& [node, record] : ready)  // that account is another branch's
+        for (const auto& [node, record] : ready)  // the account belongs to another branch
             for (const auto& other : record->payment->legs)
                 if (other.account == leg.account) return nullptr;
     }
@@ -154,7 +154,8 @@ events::RecordPtr Proofs::first_of(const base::Xid& xid, RecordKind kind) {
     return nullptr;
 }
 
-// The lost branch's own legs that move money, and beside them the others'. Null: there are none, or this payment does not say.
+// The payment with the lost branch's legs that move money, and the other branches' legs in `elsewhere`. Null if the lost branch has no such
+// legs, or if this copy of the payment does not include them.
 events::PaymentPtr Proofs::lost_part(const events::Payment& payment) const {
     events::Payment all = payment;
     all.legs.insert(all.legs.end(), payment.elsewhere.begin(), payment.elsewhere.end());
@@ -211,7 +212,7 @@ void Proofs::of_peer(const events::Event& event, std::vector<events::RecordPtr>&
     if (ready) m_ready[record.xid] = concerns(record) ? std::get<events::RecordPtr>(event.payload) : nullptr;
     if (record.kind == RecordKind::refused) return void(m_ready.erase(record.xid));
     const bool decides = (record.kind == RecordKind::decision && !events::compensates(record)) || record.kind == RecordKind::damage;
-    if (!decides) return;  // what an operator forced is no decision
+    if (!decides) return;  // a heuristic outcome is not a decision
     const auto known = m_ready.extract(record.xid);
     if (record.outcome != Outcome::commit || (known && !known.mapped())) return;
     events::RecordPtr begun = known ? known.mapped() : nullptr;
@@ -235,7 +236,7 @@ void Proofs::of_branch(const events::Event& event, std::vector<events::RecordPtr
     if (record.outcome != Outcome::commit) return void(m_open.erase(record.xid));
     const auto prepared = first_of(record.xid, RecordKind::prepared);
     if (!prepared || !prepared->payment || prepared->payment->idempotency_key.empty()) return;
-    for (const auto& branch : prepared->enrolled) {  // the first that moves money and can be read
+    for (const auto& branch : prepared->enrolled) {  // only the first updating branch with a readable log reports the key
         if (branch.node == event.node) break;
         if (branch.updater && m_tells(branch.node)) return;
     }
@@ -253,8 +254,8 @@ void Proofs::of_branch(const events::Event& event, std::vector<events::RecordPtr
 
 void Proofs::end(std::vector<events::RecordPtr>& found) {
     std::vector<events::RecordPtr> in_doubt;
-    // Not decided, and the lost node may have said YES. Not where acceptors decide: they repeat an outcome until it is acknowledged, and
-    // have forgotten one that was acknowledged before the loss.
+    // An undecided payment is in doubt, because the lost node may have voted YES. This does not apply if acceptors decide: they repeat an
+    // outcome until it is acknowledged, and have forgotten any that was acknowledged before the loss.
     for (const auto& [xid, begun] : m_open)
         if (begun->coordinator && commit::declared_of(begun->protocol.name).keepers != commit::Keepers::managers && !m_ready[xid])
             m_ready[xid] = begun;

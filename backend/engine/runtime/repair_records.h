@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the log of one node proves of records that another has lost. Logs keep every record, so this holds for payments long ended too.
+// Reconstructs the records that one node has lost from the log of another. Logs keep every record, so this also works for payments that
+// finished long ago.
 //
-// For a branch: the coordinator's BEGIN names its legs, and a decision to commit rests on its vote. It books them again
-// (Core::on_repair_records). While nothing is decided it is in doubt, for it may have said YES: else nobody would ask for the outcome where
-// that needs no ACK. Where the coordinator cannot tell, because its log has lost records too, another branch does: its PREPARED names the
-// legs of all, and it has learned the decision, or is in doubt itself; then so is the one that has lost it. For a coordinator: a branch
-// that has committed knows the idempotency key, and that it was used. It is not paid with again.
+// For a lost branch, the coordinator's BEGIN has the legs, and a commit decision implies the branch's YES vote. The branch books the legs
+// again (Core::on_repair_records). An undecided branch is restored as in doubt, because it may have voted YES and would otherwise never ask
+// for an outcome that needs no ACK. If the coordinator has also lost records, another branch's log is used: its PREPARED has the legs of
+// all branches, and it has either learned the decision or is in doubt. In the latter case the lost branch is in doubt too.
+//
+// For a lost coordinator, a committed branch proves that the idempotency key was used, so the key is not paid again.
 #pragma once
 #include <functional>
 #include <set>
@@ -17,46 +19,47 @@
 
 namespace indoubt::runtime {
 
-// The last life of which this log has a record; 0: it is empty.
+// The latest incarnation that has a record in this log, or 0 if the log is empty.
 base::Incarnation last_life_in(const ports::Recovered& log);
-// Up to when (hlc) this log is a whole account of what its node did: until its last record, or until a branch was ready that it shows
-// undecided. From then on others may know more; 0: from the beginning on.
+// The time (hlc) up to which this log is complete: that of its last record or, if earlier, of its first undecided PREPARED. Other nodes may
+// know more about later events. 0 means that they may know more from the start.
 std::int64_t whole_until(const ports::Recovered& log);
 
-// What is known of the records that a log has lost, and the LOST record by which its node remembers that (events/losses.h).
+// What is known about the records that a log has lost. record_of() makes the LOST record that stores it (events/losses.h).
 struct Loss {
     Text what;
-    std::uint64_t durable_lsn = 0;        // the last that is known to have been on disk; 0: nobody knows
-    base::Incarnation last_life = 0;      // of the node, that is known to have begun
-    std::vector<base::Xid> newest;        // of each manager, that the node may have known
-    std::vector<base::NodeId> witnesses;  // whose logs may prove what is lost
-    bool others_decide = false;           // so a later life may have ended what an earlier one had begun
-    std::uint64_t term = 0;               // the newest in which it may have voted, where a group replicates decisions
+    std::uint64_t durable_lsn = 0;        // the last LSN known to have been durable; 0: unknown
+    base::Incarnation last_life = 0;      // the latest incarnation known to have started
+    std::vector<base::Xid> newest;        // for each manager, the newest XID that the node may have known
+    std::vector<base::NodeId> witnesses;  // nodes whose logs may prove the lost records
+    bool others_decide = false;           // other nodes decide, so a later incarnation may have finished an earlier one's payments
+    std::uint64_t term = 0;               // with replicated decisions, the latest term in which the node may have voted
     std::shared_ptr<const events::OperatorNote> order;
 };
 events::RecordPtr record_of(const Loss& loss, const ports::Recovered& log);
-// Its node remembers that it has read this log, whether that was whole, and whose logs it has to read besides.
+// The records which state that the witness's log has been read, whether it was complete, and which further logs must be read.
 std::vector<events::RecordPtr> was_read(base::NodeId witness, bool whole, const std::vector<base::NodeId>& ask_too);
 
-// Older PREPARED records name only their own branch's legs. `records` are those of one payment in the logs of all others: what is left over
-// is what the lost branch had to book, on the account of the payment's party, as nearly always. That is no proof, so this decision says why
-// it is not booked unseen (`text`), and becomes damage that a person can put right. Null: the others do not tell even that.
+// Infers a lost branch's decision from older PREPARED records, which contain only their own branch's legs. `records` are those of one
+// payment in all other logs. The remaining amount is assigned to the lost branch, on the account of the payment's party, which is nearly
+// always right. Because that is not a proof, the decision is not booked automatically: `text` gives the reason, and it becomes damage for
+// an operator to repair. Null if the other logs do not allow the inference.
 events::RecordPtr supposed(base::NodeId lost, const std::vector<events::Event>& records, std::shared_ptr<const events::OperatorNote> note);
 
 class Proofs {
   public:
-    // `older`: the records of a payment that began before what is read here; may find nothing.
+    // Looks up the records of a payment that began before the part of the log that is being read. It may find nothing.
     using Older = std::function<std::vector<events::Event>(const base::Xid&)>;
-    // `tells`: whether that node's log is read too and has lost nothing, so that not everybody has to say the same.
+    // Whether that node's log is also being read and is complete. This avoids deriving the same record from several logs.
     using Tells = std::function<bool(base::NodeId)>;
     Proofs(base::NodeId lost, std::shared_ptr<const events::OperatorNote> note, Older older, Tells tells)
         : m_lost(lost), m_note(std::move(note)), m_older(std::move(older)), m_tells(std::move(tells)) {}
 
-    // The records of one log, in their order. Adds what they prove to `found`.
+    // Call this for each record of one log, in order. It adds the records that they prove to `found`.
     void read(const events::Event& event, std::vector<events::RecordPtr>& found);
-    // Behind the last one: what is in doubt at its end, and what was waiting for company.
+    // Call this after the last record. It adds the branches that are still in doubt, and the last batch of keys.
     void end(std::vector<events::RecordPtr>& found);
-    // Committed on the lost node's vote, and nobody has its legs.
+    // Payments that were committed with the lost node's vote, but whose legs could not be found.
     const std::set<base::Xid>& unproved() const { return m_unproved; }
 
   private:
@@ -74,7 +77,7 @@ class Proofs {
     const Older m_older;
     const Tells m_tells;
     std::unordered_map<base::Xid, events::RecordPtr, base::IdHash> m_open;  // BEGIN or PREPARED, until the decision
-    // What another branch was ready for, until it knows the decision; null: that is no matter of the lost node.
+    // The PREPARED of another branch, until that branch learns the decision. Null if it does not concern the lost node.
     std::unordered_map<base::Xid, events::RecordPtr, base::IdHash> m_ready;
     std::vector<events::LogEntry> m_keys;
     std::set<base::Xid> m_unproved;

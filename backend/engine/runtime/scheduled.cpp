@@ -31,7 +31,7 @@ std::int64_t pending_expiry_ns(const ScheduledPayments::Entry& entry) {
     return entry.queued() && idle ? entry.scheduled->payment->queued->expires_at_ns : 0;
 }
 
-// A held request that has expired comes before every day. Its entry is unchanged, so that it stays equal to a replay.
+// A held request that has expired sorts before all dates. Its entry is unchanged, so that it stays equal to a replay.
 ScheduledPayments::Place expired_place(const ScheduledPayments::Key& key) { return {0, 0, key}; }
 
 }  // namespace
@@ -83,14 +83,14 @@ bool ScheduledPayments::put(const RecordPtr& record, std::uint64_t lsn) {
         enter(key, m_entries.insert_or_assign(key, Entry{record, nullptr, day, lsn, Step::rests}).first->second);
         return true;
     }
-    // A replica that has caught up by pages may have the end of this payment and still lack the next.
+    // A replica that has caught up by pages may have the end of this payment and still lack the next one in the series.
     if (record->payment) {
         const auto [over, next] = events::split_series_step(*record);
         return put(over, lsn) && (find(key_digest(next->idempotency_key)) || put(next, lsn));
     }
     if (known == m_entries.end() || !known->second.waits() || known->second.scheduled->low_water != record->low_water) return true;
     leave(key, known->second);
-    if (record->parking->end == events::ParkedEnd::started) {  // found as any payment
+    if (record->parking->end == events::ParkedEnd::started) {  // from now on it is found like any other payment
         m_entries.erase(known);
     } else {
         known->second.over = record;
@@ -102,7 +102,7 @@ bool ScheduledPayments::put(const RecordPtr& record, std::uint64_t lsn) {
     return true;
 }
 
-// By what the records say, not by a clock: a replay forgets the same.
+// The time comes from the records and not from a clock, so that a replay drops the same entries.
 void ScheduledPayments::forget_old(std::int64_t now_ns) {
     while (!m_ended.empty() && m_ended.begin()->first < now_ns) {
         m_entries.erase(m_ended.begin()->second);
@@ -163,7 +163,7 @@ void ScheduledPayments::wake_expired(std::int64_t now_ns) {
 }
 
 void ScheduledPayments::lose(const events::Record& lost) {
-    if (lost.spans.empty()) return;  // it only tells what became of a loss
+    if (lost.spans.empty()) return;  // the record only updates an earlier loss
     std::vector<RecordPtr> own;
     for (const auto& [key, entry] : m_entries)
         if (entry.waits() && entry.scheduled->proof_lsn == 0) own.push_back(entry.scheduled);
@@ -179,7 +179,7 @@ ScheduledPayments::Page ScheduledPayments::page(const Key& after, std::uint64_t 
     std::size_t bytes = 0;
     for (auto at = m_entries.upper_bound(after); at != m_entries.end(); ++at) {
         const Entry& entry = at->second;
-        if (entry.scheduled->proof_lsn == 0) continue;  // kept here before there was a group
+        if (entry.scheduled->proof_lsn == 0) continue;  // stored locally, before there was a replica group
         bytes += events::rough_bytes(*entry.scheduled) + (entry.over ? events::rough_bytes(*entry.over) : 0);
         if (bytes > page_bytes && page.entries.size() > 1) break;
         for (const RecordPtr& record : {entry.scheduled, entry.over}) {

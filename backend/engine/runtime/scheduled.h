@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that have not begun, by idempotency key, and for some weeks how the waiting of others ended that never began. A value: exactly
-// the replay of the PARKED and PARKED-OVER records. What this life of the node does about them is no part of the value.
+// Payments that have not started, by idempotency key. Those that ended without starting are kept for some weeks. This is a value that
+// equals the replay of the PARKED and PARKED-OVER records. Their processing state in this incarnation is not part of the value.
 #pragma once
 #include <algorithm>
 #include <cstdint>
@@ -20,13 +20,13 @@ using events::Day;
 class ScheduledPayments {
   public:
     using Key = base::Digest128;  // of the idempotency key: engine/runtime/digest.h
-    // begins: submitted, and not decided yet. ends: its end is on its way into the log of the group. later: tried in vain, for now.
-    // held: it waits for an earlier payment or for funds (engine/runtime/due_payments.h).
+    // begins: submitted and not yet decided. ends: its end is being written to the replicated log. later: an attempt failed and will be
+    // retried. held: it waits for an earlier payment or for funds (engine/runtime/due_payments.h).
     enum class Step : std::uint8_t { rests, begins, ends, later, held };
     struct Entry {
         events::RecordPtr scheduled, over;  // over: null while it waits
         Day due = 0;                        // when it starts or, if it is held for review, expires
-        std::uint64_t lsn = 0;              // of the newer of the two, here; 0: from a snapshot
+        std::uint64_t lsn = 0;              // of the newer of the two records in the local log; 0: from a snapshot
         Step step = Step::rests;
         bool waits() const { return !over; }
         bool queued() const { return scheduled->payment->queued != nullptr; }
@@ -34,18 +34,19 @@ class ScheduledPayments {
         bool stopped_by_rules() const { return in_review() || scheduled->parking->reason == events::ParkingReason::risk; }
         bool holds_key() const;  // Whether a new submission of its key gets this entry's answer instead of a new attempt.
     };
-    using Place = std::tuple<Day, std::uint64_t, Key>;  // by day, then as they came
+    using Place = std::tuple<Day, std::uint64_t, Key>;  // by date, then in order of entry
     static Place place(const Key& key, const Entry& entry) { return {entry.due, entry.scheduled->low_water, key}; }
 
-    // A record of either kind. False: it lacks what these have. An end of another waiting than its own, or of none, changes nothing.
+    // Applies a PARKED or PARKED-OVER record. Returns false if it is malformed. A PARKED-OVER that does not match a waiting entry is
+    // ignored.
     bool put(const events::RecordPtr& record, std::uint64_t lsn);
     const Entry* find(const Key& key) const;
     void set_step(const Key& key, Step step);
-    // Nothing is being done about any of them any more.
+    // Resets all waiting entries to Step::rests.
     void rest();
-    // Those that were tried in vain are as good as new.
+    // Makes the entries in Step::later eligible for another attempt.
     void try_again();
-    // The next that may begin on this day, the earliest first; null: none.
+    // The earliest entry that may start on this day, or null.
     const Entry* next(Day today) const;
     std::size_t under_way() const { return m_under_way; }
     std::size_t waiting() const { return m_waiting; }
@@ -56,23 +57,24 @@ class ScheduledPayments {
     void wake_expired(std::int64_t now_ns);
     std::size_t size() const { return m_entries.size(); }
 
-    // The log of the group up to here is in these records: what is delivered again after a restart is known.
+    // The index up to which the replicated log has been applied. It identifies entries that are delivered again after a restart.
     std::uint64_t applied() const { return m_applied; }
     void applied(std::uint64_t index) { m_applied = std::max(index, m_applied); }
 
-    // Records of this node are gone: whether one of its own was withdrawn since, nobody knows. So none of them begins by itself any more.
+    // Handles a loss of this node's records. Any locally stored payment may have been withdrawn in the lost part, so none of them starts
+    // automatically any more.
     void lose(const events::Record& lost);
-    // For another replica, as entries of a message: what the group has behind `after`, in the order of the keys. The first entry says which
-    // part of them this is, for what the other one has there and is not among these is over.
+    // The replicated payments after the key `after`, in key order, as the entries of a message to another replica. The first entry gives
+    // the key range, because payments that the receiver has in that range and that the page lacks have ended.
     struct Page {
         std::vector<events::LogEntry> entries;
-        Key last;  // of that part; the greatest there is: it was the end
+        Key last;  // the end of the range; the maximum key on the last page
     };
     Page page(const Key& after, std::uint64_t index) const;
-    // One entry of such a page. False: it is none.
+    // Applies one entry of a page. Returns false if it is not such an entry.
     bool take(const events::LogEntry& entry);
 
-    std::vector<events::RecordPtr> records() const;  // for snapshots: their replay is this
+    std::vector<events::RecordPtr> records() const;  // for snapshots; replaying them restores this value
     std::uint64_t hash() const;
     friend bool operator==(const ScheduledPayments& a, const ScheduledPayments& b);
 
@@ -83,14 +85,14 @@ class ScheduledPayments {
     void forget_old(std::int64_t now_ns);
 
     std::map<Key, Entry> m_entries;
-    std::set<Place> m_ready;                         // those that wait and rest
+    std::set<Place> m_ready;                         // waiting entries in Step::rests
     std::set<std::pair<std::int64_t, Key>> m_ended;  // by the time until which they are listed
     std::set<std::pair<std::int64_t, Key>> m_expiries;
     std::size_t m_waiting = 0, m_queued_waiting = 0, m_under_way = 0;
     std::uint64_t m_applied = 0;
 };
 
-// A refusal that says nothing against the payment: a bank was away, or busy. It may be paid an hour later.
+// Whether the refusal is transient, such as an unavailable or busy bank, so that a later retry may succeed.
 bool passes(events::Refusal refusal);
 
 }  // namespace indoubt::runtime

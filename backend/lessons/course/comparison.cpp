@@ -25,7 +25,7 @@ base::Result<simulation::ScenarioPlan> plan_under(const simulation::ScenarioPlan
     return simulation::plan_of(scenario, plan.name, {std::string(protocol.name), {}});
 }
 
-// The scenario's steps that the moves do not take are put off, so that all timers come before them.
+// Postpones the scenario's steps that the moves do not take, so that all timers come before them.
 simulation::ScenarioPlan without_later_steps(simulation::ScenarioPlan plan, const std::vector<PlannedMove>& moves) {
     auto taken = std::ranges::count(moves, PlannedMove::Kind::step, &PlannedMove::kind);
     for (simulation::PlannedStep& step : plan.steps)
@@ -81,7 +81,7 @@ bool carry_over(Stepper& stepper, const PlannedMove& move, bool intervention) {
     return false;
 }
 
-// What a timeout is to one protocol, a failure report is to another: the node suspects all that it cannot reach.
+// Some protocols use failure reports where others use timeouts. This makes the node suspect all nodes that it cannot reach.
 void suspect_unreachable(Stepper& stepper, base::NodeId node) {
     bool suspected = false;
     for (const auto& offer : stepper.offered())

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Makes a lesson of a scenario file: a page for its story, and then a page for each move up to the end of the run.
+// Makes a lesson of a scenario file: a page for its description, and then a page for each move up to the end of the run.
 #include <algorithm>
 
 #include "base/utf8.h"

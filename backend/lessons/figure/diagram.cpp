@@ -62,7 +62,7 @@ class DiagramBuilder {
             if (event.kind == EventKind::submit && event.note() && event.note()->payment)
                 m_references[event.xid] = events::best_reference(*event.note()->payment);
         }
-        // Starting the nodes and opening the accounts are no part of the story.
+        // The figure omits the start of the nodes and the opening of the accounts.
         const std::size_t first_move = history.empty() ? trace.size() : history.front().first_event;
         std::size_t begin = 0;
         while (begin < first_move && trace[begin].kind != EventKind::submit && trace[begin].kind != EventKind::crash) ++begin;
@@ -134,7 +134,7 @@ class DiagramBuilder {
         m_diagram.marks.push_back({lane, move_to(lane, m_lanes[lane].at + gap), symbol, ink, std::move(label), m_recency});
     }
 
-    // What comes from outside the protocol has no cause in the picture, so it stands to the right of all that happened before.
+    // An external event has no cause in the figure, so it is placed to the right of all earlier events.
     void outside_mark(std::size_t lane, Symbol symbol, Ink ink, Text label) {
         const bool first = m_diagram.marks.empty() && m_diagram.arrows.empty();
         const double gap = first ? 0 : std::max(next_mark, m_diagram.length + next_arrival - m_lanes[lane].at);
@@ -190,7 +190,7 @@ class DiagramBuilder {
         }
     }
 
-    // The record of a decision says the same, and a decision that a crash overtook was never made.
+    // A decision is not drawn if its log record shows the same, or if a crash came before it was logged.
     bool decision_is_superseded(std::size_t decide, std::size_t end) const {
         const auto& trace = m_stepper.trace();
         for (std::size_t i = decide + 1; i < end; ++i) {

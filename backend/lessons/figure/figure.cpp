@@ -12,14 +12,14 @@ namespace indoubt::lessons {
 namespace {
 
 constexpr double axis_px = 24;
-constexpr int dispensable = 4;  // the rank of a label that stands beside its subject or not at all
+constexpr int dispensable = 4;  // the rank of a label that is omitted unless it fits beside its subject
 
-// A text that looks for a place in the plot.
+// A label that has yet to be placed in the plot.
 struct WantedLabel {
     Text text;
     Ink ink = Ink::text;
     Recency recency = Recency::earlier;
-    int rank = 0;  // lower ones choose first
+    int rank = 0;  // lower ranks are placed first
     Point target;
     std::function<std::vector<Point>(double width)> centres;
     const DiagramArrow* arrow = nullptr;
@@ -47,7 +47,7 @@ class Plot {
         for (const DiagramBand& band : m_diagram.bands) draw_band(band);
         for (const DiagramArrow& arrow : m_diagram.arrows) draw_arrow(arrow);
         for (const DiagramMark& mark : m_diagram.marks) draw_mark(mark);
-        std::ranges::reverse(m_wanted);  // among equals, the later one chooses first
+        std::ranges::reverse(m_wanted);  // within a rank, later labels are placed first
         std::ranges::stable_sort(m_wanted, {}, [](const WantedLabel& label) { return std::pair(label.recency, label.rank); });
         for (const WantedLabel& label : m_wanted) place(label);
     }
@@ -154,7 +154,7 @@ class Plot {
         });
     }
 
-    // So do repeated events on one lane, such as a series of timeouts.
+    // Repeated events on one lane, such as a series of timeouts, also share a label.
     bool repeats_label(const WantedLabel& mark) const {
         return std::ranges::any_of(m_labelled_marks, [&](const WantedLabel* other) {
             return other->text == mark.text && other->target.y == mark.target.y && std::abs(other->target.x - mark.target.x) < 2.5 * m_unit;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The style sheet and the script of an exported lesson. Without the script, all pages stand below each other and questions still work.
+// The style sheet and the script of an exported lesson. Without the script, all pages are shown in sequence and questions still work.
 #pragma once
 #include <string_view>
 

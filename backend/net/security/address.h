@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where a service listens, as people read and write it: "unix:PATH" with the path as it is on disk, whatever characters it holds, or
-// "HOST:PORT". gRPC takes a URI instead, in which '#', '?' and '%' mean something else: only uri_of makes one.
+// Service addresses as users write them: "HOST:PORT", or "unix:PATH" with the literal path, which may contain any character. gRPC needs a
+// URI, in which '#', '?' and '%' are special. Only uri_of() produces one.
 #pragma once
 #include <filesystem>
 #include <optional>
@@ -11,14 +11,14 @@ namespace indoubt::security {
 
 std::string socket_address(const std::filesystem::path& socket);  // "unix:PATH"
 
-// The path of a unix address; none: "HOST:PORT", or anything else.
+// The path of a unix address. Returns nothing for any other address.
 std::optional<std::string> socket_of(std::string_view address);
 
-// What gRPC understands of it, in any language.
+// The address as a URI that gRPC accepts in any programming language.
 std::string uri_of(std::string_view address);
 
-// An address from outside. A path alone is that of a socket. A URI is taken too ("unix:/my%20data/run/operator.sock"), where the path as
-// it stands leads to no directory.
+// Normalises an address that a user has given. A bare path means a socket. A URI ("unix:/my%20data/run/operator.sock") is also accepted if
+// the directory of the literal path does not exist.
 std::string address_given(const std::string& address);
 
 // Whether the texts are equal or name the same socket.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The accounts that clearing and settlement need (payments.h says what for), and which of them are missing.
+// Finds the missing accounts among those that clearing and settlement need. payments.h describes their use.
 #pragma once
 #include <map>
 #include <vector>
@@ -8,7 +8,7 @@
 
 namespace indoubt::clearing {
 
-// For every bank and every currency in which anybody has an account. By the node that is to open them; the agent's own come first.
+// Covers every bank and every currency that has an account. The result is grouped by the node that must open them, the agent first.
 std::vector<std::pair<base::NodeId, std::vector<events::AccountLine>>> missing_accounts(const view::View& view, base::NodeId agent);
 
 }  // namespace indoubt::clearing

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a filter of positions asks of a bank: `amount:` is what it owes or is owed, `is:open` that there is such an amount, and `is:stuck`
-// that it cannot pay what is due. For the service and the console alike.
+// Evaluates a filter on a bank's position, for both the service and the console. `amount:` is what the bank owes or is owed, `is:open`
+// means that this is not zero, and `is:stuck` that the bank cannot pay what is due.
 #pragma once
 #include "payments/clearing/standing.h"
 #include "view/filter/row_filter.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The guarantee fund pays for a bank that cannot, so that the others get their money. It is an account at the agent, D/guarantee. What a
-// bank owes it is the balance of that bank's own account A/owes-fund. Money moves between them by ordinary payments.
+// The guarantee fund covers a bank that cannot settle, so that the other banks are paid. It is the account D/guarantee at the agent. A
+// bank's debt to the fund is the balance of its own account A/owes-fund. Ordinary payments move money between them.
 #pragma once
 #include <map>
 #include <string>
@@ -17,15 +17,15 @@ inline constexpr std::string_view guarantee_type = "guarantee-funding", cover_ty
 struct Guarantee {
     NodeId agent;
     Currency currency;
-    std::string account;                       // the fund's, at the agent
-    std::map<NodeId, std::string> debts = {};  // of each bank that the payment names: where it keeps what it owes the fund
+    std::string account;                       // the fund's account at the agent
+    std::map<NodeId, std::string> debts = {};  // for each bank in the payment, the account of its debt to the fund
 };
 
-// `outside`: where money enters the cluster at the agent.
+// `outside` is the agent's account through which money enters the cluster.
 events::Payment pay_in(const Guarantee& fund, std::int64_t minor, const std::string& outside, const std::string& key);
-// To the settlement accounts of all who lack money, or of none.
+// Atomically credits the settlement accounts of all banks with a shortfall.
 events::Payment cover(const Guarantee& fund, const Positions& lacking, const std::string& key);
-// From the bank's settlement account. Its participant refuses more than it owes.
+// Repays the fund from the bank's settlement account. The participant rejects an amount above the bank's debt.
 events::Payment repay(const Guarantee& fund, NodeId bank, std::int64_t minor, const std::string& key);
 
 }  // namespace indoubt::clearing

@@ -19,19 +19,19 @@ struct Flow {
     friend bool operator==(const Flow&, const Flow&) = default;
 };
 
-// What each bank owes all others together; below zero it is owed. Sums to zero.
+// What each bank owes all others in total; negative if it is owed. The positions sum to zero.
 using Positions = std::map<NodeId, std::int64_t>;
 
-// What one committed payment adds: minus the sum of each bank's legs. Banks that it leaves as they were are not named.
+// The change in positions from one committed payment: the negated sum of each bank's legs. Unchanged banks are omitted.
 Positions positions_of(const events::Payment& payment, Currency currency);
-// The same as flows between banks. Where several pay several, each payer's money goes to the payees in their order.
+// The same change as flows between banks. With several payers and payees, each payer's amount is allocated to the payees in order.
 std::vector<Flow> flows_of(const events::Payment& payment, Currency currency);
 
 void add(Positions& sum, const Positions& more);
 void add(std::vector<Flow>& sum, const std::vector<Flow>& more);  // one flow for each direction, sorted
 
-Positions net(const std::vector<Flow>& flows);  // all against all
+Positions net(const std::vector<Flow>& flows);  // multilateral netting
 std::int64_t total(const std::vector<Flow>& flows);
-std::int64_t to_pay(const Positions& positions);  // by all who owe, together: as much as the others are owed
+std::int64_t to_pay(const Positions& positions);  // the total of all debts, which equals the total of all claims
 
 }  // namespace indoubt::clearing

@@ -29,7 +29,7 @@ events::Payment between_banks(std::string_view type, const std::string& key, con
     return payment;
 }
 
-// Named in lists as those who pay and who are paid: the first of each stands for all.
+// Sets the payer and the payee that lists show to the first debited and the first credited account.
 void name_parties(events::Payment& payment) {
     for (const Leg& leg : payment.legs) {
         events::Party& party = leg.kind == LegKind::debit ? payment.debtor : payment.creditor;
@@ -37,7 +37,7 @@ void name_parties(events::Payment& payment) {
     }
 }
 
-// `given`: what the fund gives each bank; below zero it gets that back.
+// `given` is what the fund pays to each bank. A negative amount is a repayment.
 events::Payment with_guarantee(events::Payment payment, const Guarantee& fund, const Positions& given) {
     std::int64_t sum = 0;
     for (const auto& [bank, minor] : given) {

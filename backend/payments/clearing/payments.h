@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The payments of clearing and settlement. Each is an ordinary payment over the ordinary protocol, atomic over all banks that it names.
-// One bank is the agent: there the others keep money to settle with (events/clearing_leg.h names the accounts).
+// The payments of clearing and settlement. Each is an ordinary payment that commits atomically at all of its banks. One bank is the
+// settlement agent, at which the others hold their settlement funds. events/clearing_leg.h names the accounts.
 #pragma once
 #include <set>
 #include <string>
@@ -11,18 +11,18 @@
 
 namespace indoubt::clearing {
 
-// The payment with a leg at the clearing account of each bank whose other legs do not sum to zero, in the currencies that are cleared here.
-// Such legs that it has already are made anew, so a payment may pass here again. The same pointer: nothing changed.
+// Adds a leg on the clearing account of each bank whose other legs do not sum to zero, for the cleared currencies. Existing clearing legs
+// are replaced, so the function is idempotent. Returns the same pointer if nothing changes.
 events::PaymentPtr with_positions(events::PaymentPtr payment, const std::set<Currency>& cleared);
 
-// "2026122001" is the first one of 20 December 2026.
+// "2026122001" is the first window of 20 December 2026.
 std::string window_number(std::string_view day, int number);
 
-// `due`: what falls due with this window, not what was due before. `cut_hlc`: every COMMIT up to there is in this window or an earlier one.
+// `due` is what falls due with this window, excluding earlier ones. Every COMMIT up to `cut_hlc` belongs to this window or an earlier one.
 events::Payment close_window(NodeId agent, Currency currency, const std::string& number, const Positions& due, std::int64_t cut_hlc);
-// Pays all that is due, once: `number` is the last window that is settled by it.
+// Settles all that is due, exactly once. `number` is the last window that it settles.
 events::Payment settle(NodeId agent, Currency currency, const std::string& number, const Positions& due);
-// Money from outside for the bank's account at the agent. `outside`: where money enters the cluster at either.
+// For funding a bank's account at the agent: the accounts through which money enters the cluster, at the agent and at the bank.
 struct Outside {
     std::string at_agent, at_bank;
 };

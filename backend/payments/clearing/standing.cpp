@@ -16,7 +16,7 @@ using events::Outcome;
 
 namespace {
 
-// By node and account: what is decided and not booked yet, or booked against the decision; and what nobody has decided.
+// Pending amounts by node and account: those that are decided but not booked, or booked against the decision, and those that are undecided.
 struct UnderWay {
     struct Sums {
         std::int64_t decided = 0, in = 0, out = 0;
@@ -31,7 +31,8 @@ struct UnderWay {
         for (const events::Leg& leg : tx.payment->legs) {
             const view::Branch* branch = tx.branch(leg.node);
             const bool booked = branch && view::posted(*branch);
-            // Until the bank has the money that comes to its settlement account it seems to lack it, and the fund would pay for nothing.
+            // Until a pending credit reaches its settlement account, the bank appears to have a shortfall, which the fund would cover
+            // needlessly.
             const bool covers =
                 (tx.payment->type == cover_type || tx.payment->type == events::funding_type) && leg.kind == events::LegKind::credit;
             closing = closing || (covers && tx.open() && !booked && (!decided || commits));
@@ -46,7 +47,7 @@ struct UnderWay {
     }
 };
 
-// Payments with a branch that somebody has forced, and nobody has forgotten.
+// Payments with a heuristic outcome that has not been forgotten.
 std::set<base::Xid> forced(const view::View& view) {
     std::set<base::Xid> all;
     for (const view::Cause& cause : view.causes(view.last_hlc()))
@@ -124,7 +125,7 @@ std::vector<NodeId> banks_of(const view::View& view) {
     return banks;
 }
 
-// A customer's account may have such a name, too.
+// A customer's account may also have such a name.
 static bool keeps_for_itself(const view::View& view, NodeId bank, const std::string& account) {
     const auto row = view.account(bank, account);
     return row && row->kind != events::AccountKind::current && row->kind != events::AccountKind::wallet &&
@@ -155,13 +156,14 @@ std::optional<Standing> standing_of(const view::View& view, Currency currency) {
     for (const base::Xid& xid : view.open_transactions())
         if (const auto tx = view.find(xid)) under_way.add(*tx);
     standing.closing = under_way.closing;
-    // A branch that was forced against the decision is over, and its accounts are wrong: the decision counts. Else what a window has taken
-    // would fall due once more.
+    // A branch that was forced against the decision is finished, but its balances are wrong, so the decision is counted instead. Otherwise,
+    // an amount that a window already includes would fall due again.
     for (const base::Xid& xid : forced(view))
         if (const auto tx = view.find(xid); tx && !tx->open()) under_way.add(*tx);
     read(view, under_way, standing);
     if (sum_of(standing) == 0) return standing;
-    // So it is for what was forgotten. But not for a window: it changes no position, and a later one has taken in what it left open.
+    // The same applies to forgotten heuristic outcomes, except those of windows. A window changes no position, and a later window includes
+    // whatever it left open.
     const auto known = forced(view);
     for (std::size_t i = 0; i < view.size(); ++i)
         if (const view::Transaction& tx = view.at(i); !tx.open() && tx.heuristic != events::Heuristic::none && !known.contains(tx.xid))

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How the banks stand with each other at a cut, as the fold over events has it. Positions are balances of accounts, so they are counted
-// once for each payment, whatever has left memory since, and a restart or any past moment has them as it has every balance.
+// The banks' positions at a cut, derived from the fold over events. Positions are account balances, so each payment counts once even after
+// it has left memory. Like any balance, they are available after a restart and for any point in time.
 #pragma once
 #include <algorithm>
 #include <optional>
@@ -14,34 +14,34 @@ namespace indoubt::clearing {
 
 struct BankStanding {
     NodeId bank;
-    std::int64_t owes_minor = 0;                   // its position: all committed payments; below zero it is owed
-    std::int64_t due_minor = 0;                    // of that, what fell due in closed windows and is not settled
-    std::int64_t may_owe_minor = 0;                // more, and...
-    std::int64_t may_get_minor = 0;                // ...less, by payments that are under way
-    std::optional<std::int64_t> money_minor = {};  // at the agent, without what is on hold; nothing: its account there is not known
-    std::int64_t credit_minor = 0;                 // so far that account may go below zero, against collateral
-    std::int64_t owes_fund_minor = 0;              // the guarantee fund has paid this for it
+    std::int64_t owes_minor = 0;                   // its position from all committed payments; negative if it is owed
+    std::int64_t due_minor = 0;                    // the part that fell due in closed windows and is not settled
+    std::int64_t may_owe_minor = 0;                // possible increase from payments in flight
+    std::int64_t may_get_minor = 0;                // possible decrease from payments in flight
+    std::optional<std::int64_t> money_minor = {};  // its funds at the agent, less holds; empty if that account is unknown
+    std::int64_t credit_minor = 0;                 // the collateralised overdraft limit of that account
+    std::int64_t owes_fund_minor = 0;              // its debt to the guarantee fund
     std::int64_t can_pay_minor() const { return std::max<std::int64_t>(money_minor.value_or(0) + credit_minor, 0); }
-    std::int64_t lacks_minor() const { return std::max<std::int64_t>(due_minor - can_pay_minor(), 0); }  // of what is due
+    std::int64_t lacks_minor() const { return std::max<std::int64_t>(due_minor - can_pay_minor(), 0); }  // the shortfall on what is due
 };
 
 struct Standing {
     Currency currency;
     NodeId agent;
     std::vector<BankStanding> banks;   // by id
-    std::int64_t cut_hlc = 0;          // every COMMIT up to here is in it
-    bool closing = false;              // a window is being closed, or a settlement is under way, and nobody has decided it yet
+    std::int64_t cut_hlc = 0;          // includes every COMMIT up to this time
+    bool closing = false;              // a window closing or a settlement is in progress and undecided
     bool apart = false;                // the positions do not sum to zero: records were lost
-    std::int64_t guarantee_minor = 0;  // the guarantee fund can pay so much
+    std::int64_t guarantee_minor = 0;  // the available balance of the guarantee fund
     const BankStanding* bank(NodeId id) const;
     Positions due() const;
-    Positions not_yet_due() const;               // of the window that is open
-    std::vector<NodeId> short_of_money() const;  // who cannot pay what is due
-    Positions lacking() const;                   // how much each of them lacks
+    Positions not_yet_due() const;               // the positions in the open window
+    std::vector<NodeId> short_of_money() const;  // the banks that cannot pay what is due
+    Positions lacking() const;                   // the shortfall of each of them
 };
 
 std::vector<NodeId> banks_of(const view::View& view);  // by id
-// In which currencies payments are cleared here, and who the agent is. Empty: nobody has set that up.
+// The currencies that are cleared, and the settlement agent. Empty if clearing has not been set up.
 std::set<Currency> cleared(const view::View& view);
 NodeId agent_of(const view::View& view);
 std::optional<Standing> standing_of(const view::View& view, Currency currency);

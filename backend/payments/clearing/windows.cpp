@@ -15,7 +15,7 @@ bool commits(const view::Transaction& tx) { return tx.payment && tx.decision == 
 
 std::vector<Window> windows_of(const view::View& view, Currency currency) {
     std::map<std::string, Window> all;
-    std::map<std::string, const view::Transaction*> settled;  // by the last window that was
+    std::map<std::string, const view::Transaction*> settled;  // by the last window that each one settled
     for (std::size_t i = 0; i < view.size(); ++i) {
         const view::Transaction& tx = view.at(i);
         if (!commits(tx) || tx.payment->amount.currency != currency) continue;

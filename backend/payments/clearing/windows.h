@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Windows and what became of them, as their payments tell; and who paid whom since the last settled one.
+// Clearing windows and their settlement, derived from their payments, and the interbank flows since the last settled window.
 #pragma once
 #include <string>
 #include <vector>
@@ -10,17 +10,17 @@ namespace indoubt::clearing {
 
 struct Window {
     std::string number;
-    std::int64_t due_minor = 0;                    // fell due with it: all that some owe, and others are owed
-    std::int64_t cut_hlc = 0;                      // every COMMIT up to there is in it, or in an earlier one
-    std::int64_t closed_hlc = 0, settled_hlc = 0;  // settled: 0, it is not
-    base::Xid closed_by, settled_by;               // their payments
+    std::int64_t due_minor = 0;                    // the total of the debts that fell due with it, which equals that of the claims
+    std::int64_t cut_hlc = 0;                      // every COMMIT up to this time belongs to this or an earlier window
+    std::int64_t closed_hlc = 0, settled_hlc = 0;  // settled_hlc is 0 until it is settled
+    base::Xid closed_by, settled_by;               // the payments that closed and settled it
 };
 
-// Of the payments that this view has, oldest first.
+// The windows whose payments are in this view, oldest first.
 std::vector<Window> windows_of(const view::View& view, Currency currency);
 
-// Before netting: what customers sent from bank to bank since the last settled window. Empty too where this view does not have all of
-// these payments any more: it holds them against what the banks owe.
+// The gross customer flows between banks since the last settled window. Empty if they do not add up to the banks' positions, which happens
+// when the view no longer has all of these payments.
 std::vector<Flow> open_flows(const view::View& view, const Standing& standing, const std::vector<Window>& windows);
 
 }  // namespace indoubt::clearing

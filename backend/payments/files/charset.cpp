@@ -27,12 +27,12 @@ using base::invalid_argument;
 using base::Result;
 
 struct Encoding {
-    std::string_view labels;  // lower case, letters and digits only, each between blanks
+    std::string_view labels;  // separated by spaces; only lower-case letters and digits
     const char* iconv;
     const char* name;
 };
-// What files declare, and whose letters are meant: names that are often given to text of a larger set stand for that set, as in browsers
-// (encoding.spec.whatwg.org). A list, because the names come from files and iconv would load whatever they ask for.
+// Maps declared encoding names to encodings. As in browsers (encoding.spec.whatwg.org), a name that is commonly used for a superset selects
+// that superset. The list is fixed because the names come from files, and iconv would load any module that they name.
 constexpr Encoding encodings[] = {
     {" utf8 ascii usascii ", "UTF-8", "UTF-8"},
     {" utf16 utf16le ucs2 iso106461 ", "UTF-16LE", "UTF-16"},
@@ -91,7 +91,7 @@ std::size_t line_of(std::string_view text, std::size_t offset) {
     return 1 + static_cast<std::size_t>(std::ranges::count(text.substr(0, offset), '\n'));
 }
 
-// Opening one loads a library, which takes longer than to convert a small file: each thread keeps those that it has used.
+// Opening a converter loads a library, which takes longer than converting a small file, so each thread caches its converters.
 iconv_t converter_from(const char* encoding) {
     struct Close {
         void operator()(iconv_t converter) const { ::iconv_close(converter); }
@@ -102,11 +102,11 @@ iconv_t converter_from(const char* encoding) {
     if (is_new)
         // NOLINTNEXTLINE(performance-no-int-to-ptr): the standard has it so
         if (const iconv_t opened = ::iconv_open("UTF-8", encoding); opened != reinterpret_cast<iconv_t>(-1)) found->second.reset(opened);
-    if (found->second) ::iconv(found->second.get(), nullptr, nullptr, nullptr, nullptr);  // forgets where it stood
+    if (found->second) ::iconv(found->second.get(), nullptr, nullptr, nullptr, nullptr);  // resets its state
     return found->second.get();
 }
 
-// `bad_at`: the first byte that has no meaning there, if it fails.
+// On failure, `bad_at` is the first byte that is invalid in this encoding.
 bool converted(std::string_view bytes, const char* encoding, std::string& out, std::size_t& bad_at) {
     bad_at = 0;
     const iconv_t converter = converter_from(encoding);
@@ -150,7 +150,7 @@ Result<DecodedText> as_wide(std::string_view bytes, const char* encoding, const 
     return text;
 }
 
-// Decoded if the first bytes, or zero bytes, tell how; else nothing.
+// Decodes the text if a byte-order mark or its zero bytes reveal the encoding. Otherwise returns nothing.
 std::optional<Result<DecodedText>> decode_marked(std::string_view bytes) {
     using namespace std::string_view_literals;
     if (bytes.starts_with("\xef\xbb\xbf")) return as_utf8(bytes.substr(3), msg("by its byte order mark"));
@@ -159,7 +159,7 @@ std::optional<Result<DecodedText>> decode_marked(std::string_view bytes) {
     if (bytes.starts_with("\xff\xfe")) return as_wide(bytes, "UTF-16LE", "UTF-16");
     if (bytes.starts_with("\xfe\xff")) return as_wide(bytes, "UTF-16BE", "UTF-16");
     if (bytes.find('\0') == bytes.npos) return std::nullopt;
-    // Separators, digits and line ends are ASCII in payment files of any language: their zero bytes are all on one side.
+    // Separators, digits and line ends are ASCII in any language, so in UTF-16 their zero bytes are all at even or all at odd offsets.
     std::size_t zeros[2] = {0, 0};
     for (std::size_t i = 0; i < bytes.size(); ++i) zeros[i % 2] += bytes[i] == '\0';
     if (zeros[1] > bytes.size() / 16 && zeros[1] / 4 > zeros[0]) return as_wide(bytes, "UTF-16LE", "UTF-16");
@@ -175,12 +175,13 @@ Result<DecodedText> decode_declared(std::string_view bytes, std::string_view dec
     const Text named = base::verbatim(declared.substr(0, 40));
     const Encoding* encoding = find_encoding(declared);
     if (!encoding) return error_at(1, msg("unknown encoding \"%1\"; save the file as UTF-8", named));
-    // Without a zero byte it is no UTF-16, whatever it says: some programs declare how they hold text in memory.
+    // A text without zero bytes is not UTF-16, whatever it declares. Some programs declare their in-memory encoding.
     if (std::string_view(encoding->iconv).starts_with("UTF-")) return as_utf8(bytes, named);
     const char* source = encoding->iconv;
     const bool windows = encoding->name == std::string_view("ISO-8859-1") &&
                          std::any_of(bytes.begin(), bytes.end(), [](char c) { return (c & 0xe0) == 0x80; });
-    DecodedText text{"", windows ? "windows-1252" : encoding->name, ""};  // 0x80 to 0x9f are letters there, and nothing in ISO-8859-1
+    // 0x80 to 0x9f are printable in windows-1252, but not in ISO-8859-1
+    DecodedText text{"", windows ? "windows-1252" : encoding->name, ""};
     std::size_t bad_at = 0;
     if (converted(bytes, windows ? "CP1252" : source, text.utf8, bad_at)) return text;
     return error_at(line_of(bytes, bad_at), msg("not valid %1 (declared %2); save the file as UTF-8", text.encoding, named));
@@ -189,13 +190,14 @@ Result<DecodedText> decode_declared(std::string_view bytes, std::string_view dec
 Result<DecodedText> decode_guessed(std::string_view bytes) {
     if (auto marked = decode_marked(bytes)) return std::move(*marked);
     if (base::valid_utf8(bytes)) return DecodedText{std::string(bytes), "UTF-8", ""};
-    // Judged by a few lines; the whole file then has to agree.
+    // The guess uses a few lines. The whole file must then be valid in that encoding.
     const std::string sample = lines_beyond_ascii(bytes);
     const bool chinese = looks_chinese(sample);
     if (partly_utf8(sample, chinese))
         return invalid_argument(msg("%1, although other lines are; save the whole file as UTF-8", as_utf8(bytes).error().message));
     std::vector<std::pair<std::int64_t, const Encoding*>> likely;
-    // Old Macs end lines in their own way. Elsewhere their letters are rare, and an apostrophe of Windows would be one: "Jan's".
+    // Classic Mac OS files end their lines with CR. In other files that encoding is rare, and would read the Windows apostrophe in "Jan's"
+    // as a letter.
     const bool old_mac = bytes.find('\n') == bytes.npos && bytes.find('\r') != bytes.npos;
     constexpr std::int64_t rare = 3;
     for (const char* name : {"windows1252", old_mac ? "macintosh" : "cp850", old_mac ? "cp850" : "macintosh", "windows1251"}) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Text files as banks, spreadsheets, Windows and Macs write them, made UTF-8.
+// Converts text files from banks, spreadsheets, Windows and Macs to UTF-8.
 //
-// A mark at the beginning (UTF-8, UTF-16, UTF-32) and the zero bytes of UTF-16 without one say more than any declaration: programs
-// declare one encoding and save in another. Errors name the line and the cause. Pure functions over bytes; any thread.
+// A byte-order mark (UTF-8, UTF-16, UTF-32), or the zero bytes of UTF-16 without one, override any declaration, because some programs
+// declare one encoding and save in another. Errors name the line and the cause. Pure functions; any thread.
 #pragma once
 #include <string>
 #include <string_view>
@@ -12,16 +12,16 @@
 namespace indoubt::workload {
 
 struct DecodedText {
-    std::string utf8;      // valid, without a mark
-    std::string encoding;  // as it is usually called: "UTF-16", "windows-1252"
-    // Where nothing said how the letters are written and another way was possible, too: the first word that rests on the choice, "Müller".
+    std::string utf8;      // valid, without a byte-order mark
+    std::string encoding;  // its common name: "UTF-16", "windows-1252"
+    // If the encoding was guessed and another was also possible, the first word that depends on the guess, such as "Müller".
     std::string guessed_by;
 };
 
-// `declared`: what the file itself calls its encoding, in any spelling; empty: UTF-8.
+// `declared` is the encoding that the file declares, in any spelling. Empty means UTF-8.
 base::Result<DecodedText> decode_declared(std::string_view bytes, std::string_view declared = {});
-// For files that cannot declare anything: what is not UTF-8 is read as GB18030, windows-1252 or -1251, or as old Mac and DOS programs
-// wrote, whichever gives likely words. Where none does, that is an error.
+// For formats without a declaration. Text that is not UTF-8 is read as GB18030, windows-1252, windows-1251, or a classic Mac or DOS
+// encoding, whichever gives plausible words. It is an error if none does.
 base::Result<DecodedText> decode_guessed(std::string_view bytes);
 
 }  // namespace indoubt::workload

@@ -16,7 +16,7 @@ namespace {
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 bool all_digits(std::string_view text) { return std::all_of(text.begin(), text.end(), is_digit); }
 
-// "1.23456E+03" with all its cents, as programs write numbers; spreadsheets leave digits away. Nothing if it is not such a number.
+// Expands a number such as "1.23456E+03" if it includes the cents, which spreadsheets may have dropped. Otherwise returns an empty string.
 std::string without_exponent(std::string_view text) {
     const std::size_t e = text.find_first_of("Ee");
     if (e == text.npos || e < 3 || !is_digit(text[0]) || (text[1] != '.' && text[1] != ',')) return {};
@@ -62,7 +62,7 @@ AmountReadings read_amount(std::string_view written, bool chinese) {
     const std::string_view number(&*first, static_cast<std::size_t>(last - first));
     const std::string before(text.begin(), first);
     std::string behind(last, text.end());
-    const bool whole_before_comma = behind.starts_with(",-");  // 1.234,- can only be a thousand and more
+    const bool whole_before_comma = behind.starts_with(",-");  // in "1.234,-" the point can only be a thousands separator
     // "120,-" and "120.--" have no cents.
     if (behind.starts_with(",-") || behind.starts_with(".-")) behind.erase(0, std::min(behind.find_first_not_of('-', 1), behind.size()));
     if (behind == "." || behind == ",") behind.clear();

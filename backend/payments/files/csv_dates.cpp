@@ -35,10 +35,11 @@ constexpr std::string_view weekdays =
     "lundi mardi mercredi jeudi vendredi samedi dimanche lunes martes miercoles jueves viernes sabado domingo "
     "lunedi martedi mercoledi giovedi venerdi sabato domenica maandag dinsdag woensdag donderdag vrijdag zaterdag zondag "
     "segunda terca quarta quinta sexta feira";
-constexpr std::string_view chinese_year = "年", chinese_units[] = {"月", "日", "号", "星", "周"};  // and weekdays
+constexpr std::string_view chinese_year = "年",
+                           chinese_units[] = {"月", "日", "号", "星", "周"};  // the last two begin the names of weekdays
 constexpr std::string_view words_between = " de del di of the den der le el er st nd rd th ter ";
 
-constexpr int first_likely_year = 2020;  // no program like this one paid anything before
+constexpr int first_likely_year = 2020;  // earlier years are implausible for a payment
 constexpr std::int64_t half_a_year_ns = 182 * std::int64_t{86'400'000'000'000};
 constexpr int serial_of_1970 = 25569;                     // spreadsheets count days from the end of 1899
 constexpr int serial_least = 36526, serial_most = 73050;  // 2000 to 2099
@@ -62,7 +63,7 @@ std::string text_of(const Day& one) {
     return text;
 }
 
-// "February 2027 has 28 days", of its 31st. Nothing where that is not the reason.
+// Explains a day beyond the end of its month: "February 2027 has 28 days". Empty in any other case.
 Text too_few_days(const Day& one) {
     if (one.month < 1 || one.month > 12 || one.day < 29 || one.day > 31) return {};
     int last = 31;
@@ -83,7 +84,7 @@ Text too_few_days(const Day& one) {
     }
 }
 
-// A day that is not filled is an order in which the text cannot be meant.
+// An empty Day means that the text cannot be read in that order.
 DateReadings readings_of(const Day& day_first, const Day& month_first, const Day& year_first) {
     DateReadings read{text_of(day_first), text_of(month_first), text_of(year_first)};
     for (const Day* one : {&day_first, &month_first, &year_first})
@@ -93,7 +94,7 @@ DateReadings readings_of(const Day& day_first, const Day& month_first, const Day
 
 DateReadings certain(const Day& one) { return readings_of(one, one, one); }
 
-// Whether `word` is one of `list`, or a shortened one.
+// Whether `word` is a word in `list` or a prefix of one.
 bool is_one_of(std::string_view word, std::string_view list, std::size_t least) {
     if (word.size() < least) return false;
     for (std::size_t at = list.find(word); at != list.npos; at = list.find(word, at + 1))
@@ -111,8 +112,8 @@ int month_named(std::string_view word) {
     return month;
 }
 
-// A year of two digits may stand first or last. Years before the first likely one count only where there is no other. 31.02.26 is a slip,
-// and not a day of 2031.
+// A two-digit year may come first or last. A year before first_likely_year is accepted only if there is no other reading. 31.02.26 is
+// treated as a typing error, not as a date in 2031.
 DateReadings in_some_order(const Number& a, const Number& b, const Number& c, bool points) {
     if (a.digits == 4) return certain({a.value, b.value, c.value});
     if (c.digits == 3 || c.digits > 4 || a.digits > 2 || b.digits > 2) return {};
@@ -141,7 +142,7 @@ DateReadings from_digits(const Number& number) {
                     static_cast<int>(static_cast<unsigned>(date.day()))});
 }
 
-// What stands behind a blank or a T before the first colon is a time of day.
+// Removes the time of day, which begins at the space or T before the first colon.
 std::string_view without_time(std::string_view text) {
     const std::size_t colon = text.find(':');
     if (colon == text.npos) return text;

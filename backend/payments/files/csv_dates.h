@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Dates as people, banks and spreadsheets write them: "18.12.2026", "Dec 18, 2026", "12/18/26", "2026年12月18日", "46374". Pure functions;
-// any thread.
+// Parses dates in common formats: "18.12.2026", "Dec 18, 2026", "12/18/26", "2026年12月18日", "46374". Pure functions; any thread.
 #pragma once
 #include <string>
 #include <string_view>
@@ -10,22 +9,22 @@
 
 namespace indoubt::workload {
 
-// As YYYY-MM-DD in each order of day, month and year. They differ where the text does not tell; one is empty where it cannot be read so,
-// and all are where it is no date.
+// The date as YYYY-MM-DD for each order of day, month and year. The readings differ if the text is ambiguous. An impossible reading is
+// empty, so all are empty if the text is not a date.
 struct DateReadings {
     std::string day_first, month_first, year_first;
     Text fault = {};  // why it is not a valid day, if that is known: "February 2027 has 28 days"
 
     const std::string& in(Readings::Dates order) const;
     const std::string& either() const;
-    const std::string& other() const;  // than either(); empty: there is one reading
+    const std::string& other() const;  // a reading that differs from either(); empty if there is none
     bool is_open() const { return !other().empty(); }
 };
 DateReadings read_date(std::string_view written);
-Text not_a_date(std::string_view written);  // "\"31.02.2027\" is no day: February 2027 has 28 days"
+Text not_a_date(std::string_view written);  // the error message, with the cause if it is known
 
-// "27-12-26" has its year last if that is a day within half a year of `today`. The years that stand first and last are different ones, and
-// so the other reading is then at least half a year away. An empty `today` decides nothing.
+// Reads a date such as "27-12-26" with the year last if that is within half a year of `today`. The two candidate years differ, so the other
+// reading is then at least half a year away. If `today` is empty, the date is unchanged.
 DateReadings without_distant_year(DateReadings date, const std::string& today);
 
 }  // namespace indoubt::workload

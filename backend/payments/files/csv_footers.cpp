@@ -70,7 +70,7 @@ std::optional<Footer> read_footer(const CsvRow& row, std::size_t amount_at, bool
         }
         if (!currency_named(text, chinese).empty()) continue;
         const bool is_account = base::is_iban(base::account_number(text));
-        if (is_account && !has_amount) return std::nullopt;  // somebody is to be paid, and nobody knows what
+        if (is_account && !has_amount) return std::nullopt;  // a payment whose amount is missing
         if (is_account || !read_date(text).either().empty()) {
             others = true;
             continue;
@@ -80,7 +80,7 @@ std::optional<Footer> read_footer(const CsvRow& row, std::size_t amount_at, bool
         if (!whole) here = begun_below(text);
         if (here == FooterWords::none) {
             if (!worded || (has_amount && of_next != FooterWords::note)) return std::nullopt;
-            of_next = FooterWords::total;  // behind "Signature"
+            of_next = FooterWords::total;  // a name after a label such as "Signature"
             continue;
         }
         if (!worded) {

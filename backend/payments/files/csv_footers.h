@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Rows of a list that are no payments by their own words: "Summe;;370,00", "2 payments", "合计人数：1", "Seite 1 von 2", "Signature: ...".
-// What they say of the payments above is checked, so that nobody's payment is left out because its account is missing. Pure functions;
-// any thread.
+// Recognises footer rows by their wording: "Summe;;370,00", "2 payments", "合计人数：1", "Seite 1 von 2", "Signature: ...". Their totals
+// and counts are checked against the rows above, so that a payment with a missing account is not silently skipped. Pure functions; any
+// thread.
 #pragma once
 #include <cstddef>
 #include <optional>
@@ -15,23 +15,23 @@
 
 namespace indoubt::workload {
 
-// "2 payments": has to be true of those above.
+// A total or a count, such as "2 payments", that must match the rows above.
 struct Claim {
     FooterWords about = FooterWords::total;
     AmountReadings number;
-    bool surely = true;  // else "Subtotal workshop", or a company of that name: only the payments above can tell
+    bool surely = true;  // false for "Subtotal workshop", which may be a company name; the rows above decide
 };
 
 struct Footer {
     FooterWords about = FooterWords::total;
     std::vector<Claim> claims;
-    std::string written;  // empty: there is nothing to tell of
+    std::string written;  // empty: there is nothing to report
 };
 
-// `amount_at`: the column of the amounts. `chinese` as for read_amount(). Nothing: it may be a payment.
+// `amount_at` is the amount column, and `chinese` is as for read_amount(). Returns nothing if the row may be a payment.
 std::optional<Footer> read_footer(const CsvRow& row, std::size_t amount_at, bool chinese);
 
-// Of one cell: whether it begins like a row of that kind.
+// Whether a cell begins like a footer row.
 bool is_footer_text(std::string_view written);
 
 }  // namespace indoubt::workload

@@ -22,7 +22,7 @@ namespace {
 using base::Result;
 
 constexpr int least_rank_beside_own = 2, rank_of_purpose = 2;
-constexpr std::ptrdiff_t account_digits_least = 8;  // shorter ones are accounts of bookkeepers
+constexpr std::ptrdiff_t account_digits_least = 8;  // shorter numbers are bookkeeping accounts
 
 Text meant_by(CsvColumn column) {
     switch (column) {
@@ -55,7 +55,7 @@ bool is_chinese(std::string_view text) {
     return false;
 }
 
-// The names of one row, and what the columns are by them.
+// A candidate header row, and the columns that its names identify.
 class HeaderRow {
   public:
     explicit HeaderRow(const CsvRow& row, ColumnChoices choices = {}) : m_line(row.line), m_choices(std::move(choices)) {
@@ -64,7 +64,7 @@ class HeaderRow {
             m_names.push_back(column_named(field));
         }
         m_own = is_there(creditor_account, true) && is_there(debtor_account, true);
-        // In other people's lists "Reference" and "Details" both say what is paid.
+        // In files of other programs, "Reference" and "Details" both give the purpose of the payment.
         for (ColumnName& name : m_names)
             if (!m_own && name.column == reference && name.own) name.own = false, name.rank = rank_of_purpose;
         for (const auto& [at, column] : m_choices) {
@@ -87,7 +87,7 @@ class HeaderRow {
         return static_cast<std::size_t>(std::count(seen.begin(), seen.end(), true));
     }
 
-    // `below`: a row of the table, or nothing.
+    // `below` is a data row, if there is one.
     Result<CsvHeader> read(const std::optional<CsvRow>& below) {
         CsvHeader header;
         header.line = m_line;
@@ -148,7 +148,7 @@ class HeaderRow {
                !header.has(debtor_account) && !header.has(creditor_name) && !header.has(first_name) && !header.has(last_name);
     }
 
-    // Whatever it is called: a column with "USD" in it says what the amounts are, and to guess another currency would be wrong.
+    // A column that contains a currency such as "USD" gives the currency of the amounts, whatever its name is.
     Result<> find_currency(const CsvRow& below, CsvHeader& header) {
         std::vector<std::size_t> found;
         for (std::size_t i = 0; i < std::min(m_names.size(), below.fields.size()); ++i)
@@ -160,7 +160,7 @@ class HeaderRow {
         return base::Ok{};
     }
 
-    // "Supplier account" may be a bookkeeper's number, with the bank's in another column.
+    // "Supplier account" may be a bookkeeping number, with the bank account in another column.
     Result<> check_account(const CsvRow& below, const CsvHeader& header) {
         const auto has_iban = [&below](std::size_t i) {
             return i < below.fields.size() && base::is_iban(base::account_number(below.fields[i]));
@@ -184,7 +184,7 @@ class HeaderRow {
     }
 
     Result<> choose(CsvColumn column, CsvHeader& header) {
-        int best = m_own && is_read_as_one(column) ? least_rank_beside_own : 0;  // "Remarks" and "Source" are nothing to a payee
+        int best = m_own && is_read_as_one(column) ? least_rank_beside_own : 0;  // "Remarks" and "Source" are not meant for the payee
         for (const ColumnName& name : m_names)
             if (name.column == column) best = std::max(best, name.rank);
         std::vector<std::size_t>& places = header.at[column];
@@ -218,7 +218,7 @@ class HeaderRow {
     bool m_own = false, m_ambiguous = false;
 };
 
-// "Debit account: DE24...", in one cell or two. Only what nobody writes there by chance is taken.
+// Reads a title such as "Debit account: DE24...", in one cell or two. Only unmistakable forms are accepted.
 void read_title(const CsvRow& row, CsvHeader& header) {
     for (std::size_t i = 0; i < row.fields.size(); ++i) {
         const std::string cell = base::plain_text(row.fields[i]);
@@ -252,11 +252,11 @@ std::optional<CsvRow> next_row(CsvRows rows) {
 
 struct Search {
     std::vector<CsvRow> above;
-    std::optional<CsvRow> first, header;  // that is not empty; the likeliest so far
+    std::optional<CsvRow> first, header;  // the first non-empty row; the best candidate so far
     bool whole = false;
     std::size_t known = 0;
     std::optional<base::Error> broken;
-    std::optional<CsvRows> rows;  // behind the header
+    std::optional<CsvRows> rows;  // the rows after the header
 };
 
 Search search_with(CsvRows rows) {
@@ -284,7 +284,7 @@ Search search_with(CsvRows rows) {
     return found;
 }
 
-// Spreadsheets understand a first line "sep=;" and take it away.
+// Reads and removes a first line such as "sep=;", as spreadsheets do.
 std::optional<char> said_separator(std::string_view& text) {
     std::string_view first = text.substr(0, text.find_first_of("\r\n"));
     const std::size_t size = first.size();

@@ -11,7 +11,7 @@
 
 namespace indoubt::workload {
 
-// The rows that are not empty, as far as a header may be from the beginning.
+// The non-empty rows at the start of the file, among which the header may be.
 std::vector<CsvRow> first_rows(CsvRows rows);
 
 using ColumnChoices = std::map<std::size_t, CsvColumn>;  // by index; no_column: ignored

@@ -18,7 +18,7 @@ constexpr std::string_view words_cancelled =
     " cancelled canceled void voided revoked withdrawn storniert annulliert widerrufen zuruckgezogen ungultig geloscht annule annulee "
     "revoque supprime anulado anulada cancelado cancelada revocado eliminado annullato annullata cancellato revocato eliminato "
     "geannuleerd vervallen ingetrokken verwijderd eliminada 作废 已作废 取消 已取消 撤销 已撤销 已撤回 无效 已删除 ";
-// Only where the column says nothing else of the payment: "Storno" is also what a refund is for.
+// These count only in a column that has no other meaning, because "Storno" can also be the purpose of a refund.
 constexpr std::string_view words_not_to_pay =
     " storno stornierung cancel deleted invalid rejected declined refused onhold blocked stopped abgelehnt zuruckgewiesen gesperrt "
     "angehalten gestoppt refuse refusee rejete bloque suspendu rechazado bloqueado suspendido rifiutato respinto bloccato sospeso "
@@ -26,8 +26,8 @@ constexpr std::string_view words_not_to_pay =
     "bereitsbezahlt gezahlt beglichen erledigt uberwiesen paye payee dejapaye regle pagado pagada pagato pagata saldato betaald "
     "partlypaid partiallypaid partpaid teilbezahlt teilweisebezahlt voldaan liquidado 已付 已支付 已付款 已打款 已转账 已发放 ";
 constexpr std::string_view names_of_marks =
-    " storno paid bezahlt erledigt betaald pagato 已付 已支付 已付款 ";  // of columns, beside the first
-// Wherever they stand, and whatever else is said: "cancelled by Anna, do not pay".
+    " storno paid bezahlt erledigt betaald pagato 已付 已支付 已付款 ";  // column names, in addition to the first list
+// These count in any column and within any text: "cancelled by Anna, do not pay".
 constexpr std::string_view phrases[] = {" do not pay ",   " don t pay ", " nicht zahlen ", " nicht bezahlen ", " nicht uberweisen ",
                                         " ne pas payer ", " no pagar ",  " non pagare ",   " niet betalen ",   " nao pagar ",
                                         "不要付",         "勿付",        "不付款"};
@@ -150,7 +150,7 @@ std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row)
             lists_word(" done completed executed transferred ausgefuhrt ", word))
             return i;
         if (begins_with_mark(row.fields[i]) || forbids(row.fields[i])) return i;
-        // "Cancelled": "x", "yes", a day.
+        // In a column such as "Cancelled", the mark can be "x", "yes" or a date.
         const bool marked = row.fields[i].find_first_not_of(" 0.,-") != std::string::npos && !lists_word(words_for_no, word);
         if (marked && (lists_word(words_cancelled, name) || lists_word(names_of_marks, name))) return i;
     }

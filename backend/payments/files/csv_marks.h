@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Rows that a list keeps and that are not to be paid: "storniert", "cancelled", "作废", "paid". Pure functions; any thread.
+// Recognises rows that are marked as not to be paid: "storniert", "cancelled", "作废", "paid". Pure functions; any thread.
 #pragma once
 #include <cstddef>
 #include <optional>
@@ -11,7 +11,7 @@ namespace indoubt::workload {
 // Whether a column records that a row was paid or cancelled: "Date paid", "Bezahlt am", "Amount paid", but not "To be paid on".
 bool is_done_column(std::string_view name);
 
-// The column that says so. Nothing: the row is to be paid.
+// The column that marks the row. Returns nothing if the row is to be paid.
 std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row);
 
 }  // namespace indoubt::workload

@@ -47,7 +47,7 @@ const Stems& stems() {
                                    : word.starts_with('~') ? Stem::Place::inside
                                                            : Stem::Place::anywhere;
                 if (place != Stem::Place::anywhere) word.remove_prefix(1);
-                std::string typed(word);  // without the umlauts' keys
+                std::string typed(word);  // with umlauts spelt ae, oe and ue
                 for (const auto& [umlaut, letters] : {std::pair{"ä", "ae"}, std::pair{"ö", "oe"}, std::pair{"ü", "ue"}})
                     for (std::size_t at = 0; (at = typed.find(umlaut)) != typed.npos;) typed.replace(at, 2, letters);
                 for (const std::string& key : {without_blanks(folded(word)), typed}) {
@@ -70,10 +70,10 @@ struct Meaning {
     std::string_view clearing;
 };
 
-// The whole name in as few known words as possible; nothing if some part of it is unknown.
+// Splits the name into as few known words as possible. Returns nothing if any part is unknown.
 std::optional<Meaning> meaning_of(const std::string& words) {
     std::string letters;
-    std::vector<bool> begins;  // a word does, at this letter
+    std::vector<bool> begins;  // whether a word begins at this letter
     bool next_begins = true;
     for (const char c : words) {
         if (c != ' ') letters += c, begins.push_back(next_begins);
@@ -105,7 +105,7 @@ std::optional<Meaning> meaning_of(const std::string& words) {
     return reached.back();
 }
 
-// "DD/MM/YYYY", "TT.MM.JJJJ", "MM/DD/YY": how dates are written, as a name of their column may say.
+// Reads a date format in a column name: "DD/MM/YYYY", "TT.MM.JJJJ", "MM/DD/YY".
 std::optional<Dates> order_of_dates(std::string_view word) {
     std::vector<std::string> parts(1);
     for (const char c : word) {
@@ -128,7 +128,7 @@ std::optional<Dates> order_of_dates(std::string_view word) {
     return begins_with(parts[0], "m") ? Dates::month_first : Dates::day_first;
 }
 
-// Takes out what names no column: a currency, a pattern of dates.
+// Removes a currency or a date format from the name.
 std::string without_details(const std::string& plain, ColumnName& out) {
     const bool chinese =
         std::any_of(plain.begin(), plain.end(), [](char c) { return static_cast<unsigned char>(c) >= 0xe4; });  // U+4000 on
@@ -154,7 +154,7 @@ std::string without_details(const std::string& plain, ColumnName& out) {
     });
 }
 
-// What all the words of a name say together.
+// Derives the column from the combined meaning of the words in its name.
 class Judge {
   public:
     Judge(std::uint64_t senses, std::string_view clearing, ColumnName& out) : m_senses(senses), m_out(out) { m_out.clearing = clearing; }
@@ -251,7 +251,7 @@ ColumnName column_named(std::string_view written) {
         return names;
     }();
     const std::string rest = without_details(base::plain_text(written), out), words = folded(rest);
-    if (rest.find("¥") != rest.npos || rest.find("￥") != rest.npos) return {};  // the yen's or the yuan's: it does not say
+    if (rest.find("¥") != rest.npos || rest.find("￥") != rest.npos) return {};  // ambiguous: yen or yuan
     if (const auto own = std::find(ours.begin(), ours.end(), without_blanks(words)); own != ours.end()) {
         out.column = static_cast<CsvColumn>(own - ours.begin());
         out.rank = own_rank;
@@ -261,7 +261,7 @@ ColumnName column_named(std::string_view written) {
     auto meaning = meaning_of(words);
     const auto is_scaled = [&] { return meaning && (meaning->senses & sense::money) != 0 && (meaning->senses & sense::numbered) != 0; };
     if (const std::size_t open = rest.find('('); !meaning && open != rest.npos) {
-        // What stands in brackets may be left aside, but not beside an amount: "in thousands".
+        // Text in brackets may be ignored, except for an amount, where it could be "in thousands".
         meaning = meaning_of(folded(rest.substr(0, open) + " " + rest.substr(std::min(rest.find(')', open), rest.size()))));
         if (meaning && (meaning->senses & sense::money) != 0) return {};
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the name of a column means, as banks, accounting programs and people write it in English, German, French, Spanish, Italian, Dutch,
-// Portuguese and Chinese. A name is understood only if every part of it is: "IBAN des Empfängers", "Beneficiary IBAN", "收款账号". Pure
-// functions.
+// Interprets column names in English, German, French, Spanish, Italian, Dutch, Portuguese and Chinese: "IBAN des Empfängers", "Beneficiary
+// IBAN", "收款账号". A name is recognised only if all of its parts are. Pure functions.
 #pragma once
 #include <array>
 #include <cstdint>
@@ -12,7 +11,7 @@
 
 namespace indoubt::workload {
 
-enum CsvColumn : int {  // up to charge_bearer by names of our own
+enum CsvColumn : int {  // those up to charge_bearer have names in Indoubt's own format
     end_to_end_id,
     debtor_account,
     creditor_account,
@@ -29,15 +28,15 @@ enum CsvColumn : int {  // up to charge_bearer by names of our own
     creditor_bic,
     execution_date,
     charge_bearer,
-    first_name,     // of who is paid; goes before the name
-    last_name,      // behind it
-    debtor_branch,  // a bank's number in its country, where there is no BIC
+    first_name,     // of the payee; precedes the name
+    last_name,      // follows the name
+    debtor_branch,  // a national bank code, used if there is no BIC
     creditor_branch,
     csv_columns,
     no_column = csv_columns
 };
 
-// Our own names, and which reference of a payment such a column holds.
+// A column name in Indoubt's own format, and the payment reference that the column holds.
 struct OwnName {
     std::string_view name;
     std::string events::References::*reference = nullptr;
@@ -64,22 +63,22 @@ std::string_view own_name(CsvColumn column);  // "end_to_end_id"
 
 struct ColumnName {
     CsvColumn column = no_column;
-    int rank = 0;                                     // the higher, the surer; of columns that mean the same the highest counts
-    bool own = false;                                 // one of our own names
-    bool whose = false;                               // it says whose account, name or bank it is; else those of whoever is paid are meant
-    bool of_bookings = false;                         // bank statements have it: what is in the file was booked and is not to be paid
-    bool or_date = false;                             // currency: "Valuta" is that in some languages, and in others a date
-    bool paid = false;                                // amount: the one that is paid, by its name: "Zahlbetrag"
-    bool rival = false;                               // amount: perhaps the one that is paid, beside a plain "Amount": "Total", "Offen"
+    int rank = 0;                                     // the confidence; of columns with the same meaning, the highest wins
+    bool own = false;                                 // a name in Indoubt's own format
+    bool whose = false;                               // it says whose account, name or bank it is; otherwise the payee's is assumed
+    bool of_bookings = false;                         // typical of bank statements, whose rows are already booked and must not be paid
+    bool or_date = false;                             // currency: it may also be a date, as "Valuta" is in some languages
+    bool paid = false;                                // amount: explicitly the amount to pay, such as "Zahlbetrag"
+    bool rival = false;                               // amount: competes with a plain "Amount", such as "Total" or "Offen"
     base::Currency currency;                          // "Amount (EUR)"
     Readings::Dates dates = Readings::Dates::unsaid;  // "Date (DD/MM/YYYY)"
     std::string_view clearing;                        // debtor_branch, creditor_branch: the system that the number belongs to, "DEBLZ"
 };
 ColumnName column_named(std::string_view written);
 
-// What is said below a list: "Total amount", "合计"; "Anzahl", "payments"; "employees"; "page", "created on", "Unterschrift".
+// The kinds of footer label: "Total amount", "合计"; "Anzahl", "payments"; "employees"; "page", "created on", "Unterschrift".
 enum class FooterWords : std::uint8_t { none, total, payments, payees, note };
-// `counts`: a number before them or behind a colon, and not in `words`, says how many; else "payments" is only a word.
+// `counts`: the cell has a number before the words or after a colon, which `words` omits. Without one, "payments" is not a count.
 FooterWords footer_words(std::string_view words, bool counts);
 
 }  // namespace indoubt::workload

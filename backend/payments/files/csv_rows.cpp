@@ -9,7 +9,7 @@ namespace indoubt::workload {
 
 namespace {
 
-constexpr std::size_t fields_most = 10'000;  // more than anybody has columns; a broken file must not fill the memory
+constexpr std::size_t fields_most = 10'000;  // bounds the memory that a malformed file can use
 
 }  // namespace
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A CSV text row by row: RFC 4180 quoting, and what spreadsheets, banks and people write besides.
-// A line ends with LF, CR LF or CR alone. A quoted field may hold separators, line ends and doubled quotes, may have blanks around it, and
-// may be guarded as ="0012". Quotes inside a field that does not begin with one are letters. A line that is one quoted field with
-// separators in it was taken for a single cell by a spreadsheet, and is read again. Not thread-safe; the text must outlive it.
+// Reads CSV text row by row, with RFC 4180 quoting and common deviations from it. A line ends with LF, CR LF or CR. A quoted field may
+// contain separators, line ends and doubled quotes, may have spaces around it, and may be written as ="0012". Quotes in a field that does
+// not begin with one are literal. A line that is a single quoted field with separators in it was saved as one cell by a spreadsheet, and is
+// parsed again. Not thread-safe; the text must outlive the reader.
 #pragma once
 #include <cstddef>
 #include <string>
@@ -15,11 +15,11 @@
 namespace indoubt::workload {
 
 struct CsvRow {
-    std::size_t line = 0;  // on which it begins, from 1
+    std::size_t line = 0;  // its first line, counted from 1
     std::vector<std::string> fields;
     const workbook::Row* source = nullptr;  // if it is a row of a sheet
 };
-bool is_empty(const CsvRow& row);  // nothing but blanks, separators and lines drawn with signs
+bool is_empty(const CsvRow& row);  // only spaces, separators and rules drawn with punctuation
 
 class CsvRows {
   public:

@@ -59,7 +59,7 @@ struct Tally {
     }
 };
 
-// The payments above a line. Whoever marked some as cancelled may have counted them or not.
+// The payments above a line. The file's totals may or may not include the rows that are marked as cancelled.
 struct Above {
     Tally listed, paid, with_subtotals;  // A sum over the whole column includes the subtotals.
 
@@ -96,7 +96,7 @@ class Settling {
         return error_at(line, msg("%1: %2", m_header.name_of(column), what));
     }
 
-    // By the file's rows, else by its titles, else by whoever imports it.
+    // The payer comes from the rows, or else from the titles, or else from the import options.
     Result<> settle_payer() {
         const SaidAbove& title = m_header.debtor_account;
         const std::string& said = title.text.empty() ? m_readings.from : title.text;
@@ -145,7 +145,7 @@ class Settling {
         }
     }
 
-    // Cells that can be read in one way only tell how the others are meant.
+    // Unambiguous cells determine how the ambiguous ones are read.
     void count_votes() {
         const auto decimal = [this](const AmountReadings& amount) {
             m_points += amount.comma.empty() && !amount.point.empty();
@@ -195,7 +195,7 @@ class Settling {
     Decimal decimal_mark(const OpenCells& cells, Currency iso) const {
         if (m_readings.decimal != Decimal::unsaid) return m_readings.decimal;
         if ((m_points > 0) != (m_commas > 0)) return m_points > 0 ? Decimal::point : Decimal::comma;
-        // Under our own name an amount is a plain decimal, "812.450" KWD, wherever it can be one.
+        // Under Indoubt's own column name, an amount is read as a plain decimal if possible, such as "812.450" KWD.
         const bool plain = m_commas == 0 && m_header.name_of(amount) == own_name(amount) && cells.amount_written == cells.amount.point;
         return plain && base::parse_amount(cells.amount.point, iso).ok() ? Decimal::point : Decimal::unsaid;
     }
@@ -209,7 +209,7 @@ class Settling {
                     "AM12");
     }
 
-    // By whoever imports the file, by the name of the column, else by what all its rows can be.
+    // The date order comes from the import options, or else from the column name, or else from the order that fits all rows.
     Result<> settle_date(const OpenCells& cells, PaymentOrder& order) {
         if (cells.date_written.empty()) return Ok{};
         order.execution_date = cells.date.either();
@@ -236,7 +236,7 @@ class Settling {
                     "DT01");
     }
 
-    // Of rows that name none.
+    // The currency of rows that specify none.
     Currency common_currency() {
         if (m_common) return *m_common;
         m_common = !m_header.currency.empty() ? m_header.currency : !m_several_signs ? m_sign : Currency();
@@ -258,7 +258,7 @@ class Settling {
         return *m_common;
     }
 
-    // A row is missing, or a number was misread: then its sum is another.
+    // A total that does not match reveals a missing row or a misread number.
     Result<> check_claims() {
         const Currency iso = m_file.orders.front().amount.currency;
         Above all, since_last;
@@ -298,8 +298,8 @@ class Settling {
     PaymentFile& m_file;
     FileRefusal& m_refusal;
     std::size_t m_points = 0, m_commas = 0;
-    std::vector<Dates> m_orders{Dates::day_first, Dates::month_first, Dates::year_first};  // in which every date can be read
-    Currency m_sign;                                                                       // beside amounts
+    std::vector<Dates> m_orders{Dates::day_first, Dates::month_first, Dates::year_first};  // the orders that fit every date
+    Currency m_sign;  // the currency that is written beside the amounts
     bool m_several_signs = false;
     std::optional<Currency> m_common;
 };

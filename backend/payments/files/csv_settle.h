@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the rows of a CSV file only say together: who pays where no column does, in which currency, and whether 1.234 and 03/04/2026 are
-// meant one way or the other. Where the file does not tell and nobody said it beside the file, that is the question of the refusal.
+// Resolves what depends on all rows of a CSV file: the payer if no column names one, the currency, and how to read values such as 1.234 and
+// 03/04/2026. If neither the file nor the import options decide, the file is rejected with a question for the user.
 #pragma once
 #include <string>
 #include <vector>
@@ -17,7 +17,7 @@ namespace indoubt::workload {
 // that function, it also joins an identifier that begins like an IBAN: de12ab34-5678-... becomes DE12AB345678...
 std::string hashed_account(const std::string& number);
 
-// Of one payment, beside PaymentFile::orders.
+// The unresolved cells of one payment, parallel to PaymentFile::orders.
 struct OpenCells {
     std::size_t line = 0;
     std::string amount_written, date_written;
@@ -28,9 +28,9 @@ struct OpenCells {
     std::string hashed_debtor;
 };
 
-// What a row below them says of the payments above it: of all, or of those since the last such row.
+// A footer's total or count. It covers all payments above it, or those since the previous footer.
 struct ClaimBelow {
-    std::size_t line = 0, orders = 0;  // that stand above it
+    std::size_t line = 0, orders = 0;  // orders: the number of payments above it
     std::string written;
     Claim claim;
 };
@@ -39,7 +39,7 @@ struct CsvRowsRead {
     std::vector<OpenCells> cells;
     std::vector<ClaimBelow> claims;
     std::vector<TotalSigns> signs;  // by order
-    std::vector<RowKind> kinds;     // by order, once the cells are settled
+    std::vector<RowKind> kinds;     // by order, once the cells are resolved
 };
 
 // Fills what is missing in the orders of `file`.

@@ -10,7 +10,7 @@
 
 namespace indoubt::workload {
 
-// What a row shows of being a total. The masks have one bit per column, modulo 64.
+// The indications that a row is a total. The masks have one bit per column, modulo 64.
 struct TotalSigns {
     std::uint64_t mentions = 0;  // cells such as "Velo Total" or "Total Energies"
     std::uint64_t labels = 0;    // cells such as "Total" or "Subtotal Velo"

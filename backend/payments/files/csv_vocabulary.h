@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The words of which names of columns are made, in eight languages, each group with what it says. Only csv_names.cpp includes this.
-// "=word" stands for itself; "~word" goes on with another, as "nr" in "Kontonr"; any other word may be part of a compound. German
-// words need their umlauts, which are also typed as ae, oe and ue; other accents are left out.
+// The words that make up column names, in eight languages, grouped by meaning. Only csv_names.cpp includes this. "=word" must be a whole
+// word, "~word" must continue another, as "nr" does in "Kontonr", and any other word may be part of a compound. German words must have
+// their umlauts, which also match ae, oe and ue. Other accents are omitted.
 #pragma once
 #include <cstdint>
 #include <string_view>
@@ -21,8 +21,8 @@ enum Sense : std::uint64_t {
     bank = 1u << 8,
     bic = 1u << 9,
     money = 1u << 10,
-    part = 1u << 11,   // an amount that may not be what is paid: net, gross, total, what an invoice says
-    other = 1u << 12,  // taxes, discounts: never what is paid
+    part = 1u << 11,   // an amount that may differ from the amount to pay: net, gross, total, invoiced
+    other = 1u << 12,  // taxes and discounts, which are never the amount to pay
     unit = 1u << 13,   // currency
     purpose = 1u << 14,
     note = 1u << 15,
@@ -43,7 +43,7 @@ enum Sense : std::uint64_t {
     branch_name = 1u << 30,
     numbered = 1u << 31,  // it has digits: "Verwendungszweck 2"
     counted = std::uint64_t{1} << 32,
-    below = std::uint64_t{1} << 33,  // no column is called so; a row below the list is
+    below = std::uint64_t{1} << 33,  // occurs in footers, never in column names
     entry = std::uint64_t{1} << 34,
     people = std::uint64_t{1} << 35,
     page = std::uint64_t{1} << 36,
@@ -202,7 +202,7 @@ inline constexpr Words words[] = {
      "assinatura =fim =local 制表 制单 审核 审批 复核 经办 打印 导出 生成 签字 签名 签章 盖章 负责 主管 财务 领导 大写 注"},
 };
 
-// Numbers of banks in their countries, as ISO 20022 calls the systems (ExternalClearingSystemIdentification1Code).
+// National bank codes, with the ISO 20022 names of their systems (ExternalClearingSystemIdentification1Code).
 struct Clearing {
     std::string_view words, system;
 };

@@ -18,7 +18,7 @@ using base::Currency;
 struct CurrencyWord {
     std::string_view word, code;
 };
-// As base::plain_text() leaves them, in capitals.
+// In the form that base::plain_text() returns, in upper case.
 constexpr CurrencyWord currency_words[] = {
     {"€", "EUR"},    {"EURO", "EUR"},   {"EUROS", "EUR"},    {"欧元", "EUR"}, {"$", "USD"},    {"US$", "USD"},  {"USD$", "USD"},
     {"美元", "USD"}, {"£", "GBP"},      {"英镑", "GBP"},     {"SFR", "CHF"},  {"FR", "CHF"},   {"RMB", "CNY"},  {"CN¥", "CNY"},
@@ -29,7 +29,7 @@ constexpr CurrencyWord currency_words[] = {
     {"MX$", "MXN"},
 };
 
-// Codes that are no words of a heading in any of the languages.
+// Currency codes that are not also ordinary words of a heading in any supported language.
 constexpr std::string_view in_headings =
     "EUR USD GBP CHF CNY JPY SEK NOK DKK ISK PLN CZK HUF RON BRL MXN AUD NZD HKD SGD INR KRW ZAR AED SAR";
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Currencies as people write them beside an amount, and where they are at home. Pure functions; any thread.
+// Recognises currency names and symbols, and maps countries to currencies. Pure functions; any thread.
 #pragma once
 #include <string_view>
 
@@ -7,11 +7,11 @@
 
 namespace indoubt::workload {
 
-// "EUR", "eur", "€", "Euro", "US$", "元". Empty: it names none, or one of several, as "kr" does. The yen's and the yuan's sign is the
-// yuan's in a Chinese file, and else it is neither.
+// Accepts "EUR", "eur", "€", "Euro", "US$", "元". Empty if the text is not a currency or is ambiguous, as "kr" is. The sign that the yen
+// and the yuan share means yuan in a Chinese file, and is otherwise ambiguous.
 base::Currency currency_named(std::string_view written, bool chinese);
 
-// The one that a heading names, "Payments in EUR"; a word that only happens to be a code, as in "ALL PAYMENTS", names none.
+// The currency in a heading such as "Payments in EUR". A word that only happens to be a code, as in "ALL PAYMENTS", is ignored.
 base::Currency currency_in_heading(std::string_view text, bool chinese);
 
 // Whether the text has a "$" that does not say which dollar it is. The functions above read it as USD.
@@ -20,7 +20,7 @@ bool uses_dollar_sign(base::Currency iso);  // dollars and most pesos
 // "Payments in CAD". It also finds codes that currency_in_heading() ignores, so use it only to interpret a "$".
 base::Currency dollar_at_end(std::string_view heading);
 
-// Of the country in which an account with this IBAN is; empty: it is no IBAN, or nobody listed the country.
+// The currency of the IBAN's country. Empty if the number is not an IBAN or the country is not listed.
 base::Currency currency_of_iban(std::string_view number);
 
 }  // namespace indoubt::workload

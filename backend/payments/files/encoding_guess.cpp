@@ -36,7 +36,7 @@ int likeness(char32_t before, char32_t c, char32_t behind) {
     if (letter_of_words(c) && before > 0x7f && behind > 0x7f && letter_of_words(before) && letter_of_words(behind)) return -2;
     const bool inside = letter_of_words(before) && letter_of_words(behind);
     if (small(c)) {
-        if (capital(behind)) return c == U'ß' ? 1 : -2;  // GROßMANN, but no díAzur
+        if (capital(behind)) return c == U'ß' ? 1 : -2;  // GROßMANN is plausible, but díAzur is not
         if (!letter_of_words(before) && !letter_of_words(behind)) return one_of(c, U"àéèóò") ? 1 : -2;
         if (c == U'œ') return behind == 'u' ? 4 : 1;
         return one_of(c, U"äöüßéèêëàâçîïôûùñáíóúãõåøæ") ? 3 : 1;

@@ -13,7 +13,7 @@ namespace indoubt::workload {
 
 namespace {
 
-// Pairs of a letter and the same with the accent, for the languages that write Latin letters (Unicode, canonical decomposition).
+// Pairs of a Latin letter and its accented form (Unicode canonical decomposition).
 struct Accent {
     char32_t mark;
     std::u32string_view letters;
@@ -34,15 +34,15 @@ constexpr Accent accents[] = {
     {0x327, U"CÇcçGĢgģKĶkķLĻlļNŅnņRŖrŗSŞsşTŢtţ"},
     {0x328, U"AĄaąEĘeęIĮiįUŲuų"},
 };
-constexpr std::u32string_view without_accent = U"ßsẞsøoØoœoŒoæaÆałlŁlđdĐdıiðdÐd";  // what has no accent to take away
+constexpr std::u32string_view without_accent = U"ßsẞsøoØoœoŒoæaÆałlŁlđdĐdıiðdÐd";  // letters that have no decomposition
 
-// As header lines have them: traditional characters and the simplified ones.
+// Pairs of traditional and simplified characters that occur in headers.
 constexpr std::u32string_view simplified =
     U"帳账帐账賬账號号戶户額额幣币種种備备註注銀银單单編编稱称開开對对轉转匯汇員员務务應应發发時时間间執执預预約约";
 
 bool is_mark(char32_t c) { return c >= 0x300 && c <= 0x36f; }
 
-// `second`: whether the pairs are asked for their second half.
+// `second`: look up `c` among the second elements of the pairs.
 std::optional<char32_t> partner(std::u32string_view pairs, char32_t c, bool second) {
     for (std::size_t i = 0; i + 1 < pairs.size(); i += 2)
         if (pairs[i + (second ? 1 : 0)] == c) return pairs[i + (second ? 0 : 1)];

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Letters as people and programs vary them without meaning another word. Pure functions over UTF-8 text; any thread.
+// Normalises variations in spelling that do not change a word. Pure functions over UTF-8 text; any thread.
 #pragma once
 #include <string>
 #include <string_view>
@@ -7,18 +7,17 @@
 
 namespace indoubt::workload {
 
-// What a person reads there: one blank for any white space, none around, and accents joined with their letters, which macOS stores
-// apart. Else the text stays as it is.
+// Trims and collapses white space, and composes letters with their accents, which macOS stores separately. Nothing else changes.
 std::string tidy(std::string_view text);
 
-// Without the apostrophe that keeps a spreadsheet from computing a text: '=1+1 is =1+1. The console writes its tables so
+// Removes the apostrophe that stops a spreadsheet from evaluating a text: '=1+1 becomes =1+1. The console adds it when it exports tables
 // (ui/widgets/typed_text.h).
 std::string_view typed_in_cell(std::string_view cell);
 
-// For comparing words: small letters without accents, words and numbers parted by single blanks, also in "EndToEndId" and
-// "18.Dez.2026", other signs gone. Chinese words stay together, in simplified characters.
+// The form in which words are compared: lower case, without accents or punctuation, and with single spaces between words and numbers, even
+// in "EndToEndId" and "18.Dez.2026". Chinese words are not split, and are converted to simplified characters.
 std::string folded(std::string_view text);
-// The words of a text that has one blank between them, as views into it.
+// Splits a text at single spaces. The results are views into it.
 std::vector<std::string_view> words_of(std::string_view text);
 // Whether `word` is in a list that has a blank before and after each of its words.
 bool lists_word(std::string_view list, std::string_view word);

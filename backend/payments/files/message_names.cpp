@@ -15,7 +15,7 @@ bool has_form(std::string_view text, std::string_view wanted) {
            });
 }
 
-// "09" of "pain.001.001.09"; 0: not one of ISO's own.
+// The version, such as 9 for "pain.001.001.09". 0 if it is not an ISO version.
 int version_of(std::string_view message) {
     constexpr std::string_view own = "pain.001.001.";
     return message.starts_with(own) && has_form(message, kMessageForm) ? (message[own.size()] - '0') * 10 + message[own.size() + 1] - '0'

@@ -11,7 +11,7 @@ namespace indoubt::workload {
 
 namespace {
 
-// As a word of its own: "101" is not said by "2026-101".
+// Matches whole words only, so "2026-101" does not contain "101".
 bool says(std::string_view text, std::string_view piece) {
     constexpr std::string_view between = " ,;:()";
     for (std::size_t at = text.find(piece); at != text.npos; at = text.find(piece, at + 1)) {
@@ -49,7 +49,7 @@ class Collected {
 
 }  // namespace
 
-// The payee's own reference and the payer's words come first, as in all versions: payments of older ones are recognised by how they begin.
+// The creditor's reference and the payer's text must come first, because payments stored by older versions are recognised by that prefix.
 Remittance remittance_of(const pugi::xml_node& transfer) {
     const pugi::xml_node information = Xml::child(transfer, "RmtInf");
     const auto structured = Xml::children(information, "Strd");

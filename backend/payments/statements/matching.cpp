@@ -86,7 +86,7 @@ std::optional<Evidence> if_supported(std::optional<Evidence> evidence) {
     return evidence && evidence->strength() > 0 ? evidence : std::nullopt;
 }
 
-// So do a booking that the bank has made in error and its reversal.
+// An erroneous booking by the bank and its reversal also cancel each other.
 void cancel_reversals(Items& items) {
     Items reversals;
     std::vector<std::size_t> places;

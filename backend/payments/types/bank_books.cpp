@@ -11,7 +11,7 @@ namespace indoubt::types {
 namespace {
 
 bool is_purpose_among(std::string_view purpose, std::initializer_list<std::string_view> names) {
-    constexpr std::size_t code = 3;  // "-USD" is no part of it
+    constexpr std::size_t code = 3;  // a suffix such as "-USD" is not part of the purpose
     const auto capital = [](char c) { return c >= 'A' && c <= 'Z'; };
     if (purpose.size() > code && purpose[purpose.size() - code - 1] == '-' && std::all_of(purpose.end() - code, purpose.end(), capital))
         purpose.remove_suffix(code + 1);

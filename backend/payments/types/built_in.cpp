@@ -6,7 +6,7 @@
 
 namespace indoubt::types {
 
-// A capture gives back at once what is left of the authorisation; one of a part leaves it for further captures. Interchange for consumers'
+// A capture releases the rest of the authorisation at once, and a partial capture leaves it for further captures. Interchange for consumer
 // debit cards in the EU is at most 0.2 %.
 std::string_view built_in_text() {
     return "transfer         debit payer amount; credit payee amount\n"

@@ -22,13 +22,13 @@ using events::LegKind;
 using Of = Place::Of;
 using Is = Share::Is;
 
-constexpr int part_digits = 4;  // of a percentage
+constexpr int part_digits = 4;  // decimals of a percentage
 constexpr std::size_t name_bytes_max = 35;
 constexpr std::array<std::pair<std::string_view, Of>, 4> people{
     {{"payer", Of::payer}, {"payee", Of::payee}, {"payer.bank", Of::payer_bank}, {"payee.bank", Of::payee_bank}}};
 constexpr std::array<std::pair<std::string_view, Is>, 3> shares{{{"amount", Is::amount}, {"left", Is::left}, {"rest", Is::rest}}};
 
-// Signs that editors, web pages and Chinese keyboards write for those of the file.
+// Characters that editors, web pages and Chinese keyboards substitute for the file's punctuation.
 constexpr std::array<std::pair<std::string_view, char>, 11> other_signs{{{"\ufeff", ' '},
                                                                          {"\u00a0", ' '},
                                                                          {"\u2009", ' '},
@@ -114,7 +114,7 @@ base::Result<Place> read_place(const std::string& word) {
     return Place{Of::named, *node, own};
 }
 
-// "0.2" and "0,2": more than a hundred percent it cannot be, so a comma is never one of thousands.
+// Accepts "0.2" and "0,2". A share cannot exceed 100 %, so a comma is never a thousands separator.
 base::Result<Share> read_part(const std::string& number, const std::string& written) {
     std::int64_t value = 0;
     int decimals = -1;
@@ -198,7 +198,7 @@ base::Result<> balances(const Type& type) {
     return base::Ok{};
 }
 
-// "card-capture after card-authorise: debit ..." without what follows a #.
+// Parses a line such as "card-capture after card-authorise: debit ...", without its comment.
 base::Result<Type> read_type(const std::string& line) {
     Type type;
     const std::size_t name_from = line.find_first_not_of(' '), name_to = std::min(line.find_first_of(" :", name_from), line.size());
@@ -220,7 +220,7 @@ base::Result<Type> read_type(const std::string& line) {
         legs.erase(0, colon + 1);
     }
     for (const std::string& text : split(legs, ";")) {
-        if (text.find_first_not_of(' ') == text.npos) continue;  // behind the last one
+        if (text.find_first_not_of(' ') == text.npos) continue;  // after the last leg
         auto leg = read_leg(text);
         if (!leg) return leg.error();
         type.legs.push_back(std::move(leg).value());

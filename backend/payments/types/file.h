@@ -17,15 +17,15 @@ namespace indoubt::types {
 
 inline constexpr std::size_t file_bytes_max = 64 * 1024, types_max = 200;
 
-// UTF-8, also with a byte-order mark, tabs and the line ends of Windows and old Macs. `known`: types that one here may continue, too.
-// Errors name the line and the cause.
+// The text is UTF-8, and may have a byte-order mark, tabs, and CR LF or CR line ends. Its types may also follow those in `known`. Errors
+// name the line and the cause.
 base::Result<Book> read_types(std::string_view text, const Book& known = {});
-std::string written(const Type& type);  // its line; read again it is the same type
+std::string written(const Type& type);  // its line in the file, which parses back to the same type
 
-// What every cluster knows, as such a file.
+// The built-in types, in this format.
 std::string_view built_in_text();
 const Book& built_in();
-// The built-in types; one of `loaded` with the name of one of them takes its place, the others stand behind them.
+// The built-in types, followed by `loaded`. A loaded type with the name of a built-in one replaces it in place.
 Book with_built_in(const Book& loaded);
 
 }  // namespace indoubt::types

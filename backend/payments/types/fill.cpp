@@ -15,7 +15,7 @@ using events::LegKind;
 using Of = Place::Of;
 using Is = Share::Is;
 
-// Rounded half up to the minor unit. Apart, or a large amount times a million would not fit.
+// Rounds half up to the minor unit. The amount is split so that the product cannot overflow.
 std::int64_t part_of(std::int64_t amount, std::int64_t millionths) {
     return amount / whole_part * millionths + (amount % whole_part * millionths + whole_part / 2) / whole_part;
 }
@@ -34,7 +34,7 @@ bool gives_back(const Type& type, const LegRule& leg) {
     return leg.kind == LegKind::debit && leg.place.of == Of::payee && type.name == return_type;
 }
 
-// A refund comes from whoever was paid. Where a bank's own account pays or is paid, it stands for the party that nobody named.
+// A refund is paid by the original payee. If a bank's own account pays or is paid, it stands in for the unspecified party.
 void name_parties(events::Payment& payment, const Type& type, const Asked& asked) {
     const bool goes_back = type.goes_back();
     const auto& from = goes_back ? asked.payee : asked.payer;
@@ -55,7 +55,8 @@ std::string own_account(base::NodeId bank, const std::string& own) { return bank
 std::optional<Account> account_in(const events::Payment& payment, const events::Party& party) {
     const bool debtor = &party == &payment.debtor;
     INDOUBT_CHECK(debtor || &party == &payment.creditor, "the party is the payment's own");
-    // Two banks may have the same number. Then the debtor's is the one that pays, and the creditor's the last of the others.
+    // Accounts at two banks may have the same number. Then the debtor's leg is the one that pays, and the creditor's is the last of the
+    // others.
     const bool alike = payment.debtor.account == payment.creditor.account;
     std::optional<Account> found;
     for (const events::Leg& leg : payment.legs)
@@ -92,7 +93,7 @@ base::Result<events::Payment> fill(const Type& type, Asked asked) {
     if (payment.amount.minor <= 0) return invalid_argument(msg("the amount must be greater than zero"));
     payment.type = type.name;
     payment.legs.clear();
-    std::int64_t sum = 0;  // but for the rest
+    std::int64_t sum = 0;  // excluding the `rest` leg
     std::size_t rest = type.legs.size();
     for (std::size_t i = 0; i < type.legs.size(); ++i) {
         const auto& [kind, place, share] = type.legs[i];
@@ -116,11 +117,11 @@ base::Result<events::Payment> fill(const Type& type, Asked asked) {
         if (leg.amount.minor < 0) return invalid_argument(msg("%1: the fees exceed %2", type.name, base::text(payment.amount, true)));
     }
     std::erase_if(payment.legs, [](const events::Leg& leg) { return leg.amount.minor == 0; });
-    payment.amount.minor = 0;  // lists show what the debits take
+    payment.amount.minor = 0;  // lists show the sum of the debits
     for (const events::Leg& leg : payment.legs)
         if (leg.kind == LegKind::debit && !base::add_minor(payment.amount.minor, leg.amount.minor))
             return invalid_argument(msg("the amount is too large"));
-    if (asked.left)  // its debits may take more than was asked for
+    if (asked.left)  // the debits may exceed the requested amount
         if (Text why = beyond_rest(*asked.left, {taken_by(payment, payment.amount.currency), payment.amount.currency}); !why.empty())
             return base::failed_precondition(std::move(why));
     name_parties(payment, type, asked);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// From what somebody asks for, "refund 30.00 of it", to an ordinary payment with legs that sum to zero. Pure functions.
+// Turns a request such as "refund 30.00" into an ordinary payment whose legs sum to zero. Pure functions.
 #pragma once
 #include <optional>
 #include <string>
@@ -11,27 +11,27 @@
 namespace indoubt::types {
 
 struct Account {
-    base::NodeId node;      // that keeps it
+    base::NodeId node;      // the node that holds the account
     events::Party party;    // its number, its holder and its bank
     std::string bank = {};  // as in a leg: only where the number does not identify the account alone
 };
 
 struct Asked {
-    events::Payment payment;              // all but its legs. An amount of 0: all that is left
-    std::optional<Account> payer, payee;  // as the type asks for them; of a follow-up those of the payment that it continues
-    std::optional<Remainder> left = {};   // of that payment
+    events::Payment payment;              // without legs; an amount of 0 means the whole remainder
+    std::optional<Account> payer, payee;  // as the type requires; for a follow-up, those of the original payment
+    std::optional<Remainder> left = {};   // the remainder of the original payment
 };
 
-// Errors: INVALID_ARGUMENT names what is missing, or does not fit.
+// INVALID_ARGUMENT names what is missing or invalid.
 base::Result<events::Payment> fill(const Type& type, Asked asked);
 
-// Where a payment had the account of `party`, which is that payment's own `debtor` or `creditor` and no copy. Nothing: no leg names it.
+// The account of `party`, which must refer to the payment's own `debtor` or `creditor` and not to a copy. Empty if no leg names it.
 std::optional<Account> account_in(const events::Payment& payment, const events::Party& party);
 
-// Why this is more than is left; empty: it is not.
+// The error message if the amount exceeds the remainder, and otherwise empty.
 Text beyond_rest(const Remainder& left, events::Amount amount);
 
-// "payer.bank/fees" of a payer at A.
+// The name of "payer.bank/fees" for a payer at A is "A/fees".
 std::string own_account(base::NodeId bank, const std::string& own);
 
 }  // namespace indoubt::types

@@ -20,7 +20,7 @@ constexpr std::size_t number_bytes_max = 10;
 
 }  // namespace
 
-// A key that leaves no room for more is named by its hash.
+// A key that is too long for the suffix is replaced by its hash.
 std::string follow_up_beginning(const std::string& continued) {
     if (continued.size() + behind.size() + number_bytes_max <= base::limits::text_bytes_max) return continued + std::string(behind);
     char text[36];
@@ -62,7 +62,7 @@ std::int64_t taken_by(const events::Payment& follow_up, base::Currency currency)
     return taken;
 }
 
-// An aborted one took nothing, and keeps its number: whoever has not heard of the next one yet shall not use its key again.
+// An aborted follow-up takes nothing but keeps its number, so that a caller who has not seen the next one yet does not reuse its key.
 Remainder remainder_of(events::PaymentPtr payment, std::span<const FollowUp> follow_ups) {
     Remainder left{{}, payment->amount.minor, 1};
     std::set<std::string_view> refunds;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is left of a payment: its follow-ups (a capture, refunds, a return) together never take more than it was.
+// The remainder of a payment. Its follow-ups (captures, refunds, a return) together never exceed its amount.
 //
 // A follow-up has an idempotency key of the caller's own, or a numbered one such as "INV-2050/after/2". Two operators who both submit the
 // second follow-up use the same numbered key, so one of them gets the other's answer or is rejected. Pure functions.
@@ -18,12 +18,12 @@ namespace indoubt::types {
 struct FollowUp {
     base::Xid xid;
     events::PaymentPtr payment;
-    events::Outcome outcome = events::Outcome::none;  // none: not decided yet, and what it takes is taken
+    events::Outcome outcome = events::Outcome::none;  // none: undecided, and its amount counts as taken
 };
 
 std::string follow_up_key(const std::string& continued, std::uint32_t number);
-std::string follow_up_beginning(const std::string& continued);  // how the keys of all its follow-ups begin
-// Nothing: the key is none of a follow-up of that payment.
+std::string follow_up_beginning(const std::string& continued);  // the prefix of its numbered follow-up keys
+// Returns nothing if the key is not that of a numbered follow-up of this payment.
 std::optional<std::uint32_t> follow_up_number(std::string_view key, const std::string& continued);
 
 // Whether the key has the form of a numbered follow-up of any payment.
@@ -32,17 +32,16 @@ bool is_numbered_key(std::string_view key);
 // Whether the follow-up takes money back from the payee of the payment that it continues, as a refund does and a capture does not.
 bool reverses(const events::Payment& follow_up, const events::Payment& continued);
 
-// What a follow-up takes of the payment that it continues: what it is about, and what it moves back at once between the bank's own
-// accounts.
+// How much a follow-up takes of the original payment: its amount, plus what it releases at once from the bank's own accounts.
 std::int64_t taken_by(const events::Payment& follow_up, base::Currency currency);
 
 struct Remainder {
-    events::PaymentPtr payment;  // that is continued
+    events::PaymentPtr payment;  // the original payment
     std::int64_t left_minor = 0;
     std::uint32_t next = 1;  // number of the next follow-up
     std::string next_key() const { return follow_up_key(payment->idempotency_key, next); }
 };
-// Among `follow_ups` those of other payments do not count, except that a committed return of a refund adds its amount again.
+// Follow-ups of other payments are ignored, except that a committed return of a refund restores the refunded amount.
 Remainder remainder_of(events::PaymentPtr payment, std::span<const FollowUp> follow_ups);
 
 }  // namespace indoubt::types

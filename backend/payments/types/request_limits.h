@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How much a type may ask for, and whether a payment that was made is the one that somebody asks for again. Pure functions.
+// The maximum amount of a follow-up, and whether a request repeats an existing payment. Pure functions.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -9,11 +9,11 @@
 
 namespace indoubt::types {
 
-// What a follow-up of this type may take. One that returns any payment takes back only what the payee got: fees stay where they are.
+// The maximum for a follow-up of this type. A type that returns any payment can take only what the payee received; fees are not returned.
 std::int64_t left_for(const Type& type, const Remainder& left);
 
-// Whether `made` came of asking for this amount; its own is what its debits take, and may be more. The type may have changed since.
-// `then`: of a follow-up, what was left before it.
+// Whether `made` resulted from a request for this amount. Its own amount is the sum of its debits, which may be higher. The type may have
+// changed since. For a follow-up, `then` is the remainder before it.
 bool was_asked_with(const Type& type, events::Amount amount, const events::Payment& made, const std::optional<Remainder>& then);
 
 }  // namespace indoubt::types

@@ -18,14 +18,14 @@ bool names_one_of(const Type& type, std::initializer_list<Of> places) {
                                [&](const LegRule& leg) { return std::find(places.begin(), places.end(), leg.place.of) != places.end(); });
 }
 
-// An authorisation has reserved money, and a release has given it back: neither has paid anybody.
+// An authorisation only reserves funds and a release returns them, so neither pays the payee.
 bool paid_its_payee(const events::Payment& payment) {
     return std::ranges::any_of(payment.legs, [&](const events::Leg& leg) {
         return leg.kind == events::LegKind::credit && leg.moves_money() && leg.account == payment.creditor.account;
     });
 }
 
-// Cash, a fee, a window, a settlement: a return would take from the bank's own books.
+// Cash, fees, windows and settlements: a return would debit the bank's own accounts.
 bool paid_a_bank(const events::Payment& payment) {
     return std::ranges::any_of(payment.legs, [&](const events::Leg& leg) {
         return leg.account == payment.creditor.account && !purpose_of(leg.node, leg.account).empty();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payment types: what a kind of payment takes from whom and gives to whom, as a line of legs. The protocols never hear of them: a payment
-// is filled in by its type (payments/types/fill.h) before it is submitted, and from then on it has its legs, whatever becomes of the type.
+// A payment type is a template for the legs of a payment. The commit protocols never see types: the legs are filled in before submission
+// (payments/types/fill.h), and later changes to the type do not affect them.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -11,12 +11,12 @@
 
 namespace indoubt::types {
 
-// Whose account a leg means.
+// The account that a leg refers to.
 struct Place {
     enum class Of : std::uint8_t { payer, payee, payer_bank, payee_bank, named };
     Of of = Of::payer;
     base::NodeId node = {};  // named: C/fees is at C
-    std::string own = {};    // of the bank's own accounts, the part behind the slash: "fees"
+    std::string own = {};    // for a bank's own account, the part after the slash: "fees"
     friend bool operator==(const Place&, const Place&) = default;
 };
 
@@ -24,8 +24,8 @@ inline constexpr std::int64_t whole_part = 1'000'000;  // 100 %, in millionths
 
 struct Share {
     enum class Is : std::uint8_t {
-        amount,  // what the payment is about
-        left,    // of the payment that is continued, once `amount` is taken from it
+        amount,  // the requested amount
+        left,    // the remainder of the original payment, less `amount`
         rest,    // what makes the legs sum to zero
         part,    // of `amount`, rounded half up: value in millionths
         fixed    // value in minor units of `currency`
@@ -45,41 +45,40 @@ struct LegRule {
 
 struct Type {
     std::string name;
-    std::vector<std::string> after =
-        {};  // the types that it continues; `any`: whatever has paid its payee, but for a payment of its own type
+    std::vector<std::string> after = {};  // the types that it may follow; `any`: any other type that has paid its payee
     std::vector<LegRule> legs = {};
 
     bool begins() const { return after.empty(); }
-    bool asks_payer() const;   // whoever makes one has to say who pays...
-    bool asks_payee() const;   // ...and who is paid
-    bool asks_amount() const;  // else it moves all that is left
-    bool goes_back() const;    // it continues a payment, and takes from whoever that has paid
+    bool asks_payer() const;   // the request must name the payer
+    bool asks_payee() const;   // the request must name the payee
+    bool asks_amount() const;  // otherwise it moves the whole remainder
+    bool goes_back() const;    // it is a follow-up that debits the original payee
     bool reserves() const;     // it is an authorisation: it moves money to a bank's reserved account
     bool takes_reserved() const;
-    bool releases() const;  // it gives all that is left of an authorisation back to the payer
+    bool releases() const;  // it returns the remainder of an authorisation to the payer
     friend bool operator==(const Type&, const Type&) = default;
 };
 
-// As the file keeps it: in small letters, and with a plain hyphen for those of word processors.
+// Normalises a name to lower case, and replaces typographic hyphens with plain ones.
 std::string type_name(std::string_view written);
 
 struct Book {
     std::vector<Type> types;                        // in the order of the file
-    const Type* find(std::string_view name) const;  // as anybody writes it; null: there is none
+    const Type* find(std::string_view name) const;  // normalises the name; null if there is no such type
 };
 
 inline constexpr std::string_view any_type = "any", transfer = "transfer", return_type = "return";
-// Of a payment that names none: it was made before there were types, or by hand.
+// A payment without a type counts as a transfer. It predates types, or was built by hand.
 inline std::string_view type_of(const events::Payment& payment) { return payment.type.empty() ? transfer : std::string_view(payment.type); }
 
-// Four capitals or digits, as ISO 20022 has them; or none.
+// Accepts four upper-case letters or digits, as in ISO 20022, or an empty code.
 bool is_reason_code(std::string_view code);
 
-// Whether a payment of this type may continue that one, whatever is left of it.
+// Whether a payment of this type may follow `payment`, regardless of its remainder.
 bool continues(const Type& type, const events::Payment& payment);
 
-// Of a payment and one of its chain: whether what is left of that one is still paid or reserved by whoever paid first. A refund is not: it
-// went back.
+// For a payment `one` in the chain of `first`, whether its remainder is still paid or reserved by the original payer. This is false for a
+// refund.
 bool stays_paid(const events::Payment& first, const events::Payment& one);
 
 }  // namespace indoubt::types
