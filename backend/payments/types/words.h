@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people read of types: "captured", and on a button "Capture". Types of a user's own have their name.
+// Display names of payment types: "captured" as a status and "Capture" on a button. User-defined types are shown by their name.
 #pragma once
 #include <string_view>
 #include <vector>
@@ -12,7 +12,7 @@ namespace indoubt::types {
 Text done_word(const events::Payment& payment);  // "captured"; "wages back"
 Text title(std::string_view type);               // "Capture"; "Wages back"
 
-std::vector<std::string_view> usual_reason_codes();  // why money goes back: AC04...
-Text reason_words(std::string_view code);            // "the account is closed"; empty: it is none of those
+std::vector<std::string_view> usual_reason_codes();  // return reason codes, such as AC04
+Text reason_words(std::string_view code);            // "the account is closed"; empty for an unknown code
 
 }  // namespace indoubt::types

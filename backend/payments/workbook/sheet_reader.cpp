@@ -33,7 +33,8 @@ Address parse_address(std::string_view text) {
     return letters == 0 ? Address{0, invalid_index} : Address{column - 1, parse_index(text.substr(letters))};
 }
 
-// In column D, SUM(D2:D5), SUBTOTAL(109,[Amount]) and D2+D3 do. SUM(B6:C6), SUM(D2:D5)*0.19 and a sum from another sheet do not.
+// In column D, this is true of SUM(D2:D5), SUBTOTAL(109,[Amount]) and D2+D3, but not of SUM(B6:C6), SUM(D2:D5)*0.19 or a sum from another
+// sheet.
 bool sums_own_column(std::string formula, std::uint32_t column) {
     if (formula.find_first_of("*/-!") != formula.npos) return false;
     std::erase(formula, '$');

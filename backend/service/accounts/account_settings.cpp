@@ -63,7 +63,7 @@ Result<view::AccountRow> account_named(const view::View& view, const std::string
     for (const auto& known : view.nodes())
         if (node.empty() || known.node.name() == node)
             if (auto row = view.account(known.node, account)) found.push_back(std::move(*row));
-    if (found.empty() && (parsed || node.empty())) {  // its number, perhaps with the bank that it was given since
+    if (found.empty() && (parsed || node.empty())) {  // try it as a number, possibly with a bank that was assigned later
         if (!chosen.unclear.empty())
             return base::invalid_argument(
                 msg("account: %1, as in %2", chosen.unclear, view::full_name(view::accounts_of(view, at, chosen.name.number).front())));

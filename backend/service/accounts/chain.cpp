@@ -26,7 +26,7 @@ bool aborted(const view::Transaction& payment) { return outcome_of(payment) == e
 
 using PaymentFits = std::function<bool(const events::Payment&)>;
 
-// The payments that fit, oldest first. The filter must select at least those.
+// The matching payments, oldest first. The filter must select at least those.
 Result<std::vector<view::TransactionPtr>> in_the_history(Host& host, const view::Filter& filter, const PaymentFits& fits) {
     std::vector<view::TransactionPtr> found;
     const auto until = host.clock().now() + chain_most;
@@ -54,7 +54,7 @@ std::int64_t follow_ups_since(const view::Transaction& payment, std::int64_t fro
     return paid_here ? payment.begun_hlc : 0;
 }
 
-// The payments that continue one of those with these keys, oldest first. The hub answers if it has every payment from `since_hlc` on.
+// The follow-ups of the payments with these keys, oldest first. The hub answers if it has every payment from `since_hlc` on.
 Result<std::vector<view::TransactionPtr>> continuing(Host& host, const std::set<std::string>& keys, std::int64_t since_hlc) {
     if (keys.empty()) return std::vector<view::TransactionPtr>();
     const auto follows = [&](const events::Payment& payment) { return !payment.follows.empty() && keys.contains(payment.follows); };
@@ -80,7 +80,7 @@ events::Outcome outcome_of(const view::Transaction& payment) {
         case view::PaymentState::committed:
             return events::Outcome::commit;
         default:
-            return payment.decision_durable ? payment.decision : events::Outcome::none;  // a crash may still take it back
+            return payment.decision_durable ? payment.decision : events::Outcome::none;  // a crash may still undo it
     }
 }
 
@@ -135,7 +135,7 @@ Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::
 
 ChainLink with_rest(view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups) {
     std::vector<types::FollowUp> all;
-    // One that is booked only in part counts like an undecided one: it takes its amount, and gives nothing back yet.
+    // A partly booked follow-up counts as undecided: it uses up its amount, but gives nothing back yet.
     for (const auto& one : follow_ups)
         all.push_back({one->xid, one->payment, is_misbooked(*one) ? events::Outcome::none : outcome_of(*one)});
     auto left = types::remainder_of(payment->payment, all);

@@ -14,7 +14,8 @@ std::set<base::Currency> Cleared::now() {
     if (m_held || (m_looked.time_since_epoch().count() != 0 && time - m_looked < looks_every)) return m_currencies;
     if (m_looked.time_since_epoch().count() == 0) m_host.hub().catch_up();
     m_looked = time;
-    m_currencies.merge(m_host.hub().with_view([](const view::View& view) { return clearing::cleared(view); }));  // once begun, it goes on
+    // a currency is never removed
+    m_currencies.merge(m_host.hub().with_view([](const view::View& view) { return clearing::cleared(view); }));
     return m_currencies;
 }
 

@@ -37,7 +37,7 @@ Result<> client_may_book(Host& host, const events::Leg& leg) {
     });
     if (row && events::is_loan_account(leg.node, leg.account, row->kind))
         return check_loan_leg(host, leg.account.substr(events::loan_account_name(leg.node, "").size()), leg);
-    // What the view does not know may have been opened this very moment.
+    // An account that is not in the view may have just been opened.
     const bool internal =
         row ? is_of_bank(row->kind) : types::is_usual_purpose(purpose) || host.facts().shape.has_external_accounts(leg.node);
     if (!internal) return base::Ok{};

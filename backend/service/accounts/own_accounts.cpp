@@ -22,7 +22,7 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
     if (std::string name = known(); !name.empty()) return name;
     const auto note = daemon_note(msg("open accounts"), msg("an account of the bank itself, for the first payment that needs it"));
     base::Error refused;
-    for (const bool further : {false, true}) {  // the participant refuses a name that it keeps in another currency
+    for (const bool further : {false, true}) {  // the participant rejects a name that exists in another currency
         const std::string wanted = view::own_line(node, purpose, currency, further).account;
         host.hub().catch_up();
         if (const auto row = host.hub().with_view([&](const view::View& view) { return view.account(node, wanted); });
@@ -40,7 +40,7 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
         const auto answer = first.future.get();
         host.hub().catch_up();
         if (std::string name = known(); !name.empty()) return name;
-        if (answer.code == base::ErrorCode::ok) return wanted;  // the view is late
+        if (answer.code == base::ErrorCode::ok) return wanted;  // the view has not caught up yet
         refused = {answer.code, answer.text};
         if (refused.code != base::ErrorCode::failed_precondition) break;
     }

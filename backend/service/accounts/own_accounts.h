@@ -13,7 +13,7 @@
 
 namespace indoubt::operators {
 
-// Its name in the participant's books.
+// Returns the account's name in the participant's ledger.
 Result<std::string> own_account(Host& host, NodeId node, const std::string& purpose, base::Currency currency);
 
 }  // namespace indoubt::operators

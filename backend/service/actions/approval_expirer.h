@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes down which requests for a second person have lapsed, and why (events/note_facts.h). Internal to operator.
+// Logs which approval requests have expired, and why (events/note_facts.h). Internal to operator.
 #pragma once
 #include <map>
 #include <vector>
@@ -8,7 +8,7 @@
 
 namespace indoubt::operators {
 
-// One thread.
+// Not thread-safe.
 class ApprovalExpirer {
   public:
     explicit ApprovalExpirer(Host& host) : m_host(host), m_since_ns(host.now_ns() - start_ns) {}
@@ -16,14 +16,14 @@ class ApprovalExpirer {
     void look(const std::vector<view::TransactionPtr>& changed, std::int64_t watermark);
 
   private:
-    // That has lapsed, and no log says so.
+    // Whether the payment's request has expired and no log records that yet.
     bool is_news(const view::Transaction& payment) const;
     bool write(const view::Transaction& payment);
 
     Host& m_host;
-    static constexpr std::int64_t start_ns = 60'000'000'000;  // the nodes may have begun so long before this
-    const std::int64_t m_since_ns;                            // what changed before is in the logs, and is seen anew at each start
-    std::map<Xid, base::Clock::Time> m_expired;               // and when that was given to a node; 0: not yet
+    static constexpr std::int64_t start_ns = 60'000'000'000;  // the nodes may have started this much earlier
+    const std::int64_t m_since_ns;                            // earlier changes are in the logs, and are replayed at each start
+    std::map<Xid, base::Clock::Time> m_expired;               // when each expiry was sent to a node; 0: not yet
 };
 
 }  // namespace indoubt::operators

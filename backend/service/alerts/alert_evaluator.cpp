@@ -20,7 +20,7 @@ namespace {
 using namespace std::chrono_literals;
 constexpr auto judged_every = 500ms;
 constexpr auto reload_interval = 3s, alert_written_most = 2s, first_reading_most = 3s;
-constexpr std::int64_t late_ns = 1'000'000'000;  // a disk takes a moment to say that a payment is over
+constexpr std::int64_t late_ns = 1'000'000'000;  // allows for the disk write that ends a payment
 constexpr std::int64_t test_lasts_ns = 20'000'000'000;
 constexpr std::size_t at_the_door_most = 10'000;  // some 15 MB
 using events::schedule_alert_rule;
@@ -30,7 +30,7 @@ bool is_built_in_alert(const std::string& name) {
     return name == schedule_alert_rule || name == events::arrears_alert_rule || events::is_subscription_alert(name);
 }
 
-// For the audit: all that a rule says. It reads the same whatever the limit.
+// The complete rule, for the audit log. The wording does not depend on the threshold.
 Text written_rule(const rules::Rule& rule) {
     std::vector<Text> channels{base::term(rules::word(rules::ChannelKind::window))};
     for (const rules::ChannelKind channel : rule.notify_via) channels.push_back(base::term(rules::word(channel)));
@@ -40,7 +40,7 @@ Text written_rule(const rules::Rule& rule) {
     return msg("%1, severity: %2", text, rules::word(rule.severity));
 }
 
-// A webhook's address may hold a secret, and everybody may read the audit.
+// A webhook's address may contain a secret, and every user may read the audit log.
 Text written_change(const rules::ChannelsChange& change) {
     std::string parts;
     const auto add = [&parts](const std::string& name, const std::string& value) {
@@ -122,7 +122,7 @@ Result<> AlertEvaluator::keep(rules::Book book) {
     return base::Ok{};
 }
 
-// One that comes while payments are made has what the view still knows of its span.
+// A rule that is added while the cluster runs starts with the payments in its time window that the view still has.
 void AlertEvaluator::add_gauge(const rules::Rule& rule, std::int64_t since_ns) {
     const std::int64_t from = (m_watermark_ns == 0 ? m_started_ns : m_watermark_ns) - late_ns;
     m_gauges.erase(rule.name);
@@ -166,7 +166,7 @@ void AlertEvaluator::run() {
 void AlertEvaluator::judge() {
     Hub& hub = m_host.hub();
     hub.catch_up();
-    const std::int64_t notified = hub.watermark();  // before the payments are taken: those that ended by then are among them
+    const std::int64_t notified = hub.watermark();  // read first, so that the payments include all that ended by then
     auto changed = hub.take_changed_payments();
     // On a gateway that was primary before, an earlier evaluator has taken some of the changes.
     if (m_watermark_ns == 0 && !m_host.hosts().empty()) {
@@ -327,7 +327,7 @@ void AlertEvaluator::resume_firing(std::chrono::milliseconds patience) {
     for (const Record& note : again) (void)write(note, Repeat::yes);
 }
 
-// The last process may have ended before everybody had heard of it.
+// The previous process may have stopped before all notifications were sent.
 void AlertEvaluator::take_up() {
     for (const auto& [name, alert] : std::exchange(m_last, {})) {
         const auto kept = m_gauges.find(name);
@@ -360,14 +360,14 @@ bool AlertEvaluator::write(const Record& note, Repeat repeat) {
             if (first.future.get().code == base::ErrorCode::ok) return true;
             continue;
         }
-        comes = true;  // that disk stands still
+        comes = true;  // the disk is stalled, but the write may still complete
         if (repeat == Repeat::no || m_task.stopping()) return true;
     }
     return comes;
 }
 
 void AlertEvaluator::write_turns() {
-    const auto until = m_host.clock().now() + alert_written_most;  // the payments of that time are to be judged, too
+    const auto until = m_host.clock().now() + alert_written_most;  // bounded, so that the evaluation continues
     while (!m_task.stopping() && m_host.clock().now() < until) {
         Record note;
         {

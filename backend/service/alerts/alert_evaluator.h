@@ -31,7 +31,7 @@ namespace indoubt::operators {
 
 class AlertEvaluator {
   public:
-    // Rules are read from the host's data directory, and kept there; without one they last as long as this.
+    // Rules are stored in the host's data directory. Without one, they are kept only in memory.
     explicit AlertEvaluator(Host& host, const LagMonitor* lag = nullptr);
     ~AlertEvaluator();
     AlertEvaluator(const AlertEvaluator&) = delete;
@@ -40,7 +40,7 @@ class AlertEvaluator {
 
     struct Standing {
         rules::Rule rule;
-        std::int64_t since_ns = 0;  // since when it fires; 0: it does not
+        std::int64_t since_ns = 0;  // when it began to fire; 0: it is not firing
         Text reading;
     };
     struct List {
@@ -61,7 +61,7 @@ class AlertEvaluator {
     Result<rules::Silence> add_silence(const std::string& alert, std::int64_t duration_s, const events::OperatorNote& by);
     Result<> remove_silence(const std::string& alert, const events::OperatorNote& by);
     Result<rules::Acknowledgement> acknowledge(const std::string& alert, const events::OperatorNote& by);
-    Text unreadable();  // why the file cannot be read; empty: it can
+    Text unreadable();  // why the file cannot be read; empty if it can
 
     rules::Totals totals() const;  // since this process began
 
@@ -90,17 +90,17 @@ class AlertEvaluator {
     void judge_arrears();
     void judge_subscriptions();
     Result<> acknowledge_schedule(const events::OperatorNote& by);
-    void resume_firing(std::chrono::milliseconds patience);  // with the alerts that were firing when the last process ended
-    void take_up();                                          // m_mutex; the same, once the rules are known
+    void resume_firing(std::chrono::milliseconds patience);  // resumes the alerts that were firing when the last process ended
+    void take_up();                                          // requires m_mutex; does the same once the rules are loaded
     void notify_transitions();
     void write_turns();
     void arrived(const events::Alert& alert, rules::ChannelKind channel);
-    // Into the log of a node that is up. While its disk stands still, what may be written twice goes to the next one, too.
+    // Writes to the log of a running node. If its disk is stalled, a record that may be repeated is also written to the next node.
     bool write(const Record& note, Repeat repeat);
-    Result<> load();                                                                  // m_mutex
-    Result<> keep(rules::Book book);                                                  // m_mutex; on disk, then here
-    void add_gauge(const rules::Rule& rule, std::int64_t since_ns);                   // m_mutex
-    void end_alert(const std::string& rule, std::int64_t since_ns, const Text& why);  // m_mutex
+    Result<> load();                                                                  // requires m_mutex
+    Result<> keep(rules::Book book);                                                  // requires m_mutex; saves to disk first
+    void add_gauge(const rules::Rule& rule, std::int64_t since_ns);                   // requires m_mutex
+    void end_alert(const std::string& rule, std::int64_t since_ns, const Text& why);  // requires m_mutex
     Result<> record(const events::OperatorNote& by, Text action);
     Result<> record_change(const events::OperatorNote& by, Text action);  // only if the settings can be saved
 
@@ -118,29 +118,29 @@ class AlertEvaluator {
     const LagMonitor* const m_lag;
     const std::string m_path, m_notified_path;  // empty: no file
     const std::int64_t m_started_ns;
-    bool m_first_run = true, m_resumed = false;  // the task only
-    std::set<std::string> m_changed_early;       // the task only: rules that fired or resolved before their past was read
-    mutable std::mutex m_mutex;                  // what follows
+    bool m_first_run = true, m_resumed = false;  // used only by the task
+    std::set<std::string> m_changed_early;       // used only by the task: rules that fired or resolved before their history was read
+    mutable std::mutex m_mutex;                  // guards the members below
     base::Clock::Time m_next_reload;             // of a rule file that is unreadable
     base::Error m_unreadable{base::ErrorCode::ok, {}};
     rules::Book m_book;
     std::map<std::string, Kept> m_gauges;
     rules::PaymentEnds m_ends;
-    ApprovalExpirer m_expirer{m_host};        // beside the rules: only one can ask the hub what has changed
+    ApprovalExpirer m_expirer{m_host};        // runs here because the hub reports changes to only one reader
     std::optional<ScheduleAlert> m_schedule;  // empty until the logs have shown whether it was firing
     ArrearsAlert m_arrears;
     SubscriptionAlerts m_subscription_alerts;
     rules::NodeAlerts m_node_alerts;
     std::map<std::string, Firing> m_firing;  // by name
     rules::Totals m_totals;
-    std::deque<events::Event> m_rejections;          // that tell of payments which were; as long as a rule may ask for them
-    std::deque<view::TransactionPtr> m_at_the_door;  // the last of these payments, for a rule for some of them that comes later
+    std::deque<events::Event> m_rejections;          // events about rejected payments, kept as long as a rule may need them
+    std::deque<view::TransactionPtr> m_at_the_door;  // the latest rejected payments, for filtered rules that are added later
     std::int64_t m_watermark_ns = 0;
-    std::deque<Turn> m_turns;                     // yet to be written down
-    std::map<std::string, events::Alert> m_last;  // of each rule, before this process began; until it is taken up
+    std::deque<Turn> m_turns;                     // transitions that are not logged yet
+    std::map<std::string, events::Alert> m_last;  // each rule's last alert before this process, until take_up()
     rules::NotifiedChannels m_notified;
-    std::int64_t m_test_since = 0, m_test_until = 0;  // an alert of nobody, for whoever tries the window
-    Worker m_keeper{"rules-notified"};                // a disk that stands still holds up no alert
+    std::int64_t m_test_since = 0, m_test_until = 0;  // the time range of the test alert
+    Worker m_keeper{"rules-notified"};                // so that a stalled disk delays no alert
     channels::Notifier m_alert_notifier;
     base::PeriodicTask m_task;
 };

@@ -12,7 +12,7 @@
 namespace indoubt::operators {
 namespace {
 
-// "0.005" of 5: a decimal that no locale turns into another.
+// Formats 5 as "0.005", independently of the locale.
 std::string seconds_text(std::int64_t ms) {
     std::string text = base::decimal_text(ms, 3);
     while (text.ends_with('0')) text.pop_back();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The cluster in Prometheus' text format. Counters begin with the process and never go back. Any thread.
+// The cluster's metrics in Prometheus' text format. Counters start with the process and never decrease. Thread-safe.
 #pragma once
 #include <string>
 

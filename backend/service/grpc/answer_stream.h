@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A call whose whole answer is put together on a worker, and then sent message by message.
+// A call whose whole response is built on a worker, and then sent message by message.
 #pragma once
 #include <grpcpp/grpcpp.h>
 
@@ -26,7 +26,7 @@ class AnswerStream : public grpc::ServerWriteReactor<Reply> {
     void OnDone() override { delete this; }
 
   protected:
-    // As the last step of a constructor: `answer` may run at once. It fills m_replies and ends with send(), or with Finish().
+    // Call this last in a constructor, because `answer` may run at once. `answer` fills m_replies and ends with send() or Finish().
     void answer_on(Worker& worker, std::function<void()> answer) {
         if (!worker.run(std::move(answer))) this->Finish(transport::to_status(cluster_stopping()));
     }
@@ -37,7 +37,7 @@ class AnswerStream : public grpc::ServerWriteReactor<Reply> {
         this->StartWrite(&m_sent);
     }
 
-    std::atomic<bool> m_gone{false};  // nobody waits for the answer any more
+    std::atomic<bool> m_gone{false};  // the call was cancelled
     std::deque<Reply> m_replies;
 
   private:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ListCauses: what is wrong now, for a client that does not fold the whole history itself.
+// ListCauses: the current problems, for a client that does not fold the whole history itself.
 #include <algorithm>
 #include <chrono>
 #include <map>
@@ -57,13 +57,13 @@ class CausesStream : public AnswerStream<v1::ListCausesReply> {
   private:
     void answer() {
         Hub& hub = m_host.hub();
-        // From a part of what has happened, payments look as if nobody had ended them; a busy cluster tells late.
+        // Wait for the hub, which lags on a busy cluster. With only some of the events, finished payments would look stuck.
         const auto until = std::chrono::steady_clock::now() + delivery_timeout;
         while (!m_gone && !hub.catch_up() && hub.watermark() < m_asked_hlc)
             if (std::chrono::steady_clock::now() >= until)
                 return Finish(to_status(base::unavailable(msg("the cluster's state has not been received completely"))));
         if (m_gone) return Finish(grpc::Status::CANCELLED);
-        const std::int64_t watermark = hub.watermark();  // before the view is taken: it has at least that
+        const std::int64_t watermark = hub.watermark();  // read before the view, which is therefore at least this recent
         const view::View view = hub.snapshot();
         const auto causes = view.causes(std::max(watermark, view.last_hlc()));
         for (const view::Cause& cause : causes) {
@@ -106,7 +106,8 @@ void tell_evidence(const History& history, const view::View& view, const std::ve
         wire::add_event_to_batch(batch, event);
         delivered();
     });
-    // Most events need no look at what they say. A record counts from the sync that covers it: of those the first behind each is enough.
+    // Most events are skipped without decoding. A record takes effect at the sync that covers it, so only each node's first sync after a
+    // selected event is needed.
     const std::uint64_t nobody = base::hash_value(base::Xid{});
     std::uint64_t chosen = 0;
     std::map<base::NodeId, std::uint64_t> synced;

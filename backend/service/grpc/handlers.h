@@ -41,7 +41,7 @@ grpc::Status list_types(Host& host, TypeRegistry& type_registry, const v1::ListT
 grpc::Status load_types(Host& host, TypeRegistry& type_registry, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply);
 grpc::Status get_follow_ups(Host& host, TypeRegistry& type_registry, const v1::GetFollowUpsRequest& request, v1::GetFollowUpsReply& reply);
 
-// A webhook's address may hold a secret: who may only look sees its server.
+// A webhook's address may contain a secret, so read-only users see only its server.
 grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& caller, v1::ListRulesReply& reply);
 // A gateway sends webhook requests and mail from inside its network, so only administrators may choose the servers.
 Result<> authorise_webhook(AlertEvaluator& evaluator, const Caller& caller, const v1::SetRuleRequest& request);
@@ -59,14 +59,14 @@ grpc::ServerWriteReactor<v1::DownloadBackupReply>* make_backup_stream(Host& host
 
 // The causes come from the view. Their evidence is only the events of their payments and of the nodes.
 grpc::ServerWriteReactor<v1::ListCausesReply>* make_causes_stream(Host& host, Worker& worker, const v1::ListCausesRequest& request);
-// Hands over EventBatches, encoded, in the order in which they are to be folded.
+// Delivers encoded EventBatches in the order in which they must be folded.
 void tell_evidence(const History& history, const view::View& view, const std::vector<view::Cause>& causes,
                    const std::function<void(std::string&&)>& take);
 
 // One page of an account's history from its participant's log: the last bookings before that time. No booking is on two pages.
 grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_t before_hlc, v1::GetAccountHistoryReply& reply);
-// What the view has of an account, which may not reach back to its opening, and as much before that as one answer may hold; each booking
-// with the balance after it. `row` says from when on nothing is missing.
+// Extends the view's postings of an account, which may not reach back to its opening, with as many earlier ones as fit in one reply. Each
+// posting has the balance after it. `row` says from what time the history is complete.
 void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posting>& postings);
 
 }  // namespace indoubt::operators

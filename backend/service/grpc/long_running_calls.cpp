@@ -13,7 +13,7 @@ void LastingCalls::began(grpc_call* call, const Caller& caller) {
         grpc_call_ref(call);
         m_calls.emplace(call, caller);
     }
-    // Who was removed between the look at the token and this is not in the list that was gone through then.
+    // The user may have been removed after the token was checked, but before this call was registered.
     end_of_who_is_gone();
 }
 
@@ -36,7 +36,7 @@ void LastingCalls::end_of_who_is_gone() {
             ending.emplace_back(call, std::move(why));
         }
     }
-    // Without the lock: the library may tell the call's reactor on this thread, and that ends here in over().
+    // Cancel without the lock: gRPC may notify the call's reactor on this thread, which then calls over().
     for (const auto& [call, why] : ending) {
         grpc_call_cancel_with_status(call, GRPC_STATUS_UNAUTHENTICATED, why.c_str(), nullptr);
         grpc_call_unref(call);

@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t payments_of_a_page = 500;  // a megabyte at most
 constexpr std::size_t payments_per_batch = 10'000;
 
-// One that cannot be read has no place, and must not be taken for one that ends here.
+// An unreadable log has no position, and must not be mistaken for a log that ends here.
 bool reads(const LogPlaces& places, NodeId node) {
     return std::ranges::any_of(places, [node](const LogPlace& place) { return place.node == node; });
 }
@@ -39,7 +39,7 @@ grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_
     const view::View alone = fold_account(row, past);
     std::unordered_set<Xid, base::IdHash> listed;
     for (const auto& posting : alone.postings(row.node, row.account)) {
-        if (posting.hlc < past.older_hlc || posting.hlc >= before_hlc) continue;  // of another page
+        if (posting.hlc < past.older_hlc || posting.hlc >= before_hlc) continue;  // it belongs to another page
         to_message(posting, *reply.add_postings());
         if (!listed.insert(posting.xid).second) continue;
         if (const auto payment = alone.find(posting.xid)) to_message(*payment, *reply.add_transactions());
@@ -51,16 +51,16 @@ grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_
 }
 
 void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posting>& postings) {
-    // Payments that were open at the start were restated, with what they had booked long ago. What others have booked since was not.
+    // Payments that were open at the start were restated with their old postings, but the later postings of other payments were not.
     if (row.known_hlc != 0) std::erase_if(postings, [&](const auto& posting) { return posting.hlc < row.known_hlc; });
     const auto past = host.past_account(row.node, row.account, payments_per_batch, 0);
-    // Between what the index knows and what the view has seen there may be others: then nobody knows what was before the view.
+    // If there is a gap between the index and the view, postings may be missing, so the history before the view is unknown.
     const bool joined = past.indexed_hlc == 0 || (row.known_hlc != 0 && past.indexed_hlc >= row.known_hlc);
     if (!past.missing.empty() || !joined) return;
     const view::View alone = fold_account(row, past);
     const auto known = alone.account(row.node, row.account);
     auto listed = alone.postings(row.node, row.account);
-    // The view has heard of later ones than the log had on disk, or of earlier ones than are read at once; the log may be ahead of it, too.
+    // The view may have postings that are not on disk yet, or that are older than this page. The log may also be ahead of the view.
     std::erase_if(
         listed, [&](const auto& posting) { return posting.hlc < past.older_hlc || (row.known_hlc != 0 && posting.hlc > row.changed_hlc); });
     const std::int64_t last = listed.empty() ? 0 : listed.back().hlc;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which payment is meant by an XID, whole or short, or by a reference.
+// Resolves a full XID, a short XID or a reference to a payment.
 #include <algorithm>
 #include <cctype>
 #include <chrono>
@@ -33,7 +33,7 @@ GivenUp with_time_limit(Host& host, const GivenUp& given_up) {
         [&host, given_up, until = host.clock().now() + lookup_time_max] { return host.clock().now() >= until || (given_up && given_up()); };
 }
 
-// "7f3a..91c2": a beginning and an end. Among millions of payments many may have both.
+// Parses a prefix and a suffix, as in "7f3a..91c2". Among millions of payments, several may match both.
 std::optional<XidEnds> ends_of(std::string_view text) {
     constexpr std::string_view dots = "..";
     const std::size_t at = text.find(dots);
@@ -52,7 +52,7 @@ Text with_beginning(Host& host, const Xid& xid) {
     return msg("%1 (begun %2)", xid.text(), utc_second(transaction->begun_hlc));
 }
 
-// Short forms do not tell them apart for certain.
+// Short XIDs may not distinguish the matches.
 Status several_fit(Host& host, const std::string& text, const std::vector<Xid>& found) {
     std::vector<Text> several;
     for (const Xid& xid : found) several.push_back(with_beginning(host, xid));
@@ -67,7 +67,7 @@ Status only_one(Host& host, const std::string& text, const std::vector<Xid>& fou
     return Status::OK;
 }
 
-// Two that fit are enough to know that it is not clear. While the history is incomplete, the only one that is known has to do.
+// Two matches prove that the text is ambiguous. While the history is incomplete, a single known match is accepted.
 Status resolve_ends(Host& host, const std::string& text, const XidEnds& ends, v1::ResolveReferenceReply& reply, const GivenUp& given_up) {
     constexpr std::size_t enough = 2;
     auto found = host.hub().with_view([&](const view::View& view) { return view.search(text, named_most); });
@@ -163,7 +163,7 @@ Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply
     return Status::OK;
 }
 
-// The newest payments that the text fits in any way. Those in memory are found even if the history cannot be searched.
+// The newest payments that match the text in any way. Those in memory are found even if the history cannot be searched.
 Result<> add_partial_matches(Host& host, const std::string& text, const GivenUp& given_up, std::vector<view::TransactionPtr>& found) {
     const view::View seen = host.hub().snapshot();
     const std::vector<Xid> in_memory = seen.search(text, looked_at_most);

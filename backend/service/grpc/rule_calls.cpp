@@ -16,9 +16,9 @@
 namespace indoubt::operators {
 namespace {
 
-constexpr int trial_behind = 10;  // commits and searches have the processors first
+constexpr int trial_behind = 10;  // a nice value: commits and searches take priority
 
-// Tells how far the search is, then what it found. The worker hands over replies, and gRPC takes one at a time.
+// Reports the progress of the search, and then its result. The worker queues replies, and gRPC sends one at a time.
 class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
   public:
     TrialStream(Host& host, Worker& worker, const v1::TryRuleRequest& request) : m_host(host), m_request(request) {
@@ -89,7 +89,7 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
             lock.unlock();
             return StartWrite(next);
         }
-        if (!m_end) return m_replies.clear();  // gone: the worker ends it
+        if (!m_end) return m_replies.clear();  // the client is gone; the worker ends the call
         const grpc::Status end = m_gone ? grpc::Status::CANCELLED : *m_end;
         lock.unlock();
         Finish(end);
@@ -99,7 +99,7 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
     const v1::TryRuleRequest m_request;
     std::atomic<bool> m_gone{false};
     std::mutex m_mutex;
-    std::deque<v1::TryRuleReply> m_replies;  // the first is under way
+    std::deque<v1::TryRuleReply> m_replies;  // the first is being sent
     std::optional<grpc::Status> m_end;
 };
 

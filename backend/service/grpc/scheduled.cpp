@@ -53,7 +53,7 @@ Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::List
             continue;
         }
         if (reply.next_page_token().empty()) reply.set_next_page_token(last);
-        if (!request.page_token().empty()) break;  // nobody wants to know how many more
+        if (!request.page_token().empty()) break;  // later pages do not count the remaining rows
     }
     reply.set_matched(matched);
     reply.set_today(events::date_text(host.today()));

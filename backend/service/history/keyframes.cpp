@@ -14,10 +14,10 @@
 namespace indoubt::operators {
 namespace {
 constexpr std::int64_t minute_ns = 60'000'000'000;
-constexpr std::uint64_t compression = 5;  // about so much smaller a state is in the file
+constexpr std::uint64_t compression = 5;  // the approximate compression ratio of a state in the file
 constexpr std::uint64_t bytes_of_account = 64;
 
-// One that was exchanged, or has lost its end, tells something else there. Who is down is believed.
+// A log that was replaced or truncated has a different record at that position. The log of a node that is down is assumed to match.
 bool are_of_these_logs(Host& host, const std::vector<storage::Keyframe::Place>& places) {
     return std::ranges::all_of(places, [&host](const storage::Keyframe::Place& place) {
         if (place.lsn <= 1) return true;
@@ -27,7 +27,7 @@ bool are_of_these_logs(Host& host, const std::vector<storage::Keyframe::Place>& 
     });
 }
 
-// Logs have no gaps: fewer records were folded than they hold up to there.
+// Logs have no gaps, so records were skipped if fewer were folded than the logs hold up to these positions.
 bool left_some_out(const std::vector<storage::Keyframe::Place>& places, std::uint64_t records) {
     std::uint64_t written = 0;
     for (const auto& place : places) written += place.lsn - 1;
@@ -42,7 +42,7 @@ class Keyframes::Builder {
     Builder(Host& host, storage::HistoryFile& file, const KeyframeSettings& settings) : m_host(host), m_file(file), m_settings(settings) {}
 
     bool read(std::uint64_t most, bool yields);  // True: nothing is left to read for now.
-    bool due() const;                            // a keyframe
+    bool due() const;                            // whether a keyframe is due
     void write();
     Known known() const { return {std::max(m_hlc, m_edge), m_minutes}; }
 
@@ -63,7 +63,7 @@ class Keyframes::Builder {
     std::deque<events::Event> m_marks;  // not folded yet
     storage::HistoryFile::Minutes m_minutes;
     std::uint64_t m_records = 0, m_since = 0, m_state_bytes = 0;
-    std::int64_t m_hlc = 0, m_edge = 0;  // of the last record; everything up to the edge was read
+    std::int64_t m_hlc = 0, m_edge = 0;  // the last record's time, and the time up to which everything was read
     std::int64_t m_marks_hlc = 0;        // the marks up to this time are folded, or in m_marks
 
     std::map<NodeId, std::int64_t> m_unreachable;  // since when, according to the marks
@@ -83,7 +83,7 @@ void Keyframes::Builder::open_cursor() {
     m_cursor->go_to(places);
 }
 
-// From the latest keyframe that is true. What was damaged when one was made may have been made good since.
+// Resumes from the latest valid keyframe. Records that were damaged when a keyframe was made may have been repaired since.
 void Keyframes::Builder::resume() {
     m_folded = FoldedLogs();
     m_places.clear();
@@ -181,7 +181,7 @@ bool Keyframes::Builder::read(std::uint64_t most, bool yields) {
 
 bool Keyframes::Builder::due() const {
     if (m_since < m_settings.every_records) return false;
-    const std::uint64_t bytes = std::max(m_state_bytes, m_folded.accounts() * bytes_of_account);  // the size of the first is an estimate
+    const std::uint64_t bytes = std::max(m_state_bytes, m_folded.accounts() * bytes_of_account);  // estimated for the first keyframe
     return m_since >= m_settings.records_max || bytes / compression <= m_since * m_settings.bytes_per_record;
 }
 
@@ -194,7 +194,7 @@ void Keyframes::Builder::write() {
     m_folded.restate([&keyframe](events::Event&& event) { wire::add_event_to_batch(keyframe.state, event); });
     m_state_bytes = keyframe.state.size();
     m_since = 0;
-    if (m_file.add(keyframe, m_minutes)) m_minutes.clear();  // else the next one has them too
+    if (m_file.add(keyframe, m_minutes)) m_minutes.clear();  // otherwise the next keyframe includes them
 }
 
 Keyframes::Keyframes(Host& host, std::string path, KeyframeSettings settings)

@@ -2,8 +2,7 @@
 // Stores the cluster's state at intervals of records (storage/history/history_file.h), so that any past point in time is a fold over at
 // most a few hundred thousand records. The follower's thread calls follow(); the rest may be called from any thread.
 //
-// A node that is down is not read. The others go on without it; when it is back and tells records of before, the keyframes since then
-// are made anew.
+// The log of a node that is down is skipped. If it has earlier records when the node returns, the keyframes since then are rebuilt.
 #pragma once
 #include <memory>
 #include <mutex>
@@ -16,10 +15,10 @@
 namespace indoubt::operators {
 
 struct KeyframeSettings {
-    std::uint64_t every_records = 50'000;    // at least so many from one to the next...
-    std::uint64_t records_max = 400'000;     // ...and at most, where the state is large...
-    std::uint64_t bytes_per_record = 4;      // ...for it takes no more than this
-    std::int64_t behind_ns = 2'000'000'000;  // so long a record may take from its time to the disk
+    std::uint64_t every_records = 50'000;    // the minimum number of records between keyframes
+    std::uint64_t records_max = 400'000;     // the maximum, which applies when the state is large
+    std::uint64_t bytes_per_record = 4;      // the space that keyframes may use, within those limits
+    std::int64_t behind_ns = 2'000'000'000;  // how long a record may take to reach the disk
 };
 
 class Keyframes {
@@ -32,11 +31,12 @@ class Keyframes {
     // Folds about `most` records, and writes a keyframe if one is due. True: nothing is left to read for now.
     bool follow(std::uint64_t most, bool yields);  // `yields`: lets other threads run in between
 
-    // The latest one before `hlc` that holds nothing of what is behind these places; none: the fold begins with the first record.
+    // The latest keyframe before `hlc` that includes no record beyond these positions. If there is none, the fold starts at the first
+    // record.
     std::optional<storage::Keyframe> before(std::int64_t hlc, const LogPlaces& places) const;
 
     struct Known {
-        std::int64_t hlc = 0;  // everything up to here; 0: nothing yet
+        std::int64_t hlc = 0;  // complete up to this time; 0: nothing yet
         storage::HistoryFile::Minutes minutes = {};
     };
     Known known() const;
@@ -52,7 +52,7 @@ class Keyframes {
     mutable std::unique_ptr<storage::HistoryFile> m_file;
     std::unique_ptr<Builder> m_builder;  // used only by follow()
     mutable std::mutex m_mutex;
-    Known m_known;  // m_mutex: `minutes` covers the time after the last keyframe
+    Known m_known;  // guarded by m_mutex; `minutes` covers the time after the last keyframe
 };
 
 }  // namespace indoubt::operators

@@ -9,7 +9,7 @@
 namespace indoubt::operators {
 namespace {
 
-constexpr std::uint64_t look_up_every = 4096;  // records: is anybody still waiting?
+constexpr std::uint64_t look_up_every = 4096;  // records between checks for cancellation
 
 }  // namespace
 

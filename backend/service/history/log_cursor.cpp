@@ -113,14 +113,14 @@ std::uint64_t LogCursor::last_lsn(NodeId node) const {
 std::vector<events::Event> LogCursor::read(Log& log, std::uint64_t lsn, std::size_t most) {
     auto read = records(log.node, lsn, most);
     const bool damaged = !read && read.error().code == base::ErrorCode::data_loss;
-    if (!damaged && (!read || read->events.empty())) fail(log);  // it is down, or has lost its end
+    if (!damaged && (!read || read->events.empty())) fail(log);  // the node is down, or its log was truncated
     if (!read) return {};
     log.last = std::max(log.last, read->last_lsn);
-    for (auto& event : read->events) event.durable = false;  // it is on disk: no sync will come that makes it so
+    for (auto& event : read->events) event.durable = false;  // it is on disk, so no sync will follow
     return std::move(read->events);
 }
 
-// The nearest record on that side of a damaged one; 0: there is none. What a disk has spoilt lies together.
+// The nearest readable record in that direction from a damaged one, or 0. Disk damage is assumed to be contiguous.
 std::uint64_t LogCursor::readable_beside(Log& log, std::uint64_t damaged, bool ahead) {
     const auto at = [&](std::uint64_t distance) { return ahead ? damaged + distance : damaged - distance; };
     const auto readable = [&](std::uint64_t distance) { return !read(log, at(distance), 1).empty(); };
@@ -135,7 +135,7 @@ std::uint64_t LogCursor::readable_beside(Log& log, std::uint64_t damaged, bool a
     return at(good);
 }
 
-// The record that comes next on that side is damaged.
+// Skips the next record in that direction, which is damaged.
 void LogCursor::leave_out(Log& log, bool ahead) {
     if (log.failed) return;
     const std::uint64_t damaged = ahead ? log.place : log.place - 1;

@@ -88,7 +88,7 @@ struct LiveSet {
     std::int64_t fragment_hlc = 0;               // the latest change to a fragment; only the file can show it
 };
 
-// A payment whose BEGIN the view has seen is whole. Any other one is whole if the view has the first record of its row.
+// The view has a payment completely if it has seen its BEGIN, or else if it has the first record of its row.
 Result<LiveSet> live_set(const view::View& view, read_model::Snapshot* file, std::int64_t watermark_hlc) {
     std::unordered_set<Xid, base::IdHash> unsynced;
     for (const view::NodeRow& node : view.nodes())

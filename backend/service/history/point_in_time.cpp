@@ -15,10 +15,10 @@ namespace {
 
 constexpr std::ptrdiff_t marks_max = 10'000;             // the newest
 constexpr std::size_t rejected_max = 5'000;              // events about rejected submissions
-constexpr std::size_t kept_accounts_max = 20'000;        // a fold with more takes too much memory to lie about
-constexpr std::uint64_t folded_records_max = 2'000'000;  // more are not worth waiting for: their keyframes come soon
+constexpr std::size_t kept_accounts_max = 20'000;        // a fold with more accounts is too large to cache
+constexpr std::uint64_t folded_records_max = 2'000'000;  // do not wait for a longer fold: its keyframes will exist soon
 
-// The last record of each node's log before it starts again among these events: what a disk had then says the start itself.
+// The LSN of each node's last record before its first restart among these events. The restart itself says what was on disk by then.
 FoldedLogs::Lsns first_incarnations(const std::vector<events::Event>& list) {
     FoldedLogs::Lsns until;
     std::set<base::NodeId> over;

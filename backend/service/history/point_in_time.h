@@ -12,14 +12,14 @@
 namespace indoubt::operators {
 
 struct PastState {
-    std::vector<events::Event> state;   // as Folded::restate() tells it
-    std::vector<events::Event> events;  // in the one order
+    std::vector<events::Event> state;   // from Folded::restate()
+    std::vector<events::Event> events;  // in the global order
     std::int64_t from_hlc = 0, until_hlc = 0;
-    bool first = false, last = false;  // nothing older, nothing newer is on disk
-    Text missing;                      // in words
+    bool first = false, last = false;  // no older, or no newer, record is on disk
+    Text missing;                      // describes what could not be read
 };
-// At most `most` events, about half of them before `at_hlc`. Gives up soon once `gone` is set: CANCELLED. `last`: of the moment that was
-// asked for before; this one goes on from there where it can, and leaves its own.
+// Returns at most `most` events, about half of them before `at_hlc`. Fails with CANCELLED soon after `gone` is set. `last` is the fold of
+// the previous call, which this call continues if possible and then updates.
 Result<PastState> moment_at(Host& host, const Keyframes& keyframes, std::int64_t at_hlc, std::size_t most, const std::atomic<bool>& gone,
                             LastFold* last = nullptr);
 

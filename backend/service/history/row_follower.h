@@ -15,7 +15,7 @@
 
 namespace indoubt::operators {
 
-// How far the file is. It is valid for every snapshot that is opened later in the same generation.
+// The progress of the file. It is valid for every snapshot that is opened later in the same generation.
 struct FollowerStatus {
     std::uint64_t generation = 0;  // changes whenever the file is replaced
     bool usable = false;           // the file exists and belongs to these logs

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the mutating calls have in common: who orders it and why, within the bounds of a log, and the wait for a node's answer. Internal to
-// operator.
+// Helpers for the calls that change state: the requester and the reason, checked against the log's size limits, and the wait for a node's
+// answer. Internal to operator.
 #pragma once
 #include <atomic>
 #include <chrono>
@@ -83,7 +83,7 @@ inline Text word_of(NodeAction action) {
     return base::term(words[static_cast<std::size_t>(action) < std::size(words) ? static_cast<std::size_t>(action) : 0]);
 }
 
-// A callback that may come twice (the answer, then the end of the node's life) and the future of its first call.
+// A callback that may be called twice (with the answer, then when the node's incarnation ends), and the future of its first call.
 struct FirstAnswer {
     std::future<runtime::OutAnswer> future;
     AnswerCallback callback;

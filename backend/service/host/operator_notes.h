@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Words of a person in the log of one node, which no machine hears of. Internal to operator.
+// Writes an operator's note to the log of one node, without involving a state machine. Internal to operator.
 #pragma once
 #include <optional>
 
@@ -7,13 +7,13 @@
 
 namespace indoubt::operators {
 
-// The node whose log takes them: a coordinator that is up, else a branch of the payment, if that is known. Quick.
+// The node that should log the note: a running coordinator, or else a branch of the payment, if that is known. Fast.
 std::optional<NodeId> writer_of(const Host& host, const view::Transaction* payment);
 
 base::Error not_written_yet(NodeId node);
 
-// On disk when it returns. `xid`: the payment that it is about, or none. Errors: UNAVAILABLE: no node is up; DEADLINE_EXCEEDED: it may come
-// yet.
+// The note is on disk on return. `xid` is the payment that it concerns, and may be empty. Errors: UNAVAILABLE if no node is up,
+// DEADLINE_EXCEEDED if the note may still be written.
 Result<NodeId> write_down(Host& host, const Xid& xid, const view::Transaction* payment, events::OperatorNote note);
 
 }  // namespace indoubt::operators

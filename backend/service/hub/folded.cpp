@@ -21,16 +21,16 @@ namespace {
 
 constexpr std::size_t lines_per_event = 500;
 constexpr std::size_t base_transactions_max = 256;  // the base answers for accounts, not for old payments
-constexpr std::uint64_t fresh_events = 16384;       // so many later a payment that is still open is packed
+constexpr std::uint64_t fresh_events = 16384;       // a payment that is still open after this many events is packed
 
-// The events after which nothing of a payment may be left to do; only then is it worth looking.
+// The events that may finish a payment. It is checked for completion only after these.
 bool may_settle(const events::Event& event) {
     if (event.kind == events::EventKind::end || event.kind == events::EventKind::forget || event.kind == events::EventKind::refuse)
         return true;
     const events::Record* record = event.kind == events::EventKind::append ? event.record() : nullptr;
     if (!record) return false;
     return record->kind == events::RecordKind::end || record->kind == events::RecordKind::refused ||
-           record->kind == events::RecordKind::order ||  // somebody has looked at it again
+           record->kind == events::RecordKind::order ||  // an operator has acted on it again
            (record->kind == events::RecordKind::decision && record->outcome == events::Outcome::abort);
 }
 
@@ -47,8 +47,8 @@ bool is_managed(const std::vector<events::Event>& list) {
     });
 }
 
-// Every branch that was prepared has booked it, and its coordinator has ended it: nothing of it is left to do. Nearly all payments end so,
-// and to fold each by itself would cost more than all else here.
+// Every prepared branch has booked the payment, and its coordinator has ended it. This is a fast path: nearly all payments end this way,
+// and folding each one separately would dominate the cost.
 bool is_plainly_paid(const std::vector<events::Event>& list) {
     std::size_t prepared = 0, paid = 0;
     bool decided = false, ended = false;
@@ -83,7 +83,8 @@ bool in_doubt(const view::Transaction& payment) {
     return std::ranges::any_of(payment.branches, [](const view::Branch& branch) { return branch.in_doubt(); });
 }
 
-// It was aborted before a branch had its vote on disk. If that comes now, it is in doubt, and whoever sees it should know the outcome.
+// The payment was aborted before a branch had its vote on disk. If the vote arrives now, the branch is in doubt, and the outcome should be
+// shown with it.
 bool may_still_vote(const view::Transaction& payment) {
     const bool aborted = payment.decision == events::Outcome::abort;
     return aborted && std::ranges::any_of(payment.branches, [](const view::Branch& branch) {
@@ -172,11 +173,11 @@ void Folded::pack(Open& open) {
     open.thin_at = events.size() + events.size() / 2 + 32;
 }
 
-// Its syncs have passed long since (they are the nodes', not the payment's): what is delivered late counts at once.
+// Syncs belong to the nodes, not to the payment, and were folded long ago. So the payment's records take effect at once.
 void Folded::settle(const base::Xid& xid, bool at_last) {
     const std::shared_ptr<const Open> open = m_open.at(xid);
     const std::vector<events::Event> unpacked = open->packed.empty() ? std::vector<events::Event>() : events_of(*open);
-    const std::vector<events::Event>& list = open->packed.empty() ? open->fresh : unpacked;  // every payment comes here: no copy
+    const std::vector<events::Event>& list = open->packed.empty() ? open->fresh : unpacked;  // a hot path, so avoid a copy
     if (is_plainly_paid(list)) {
         for (const auto& part : list) fold_durable(m_view, part);
         m_open.erase(xid);
@@ -185,7 +186,7 @@ void Folded::settle(const base::Xid& xid, bool at_last) {
     view::View alone;
     for (const auto& part : list) fold_durable(alone, part);
     const auto payment = alone.find(xid);
-    // A coordinator that crashed early has no record of it: what was forced there stands all the same until it is forgotten or compensated.
+    // A coordinator that crashed early has no record of the payment, but a forced outcome stays open until it is forgotten or compensated.
     // Late events may belong to a payment whose other events were folded long ago.
     const bool late = !list.empty() && view::was_unreachable(m_view.node(list.front().node), list.front().hlc);
     const bool last_words = !payment || ((late || !is_managed(list)) && !in_doubt(*payment) && !payment->forced_open());
@@ -214,8 +215,8 @@ void Folded::pack_old() {
     }
 }
 
-// Of each kind the last one counts: of a node, and of a fault. What a log has lost stays known, and so does the crash with which a node
-// went down: each start that fails is reported as another one.
+// Keeps the last event of each kind for each node and each fault. Losses of records are kept too, and so is the crash that took a node
+// down, because each failed start is reported as another crash.
 void Folded::thin_node_events() {
     std::map<base::NodeId, const events::Event*> went_down;
     for (const auto& event : m_node_events) {
@@ -240,7 +241,8 @@ void Folded::thin_node_events() {
     m_thin_at = std::max<std::size_t>(256, 2 * m_node_events.size());
 }
 
-// A node that has started tells its balances, and they hold what open payments have booked there. Those bring it again when they are over.
+// The balances that a node reports at its start include the postings of open payments. Subtract those, because they are folded again when
+// the payments finish.
 events::Event Folded::without_open(const events::Event& balance) {
     if (!m_with_open) {
         m_with_open.emplace(m_view);
@@ -256,7 +258,7 @@ events::Event Folded::without_open(const events::Event& balance) {
     return event;
 }
 
-// A crash takes what was not yet on disk, and the node starts without it. Of a packed payment, only the lazy BEGIN is removed.
+// A crash loses the records that were not yet on disk. From a packed payment, only the lazy BEGIN is removed.
 void Folded::forget_lost(const events::Event& restart) {
     const auto is_lost = [&restart](const events::Event& event) {
         return event.kind == events::EventKind::append && event.node == restart.node && event.incarnation < restart.incarnation &&
@@ -339,7 +341,7 @@ std::vector<events::Event> Folded::restate() const {
     return result;
 }
 
-// Straight from the table: with hundreds of thousands of accounts, a copy of all rows takes the memory that other threads wait for.
+// Reads directly from the table: with hundreds of thousands of accounts, copying all rows would make other threads wait for memory.
 void Folded::restate_accounts(const Take& take) const {
     base::NodeId node;
     std::shared_ptr<events::Record> lines;
@@ -373,7 +375,7 @@ void Folded::restate_accounts(const Take& take) const {
             lines->accounts.reserve(lines_per_event);
         }
         lines->accounts.push_back(view::line_of(row));
-        if (!row.bank.empty() && base::parts_of(row.account).bank.empty()) {  // a line that named it would be another account's
+        if (!row.bank.empty() && base::parts_of(row.account).bank.empty()) {  // a line with the bank would identify a different account
             auto record = std::make_shared<events::Record>();
             record->kind = events::RecordKind::account_set;
             record->text = base::verbatim(row.account);

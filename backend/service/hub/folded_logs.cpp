@@ -73,7 +73,7 @@ void FoldedLogs::restate(const Folded::Take& take, const Lsns& until) {
     std::uint64_t open = 0;
     m_folded.restate_open([&open](events::Event&& event) { open += begins_payment(event) ? 1 : 0; });
     for (auto& event : view::flow_summary(m_folded.over(), m_flow_since, m_begun - open))
-        take(std::move(event));  // first: whatever follows comes later
+        take(std::move(event));  // first, because all other events are later
     m_folded.restate(take);
     for (const auto& [node, last] : m_synced) {
         events::Event sync = last;

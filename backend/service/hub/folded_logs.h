@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A fold over records that were read from the nodes' logs: all of them are on disk, which the fold hears now and then, or it would wait for
-// it with each. Not thread-safe.
+// A fold over records that were read from the nodes' logs. All of them are on disk, so sync events are inserted periodically; otherwise the
+// fold would wait for them indefinitely. Not thread-safe.
 #pragma once
 #include <optional>
 #include <unordered_map>
@@ -13,7 +13,7 @@ namespace indoubt::operators {
 // The incarnations whose start was observed live. For the others only log records exist, so uptime and faults are unknown.
 class DeliveredIncarnations {
   public:
-    // In the one order. What has to be folded behind this event; nothing: all is known.
+    // Call this in the global order. Returns the gap event to fold after this event, if there is a gap.
     std::optional<events::Event> gap_behind(const events::Event& event);
 
   private:
@@ -25,11 +25,11 @@ class FoldedLogs {
     using Lsns = std::unordered_map<base::NodeId, std::uint64_t, base::IdHash>;
 
     FoldedLogs() = default;
-    explicit FoldedLogs(std::vector<events::Event>&& state);  // as another one restated it
-    void fold(events::Event&& event);                         // a record, or what happened to a node
-    // Events that bring an empty view to this state. `until`: so far each log is known to be on disk.
+    explicit FoldedLogs(std::vector<events::Event>&& state);  // from the restate() of another instance
+    void fold(events::Event&& event);                         // a record or a node event
+    // Events that bring an empty view to this state. `until` is the LSN up to which each log is known to be on disk.
     std::vector<events::Event> restate(const Lsns& until = {});
-    void restate(const Folded::Take& take, const Lsns& until = {});  // one after another
+    void restate(const Folded::Take& take, const Lsns& until = {});  // streams the events
     const DeliveredIncarnations& lives() const { return m_lives; }
     std::size_t accounts() const { return m_folded.over().account_count(); }
 
@@ -37,9 +37,9 @@ class FoldedLogs {
     void take(events::Event&& event);
     Folded m_folded;
     DeliveredIncarnations m_lives;
-    std::unordered_map<base::NodeId, events::Event, base::IdHash> m_synced;  // of each node, what is to be said of its log
+    std::unordered_map<base::NodeId, events::Event, base::IdHash> m_synced;  // the sync event of each node's log
     std::int64_t m_flow_since = 0;                                           // the second of the first record
-    std::uint64_t m_begun = 0;                                               // payments, since then
+    std::uint64_t m_begun = 0;                                               // payments begun since then
 };
 
 }  // namespace indoubt::operators

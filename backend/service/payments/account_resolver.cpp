@@ -17,7 +17,7 @@ constexpr auto answer_most = std::chrono::seconds(10);
 
 struct NamedBank {
     std::string code;
-    bool certain = false;  // else it may only be what a console writes for want of a better one: the bank of the participant
+    bool certain = false;  // false: it may be only a console's default, the participant's own bank
 };
 
 NamedBank bank_of(const events::Leg& leg, const events::Payment& payment, const events::ClusterShape& shape) {
@@ -30,14 +30,14 @@ NamedBank bank_of(const events::Leg& leg, const events::Payment& payment, const 
     return {code, !own || !payment.refs.file.empty()};
 }
 
-// An IBAN identifies the account: no need to ask.
+// An IBAN identifies the account, so no lookup is needed.
 bool is_settled(const events::Leg& leg, const events::Payment& payment) {
     if (!leg.bank.empty()) return false;
     const events::Party& party = leg.kind == events::LegKind::debit ? payment.debtor : payment.creditor;
     return base::means_iban(leg.account, party.account == leg.account ? party.bic : "");
 }
 
-// It names no bank, and is no IBAN in another spelling. Where every account has one name, nothing about it depends on which there are.
+// The leg names no bank, and is not an IBAN in another spelling. It needs no lookup as long as every account has only one name.
 bool is_plain(const events::Leg& leg, const events::Payment& payment) {
     if (!leg.bank.empty() || !payment.debtor.bic.empty() || !payment.creditor.bic.empty()) return false;
     for (const std::string* name : {&leg.account, &payment.debtor.account, &payment.creditor.account})
@@ -88,7 +88,7 @@ Result<NamedPayment> resolve_accounts(Host& host, events::PaymentPtr payment) {
 Result<NamedPayment> name_accounts(const view::View& view, const events::ClusterShape& shape, events::PaymentPtr payment) {
     NamedPayment named;
     auto changed = std::make_shared<events::Payment>(*payment);
-    // Whoever has an account's name from a list may give that as its number.
+    // A client may pass an account's full name, copied from a list, as its number.
     for (events::Leg& leg : changed->legs) take_apart(view, leg, *changed);
     for (events::Party* party : {&changed->debtor, &changed->creditor}) party->account = base::parts_of(party->account).number;
     for (events::Leg& leg : changed->legs) {
@@ -114,9 +114,9 @@ Result<NamedPayment> name_accounts(const view::View& view, const events::Cluster
         if (!chosen.unclear.empty())
             return base::invalid_argument("payment.legs[" + std::to_string(&leg - changed->legs.data()) + "].bank: " + chosen.unclear);
         leg.bank = bank.certain ? bank.code : "";
-        if (!chosen.row) continue;  // the participant says that there is none
+        if (!chosen.row) continue;  // the participant reports the unknown account
         if (const std::string number = base::parts_of(chosen.row->account).number;
-            number != leg.account) {  // it was called by another name
+            number != leg.account) {  // the leg used another name of the account
             for (events::Party* party : {&changed->debtor, &changed->creditor})
                 if (party->account == leg.account) party->account = number;
             leg.account = number;
@@ -144,7 +144,7 @@ Result<> settle_bank(Host& host, const view::AccountRow& account, const std::str
     if (auto heard = require_reachable(host, account.node); !heard) return heard;
     auto found = host.banks_named(account.node, account.account);
     if (!found) return found.error();
-    if (!still_open()) return base::Ok{};  // an operator has said it meanwhile
+    if (!still_open()) return base::Ok{};  // an operator has set the bank meanwhile
     events::AccountSettings settings;
     settings.bank = found->empty() ? named : "";
     for (const auto& bank : *found) *settings.bank += (settings.bank->empty() ? "" : " ") + bank;

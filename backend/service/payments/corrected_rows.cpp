@@ -13,7 +13,7 @@ using events::Likeness;
 
 const std::string& name_of(const Likeness& like) { return like.reference.empty() ? like.end_to_end_id : like.reference; }
 
-// Who pays whom, for what.
+// Identifies the payer, the payee and the reference.
 std::string purpose_of(const Likeness& like) {
     return like.money.substr(0, like.money.rfind(' ') + 1) + like.payer.node.name() + ' ' + like.payee.node.name() + ' ' + name_of(like);
 }
@@ -23,7 +23,7 @@ std::string purpose_of(const Likeness& like) {
 std::vector<Text> perhaps_replaced(const Hub& hub, const std::vector<Likeness>& file, const std::vector<Judged>& judged,
                                    events::Day today) {
     std::vector<Text> words(file.size());
-    std::unordered_multimap<std::string, std::size_t> rows;  // that are new, by purpose
+    std::unordered_multimap<std::string, std::size_t> rows;  // the new rows, by purpose
     std::unordered_set<std::string_view> names;              // these rule out most payments without a copy
     std::unordered_set<std::string> repeated;                // by key
     for (std::size_t i = 0; i < file.size(); ++i) {
@@ -40,7 +40,7 @@ std::vector<Text> perhaps_replaced(const Hub& hub, const std::vector<Likeness>& 
         const auto [from, to] = rows.equal_range(purpose_of(events::likeness_of(payment)));
         for (auto row = from; row != to; ++row)
             words[row->second] = msg("in addition to %1 for the same account and reference, %2", base::text(payment.amount), what_became);
-        rows.erase(from, to);  // one is enough, and ten thousand equal rows cost no more than others
+        rows.erase(from, to);  // one match is enough; this keeps many equal rows cheap
     };
     const view::View now = hub.snapshot();
     for (const view::ScheduledRow& row : now.scheduled())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A row whose amount or day was corrected repeats no payment (duplicates.h): it is paid, and so was the one that it corrects. Whoever
-// imports the file sees a remark beside the row, for only a person knows whether both are due. Internal to operator.
+// A row with a corrected amount or date is not a duplicate (duplicates.h), so it is paid in addition to the original. The import shows a
+// remark beside the row, because only the operator knows whether both are due. Internal to operator.
 #pragma once
 #include <vector>
 
@@ -10,8 +10,8 @@
 
 namespace indoubt::operators {
 
-// Beside each row that is new: the payment with the same accounts and the same reference that waits for its day, or was paid in the last
-// days, in words. Empty: there is none that another row does not repeat.
+// For each new row, describes a scheduled or recently paid payment with the same accounts and reference. The text is empty if there is
+// none, or if other rows are duplicates of all such payments.
 std::vector<Text> perhaps_replaced(const Hub& hub, const std::vector<events::Likeness>& file, const std::vector<Judged>& judged,
                                    events::Day today);
 

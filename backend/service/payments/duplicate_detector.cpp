@@ -13,10 +13,10 @@ namespace {
 using events::EarlierPayment;
 using events::Likeness;
 
-constexpr auto undecided_most = std::chrono::seconds(5);  // what a restart left open is decided well before
+constexpr auto undecided_most = std::chrono::seconds(5);  // ample time to decide the payments that a restart left open
 constexpr auto undecided_pause = std::chrono::milliseconds(50);
 
-// Whose log tells what the payer has paid.
+// The node whose log records the payer's payments.
 base::NodeId payer_of(const events::Payment& payment) {
     for (const auto& leg : payment.legs)
         if (leg.kind == events::LegKind::debit) return leg.node;
@@ -48,10 +48,10 @@ class DuplicateDetector::Import {
     // Guarded by the detector's mutex.
     std::deque<Job> jobs;
     bool working = false, gone = false;
-    bool alone = true;  // so far no other import has paid anything
-    Earlier inbox;      // what others have paid, not yet passed on
+    bool alone = true;  // no other import has paid anything so far
+    Earlier inbox;      // payments of other imports, not yet passed on
 
-    FileImport rows;  // of whoever works on its jobs
+    FileImport rows;  // used only by the thread that runs its jobs
 };
 
 // A payment of an import, until it is decided.
@@ -181,7 +181,7 @@ void DuplicateDetector::judge_rows(const std::shared_ptr<Import>& import, std::v
     }
 }
 
-// Where nobody else is at work, rows of a file that was judged whole need no second look.
+// If no other import is active, the rows of a file that was checked as a whole need no second check.
 bool DuplicateDetector::pay_at_once(const std::shared_ptr<Import>& import, std::vector<FileRow>& rows) {
     {
         std::lock_guard lock(m_mutex);
@@ -194,9 +194,10 @@ bool DuplicateDetector::pay_at_once(const std::shared_ptr<Import>& import, std::
     return true;
 }
 
-// ---- one money, one import at a time ----
+// ---- one import at a time for the same accounts and amount ----
 
-// The rows whose turn it is. What others have paid of their money is among the news, because an import reports it before it leaves a group.
+// Returns the rows that may proceed. The inbox has the matching payments of other imports, because an import reports them before it leaves
+// a group.
 std::vector<FileRow> DuplicateDetector::take_groups(const std::shared_ptr<Import>& import, std::vector<FileRow> rows, Earlier& news) {
     std::vector<FileRow> taken;
     std::lock_guard lock(m_mutex);
@@ -255,19 +256,19 @@ void DuplicateDetector::ended(Flight& flight, const Progress& progress) {
                                         parked_until.has_value(), nullptr, progress.held});
             }
     leave_group(*flight.import, flight.like.money);
-    // What it knew of a large file takes a while to go, and this is a node's thread.
+    // Destroy the import on the worker: that is slow for a large file, and this is a node's thread.
     if (flight.import.use_count() == 1) m_worker.run([import = std::move(flight.import)] {});
     flight.import.reset();
 }
 
-// ---- what the logs tell ----
+// ---- lookups in the logs ----
 
 DuplicateDetector::LookedUp DuplicateDetector::look_up(const std::vector<FileRow>& rows) {
     std::map<base::NodeId, std::vector<Likeness>> by_payer;
     for (const FileRow& row : rows) by_payer[payer_of(*row.payment)].push_back(row.like);
     LookedUp result;
     for (const auto& [payer, likes] : by_payer) {
-        if (payer.empty()) continue;  // nobody pays: the coordinator says what is wrong with it
+        if (payer.empty()) continue;  // the coordinator rejects a payment without a payer
         if (const auto heard = require_reachable(m_host, payer); !heard) {
             result.unknown.emplace(payer, heard.error());
             continue;
@@ -279,7 +280,7 @@ DuplicateDetector::LookedUp DuplicateDetector::look_up(const std::vector<FileRow
         else
             result.unknown.emplace(payer, settled.error());
     }
-    // What began since is among those that were paid: the view is read after the logs.
+    // The view is read after the logs, so a scheduled payment that has started since is found there as paid.
     auto waiting = m_scheduled.like(m_host.hub(), likes_of(rows));
     std::move(waiting.begin(), waiting.end(), std::back_inserter(result.earlier));
     return result;
@@ -306,8 +307,8 @@ DuplicateDetector::Earlier DuplicateDetector::look_up_remapped(const events::Sou
     return remapped;
 }
 
-// A payment that is prepared may still be paid or not. The coordinator's word counts before the branch has written it down; where a node
-// has just come back it takes a moment until there is one.
+// A prepared payment may still commit or abort. The coordinator's decision counts even before the branch has logged it. After a node
+// restarts, the decision may take a moment.
 base::Result<> DuplicateDetector::settle_undecided(base::NodeId payer, Earlier& found) {
     using view::PaymentState;
     const auto until = m_host.clock().now() + undecided_most;
@@ -319,7 +320,7 @@ base::Result<> DuplicateDetector::settle_undecided(base::NodeId payer, Earlier& 
             if (one.decided) return false;
             {
                 std::lock_guard lock(m_mutex);
-                if (m_under_way.contains(one.xid)) return true;  // of another import, which tells how it ends
+                if (m_under_way.contains(one.xid)) return true;  // another import made it, and will report its outcome
             }
             const auto transaction = m_host.hub().with_view([&](const view::View& view) { return view.find(one.xid); });
             const PaymentState state = transaction ? transaction->state : PaymentState::in_doubt;

@@ -22,10 +22,10 @@ struct FileRow {
     events::PaymentPtr payment;
     events::Likeness like;
     std::optional<events::ProtocolChoice> protocol = {};
-    bool allow_duplicate = false;    // pay it although it is suspected
-    ProgressCallback progress = {};  // as of any payment; of one that is not made now see answer_of()
+    bool allow_duplicate = false;    // pay it even if it is a suspected duplicate
+    ProgressCallback progress = {};  // as for any payment; see answer_of() for a row that is not paid now
 };
-// Its likeness is that of the payment; one of an older importer becomes what importers send today.
+// Computes the likeness from the payment. A row from an older importer is converted to the current form.
 FileRow file_row(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, bool allow_duplicate,
                  ProgressCallback progress);
 
@@ -38,16 +38,16 @@ class DuplicateDetector {
     ~DuplicateDetector();
 
     std::shared_ptr<Import> begin();
-    // Judges a whole file and answers each row; nothing is paid. At most once an import, and first.
+    // Checks a whole file and answers each row, but pays nothing. Call it at most once per import, before any other call.
     void compare(const std::shared_ptr<Import>& import, std::vector<FileRow> file);
     void pay(const std::shared_ptr<Import>& import, std::vector<FileRow> rows);
-    // Nobody listens any more: what has not begun does not begin.
+    // The client has disconnected. Rows that have not started are dropped.
     void leave(const std::shared_ptr<Import>& import);
     void stop() { m_worker.stop(); }
 
   private:
     using Earlier = FileImport::Earlier;
-    // Payments of one money: for which imports some are under way, and who waits for them.
+    // Payments with the same accounts and amount: the imports that have some in flight, and those that wait.
     struct Group {
         std::unordered_map<const Import*, std::size_t> under_way;
         std::map<std::shared_ptr<Import>, std::vector<FileRow>> waiting;
@@ -55,7 +55,7 @@ class DuplicateDetector {
 
     struct LookedUp {
         Earlier earlier;
-        std::map<base::NodeId, base::Error> unknown;  // participants that cannot tell what their accounts have paid
+        std::map<base::NodeId, base::Error> unknown;  // participants that cannot report their past payments
     };
     struct Flight;
     // The host may report on a payment after the detector is gone, because a gateway restarts its service while the nodes keep running.
@@ -64,7 +64,7 @@ class DuplicateDetector {
         bool ended = false;
     };
 
-    void add_job(const std::shared_ptr<Import>& import, bool whole_file, std::vector<FileRow> rows);  // m_mutex
+    void add_job(const std::shared_ptr<Import>& import, bool whole_file, std::vector<FileRow> rows);  // requires m_mutex
     void work(const std::shared_ptr<Import>& import);
     void judge_file(Import& import, std::vector<FileRow> file);
     void judge_rows(const std::shared_ptr<Import>& import, std::vector<FileRow> rows);
@@ -75,8 +75,8 @@ class DuplicateDetector {
     base::Result<> settle_undecided(base::NodeId payer, Earlier& found);
     void submit(const std::shared_ptr<Import>& import, FileRow row);
     void ended(Flight& flight, const Progress& progress);
-    void leave_group(const Import& import, const std::string& money);  // m_mutex
-    bool others_at_work(const Import& import) const;                   // m_mutex
+    void leave_group(const Import& import, const std::string& money);  // requires m_mutex
+    bool others_at_work(const Import& import) const;                   // requires m_mutex
 
     Host& m_host;
     const NextStep m_next;
@@ -85,7 +85,7 @@ class DuplicateDetector {
     ScheduledLookalikes m_scheduled;
     std::mutex m_mutex;
     std::vector<std::weak_ptr<Import>> m_imports;
-    std::unordered_map<std::string, Group> m_groups;  // by money
+    std::unordered_map<std::string, Group> m_groups;  // by Likeness::money
     std::unordered_set<base::Xid, base::IdHash> m_under_way;
     Worker m_worker{"operator-files", 4};
 };

@@ -23,8 +23,8 @@ using events::Likeness;
 
 constexpr std::int64_t any = std::numeric_limits<Day>::max();
 
-// Rows and payments are paired step by step, the best reasons first. Each step sorts what is left and walks through both lists once, so
-// ten thousand equal rows cost no more than others.
+// Pairs rows with payments in steps, strongest evidence first. Each step sorts the unpaired items and walks both lists once, so ten
+// thousand equal rows cost no more than distinct ones.
 class Pairing {
   public:
     Pairing(std::span<const Likeness> rows, std::span<const EarlierPayment> paid, Day today)
@@ -64,7 +64,7 @@ class Pairing {
 
   private:
     enum class By : std::uint8_t { key_and_banks, key, row, row_begun, ids, reference, end_to_end_id, money };
-    enum class Made : std::uint8_t { paid, withdrawn, in_vain };  // the payments that are looked at: what became of them
+    enum class Made : std::uint8_t { paid, withdrawn, in_vain };  // the outcome of the payments that a step considers
     enum class Match : std::uint8_t { exact, any_spelling, any_participant, any_bank };  // how accounts are compared
     // What tells apart the payers, or the payees, of payments with the same Likeness::money.
     struct Side {
@@ -78,7 +78,7 @@ class Pairing {
         }
     };
     struct Window {
-        std::int64_t from, to;  // the payment's day less the row's
+        std::int64_t from, to;  // the payment's day minus the row's
     };
     using RowTest = std::function<bool(const Likeness&)>;
     using PaidTest = std::function<bool(const EarlierPayment&)>;
@@ -98,13 +98,13 @@ class Pairing {
     void find_the_same() {
         const auto recent = [this](const EarlierPayment& paid) {
             return paid.paid >= m_today - events::repeat_days &&
-                   paid.paid <= m_today + events::repeat_days;  // or soon: it waits for its day
+                   paid.paid <= m_today + events::repeat_days;  // or scheduled for the near future
         };
         const auto recent_without_date = [&](const EarlierPayment& paid) { return recent(paid) && without_date(paid); };
 
         for (const By by : {By::key_and_banks, By::key}) step(DuplicateKind::paid_before, "", {-any, any}, by, all, all);
         for (const By by : {By::row, By::row_begun}) {
-            step(DuplicateKind::paid_before, "", {0, any}, by, dated, stands_in);  // it paid nothing that was still to come
+            step(DuplicateKind::paid_before, "", {0, any}, by, dated, stands_in);  // older importers never paid a row before its date
             step(DuplicateKind::paid_before, "", {-any, any}, by, undated, stands_in);
         }
         step(DuplicateKind::paid_before, "", {0, 0}, By::ids, dated, with_date);
@@ -113,7 +113,7 @@ class Pairing {
         step(DuplicateKind::paid_before, "", {-any, any}, By::ids, undated, recent);
     }
 
-    // The files of the payments that were paired since `from` of them were.
+    // Adds the files of the paired payments, starting at index `from`.
     void add_matched_files(std::size_t from, RepeatedFiles& files) const {
         for (std::size_t i = from; i < m_matched.size(); ++i)
             if (const std::string& message = m_paid[m_matched[i]].like.message_id; !message.empty()) files.insert(message);
@@ -131,18 +131,19 @@ class Pairing {
         step(DuplicateKind::suspected, late, {1, any}, By::ids, dated, stands_in);
         step(DuplicateKind::suspected, no_date, whenever, By::ids, all, without_date);
         step(DuplicateKind::suspected, no_date, whenever, By::ids, undated, all);
-        for (const By by : {By::row, By::row_begun}) {  // the key names the row, also where its date was added since
+        for (const By by : {By::row, By::row_begun}) {  // the key identifies the row, even if a date was added since
             step(DuplicateKind::suspected, same_row, {0, any}, by, dated, stands_in);
             step(DuplicateKind::suspected, same_row, whenever, by, dated, without_date);
             step(DuplicateKind::suspected, same_row, whenever, by, undated, all);
         }
-        // This message id is the digest of a file: it names another day where somebody read 03/04/2027 the other way this time.
+        // This message id is the digest of a file. The same row can have another date if day and month, as in 03/04/2027, were read in the
+        // other order this time.
         const auto of_digest = [](const Likeness& like) { return like.date && like.message_id.starts_with("csv-"); };
         step(DuplicateKind::suspected, same_row, whenever, By::row, of_digest,
              [&](const EarlierPayment& one) { return of_digest(one.like); });
 
-        // From here on the ids differ, or there are none. A file that was written anew has new instruction ids; without a reference the
-        // end-to-end id stands for it.
+        // From here on the ids differ or are missing. A regenerated file has new instruction ids. The end-to-end id substitutes for a
+        // missing reference.
         constexpr const char *reference = translatable("the same accounts, amount and reference within 5 days"),
                              *nothing =
                                  translatable("the same accounts and amount within 5 days, and no ids or reference to distinguish them"),
@@ -152,7 +153,8 @@ class Pairing {
         const auto no_ids = [](const Likeness& like) { return !like.has_ids(); };
         const auto nameless = [&](const Likeness& like) { return no_ids(like) && no_reference(like); };
         const auto paid = [](auto fits) { return [fits](const EarlierPayment& one) { return fits(one.like); }; };
-        // Rows without ids are known by their references: one that was paid says as much of its file as ids would.
+        // Rows without ids are identified by their references. A match on the reference shows that the file is repeated, just as a match on
+        // ids does.
         const std::size_t matched = m_matched.size();
         step(DuplicateKind::suspected, reference, close, By::reference, no_ids, paid(no_ids));
         add_matched_files(matched, files);
@@ -160,7 +162,8 @@ class Pairing {
         step(DuplicateKind::suspected, reference, close, By::end_to_end_id, no_reference, all);
         step(DuplicateKind::suspected, reference, close, By::end_to_end_id, refers, paid(no_reference));
         step(DuplicateKind::suspected, nothing, close, By::money, nameless, paid(nameless));
-        // What a row lacks may have been added to it, or left out, since it was paid from a file. What somebody paid by hand is no row.
+        // A missing field may have been added or removed since the row was paid from a file. Payments that were entered manually do not
+        // count.
         const auto in_file = [](auto fits) { return [fits](const EarlierPayment& one) { return !one.file.empty() && fits(one.like); }; };
         step(DuplicateKind::suspected, nothing, close, By::money, nameless, in_file(no_ids));
         step(DuplicateKind::suspected, nothing, close, By::money, all, in_file(nameless));
@@ -185,8 +188,8 @@ class Pairing {
 
     static bool stands_in(const EarlierPayment& paid) { return !paid.like.date && events::made_before_dates(paid.like.key); }
 
-    // One number can be two accounts, at two banks. Only where two banks are named with it does the bank tell payments apart: a file may
-    // leave it out.
+    // One number can identify two accounts at different banks. A file may omit the bank, so it distinguishes payments only if two banks
+    // occur with that number.
     Side survey(Likeness::Account Likeness::*account) const {
         Side side;
         const auto each = [&](const auto& look) {
@@ -221,7 +224,7 @@ class Pairing {
                (like.payee.bank.empty() && m_payees.several_banks.contains(like.money));
     }
 
-    // What an older importer had read of this reference, if the same row was paid with it: nothing, or what stands before a comma.
+    // The part of this reference that an older importer stored, if it paid the same row: nothing, or the text before a comma.
     std::string_view begun_before(std::string_view row, std::string_view reference) const {
         std::string_view longest;
         const auto [from, to] = m_references.equal_range(row);
@@ -232,7 +235,7 @@ class Pairing {
         return longest;
     }
 
-    // Nothing: it has no such label, and pairs with nobody.
+    // Returns false if the item has no such label, and so cannot be paired.
     bool fill(Item& item, const Likeness& like, By by, bool made) const {
         item.money = like.money;
         if (by != By::key_and_banks) {
@@ -270,8 +273,7 @@ class Pairing {
         return !item.label.empty();
     }
 
-    // Pairs rows and payments with the same label whose days lie within the window: in the order of their days, which pairs as many as
-    // can be paired.
+    // Pairs rows and payments that have the same label and whose dates lie within the window. Going in date order gives the most pairs.
     void step(DuplicateKind repeat, const char* why, Window window, By by, const RowTest& row_fits, const PaidTest& paid_fits) {
         if (m_match == Match::any_spelling) why = translatable("the same amount, and account names that differ only in spelling");
         if (m_match == Match::any_participant) why = translatable("the same account numbers, banks and amount, but another participant");
@@ -322,8 +324,8 @@ class Pairing {
     std::vector<Verdict> m_verdicts;
     std::vector<bool> m_taken;
     std::vector<std::size_t> m_likely;  // rows whose accounts and amount are those of a payment
-    std::size_t m_left = 0;             // of these, the ones that repeat none yet
-    std::array<bool, 3> m_there{};      // which kinds of payments there are
+    std::size_t m_left = 0;             // how many of these are still unpaired
+    std::array<bool, 3> m_there{};      // which kinds of payments occur
     Made m_made = Made::paid;
     std::vector<std::size_t> m_matched;  // payments, in the order in which they were paired
     Match m_match = Match::exact;

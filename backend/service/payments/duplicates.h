@@ -1,28 +1,29 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which rows of a payment file repeat payments that were made. One rule, as a pure function over values.
+// Finds the rows of a payment file that duplicate earlier payments. This is a pure function over values.
 //
-// Ids are the end-to-end and the instruction id. Compared are only payments between the same accounts with the same amount.
-//   paid before          the same row of the same file; or the same ids and execution date; where one of the dates is missing: the same
-//                        ids, and paid within 5 days
-//   suspected duplicate  the same ids, and an execution date up to 5 days away, or none and paid longer ago; or other ids within 5 days, if
-//                        the reference is the same too, if a row of an earlier file had neither ids nor a reference, or if the
-//                        payment is from a file that this one repeats (the same message id, or a row paid before; without ids, one with
-//                        the same reference);
-//                        or the same row of the same file, whose dates were read the other way then
-//   new                  everything else: two equal invoices in one file, next month's wages with the same ids and a new date
-// Where one account number is known at several banks, the banks have to be the same too; if one of the two names none, whatever fits but
-// for that is suspected. Each payment answers for one row only, and whoever fits best comes first. One that waits for its day answers like
-// one that was paid on it.
+// The ids are the end-to-end id and the instruction id. Only payments with the same accounts and amount are compared.
+//   paid before          - the same row of the same file
+//                        - the same ids and execution date
+//                        - the same ids, one of the dates is missing, and paid within 5 days
+//   suspected duplicate  - the same ids, and an execution date up to 5 days away, or no date and paid longer ago
+//                        - other ids within 5 days, if the reference is the same, if a row of an earlier file had neither ids nor a
+//                          reference, or if the payment is from a file that this one repeats (the same message id, or a row that was
+//                          paid before; without ids, a row with the same reference)
+//                        - the same row of the same file, whose dates were then read with day and month swapped
+//   new                  everything else, such as two equal invoices in one file, or next month's wages with the same ids and a new date
+// If an account number is known at several banks, the banks must match too. If one side names no bank, a row that otherwise matches is
+// suspected. Each payment matches at most one row, and the best match wins. A scheduled payment counts as paid on its execution date.
 //
-// A name that is not an IBAN means another account at each participant. A row is only suspected if a name differs in case or punctuation,
-// or if its bank was mapped to another participant. The same row of the same file was paid before, wherever it would go now.
+// A name that is not an IBAN means a different account at each participant. A row is only suspected if a name differs in case or
+// punctuation, or if its bank was mapped to another participant. The same row of the same file counts as paid before under any mapping of
+// banks to participants.
 //
-// What waited for its day and was withdrawn was not paid: a row that would repeat it is suspected, never paid before. So is a row that
-// repeats one whose withdrawal may be among lost records. One that was refused on its day, or could not begin, holds back nothing: the same
-// row is a new try. All of these answer only for rows that repeat no other payment.
+// A scheduled payment that was withdrawn was not paid, so a matching row is suspected, never paid before. The same applies if the
+// withdrawal may be among lost records. A scheduled payment that was rejected on its execution date, or could not start, blocks nothing:
+// the same row is a new attempt. These payments are matched only with rows that duplicate no other payment.
 //
-// Payments of importers that did not store the execution date count as dated on the day they were paid. They paid late what was due
-// earlier, so a row with the same ids and an earlier date is suspected however far away it is.
+// Payments from importers that did not store the execution date are dated by the day on which they were paid. Those importers paid overdue
+// rows late, so a row with the same ids and an earlier date is suspected, however much earlier it is.
 #pragma once
 #include <functional>
 #include <set>
@@ -44,13 +45,13 @@ enum class DuplicateKind : std::uint8_t {
 struct Verdict {
     static constexpr std::size_t npos = static_cast<std::size_t>(-1);
     DuplicateKind repeat = DuplicateKind::none;
-    std::size_t earlier = npos;  // whom it repeats: an index into the payments that were made
+    std::size_t earlier = npos;  // the index of the earlier payment that the row duplicates
     const char* why = "";        // a translatable() entry, shown after "suspected duplicate: "
 };
 
 using RepeatedFiles = std::set<std::string, std::less<>>;  // message ids
 
-// `rows`: of one file, all of them or those that came together. `today` dates the rows that name no day. `repeated`: the earlier files
+// `rows` are all rows of one file, or one batch of them. `today` is the date of rows that have none. `repeated` holds the earlier files
 // that this file is known to repeat; those found now are added.
 std::vector<Verdict> find_duplicates(std::span<const events::Likeness> rows, std::span<const events::EarlierPayment> paid,
                                      events::Day today, RepeatedFiles& repeated);

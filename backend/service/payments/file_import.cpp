@@ -99,7 +99,8 @@ std::vector<Judged> FileImport::judge_file(const std::vector<Likeness>& file, Ea
     return result;
 }
 
-// One that waited when it was first heard of may have begun since. One that waited in vain may have been taken anew, under the same key.
+// A payment that was scheduled when it was first seen may have started since. One that failed may have been scheduled again under the same
+// key.
 bool FileImport::is_news(const EarlierPayment& one) {
     if (one.over) return m_known_over.insert(one.like.key).second;
     if (one.scheduled) return m_known_scheduled.insert(one.like.key).second;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What one import knows of earlier payments: it judges its rows, the whole file at once or some at a time, and never holds one
-// payment against two of them. One thread at a time.
+// The earlier payments that one import knows. It checks its rows for duplicates, as a whole file or in batches, and never matches one
+// payment with two rows. One thread at a time.
 #pragma once
 #include <memory>
 #include <set>
@@ -15,10 +15,10 @@ namespace indoubt::operators {
 
 struct Judged {
     DuplicateKind repeat = DuplicateKind::none;
-    std::shared_ptr<const events::EarlierPayment> earlier;  // that it repeats
-    const char* why = "";                                   // of a suspicion, in words
+    std::shared_ptr<const events::EarlierPayment> earlier;  // the payment that the row duplicates
+    const char* why = "";                                   // the reason for a suspicion
 };
-// The answer to the sender of the row. Of a row that may be paid: `applied`, and no outcome.
+// The answer to the sender of the row. For a row that may be paid, it has `applied` set and no outcome.
 Progress answer_of(const Judged& judged);
 Text withdrawn_words(const events::Record& over);  // "withdrawn by ana on 2026-12-20: paid in cash"
 
@@ -26,26 +26,26 @@ class FileImport {
   public:
     using Earlier = std::vector<events::EarlierPayment>;
 
-    // The rows of the whole file, and every payment that they could repeat. Rows that come later, one by one, keep what is found now.
-    // `remapped` was paid from the same file with another column mapping, and makes its rows suspected whatever they say now.
+    // Takes the rows of the whole file, and every payment that they could duplicate. The verdicts are kept for when the rows are submitted.
+    // `remapped` was paid from the same file with another column mapping, which makes its rows suspected regardless of their contents.
     std::vector<Judged> judge_file(const std::vector<events::Likeness>& file, Earlier&& earlier, events::Day today,
                                    const Earlier& remapped = {});
-    // Earlier payments are looked up where the payer's account is. Of rows that nobody has looked up yet nothing is known.
+    // Earlier payments are looked up at the payer's participant. Nothing is known about a row until it has been looked up.
     void looked_up(const std::string& money, base::NodeId payer) { m_looked_up[money].insert(payer); }
     bool knows(const std::string& money, base::NodeId payer) const;
     void heard_of(Earlier&& paid);  // found now, or paid by other imports meanwhile
-    // `allowed`: beside the rows, whether a suspicion is to be overlooked.
+    // `allowed` says for each row whether to pay it even if it is a suspected duplicate.
     std::vector<Judged> judge(const std::vector<events::Likeness>& rows, const std::vector<bool>& allowed, events::Day today);
-    // The comparison of the whole file found that it may be paid, whatever others do meanwhile.
+    // Whether the check of the whole file allows the row to be paid. It ignores what other imports have done since.
     bool may_be_paid(const std::string& key, bool allowed) const;
 
   private:
     bool m_whole_file = false;
     RepeatedFiles m_repeated_files;
     std::unordered_map<std::string, Judged> m_judged;                     // rows of the whole file, by key
-    std::unordered_map<std::string, std::set<base::NodeId>> m_looked_up;  // by money
-    std::unordered_map<std::string, Earlier> m_left;                      // by money: payments that no row has repeated yet
-    std::unordered_set<base::Xid, base::IdHash> m_known;                  // every payment that was ever among them
+    std::unordered_map<std::string, std::set<base::NodeId>> m_looked_up;  // by Likeness::money
+    std::unordered_map<std::string, Earlier> m_left;                      // by Likeness::money: payments that no row has matched yet
+    std::unordered_set<base::Xid, base::IdHash> m_known;                  // every payment that was ever in m_left
     std::unordered_set<std::string> m_known_scheduled, m_known_over;      // those that had no XID then, by key
     bool is_news(const events::EarlierPayment& one);
 };

@@ -94,7 +94,7 @@ risk::Observation RiskControl::with_names(risk::Observation seen, const events::
     return seen;
 }
 
-// Returns nothing if the rules have no say. `answers` is as in RiskHistory::assess.
+// Returns nothing if the rules do not apply. `answers` is as in RiskHistory::assess.
 Result<std::optional<events::Assessment>> RiskControl::assess(const events::Payment& payment, ProgressCallback& answers) {
     std::optional<events::Assessment> result;
     const auto current = loaded();

@@ -13,7 +13,7 @@ void ScheduledLookalikes::refresh(const Hub& hub) {
         m_by_money.clear();
         for (const view::ScheduledRow& row : now.scheduled()) {
             const auto due = events::day_of(row.due());
-            if (row.end() == events::ParkedEnd::started || !due) continue;  // found as any payment
+            if (row.end() == events::ParkedEnd::started || !due) continue;  // a started payment is found like any other
             events::EarlierPayment waits;
             waits.like = events::likeness_of(*row.payment());
             waits.file = row.payment()->refs.file;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that wait for their day, as rows of files are compared with them: what is kept is not taken a second time, and what a person has
-// withdrawn not without a word. Internal to operator.
+// Scheduled payments, for the duplicate check of payment files. A payment that is still scheduled is not accepted twice, and one that an
+// operator has withdrawn is not accepted without a warning. Internal to operator.
 #pragma once
 #include <mutex>
 #include <span>
@@ -13,10 +13,10 @@
 
 namespace indoubt::operators {
 
-// Any thread. It reads the view anew only when something of them has changed.
+// Thread-safe. It reads the view again only when a scheduled payment has changed.
 class ScheduledLookalikes {
   public:
-    std::vector<events::EarlierPayment> like(const Hub& hub, std::span<const events::Likeness> rows);  // also those that wait no more
+    std::vector<events::EarlierPayment> like(const Hub& hub, std::span<const events::Likeness> rows);  // includes those that have ended
     // The waiting payments that were read from the same table with another column mapping.
     std::vector<events::EarlierPayment> remapped_by(const Hub& hub, const events::SourceRow& source);
 

@@ -44,18 +44,18 @@ Result<types::Account> account_at(const view::View& view, const events::Party& p
     return types::Account{chosen.row->node, std::move(whole), name.bank};
 }
 
-// Whoever took part in a payment has its account where that had it.
+// A party of the payment keeps the account that the payment used.
 Result<types::Account> account_of(const view::View& view, const events::Payment& payment, const events::Party& party) {
     if (auto known = types::account_in(payment, party)) return std::move(*known);
     return account_at(view, party, "follows");
 }
 
-// Asked for again, under the key that it has: its legs stay as they were then. Where a type adds a fee on top and that fee has
-// changed since, the amount that was asked for is not recognised.
+// Whether the request is a retry of the payment with the same key, whose legs stay unchanged. If the type adds a fee to the amount and that
+// fee has changed since, the requested amount is not recognised.
 bool is_repeated(const types::Type& type, const events::Payment& asked, const view::Transaction& made,
                  const std::optional<types::Remainder>& then) {
     const events::Payment& known = *made.payment;
-    const auto day = events::day_of(asked.execution_date);  // one that a person makes on its very day keeps none
+    const auto day = events::day_of(asked.execution_date);  // a user's payment that is made on its execution date stores no date
     const bool same_day =
         asked.execution_date == known.execution_date || (known.execution_date.empty() && day && *day <= events::day_of_ns(made.begun_hlc));
     const bool same_references = std::all_of(events::reference_kinds.begin(), events::reference_kinds.end(), [&](const auto& kind) {
@@ -65,10 +65,10 @@ bool is_repeated(const types::Type& type, const events::Payment& asked, const vi
            same_references && types::was_asked_with(type, asked.amount, known, then);
 }
 
-// By whatever name it is called.
+// Accepts any name of the account.
 bool is_party_of(const view::View& view, const events::Party& asked, const events::Payment& known, const events::Party& party) {
     const auto account = account_at(view, asked, "");
-    if (!account) return asked.account == party.account;  // its bank is away
+    if (!account) return asked.account == party.account;  // its bank is unavailable
     const auto then = types::account_in(known, party);
     return account->party.account == party.account && (!then || (then->node == account->node && then->bank == account->bank));
 }
@@ -81,7 +81,7 @@ bool has_same_expiry(const events::Payment& asked, const view::Transaction& made
     return std::abs((asked.expires_at_ns - now_ns) - (known - made.begun_hlc)) <= tolerance_ns;
 }
 
-// What was left before that follow-up began.
+// The amount that remained before that follow-up began.
 types::Remainder left_before(const view::TransactionPtr& continued, std::vector<view::TransactionPtr> follow_ups,
                              const view::Transaction& follow_up) {
     std::erase_if(follow_ups, [&](const auto& one) { return one->begun_hlc >= follow_up.begun_hlc; });
@@ -305,7 +305,7 @@ Result<> TypeRegistry::start_follow_up(const std::string& follows, const Progres
 }
 
 Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
-    // One that waits for its day has not begun, so nobody would count it, and the rest could be taken twice.
+    // A scheduled follow-up would not be counted until it starts, so the remaining amount could be used twice.
     if (const auto day = events::day_of(payment.execution_date); day && *day > m_host.today())
         return base::invalid_argument(msg("execution_date: a follow-up is executed immediately; omit the date"));
     // What is left can be counted only from a view that shows every follow-up that was started.
@@ -385,7 +385,7 @@ Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, typ
     using Of = types::Place::Of;
     for (types::LegRule& rule : type.legs) {
         types::Place& place = rule.place;
-        if (place.own.empty()) {  // the payment that is continued may name any account as its payer or payee
+        if (place.own.empty()) {  // the original payment may name any account as its payer or payee
             const types::Account& named = *(place.of == Of::payer ? asked.payer : asked.payee);
             if (auto may = client_may_book(m_host, {named.node, rule.kind, named.party.account, {}, named.bank}); !may) return may;
             continue;
@@ -396,7 +396,7 @@ Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, typ
         const auto own = own_account(m_host, bank, place.own, payment.amount.currency);
         if (!own) return own.error();
         place.own = types::purpose_of(bank, *own);
-        // What lies there is other people's, but for what the continued payment has put in.
+        // A follow-up may debit only the money that its original payment has reserved there. The rest belongs to other customers.
         if (!events::takes(rule.kind) || !types::is_for_authorisations(place.own)) continue;
         const auto reserves = [&](const events::Leg& leg) { return events::gives(leg.kind) && leg.node == bank && leg.account == *own; };
         if (!asked.left || std::ranges::none_of(asked.left->payment->legs, reserves))

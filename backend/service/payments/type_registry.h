@@ -26,32 +26,33 @@ class TypeRegistry {
     // Makes the legs on a worker and hands the payment to the next step. Errors also come through `progress`.
     void expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
 
-    // Built-in ones, and those that were loaded. DATA_LOSS: the file of the data directory cannot be read.
+    // The built-in and the loaded types. DATA_LOSS: the file in the data directory cannot be read.
     Result<types::Book> book();
     bool is_loaded(std::string_view type);
-    // Written into a node's log, with who and why, then kept.
+    // Logs the change with its author and reason, and then stores the types.
     Result<> load(const std::string& text, events::OperatorNote by);
     std::int64_t started_ns() const { return m_started_ns; }
 
   private:
     Result<> begin(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
     Result<> go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
-    // `payment`: what that type makes of what is asked. Opens the accounts of banks that it needs.
+    // `payment` is the request as expanded by `type`. Opens the banks' internal accounts that it needs.
     Result<> pay(const events::Payment& payment, types::Type type, types::Asked asked, std::optional<events::ProtocolChoice> protocol,
                  const ProgressCallback& progress);
     // Wraps `progress`, calls `start` with it, and waits briefly for the first answer, so that the next follow-up counts this one.
     Result<> start_follow_up(const std::string& follows, const ProgressCallback& progress,
                              const std::function<Result<>(const ProgressCallback&)>& start);
     void release_expired(const ChainLink& authorisation);
-    Result<types::Book> read();  // m_mutex
+    Result<types::Book> read();  // requires m_mutex
 
     Host& m_host;
     const NextStep m_next;
-    const std::string m_path;  // empty: nothing is kept
+    const std::string m_path;  // empty: nothing is stored
     const std::int64_t m_started_ns;
     std::mutex m_mutex;
-    std::optional<types::Book> m_loaded;  // m_mutex; nothing: not read yet, or it could not be
-    // By the key that they continue: follow-ups that the coordinator had not yet accepted when the wait ended. Only m_follow_ups uses it.
+    std::optional<types::Book> m_loaded;  // guarded by m_mutex; empty if not read yet, or unreadable
+    // Follow-ups that the coordinator had not yet accepted when the wait ended, by the key of the original payment. Only m_follow_ups uses
+    // it.
     std::map<std::string, std::future<void>> m_unaccepted;
     // Follow-ups run one at a time and search the logs. They have their own thread so that they delay no new payment.
     Worker m_worker{"operator-type"};

@@ -31,7 +31,7 @@ using base::Currency;
 using namespace std::chrono_literals;
 
 constexpr int windows_a_day = 99;
-constexpr int closes_at[] = {10 * 60, 14 * 60, 18 * 60};  // minutes of the day, as clocks say here
+constexpr int closes_at[] = {10 * 60, 14 * 60, 18 * 60};  // minutes of the day, in local time
 constexpr auto looks_for_due_every = std::chrono::seconds(5);
 constexpr std::int64_t again_after_ns = 5 * 60'000'000'000;
 
@@ -42,7 +42,7 @@ Result<events::Amount> amount_to_move(const SettlementOrder& order) {
     return events::Amount{*order.amount_minor, *currency};
 }
 
-// Of the payment that an order makes. An order without a key is a new one each time.
+// The idempotency key of the payment that an operator action makes. An action without a key makes a new payment each time.
 Result<std::string> key_of_order(const std::string& kind, const SettlementOrder& order, std::int64_t now_ns) {
     static std::atomic<std::uint64_t> count{0};
     if (order.note.idempotency_key.empty()) return kind + std::to_string(now_ns) + "/" + std::to_string(++count);
@@ -85,7 +85,7 @@ Result<> require_all_banks(Host& host) {
 
 }  // namespace
 
-// Of a bank that was down, or in a currency that is new here.
+// Opens the missing accounts of a bank that was down, or in a new currency.
 void SettlementScheduler::open_missing() {
     const auto agent = m_host.hub().with_view([](const view::View& view) {
         const NodeId one = clearing::agent_of(view);
@@ -199,7 +199,7 @@ Result<clearing::Guarantee> SettlementScheduler::guarantee(NodeId agent, Currenc
     return accounts;
 }
 
-// Whether the fund has enough is for the agent's vote to say.
+// The agent's vote decides whether the fund has enough.
 Result<bool> SettlementScheduler::cover_lack(const clearing::Standing& standing, const SettlementOrder& order, SettlementPayments& made) {
     const auto lacking = standing.lacking();
     if (!order.cover || lacking.empty()) return true;
@@ -249,7 +249,7 @@ Result<> SettlementScheduler::pay_to_guarantee(NodeId bank, const SettlementOrde
     const auto key = key_of_order("guarantee/", order, m_host.now_ns());
     if (!key) return key.error();
     if (!bank.empty()) {
-        const auto paid_before = [&] {  // then it owes less by now, and hears the first answer all the same
+        const auto paid_before = [&] {  // a retry gets the first answer, although the debt is now smaller
             const auto known = payment_with_key(m_host, *key);
             return known && *known && outcome_of(**known) != events::Outcome::abort;
         };
@@ -269,8 +269,8 @@ Result<> SettlementScheduler::pay_to_guarantee(NodeId bank, const SettlementOrde
     return base::Ok{};
 }
 
-// A cap is the most that the bank's clearing account may hold, a credit line the floor of its account at the agent. The ledger keeps both
-// at each vote.
+// A cap is the maximum balance of the bank's clearing account. A credit line is the overdraft limit of its account at the agent. The ledger
+// enforces both at each vote.
 Result<> SettlementScheduler::set_bound(const SettlementOrder& order) {
     const NodeId bank = order.bank;
     const std::int64_t bound_minor = order.amount_minor.value_or(0);
@@ -344,7 +344,7 @@ SettlementScheduler::SettlementScheduler(Host& host, PaymentAdmission& admission
     m_task.start();
 }
 
-// A window that nobody closed while this program was away is closed with the next one.
+// A window whose closing time passed while this program was stopped is closed with the next one.
 void SettlementScheduler::by_itself() {
     const std::int64_t now = m_host.now_ns();
     const int minute = minute_of_day(now), before = static_cast<int>(std::exchange(m_minute, minute));
@@ -363,7 +363,7 @@ void SettlementScheduler::by_itself() {
     (void)carry_out(Step::settle, {}, ignored);
 }
 
-// No caller waits for the answer, so a failure is written to the audit log. m_turn
+// No caller waits for the answer, so a failure is written to the audit log. Requires m_turn.
 void SettlementScheduler::close_by_itself(bool first_try) {
     m_close_at_ns = m_host.now_ns() + again_after_ns;
     const auto view = view_to_act_on();
@@ -375,7 +375,7 @@ void SettlementScheduler::close_by_itself(bool first_try) {
         if (!first_try) return false;
         const Text why = cut_to(done ? unpaid->text : done.error().message, base::limits::reason_bytes_max);
         const auto note = daemon_note(msg("put off closing the window in %1", currency.code()), why);
-        (void)write_down(m_host, {}, nullptr, note);  // where no node is up, no log takes it
+        (void)write_down(m_host, {}, nullptr, note);  // nothing is logged if no node is up
         return false;
     });
 }
@@ -404,7 +404,7 @@ Result<> SettlementScheduler::carry_out_in(const view::View& view, Currency curr
 
 Result<> SettlementScheduler::carry_out(Step step, const SettlementOrder& order, SettlementPayments& made) {
     std::lock_guard turn(m_turn);
-    // Until all is known to be paid. Without the fund: only a person has that pay.
+    // Retry until everything is known to be paid. Retries do not use the guarantee fund; only an operator can request that.
     if (step == Step::settle) m_again_at_ns = m_host.now_ns() + again_after_ns;
     const auto view = view_to_act_on();
     if (!view) return view.error();
@@ -412,7 +412,7 @@ Result<> SettlementScheduler::carry_out(Step step, const SettlementOrder& order,
     for (const Currency currency : clearing::cleared(*view))
         if (auto done = carry_out_in(*view, currency, step, order, made); !done && !failed) failed = done.error();
     m_host.hub().catch_up();
-    if (step == Step::close && !failed && !first_unpaid(made)) m_unclosed.clear();  // a person has done what was put off
+    if (step == Step::close && !failed && !first_unpaid(made)) m_unclosed.clear();  // an operator has closed the postponed window
     if (failed && !made.empty())
         return base::Error{failed->code, msg("%1. The rest was not affected: check the positions", failed->message)};
     if (failed) return *failed;

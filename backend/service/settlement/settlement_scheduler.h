@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Clearing and settlement, on an operator's order and on schedule. Windows close at 10:00, 14:00 and 18:00 and what is due is paid then.
-// If a bank cannot pay, settlement is retried every five minutes. Every step is an ordinary payment (payments/clearing/payments.h), so
-// this class has no durable state. Calls wait for payments and must run on a worker.
+// Clearing and settlement, on an operator's request and on schedule. Windows close at 10:00, 14:00 and 18:00 and what is due is paid then.
+// If a bank cannot pay, settlement is retried every five minutes. Every step is an ordinary payment (payments/clearing/payments.h), so this
+// class has no durable state. Calls wait for payments and must run on a worker.
 #pragma once
 #include <mutex>
 #include <optional>
@@ -36,7 +36,7 @@ struct SettlementOrder {
     bool needs_bank() const { return action != Action::close_window && action != Action::settle && action != Action::pay_guarantee; }
 };
 
-// A payment that an order has made.
+// A payment that a SettlementOrder has made.
 struct SettlementPayment {
     Progress result;
     events::Amount amount;
@@ -70,7 +70,7 @@ class SettlementScheduler {
     Result<clearing::Guarantee> guarantee(NodeId agent, Currency currency, const std::vector<NodeId>& banks);  // opens what is missing
     // Returns false if the fund has not paid; its payment in `made` says why.
     Result<bool> cover_lack(const clearing::Standing& standing, const SettlementOrder& order, SettlementPayments& made);
-    // Of every currency that has something to be done. What goes wrong in one holds up no other; the first error is returned.
+    // Runs the step for every currency that needs it. A failure in one currency does not stop the others; the first error is returned.
     Result<> carry_out(Step step, const SettlementOrder& order, SettlementPayments& made);
     Result<view::View> view_to_act_on();
     Result<> carry_out_in(const view::View& view, Currency currency, Step step, const SettlementOrder& order, SettlementPayments& made);
@@ -82,12 +82,13 @@ class SettlementScheduler {
     Host& m_host;
     PaymentAdmission& m_admission;
     const std::chrono::milliseconds m_payment_timeout;
-    std::mutex m_turn;          // one payment of clearing at a time: each rests on what the one before has left
+    std::mutex m_turn;          // serialises clearing payments, because each depends on the previous one
     std::int64_t m_minute = 0;  // the minute of the day at the last run; used by m_task only
-    // The currencies whose window is still to be closed by itself, and when that is tried again. m_turn
+    // The currencies whose automatic window close is still pending, and the time of the next attempt. Guarded by m_turn.
     std::set<Currency> m_unclosed;
     std::int64_t m_close_at_ns = 0;
-    std::int64_t m_again_at_ns;  // what may still be due is tried again, also after a start; 0: nothing is. m_turn
+    // When to retry the settlement of amounts that may still be due, also after a start; 0 if there are none. Guarded by m_turn.
+    std::int64_t m_again_at_ns;
     base::PeriodicTask m_task;
 };
 

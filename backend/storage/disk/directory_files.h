@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The files beside the nodes' logs that more than one part of the program knows.
+// The names of the files beside the nodes' logs that several components use.
 #pragma once
 #include <filesystem>
 #include <string>
@@ -7,14 +7,14 @@
 namespace indoubt::storage {
 
 inline constexpr const char* cluster_lock_file = "cluster.lock";  // held by the process whose cluster runs on the directory
-inline constexpr const char* protocol_file = "protocol";          // of payments that name none, as the cluster was last started
-inline constexpr const char* users_file = "people.json";          // who has a token of their own, and may do what (service/access/users.h)
-inline constexpr const char* types_file = "types.txt";            // payment types of the users' own (service/payments/type_registry.h)
+inline constexpr const char* protocol_file = "protocol";          // the default commit protocol at the cluster's last start
+inline constexpr const char* users_file = "people.json";          // users, their tokens and permissions (service/access/users.h)
+inline constexpr const char* types_file = "types.txt";            // user-defined payment types (service/payments/type_registry.h)
 inline constexpr const char* risk_file = "risk.txt";              // the risk rules (service/payments/risk_control.h)
-inline constexpr const char* manifest_file = "backup";            // of a backup, which is no data directory
-inline constexpr const char* restored_file = "restored";          // of a directory made from one: as of when, and of what
-inline constexpr const char* restoring_word = "unfinished";       // ...and what it says until that is done
+inline constexpr const char* manifest_file = "backup";            // marks a backup, which is not a data directory
+inline constexpr const char* restored_file = "restored";          // the time and origin of the backup that was restored here
+inline constexpr const char* restoring_word = "unfinished";       // its contents while the restore is in progress
 
-std::string first_line(const std::filesystem::path& file);  // empty: it is not there
+std::string first_line(const std::filesystem::path& file);  // empty if the file does not exist
 
 }  // namespace indoubt::storage

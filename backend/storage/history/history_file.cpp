@@ -69,7 +69,7 @@ std::int64_t stored(std::uint64_t number) { return static_cast<std::int64_t>(num
 }  // namespace
 
 base::Result<Connection> HistoryFile::prepared(const std::string& path, std::uint64_t cluster) {
-    if (!path.empty())  // names and accounts stand in it
+    if (!path.empty())  // it contains names and accounts
         if (const int file = ::open(path.c_str(), O_CREAT | O_RDWR | O_CLOEXEC, S_IRUSR | S_IWUSR); file >= 0) ::close(file);
     auto connection = Connection::open(path, Connection::Mode::create, nullptr);
     if (!connection) return connection.error();
@@ -90,7 +90,7 @@ base::Result<Connection> HistoryFile::prepared(const std::string& path, std::uin
     const auto identity = connection->number("SELECT identity FROM cluster");
     if (!identity) return identity.error();
     if (*version == 1 &&
-        *identity == stored(cluster)) {  // its states do not tell what was paid before them; what happened to nodes no log tells again
+        *identity == stored(cluster)) {  // version 1 keyframes lack earlier payments; the node events are kept, because no log has them
         if (auto done = connection->execute("BEGIN IMMEDIATE;DELETE FROM keyframe;DELETE FROM activity;PRAGMA user_version=2;COMMIT");
             !done)
             return done.error();
@@ -163,7 +163,7 @@ std::optional<Keyframe> HistoryFile::latest(const std::function<bool(const Keyfr
                     return keyframe;
                 }
         }
-        state->reset();  // damaged: an earlier one will do
+        state->reset();  // damaged: use an earlier keyframe
     }
     return std::nullopt;
 }

@@ -19,8 +19,8 @@ class Checkpointer {
     struct Settings {
         std::string thread;       // The name of the background thread.
         std::uint64_t pages = 0;  // The length of the write-ahead log at which a checkpoint is due.
-        // Called on the background thread. After any failure no checkpoint may be retried: it would take data that the disk dropped
-        // for written.
+        // Called on the background thread. After any failure no checkpoint may be retried: it would treat data that the disk dropped as
+        // written.
         std::function<void(base::Error)> failed;
     };
     enum class Step : std::uint8_t { not_due, background_started, background_running, remainder_copied };

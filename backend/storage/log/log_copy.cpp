@@ -11,11 +11,11 @@
 #include "storage/tables/record_reader.h"
 #include "storage/tables/recovery.h"
 
-namespace indoubt::storage {  // untranslated: the command line says this
+namespace indoubt::storage {  // messages are untranslated, because only the command line prints them
 
 namespace {
 
-// The last record that is not later; times never go back in a log.
+// The last record at or before this time. Times never decrease within a log.
 base::Result<std::uint64_t> last_until(Connection& from, std::int64_t until_hlc) {
     const auto first = first_record(from);
     const auto last = from.number("SELECT max(lsn) FROM records");
@@ -62,12 +62,12 @@ base::Result<std::uint64_t> copy_parts(Connection& from, Connection& to, std::ui
     return static_cast<std::uint64_t>(lsn);
 }
 
-// A start reads from there on; the records before it stay, for whoever looks up the past. One that cannot be read is left out: that start
-// reads every record. Errors: `to` cannot be written.
+// Recovery starts at the snapshot, and the earlier records stay for historical queries. An unreadable snapshot is omitted, so that recovery
+// reads every record. Fails if `to` cannot be written.
 base::Result<std::uint64_t> copy_snapshot(Connection& from, Connection& to, std::uint64_t last_lsn) {
-    if (!from.execute("BEGIN").ok()) return std::uint64_t{0};  // all parts as they are at one time
+    if (!from.execute("BEGIN").ok()) return std::uint64_t{0};  // read all parts in one transaction
     auto copied = copy_parts(from, to, last_lsn);
-    (void)from.execute("ROLLBACK");  // it has only read
+    (void)from.execute("ROLLBACK");  // the transaction was read-only
     return copied;
 }
 
@@ -75,7 +75,7 @@ struct Source {
     Connection log;
     std::uint64_t last_lsn = 0;
 };
-// Errors: why not every record up to then can be read.
+// An error says why the records up to that time cannot all be read.
 base::Result<Source> open_source(const std::string& path, std::int64_t until_hlc, std::uint64_t durable_lsn) {
     auto log = open_log(path, Connection::Mode::read_only);
     if (!log.ok()) return log.error();
@@ -92,7 +92,7 @@ base::Result<> finish_copy(const std::string& path, LogCopy& copy) {
     {
         auto log = Connection::open(path, Connection::Mode::existing, nullptr);
         if (!log.ok()) return log.error();
-        // Its indexes are made again from the records, behind the commits of whoever goes on with it.
+        // The node that uses the copy rebuilds its indexes from the records, in the background.
         if (auto unread = log->execute(all_unread); !unread.ok()) return unread;
         if (copy.last_lsn > 0) {
             const auto newest = read_records(*log, copy.last_lsn, 1);
@@ -103,7 +103,7 @@ base::Result<> finish_copy(const std::string& path, LogCopy& copy) {
     return sync_log(path);
 }
 
-// What the copy lacks is said in `damage`.
+// `damage` describes what the copy lacks.
 base::Result<LogCopy> copy_source(Source& from, const std::string& to_path, const std::function<void(std::uint64_t)>& progress) {
     auto to = make_log(to_path);
     if (!to.ok()) return to.error();
@@ -128,7 +128,7 @@ base::Result<LogCopy> copy_source(Source& from, const std::string& to_path, cons
 
 base::Result<LogCopy> copy_log(const std::string& from_path, std::int64_t until_hlc, const std::string& to_path,
                                const std::function<void(std::uint64_t)>& progress) {
-    const FileLock remembered = FileLock::look(from_path);  // before: the node may go on
+    const FileLock remembered = FileLock::look(from_path);  // read first, because the node may keep writing
     LogCopy copy;
     if (auto source = open_source(from_path, until_hlc, remembered.durable_lsn()); !source.ok()) {
         copy.damage = source.error().message.english();

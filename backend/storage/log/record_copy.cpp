@@ -20,7 +20,7 @@ namespace indoubt::storage {
 
 namespace {
 
-constexpr std::uint64_t records_at_a_time = 10'000;  // a longer look would keep the node from starting its write-ahead log over
+constexpr std::uint64_t records_at_a_time = 10'000;  // a longer read would keep the node from restarting its write-ahead log
 constexpr std::int64_t blocks_at_a_time = 20;
 
 // SELECT last_lsn, first_lsn, count, checksum, bytes
@@ -89,7 +89,7 @@ base::Result<std::uint64_t> copy_blocks(Connection& from, Connection& to, std::u
     auto select = Statement::prepare(from,
                                      "SELECT last_lsn, first_lsn, count, checksum, bytes FROM blocks WHERE last_lsn > ?1 AND last_lsn < ?2 "
                                      "ORDER BY last_lsn LIMIT ?3");
-    if (!select.ok()) return copied;  // an older version, which has none
+    if (!select.ok()) return copied;  // an older version, which has no blocks
     auto insert = Statement::prepare(to, "INSERT INTO blocks(last_lsn, first_lsn, count, checksum, bytes) VALUES(?1, ?2, ?3, ?4, ?5)");
     if (!insert.ok()) return insert.error();
     for (bool more = true; more;) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Records of one log into a new one: for a backup, and for a node that goes on with what can be read of its log. Internal to storage/.
+// Copies records from one log to a new one, for a backup or to salvage the readable part of a damaged log. Internal to storage/.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -11,19 +11,19 @@
 
 namespace indoubt::storage {
 
-// An empty log for its owner only. It is whole or worthless: nothing has to survive a crash before it is synced.
+// Creates an empty log that only its owner can access. An incomplete copy is useless, so it need not survive a crash before it is synced.
 base::Result<Connection> make_log(const std::string& path);
 base::Result<> sync_log(const std::string& path);
 
 struct CopiedRecords {
     std::uint64_t last_lsn = 0;
-    std::string problem;  // why the next one could not be read; empty: there is none, or it was not wanted
+    std::string problem;  // why the next record could not be read; empty if there is none, or it was not wanted
 };
-// Old records as they are packed, from the first one on, and none that is newer than `last_lsn`; each is checked. What is missing or
-// damaged ends it without a word: copy_records says why. Errors: `to` cannot be written.
+// Copies and verifies the blocks of old records, from the first record up to at most `last_lsn`. It stops silently at a missing or damaged
+// block; copy_records reports the reason. Fails if `to` cannot be written.
 base::Result<std::uint64_t> copy_blocks(Connection& from, Connection& to, std::uint64_t last_lsn,
                                         const std::function<void(std::uint64_t records)>& progress);
-// From the record behind `after` on, as long as `wants` says so; each is checked. Errors: `to` cannot be written.
+// Copies and verifies the records after `after`, for as long as `wants` returns true. Fails if `to` cannot be written.
 base::Result<CopiedRecords> copy_records(Connection& from, std::uint64_t after, Connection& to,
                                          const std::function<bool(const StoredRecord&)>& wants,
                                          const std::function<void(std::uint64_t records)>& progress);

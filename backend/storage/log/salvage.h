@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A damaged log that somebody has decided to go on with: what can be read from its beginning on becomes a log of its own, and the damaged
-// files stay beside it under another name. Nothing is changed before the readable part is on disk. Internal to storage/.
+// Salvages a damaged log once an operator has accepted the loss. Its readable prefix becomes a new log, and the damaged files stay beside
+// it under another name. Nothing is changed before the readable part is on disk. Internal to storage/.
 #pragma once
 #include <string>
 
@@ -8,7 +8,7 @@
 
 namespace indoubt::storage {
 
-// What was kept, in words. Where no record can be read, no file is left in the log's place.
+// Returns a description of what was kept. If no record can be read, no file is left at the log's path.
 base::Result<std::string> salvage(const std::string& path);
 
 }  // namespace indoubt::storage

@@ -13,7 +13,7 @@ namespace indoubt::storage {
 
 namespace {
 
-// The branch that was prepared here has booked nothing, and never will.
+// Whether the branch that was prepared here has booked nothing, and never will.
 base::Result<bool> was_undone(Connection& connection, const base::Xid& xid) {
     const auto records = records_of_payment(connection, xid);
     if (!records.ok()) return records.error();

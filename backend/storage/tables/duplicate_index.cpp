@@ -14,8 +14,9 @@
 
 namespace indoubt::storage {
 
-// payments_by_likeness: a line for each way in which a payment is looked for; the record is its PREPARED. `day` is the execution date, or
-// else the day of the payment; among equal ids always the day of the payment. In the list of a source table, `day` holds the mapping.
+// payments_by_likeness has one row for each key under which a payment is searched, and refers to its PREPARED record. `day` is the
+// execution date, or else the day of the payment; among equal ids it is always the day of the payment. In the list of a source table, `day`
+// holds the mapping.
 const char* const repeat_tables =
     "CREATE TABLE payments_by_likeness(what BLOB NOT NULL, day INTEGER NOT NULL, lsn INTEGER NOT NULL, PRIMARY KEY(what, day, lsn)) "
     "WITHOUT ROWID;"
@@ -27,13 +28,13 @@ using events::Day;
 using events::Likeness;
 using events::RecordKind;
 
-// Where whoever repeats is looked for beyond the 5 days, so many more than there are rows are enough: each answers for one.
+// A search beyond the 5-day window needs only this many more candidates than there are rows, because each payment matches one row.
 constexpr std::int64_t spare_candidates = 16;
 constexpr std::int64_t window_most = 100'000;  // between two accounts, of one amount, within eleven days
 
 enum class IndexKind : char { money = 'm', ids_with_date = 'd', ids_without_date = 'u', key = 'k', table = 't' };
 
-// A name for a list, not a proof: what is found is compared with the payment itself.
+// A lookup key, which may collide: every result is compared with the payment itself.
 std::string name_of(IndexKind index_kind, std::string_view first, std::string_view second = {}, std::string_view third = {}) {
     std::string text(1, static_cast<char>(index_kind));
     for (const auto part : {first, second, third}) ((text += std::to_string(part.size())) += ':') += part;
@@ -62,13 +63,13 @@ bool debits(const events::Record& record) {
                                          [](const auto& leg) { return leg.kind == events::LegKind::debit; });
 }
 
-// What was lost and written down again is as old as its proof says.
+// A lost record that was logged again is dated by the evidence from which it was recovered.
 Day day_paid(const events::Event& event) {
     const events::Record& record = *event.record();
     return events::day_of_ns(record.kind == RecordKind::decision && record.at_ns != 0 ? record.at_ns : event.hlc);
 }
 
-// The lists that hold what the rows could repeat.
+// The index lists that contain possible duplicates of the rows.
 class Search {
   public:
     Search(std::span<const Likeness> rows, Day today) : m_rows(rows), m_today(today) {}
@@ -158,7 +159,7 @@ std::vector<RepeatIndex::Entry> RepeatIndex::entries_of(const events::Event& eve
     const Day paid = day_paid(event);
     std::vector<Entry> entries{{name_of(IndexKind::money, like.money), like.date.value_or(paid)}};
     if (like.has_ids()) entries.push_back({name_of_ids(like.date ? IndexKind::ids_with_date : IndexKind::ids_without_date, like), paid});
-    // By its ids and its date a row is found again; else by its key.
+    // A row is found by its ids and its date, or else by its key.
     if (!like.has_ids() || events::made_before_dates(like.key)) entries.push_back({name_of_key(like), paid});
     if (like.source.table != 0) entries.push_back({name_of_table(like), static_cast<Day>(like.source.mapping)});
     return entries;
@@ -173,7 +174,7 @@ bool RepeatIndex::read(Prepared& prepared) {
     return true;
 }
 
-// Of a payment that is decided here already: only what an operator forced is ever decided a second time.
+// Reads the entries of a payment that is already decided here. Only a forced outcome is ever followed by a second decision.
 bool RepeatIndex::find(const base::Xid& xid, Prepared& prepared) {
     const std::string key = xid_key(xid);
     m_places.bind(1, key);
@@ -209,8 +210,8 @@ bool RepeatIndex::settle(const base::Xid& xid, bool paid, bool forced) {
     return m_drop.run();
 }
 
-// A branch books late what was decided: because an operator had forced it otherwise, and then its PREPARED stands for it, or because its
-// records were lost, and then there is no other than this one.
+// A branch books a decision late in two cases. If an operator had forced the opposite outcome, the PREPARED record represents the payment.
+// If the branch's records were lost, this record is the only one.
 bool RepeatIndex::add_again(const events::Event& event) {
     Prepared prepared;
     if (m_undecided.contains(event.xid) || find(event.xid, prepared)) return settle(event.xid, true, true);
@@ -229,7 +230,7 @@ bool RepeatIndex::add(const events::Event& event) {
             if ((events::compensates(record) || events::books_again(record)) && record.outcome == events::Outcome::commit && debits(record))
                 return add_again(event);
             return settle(event.xid, record.outcome == events::Outcome::commit, false);
-        // Forced to pay is paid, until the decision says otherwise; forced not to pay is no decision.
+        // A forced commit counts as paid until the decision contradicts it. A forced rollback leaves the payment undecided.
         case RecordKind::heuristic:
             if (debits(record)) m_undecided[event.xid] = {event.lsn, false, entries_of(event)};  // its PREPARED record is lost
             return record.outcome != events::Outcome::commit || settle(event.xid, true, true);

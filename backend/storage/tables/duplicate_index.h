@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The index of what was really paid from the accounts of a node: by accounts and amount, by the ids, and by the key. It is filled with
-// the others (archive.h), and is what tells that a file repeats an earlier one.
+// The index of the payments that were committed from a node's accounts: by accounts and amount, by ids, and by key. It is filled together
+// with the other indexes (archive.h), and detects that a file repeats an earlier one.
 //
-// The payer's node is asked, for under every protocol a payment needs its PREPARED record there before it can be committed, and a
-// decision behind it; a coordinator may have lost its part in a crash. What is prepared and not decided stands in a table of its own.
-// Internal to storage/.
+// The payer's node is queried because, under every protocol, a payment needs a PREPARED record there before it can commit, followed by a
+// decision. A coordinator may have lost its records in a crash. Prepared but undecided payments are in a separate table. Internal to
+// storage/.
 #pragma once
 #include <array>
 #include <span>
@@ -23,9 +23,9 @@ extern const char* const repeat_tables;  // as part of schema version 4
 class RepeatIndex {
   public:
     static base::Result<RepeatIndex> prepare(Connection& connection);
-    // A record, in the order of the log. False: the database says why.
+    // Adds a record; call it in log order. If it returns false, the connection has the error.
     bool add(const events::Event& event);
-    // Behind the last record of a transaction.
+    // Call this after the last record of a transaction.
     bool keep_undecided();
 
   private:
@@ -35,7 +35,7 @@ class RepeatIndex {
     };
     struct Prepared {
         std::uint64_t lsn = 0;
-        bool kept = false;           // it stands in the table of the undecided
+        bool kept = false;           // it is in the table of undecided payments
         std::vector<Entry> entries;  // empty: still to be read
     };
     static std::vector<Entry> entries_of(const events::Event& event);
@@ -49,8 +49,8 @@ class RepeatIndex {
     std::unordered_map<base::Xid, Prepared, base::IdHash> m_undecided;
 };
 
-// Every payment that one of the rows could repeat, each once; and those that are prepared. `today` dates rows that name no day.
-// A row that has only a source asks for the payments that were read from its table with another mapping.
+// Returns each payment that one of the rows could duplicate once, and the prepared ones. `today` is the date of rows that have none. A row
+// that has only a source selects the payments that were read from its table with another mapping.
 base::Result<std::vector<events::EarlierPayment>> payments_like(Connection& connection, std::span<const events::Likeness> rows,
                                                                 events::Day today);
 

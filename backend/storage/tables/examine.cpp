@@ -30,7 +30,7 @@ std::int64_t size_of(const std::string& path) {
     return ::stat(path.c_str(), &status) == 0 ? static_cast<std::int64_t>(status.st_size) : 0;
 }
 
-// Behind the frames of today the file may hold some of before it was last begun anew: they bear another salt, and nobody reads them.
+// After the current frames, the file may have stale ones from before its last restart. They have another salt, and are never read.
 std::int64_t frames_of(const std::string& path, std::int64_t page) {
     constexpr std::size_t header = 32, frame_header = 24, salt = 8;
     constexpr std::streamoff salt_in_header = 16, salt_in_frame = 8;
@@ -44,7 +44,7 @@ std::int64_t frames_of(const std::string& path, std::int64_t page) {
             return frames;
 }
 
-// Each page that the log speaks of stands in the database or in a frame of its write-ahead log. SQLite finds out only when it folds them.
+// Every page that the log refers to must be in the database or in a frame of its write-ahead log. SQLite checks that only at a checkpoint.
 base::Result<> check_pages(const std::string& path, Connection& together) {
     const auto pages = together.number("PRAGMA page_count"), page = together.number("PRAGMA page_size");
     if (!pages.ok() || !page.ok() || *page <= 0) return base::Ok{};
@@ -53,8 +53,8 @@ base::Result<> check_pages(const std::string& path, Connection& together) {
     return strangers(path, msg("%1 pages are missing from the database, but the write-ahead log has at most %2", *pages - there, frames));
 }
 
-// What the database holds alone is a beginning of what it holds together with its own write-ahead log, which adds records without a gap. A
-// power cut in the midst of folding leaves a database that says nothing alone; then the records themselves have to show it.
+// The records in the database alone must be a prefix of those that it has with its own write-ahead log, which adds records without a gap. A
+// power failure during a checkpoint leaves a database that is unreadable alone; then only the records themselves can be checked.
 base::Result<> check_pair(const std::string& path, Connection& together) {
     if (auto complete = check_pages(path, together); !complete.ok()) return complete;
     auto alone = Connection::open(path, Connection::Mode::alone, nullptr);
@@ -75,9 +75,9 @@ base::Result<> check_pair(const std::string& path, Connection& together) {
                   *after));
 }
 
-// Records can be whole while other pages are of another day. SQLite finds out when it folds the log, and that changes files: so it is tried
-// on copies first. Where the file beside the log remembers the database, they are most likely a pair, and only a small one is worth the
-// time: that file can have been put back, too.
+// The records can be intact while other pages are from a different time. SQLite detects that at a checkpoint, which changes the files, so
+// it is tried on copies first. If the file beside the log knows the database, they most likely belong together, and only a small database
+// is worth checking: that file may have been restored too.
 constexpr std::int64_t small_enough_to_try = 64 << 20;
 base::Result<> fold(const std::string& path) {
     auto log = Connection::open(path, Connection::Mode::existing, nullptr);
@@ -103,7 +103,7 @@ base::Result<> check_folding(const std::string& path, bool remembered) {
     remove_trial();
     if (folded.ok()) return folded;
     if (folded.error().code == base::ErrorCode::data_loss) return strangers(path, msg("its pages do not match those of the database"));
-    if (remembered) return base::Ok{};  // a full disk, say, tells nothing of these files
+    if (remembered) return base::Ok{};  // an error such as a full disk says nothing about these files
     return base::unavailable(msg("cannot check on a copy whether %1 matches its write-ahead log: %2", path, folded.error().message));
 }
 
@@ -149,12 +149,12 @@ base::Result<Examined> examine(const std::string& path, bool remembered) {
         return base::data_loss(
             msg("the database %1 is missing or empty, but its write-ahead log %1-wal contains records; %2", path, put_back(path)));
     }
-    if (holds_something(path + "-journal")) return found;  // it was being made when its node ended: SQLite takes that back by itself
+    if (holds_something(path + "-journal")) return found;  // the node stopped while creating it; SQLite rolls that back
     auto connection = Connection::open(path, Connection::Mode::untouched, nullptr);
     if (!connection.ok()) return connection.error();
     const auto version = connection->number("PRAGMA user_version");
     if (!version.ok()) return version.error();
-    if (*version == 0) return found;  // new, of another program, or without checksums: whoever prepares the schema tells them apart
+    if (*version == 0) return found;  // new, from another program, or without checksums; the schema setup distinguishes these
     if (auto known = check_schema(*connection); !known.ok()) return known.error();
     if (logged)
         if (auto fits = check_pair(path, *connection); !fits.ok()) return fits.error();

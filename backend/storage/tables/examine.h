@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a start finds out about a log before it changes a byte of it. SQLite folds a write-ahead log into whatever database it finds beside
-// it, and both are spoilt where they do not belong together: an old copy was put back, and the newer file was left there. So the log is
-// first read as it would be then, without a trace, and a refusal leaves every file as it was. Internal to storage/.
+// Checks a log at startup, before anything is changed. SQLite checkpoints a write-ahead log into whatever database is beside it. That
+// corrupts both if they do not belong together, as when an old copy was restored and the newer write-ahead log was left in place. So the
+// log is first read as it would be after the checkpoint, without side effects, and a rejection leaves every file unchanged. Internal to
+// storage/.
 #pragma once
 #include <string>
 #include <vector>
@@ -13,22 +14,22 @@ namespace indoubt::storage {
 
 struct Examined {
     bool read = false;    // false: it is new, or has to be migrated before its records can be read
-    bool logged = false;  // a write-ahead log lies beside it: it was not closed
+    bool logged = false;  // it has a write-ahead log, so it was not closed cleanly
     ports::Recovered recovered;
     std::vector<std::string> remarks;
 };
-// `remembered`: the file beside the log knows that the database was made, and how far it went. Else, and where both are small, folding is
-// tried on a copy.
+// `remembered`: the file beside the log records that the database was created, and its length. Otherwise, and if both files are small, the
+// checkpoint is tried on a copy.
 base::Result<Examined> examine(const std::string& path, bool remembered);
 
-// What the file beside a log remembers and the log does not show, in words; empty: nothing is wrong.
-// A log that was made here and is gone or empty is no new node: its promises would be forgotten.
+// Describes what the file beside a log records but the log lacks; empty if nothing is wrong. A log that was created here and is now missing
+// or empty must not be treated as a new node, which would forget its promises.
 Text what_is_lost(const std::string& path, bool was_made);
 Text what_is_older(const std::string& path, std::uint64_t last, std::uint64_t durable);
-// Of a copy of running files: the file beside the log was copied after it, and knows more.
+// For a copy of a running node's files, in which the file beside the log was copied later and is ahead of the log.
 Text what_is_copied(const std::string& path, std::uint64_t last, std::uint64_t durable);
 
-// What to do with files that are not whole; every message that speaks of them ends so.
+// The advice with which every message about damaged or incomplete files ends.
 Text put_back(const std::string& path);
 
 }  // namespace indoubt::storage

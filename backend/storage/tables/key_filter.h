@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which keys a large set certainly does not hold, in a few bytes of memory each: a Bloom filter (Bloom, "Space/Time Trade-offs in Hash
-// Coding with Allowable Errors", 1970), blocked, so that a look costs one cache miss (Putze, Sanders, Singler, "Cache-, Hash- and
-// Space-Efficient Bloom Filters", 2007). It grows by layers, each twice as large as the one before: 14 bits a key, and no key is ever taken
-// out. Of keys that were never added, fewer than 1 in 50 are taken for one that was, at any size (tests/storage/paid_index_test.cpp).
+// Tells which keys are certainly not in a large set, using a few bytes of memory per key. It is a Bloom filter (Bloom, "Space/Time
+// Trade-offs in Hash Coding with Allowable Errors", 1970), blocked so that a lookup costs one cache miss (Putze, Sanders, Singler, "Cache-,
+// Hash- and Space-Efficient Bloom Filters", 2007). It grows by layers, each twice as large as the previous one. It uses 14 bits per key,
+// and keys are never removed. The false positive rate is below 1 in 50 at any size (tests/storage/paid_index_test.cpp).
 //
-// Keys are digests already: their bits are as good as random. Threads: add() in one, may_hold() in any at any time.
+// Keys are already digests, so their bits are effectively random. One thread may call add(), while any thread may call may_hold().
 #pragma once
 #include <array>
 #include <atomic>
@@ -69,7 +69,7 @@ class KeyFilter {
 
     const std::size_t m_first_keys;
     std::array<std::unique_ptr<Layer>, 16> m_layers;
-    std::atomic<std::size_t> m_count{0};  // those below are there, and stay
+    std::atomic<std::size_t> m_count{0};  // the layers below this index exist, and are never removed
 };
 
 }  // namespace indoubt::storage

@@ -15,7 +15,7 @@ namespace {
 using events::Outcome;
 using events::RecordKind;
 
-// As many payments as are under way at once even at full load write fewer records. Each page reads so many more of its account at most.
+// Even at full load, the payments in flight write fewer records than this. A page reads at most this many extra records of its account.
 constexpr std::uint64_t near_records = 512;
 
 bool books(const events::Record& record) {

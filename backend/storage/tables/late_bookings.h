@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Bookings that stand far behind the PREPARED record of their payment, by account. Who turns the pages of an account back in time finds its
-// payments by that record, and would come across what waited for long only pages later than it was booked. Internal to storage/.
+// An index by account of the bookings that come long after the PREPARED record of their payment. Paging backwards through an account finds
+// payments by that record, so without this index a payment that waited long would appear pages away from its booking. Internal to storage/.
 #pragma once
 #include <cstdint>
 #include <set>
@@ -14,15 +14,16 @@ namespace indoubt::storage {
 
 class LateBookings {
   public:
-    // A log without this index gets it. The others stay as they are: what they know already is read once more by fill().
+    // Creates this index if the log lacks it. The other indexes are unchanged; fill() rereads the records that they already cover.
     static base::Result<> make_sure(Connection& connection);
 
     static base::Result<LateBookings> prepare(Connection& connection);
-    // A record of a payment. It stands in by_xid, as do those before it. False: the database says why.
+    // Adds a record of a payment. It and all earlier records must be in by_xid. If it returns false, the connection has the error.
     bool add(const events::Event& event);
 
-    bool unread() const { return m_last != 0; }  // records that the others know are still to be read
-    // Reads at most `most` of them, inside the caller's transaction. Damaged ones are passed over: a query for their payment reports that.
+    bool unread() const { return m_last != 0; }  // records that the other indexes cover are still to be read
+    // Reads at most `most` of them, inside the caller's transaction. Damaged records are skipped; a query for their payment reports the
+    // damage.
     base::Result<> fill(Connection& connection, std::size_t most);
 
   private:
@@ -33,13 +34,13 @@ class LateBookings {
     std::uint64_t m_next = 0, m_last = 0;
 };
 
-// Where the log tells of an account: each of its payments by its PREPARED record, and what was booked late by the record that booked it.
+// The LSNs of an account's records: the PREPARED record of each payment, and the booking record of each late booking.
 struct AccountPage {
     std::set<std::uint64_t> named;  // from `first` on
-    std::set<std::uint64_t> near;   // shortly before: what was prepared there may be booked on this page
-    std::uint64_t first = 0;        // the page before ends here; 0: there is none
+    std::set<std::uint64_t> near;   // shortly before `first`; these payments may be booked on this page
+    std::uint64_t first = 0;        // the previous page ends here; 0: there is none
 };
-// With the last `most` of them before the record `below`, all that was booked from `first` on, and before that one.
+// Selects the last `most` such records before the record `below`. The page covers all bookings from `first` up to, but excluding, `below`.
 base::Result<AccountPage> page_of_account(Connection& connection, std::string_view account, std::size_t most, std::uint64_t below);
 
 }  // namespace indoubt::storage

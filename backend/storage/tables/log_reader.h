@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A node's log for whoever only looks: to verify it, to copy it, or to judge it before it is opened. Not a byte of its files changes and
-// none is added, also where a write-ahead log lies beside the database. One thread at a time.
+// Read-only access to a node's log, to verify it, copy it, or check it before it is opened. No file is changed or created, even if the
+// database has a write-ahead log. One thread at a time.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -12,11 +12,11 @@
 
 namespace indoubt::storage {
 
-// As it lies in the table.
+// A record as it is stored in the table.
 struct StoredRecord {
     std::uint64_t lsn = 0;
     std::int64_t kind = 0;
-    std::string_view xid, event;  // xid: empty where it has none; both until the next one is read
+    std::string_view xid, event;  // valid until the next record is read; xid is empty if there is none
     std::uint32_t checksum = 0;
 };
 
@@ -29,11 +29,11 @@ struct StoredSnapshot {
 class LogReader {
   public:
     enum class Beside : std::uint8_t {
-        nobody,   // no process has the log open, and none opens it meanwhile: whoever asks has made sure of that
-        the_node  // it may run, stop and start meanwhile: records are only ever added
+        nobody,   // the caller guarantees that no process has the log open, or opens it meanwhile
+        the_node  // the node may run, stop and start meanwhile; records are only appended
     };
-    // Errors: NOT_FOUND; PERMISSION_DENIED; FAILED_PRECONDITION: no log of ours, of a newer version, or of one that has to be migrated
-    // first; DATA_LOSS: damaged.
+    // Errors: NOT_FOUND; PERMISSION_DENIED; FAILED_PRECONDITION if it is not an Indoubt log, is from a newer version, or must be migrated
+    // first; DATA_LOSS if it is damaged.
     static base::Result<LogReader> open(const std::string& path, Beside beside);
     LogReader(LogReader&&) noexcept;
     LogReader& operator=(LogReader&&) noexcept;
@@ -41,12 +41,12 @@ class LogReader {
 
     const std::string& path() const;
     base::Result<std::uint64_t> last_lsn();  // 0: it is empty
-    // What the file beside the log remembers and the log does not show, in words; empty: nothing is missing that it knows of.
+    // Describes what the file beside the log records but the log lacks. Empty if nothing is known to be missing.
     base::Result<std::string> missing();
-    // Records from `from` on, at most `most` of them, each checked as at a start: its place, its checksum, its content. Fewer: these were
-    // all. Errors: DATA_LOSS names the record.
+    // Reads at most `most` records starting at `from`, and fewer only at the end of the log. As at startup, each record's LSN, checksum and
+    // content are verified. A DATA_LOSS error names the record.
     base::Result<std::vector<events::Event>> read(std::uint64_t from, std::size_t most);
-    // The same without decoding them, until `take` says false; checked are place and checksum.
+    // The same without decoding, until `take` returns false. Only the LSN and the checksum are verified.
     base::Result<> each(std::uint64_t from, const std::function<bool(const StoredRecord&)>& take);
     base::Result<StoredSnapshot> snapshot();
 

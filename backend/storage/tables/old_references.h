@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Up to schema version 4 the log's own file had an index of references, names and accounts. The read model has taken its
-// place, so it is emptied behind the commits, some rows at a time, and its room goes to new records. It goes on after a crash.
-// Internal to storage/; the writer's thread.
+// Up to schema version 4, the log's file had an index of references, names and accounts. The read model replaces it, so it is emptied in
+// small batches between commits, and new records reuse its space. This resumes after a crash. Internal to storage/; only the writer thread
+// uses it.
 #pragma once
 #include <cstddef>
 #include <string>
@@ -11,8 +11,8 @@
 
 namespace indoubt::storage {
 
-// A text as that index holds it in files of schema version 3, which PaidIndex still asks while it reads them: without blanks, and without
-// regard to the case of ASCII letters.
+// Normalises a text as that index did in schema version 3: without blanks, and ignoring the case of ASCII letters. PaidIndex still queries
+// the index while it reads such a file.
 std::string reference_key_3(std::string_view text);
 
 class OldReferences {

@@ -8,8 +8,8 @@
 
 namespace indoubt::storage {
 
-// In the order of the log, without a gap between two of them but where records are missing. The bytes stand last: whoever asks only where a
-// block lies does not read them.
+// Blocks are in log order, with gaps only where records are missing. The bytes are the last column, so that a query for a block's range
+// does not read them.
 const char* const block_tables =
     "CREATE TABLE IF NOT EXISTS blocks(last_lsn INTEGER PRIMARY KEY, first_lsn INTEGER NOT NULL, count INTEGER NOT NULL, checksum INTEGER "
     "NOT NULL, "
@@ -17,7 +17,7 @@ const char* const block_tables =
 
 namespace {
 
-constexpr std::size_t block_bytes_most = 512 * 1024;  // of records: one that is longer has a block of its own
+constexpr std::size_t block_bytes_most = 512 * 1024;  // of unpacked records; a longer record gets its own block
 
 struct CopiedRecord {
     StoredRecord record;

@@ -17,11 +17,11 @@ namespace indoubt::storage {
 
 namespace {
 
-constexpr std::size_t gather_keys = 65536;                        // the more at once, the fewer pages are written for each
+constexpr std::size_t gather_keys = 65536;                        // larger batches write fewer pages per key
 constexpr auto gather_most = std::chrono::seconds(1);             // after the last list
-constexpr std::size_t fill_rows = 20000, records_at_once = 2000;  // some milliseconds, then questions have their turn
-constexpr std::size_t old_keys = 1'000'000;                       // sorted at once: some 80 MB while an older file is read
-constexpr std::int64_t search_most = 200;                         // payments that bear one reference
+constexpr std::size_t fill_rows = 20000, records_at_once = 2000;  // a few milliseconds of work between lookups
+constexpr std::size_t old_keys = 1'000'000;                       // sorted at once; about 80 MB while an older file is read
+constexpr std::int64_t search_most = 200;                         // payments with the same reference
 
 bool by_key(const ports::Paid& a, const ports::Paid& b) { return a.key < b.key; }
 
@@ -100,7 +100,7 @@ void PaidIndex::written(const PaidJob& job) {
     m_wake.notify_one();
 }
 
-// ---- its thread ----
+// ---- the index thread ----
 
 void PaidIndex::run() {
     auto done = open();
@@ -128,7 +128,7 @@ base::Result<> PaidIndex::open() {
     return base::Ok{};
 }
 
-// One thing at a time: what the core waits for first.
+// Does one piece of work, giving priority to what the core waits for.
 base::Result<> PaidIndex::work() {
     std::vector<ports::PaidList> lists;
     std::deque<ports::PaidQuestion> questions;
@@ -202,10 +202,10 @@ base::Result<bool> PaidIndex::look_up(const ports::PaidQuestion& question, std::
     return whole || !found.empty() ? base::Result<bool>(true) : search_log(question, found);
 }
 
-// An older file has indexes of its own: which payments bear a text as their reference, or as their key.
+// An older file has its own indexes, which find payments by reference or by key.
 base::Result<bool> PaidIndex::search_log(const ports::PaidQuestion& question, std::vector<ports::Paid>& found) {
     const std::string reference = reference_key_3(question.key_text);
-    if (!m_settings.searchable || !m_settings.reader || reference.empty()) return false;  // of nothing but blanks, it is not indexed
+    if (!m_settings.searchable || !m_settings.reader || reference.empty()) return false;  // a blank text is not indexed
     auto select = Statement::prepare(m_connection, "SELECT xid FROM by_reference WHERE reference = ?1 LIMIT ?2");
     if (!select.ok()) return select.error();
     select->bind(1, reference);
@@ -218,7 +218,8 @@ base::Result<bool> PaidIndex::search_log(const ports::PaidQuestion& question, st
     if (payments.size() == static_cast<std::size_t>(search_most)) return false;
     for (const base::Xid& xid : payments) {
         auto records = records_of_payment(m_connection, xid);
-        if (!records.ok() && records.error().code == base::ErrorCode::data_loss) return false;  // read_old() finds it, and says so
+        // read_old() finds the damage and reports it
+        if (!records.ok() && records.error().code == base::ErrorCode::data_loss) return false;
         if (!records.ok()) return records.error();
         std::vector<ports::Paid> paid;
         const auto reader = m_settings.reader();
@@ -246,7 +247,7 @@ base::Result<> PaidIndex::fill_filter() {
     return base::Ok{};
 }
 
-// Records of a version that had no such index, from the first one on: what they tell together stands in several of them.
+// Reads the records of a version that had no such index, from the first one on, because an entry is derived from several records.
 base::Result<> PaidIndex::read_old() {
     const std::uint64_t until = m_unread;
     const auto unread = [this](const Text& what) {

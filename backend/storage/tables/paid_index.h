@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The reading side of the index of what was paid (engine/ports/paid.h): a thread with a connection of its own. It answers questions,
-// gathers what the core hands over until it is worth writing, and keeps a filter in memory, so that hardly a new payment asks the disk.
-// After a start it first fills that filter from the table; a file of an older version is read from its first record on for what it has
-// paid. Until both are done it is asked about every key; what it cannot answer for sure waits. Internal to storage/.
+// The reading side of the index of committed payments (engine/ports/paid.h): a thread with its own connection. It answers lookups, batches
+// the entries that the core hands over, and keeps a filter in memory so that new payments rarely need a disk read. After a start it fills
+// the filter from the table, and indexes a file of an older version from its first record. Until both are done, every key needs a lookup,
+// and a lookup waits if its answer is not yet certain. Internal to storage/.
 #pragma once
 #include <atomic>
 #include <condition_variable>
@@ -23,8 +23,8 @@ class PaidIndex {
   public:
     struct Settings {
         std::string path, vfs, thread;
-        std::function<ports::PaidReader()> reader;  // of old records; none: they stay unread
-        bool accept_loss = false;                   // old records that cannot be read are passed over
+        std::function<ports::PaidReader()> reader;  // for old records; if unset, they stay unread
+        bool accept_loss = false;                   // skip old records that cannot be read
         bool searchable = false;                    // the log can be searched for a key meanwhile
         std::function<void(const ports::PaidAnswer&)> answered;
         std::function<void(PaidJob&&)> write;  // must only enqueue
@@ -37,7 +37,7 @@ class PaidIndex {
 
     // ---- any thread; none blocks ----
     void keep(ports::PaidList list);
-    void hurry();  // what was handed over is to be written now
+    void hurry();  // writes the pending entries now
     bool may_know(const base::Digest128& key) const {
         return !knows_all() || !m_filled.load(std::memory_order_acquire) || m_filter.may_hold(key);
     }
@@ -54,7 +54,7 @@ class PaidIndex {
     void wait();
     void gather(std::vector<ports::PaidList> lists);
     base::Result<> answer(ports::PaidQuestion&& question);
-    base::Result<bool> look_up(const ports::PaidQuestion& question, std::vector<ports::Paid>& found);  // false: nobody can say yet
+    base::Result<bool> look_up(const ports::PaidQuestion& question, std::vector<ports::Paid>& found);  // false: the answer is not known yet
     base::Result<bool> search_log(const ports::PaidQuestion& question, std::vector<ports::Paid>& found);
     base::Result<> fill_filter();
     base::Result<> read_old();
@@ -65,17 +65,17 @@ class PaidIndex {
     RecordReader m_records;
     KeyFilter m_filter;
     std::atomic<bool> m_filled{false};
-    std::atomic<std::uint64_t> m_unread{0};  // old records up to there are not read, or their entries are not written
+    std::atomic<std::uint64_t> m_unread{0};  // old records up to this LSN are unread, or their entries are unwritten
 
     std::mutex m_mutex;
     std::condition_variable m_wake;
     bool m_stop = false, m_hurry = false, m_writing_old = false;
     std::deque<ports::PaidQuestion> m_questions;
     std::vector<ports::PaidList> m_lists;
-    std::size_t m_listed = 0;  // keys in them
+    std::size_t m_listed = 0;  // the number of keys in the lists
     Clock::time_point m_last_list;
 
-    // ---- its thread's own ----
+    // ---- used only by the index thread ----
     std::vector<ports::PaidQuestion> m_waiting;  // for old records to be read
     std::string m_filled_to;
     ports::PaidReader m_reader;

@@ -22,7 +22,7 @@ constexpr std::size_t rows_between_looks = 32;
 
 base::Result<PaidWriter> PaidWriter::prepare(Connection& connection) {
     PaidWriter writer;
-    // A key has paid once. All that can be learned of it later is what it paid for.
+    // A key commits only once. A later entry can only add the content of the payment.
     auto insert = Statement::prepare(connection,
                                      "INSERT INTO paid VALUES(?1, ?2, ?3, ?4) ON CONFLICT(key) DO UPDATE SET payment = excluded.payment "
                                      "WHERE length(payment) = 0 AND xid = excluded.xid");

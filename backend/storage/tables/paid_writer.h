@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes the index of what was paid (engine/ports/paid.h), some milliseconds at a time between the records, so that no commit waits long
-// for it. A list is sorted by key, or the table's pages would be written far more often. Internal to storage/; the writer's thread.
+// Writes the index of committed payments (engine/ports/paid.h) between records, a few milliseconds at a time, so that no commit waits long.
+// Entries are sorted by key, which greatly reduces page writes. Internal to storage/; only the writer thread uses it.
 #pragma once
 #include <deque>
 
@@ -9,16 +9,16 @@
 
 namespace indoubt::storage {
 
-// As part of schema version 4. paid_unread: records up to `lsn` were written before there was an index, and are still to be read for it;
-// up to `searchable` the indexes of that version know which payments bear a text.
+// Part of schema version 4. In paid_unread, the records up to `lsn` predate the index and must still be read for it. Up to `searchable`,
+// the indexes of the older version can find payments by a text.
 extern const char* const paid_tables;
-// A statement: all records that are there now are still to be read.
+// An SQL statement that marks all existing records as unread.
 extern const char* const all_unread;
 
 struct PaidJob {
     std::vector<ports::Paid> sorted;
-    std::vector<ports::PaidList> lists;  // that it is made of; none: read from old records
-    std::uint64_t read_until = 0;        // not 0: the last of those; there is nothing unread any more
+    std::vector<ports::PaidList> lists;  // its sources; empty if it was read from old records
+    std::uint64_t read_until = 0;        // if not 0, the last old record; none is left unread
 };
 
 class PaidWriter {
@@ -28,13 +28,13 @@ class PaidWriter {
     bool busy() const { return !m_jobs.empty(); }
     // Inside the caller's transaction. False: the disk failed.
     bool step(Connection& connection);
-    // What is whole, once that transaction is committed.
+    // The jobs that are complete once that transaction is committed.
     std::vector<PaidJob> take_done() { return std::exchange(m_done, {}); }
 
   private:
     Statement m_insert;
     std::deque<PaidJob> m_jobs;
-    std::size_t m_next = 0;  // of the first
+    std::size_t m_next = 0;  // the next entry of the first job
     std::vector<PaidJob> m_done;
 };
 

@@ -13,7 +13,7 @@ namespace indoubt::storage {
 
 namespace {
 
-// In front of what zstd made: how the rest is to be read, for versions to come.
+// The format byte that precedes the zstd data, so that later versions can add formats.
 constexpr char columns_1 = 1;
 constexpr int zstd_level = 3;  // 6 would save 6 % more, and take three times as long
 constexpr std::uint64_t unpacked_most = std::uint64_t{1} << 31;
@@ -43,7 +43,7 @@ base::Result<std::string> unsqueeze(std::string_view packed) {
 
 }  // namespace
 
-// Columns: what the table says of each record, the xids, events that stay in one piece, and then those of the fields.
+// The columns are: each record's table attributes, the XIDs, the events that are stored whole, and then one for each field.
 std::string pack_records(std::span<const StoredRecord> records) {
     std::string rows, xids, pieces;
     RecordColumns events;
@@ -75,10 +75,10 @@ std::string pack_records(std::span<const StoredRecord> records) {
 struct UnpackedRecords::Rest {
     std::string whole;
     std::vector<std::string_view> columns;
-    std::string_view rows, xids, pieces;  // what is left of the first three
+    std::string_view rows, xids, pieces;  // the unread parts of the first three columns
     std::unique_ptr<RecordColumns> events;
     std::uint64_t records = 0, read = 0, last = 0;
-    bool passed_over = false, every = false;  // some were; none is to be
+    bool passed_over = false, every = false;  // some records were skipped; none may be skipped
 
     void begin() {
         rows = columns[0];
@@ -162,15 +162,15 @@ void UnpackedRecords::begin_anew() {
     m_rest->every = true;
 }
 
-// One that stands before `wanted` is passed over.
+// A record before `wanted` is skipped.
 base::Result<> UnpackedRecords::next(std::uint64_t wanted) {
     Rest& rest = *m_rest;
     std::string& bytes = m_bytes;
     const auto damaged = [&rest](const Text& why) {
-        rest.rows = {};  // and it stays so: what is behind would be read from the wrong places
+        rest.rows = {};  // the error is permanent, because later records would be read at wrong offsets
         return no_block(why);
     };
-    // Takes so many bytes as stand before them.
+    // Takes a length-prefixed string.
     const auto take = [](std::string_view& from, std::string* into) {
         std::uint64_t size = 0;
         if (!take_varint(from, size) || size > from.size()) return false;

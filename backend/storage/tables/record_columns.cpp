@@ -6,7 +6,7 @@
 
 namespace indoubt::storage {
 
-// Which fields hold fields of their own.
+// Says which fields are nested messages.
 struct FieldShape {
     struct Inner {
         std::uint64_t field;
@@ -17,8 +17,8 @@ struct FieldShape {
 
 namespace {
 
-// The members of Event in proto/indoubt/v1/event.proto, as far as many records have them. Never change these: the blocks that users have
-// are read by them. New fields need no entry. Others would be a new format beside this one, with another first byte (record_block.cpp).
+// The commonly used members of Event in proto/indoubt/v1/event.proto. Never change these: existing blocks are decoded with them. New fields
+// need no entry. Different shapes would require an additional format with another first byte (record_block.cpp).
 constexpr FieldShape plain_shape{};
 constexpr FieldShape::Inner in_leg[] = {{4, &plain_shape}};
 constexpr FieldShape leg_shape{in_leg};
@@ -53,7 +53,7 @@ bool take_bytes(std::string_view& from, std::uint64_t size, std::string_view& by
     return true;
 }
 
-// Whether these are fields, each written in the one way in which join() writes it.
+// Whether the bytes are valid fields in the canonical encoding that join() writes.
 bool comes_back(std::string_view bytes, const FieldShape& shape) {
     while (!bytes.empty()) {
         std::uint64_t tag = 0, number = 0;
@@ -95,15 +95,15 @@ struct RecordColumns::Field {
     std::uint64_t tag = 0;
     std::size_t column = 0;
     std::uint64_t last = 0;             // number
-    std::size_t passed_over = 0;        // so many values still stand in the column in front of the next one
-    const FieldShape* shape = nullptr;  // null: it holds no fields of its own
+    std::size_t passed_over = 0;        // the skipped values that precede the next one in the column
+    const FieldShape* shape = nullptr;  // null: it is not a nested message
     std::unique_ptr<Message> message;   // instead of a column
 };
 
 struct RecordColumns::Message {
-    std::size_t tags = 0;       // the column that says which fields there are; 0 ends them
-    std::vector<Field> fields;  // as they were met first
-    std::size_t next = 0;       // the place behind the last one: records resemble each other, so that is nearly always the next
+    std::size_t tags = 0;       // the column that lists the fields present, terminated by 0
+    std::vector<Field> fields;  // in order of first occurrence
+    std::size_t next = 0;       // the index after the last field used, which is nearly always the next one needed
 };
 
 RecordColumns::RecordColumns() : m_event(std::make_unique<Message>()) { m_event->tags = new_column(); }
@@ -173,7 +173,7 @@ void RecordColumns::split(std::string_view bytes, const FieldShape& shape, Messa
     put_varint(m_written[message.tags], 0);
 }
 
-// Only what fields there are is looked at. Their values are counted, and passed over when somebody wants one behind them.
+// Reads only the field tags. The values are counted, and skipped when a later value is needed.
 bool RecordColumns::pass_over() { return pass_over(event_shape, *m_event); }
 
 bool RecordColumns::pass_over(const FieldShape& shape, Message& message) {
@@ -218,7 +218,7 @@ bool RecordColumns::join(std::string& out, const FieldShape& shape, Message& mes
         Field& field = field_of(message, tag, shape);
         if (field.shape) {
             const std::size_t begin = out.size();
-            out += '\0';  // its length, which is one byte as a rule
+            out += '\0';  // its length, usually one byte
             if (!join(out, *field.shape, *field.message)) return false;
             const std::size_t length = out.size() - begin - 1;
             out[begin] = static_cast<char>(length < 128 ? length : length | 128);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Takes encoded events apart into columns, one for each field, and puts them together again. It knows the wire format of protobuf, and
-// which fields of a record hold fields of their own, but not what they mean: one that it does not know stays whole, and only takes more
-// room. Internal to storage/.
+// Splits encoded events into one column per field, and reassembles them. It knows the protobuf wire format and which fields are nested
+// messages, but not their meaning. An unknown field is stored whole, which only takes more space. Internal to storage/.
 #pragma once
 #include <cstdint>
 #include <memory>
@@ -21,14 +20,14 @@ inline void put_varint(std::string& out, std::uint64_t value) {
     else
         put_long_varint(out, value);
 }
-// Takes one from the front. False: none is there, or it could be written shorter.
+// Removes a varint from the front. Returns false if there is none, or if its encoding is not the shortest.
 inline bool take_varint(std::string_view& from, std::uint64_t& value) {
     if (from.empty() || static_cast<unsigned char>(from.front()) >= 128) return take_long_varint(from, value);
     value = static_cast<unsigned char>(from.front());
     from.remove_prefix(1);
     return true;
 }
-// From one number to the next, as one that is small where they are near each other.
+// Encodes the difference between two numbers, so that it is small if they are close.
 constexpr std::uint64_t step_between(std::uint64_t last, std::uint64_t value) {
     const std::uint64_t step = value - last;
     return step << 1 ^ (0 - (step >> 63));
@@ -37,18 +36,18 @@ constexpr std::uint64_t step_from(std::uint64_t last, std::uint64_t step) { retu
 
 class RecordColumns {
   public:
-    RecordColumns();                                                // to take apart
-    explicit RecordColumns(std::vector<std::string_view> columns);  // to put together
+    RecordColumns();                                                // for splitting
+    explicit RecordColumns(std::vector<std::string_view> columns);  // for reassembling
     ~RecordColumns();
     RecordColumns(const RecordColumns&) = delete;
     RecordColumns& operator=(const RecordColumns&) = delete;
 
-    // False: these bytes would not come back as they are, and no column has changed.
+    // Returns false, and changes no column, if the bytes could not be reproduced exactly.
     bool add(std::string_view event);
     const std::vector<std::string>& columns() const { return m_written; }
     // Appends the next event to `out`. False: the columns do not hold it.
     bool take(std::string& out);
-    // The same for one that nobody wants, in a third of the time.
+    // Skips the next event, in a third of the time of take().
     bool pass_over();
 
   private:
@@ -63,7 +62,7 @@ class RecordColumns {
 
     std::vector<std::string> m_written;
     std::vector<std::string_view> m_left;
-    std::size_t m_next = 0;  // columns are numbered as they are met, in both directions alike
+    std::size_t m_next = 0;  // columns are numbered in order of first use, in both directions
     std::unique_ptr<Message> m_event;
 };
 

@@ -18,7 +18,7 @@ StoredRecord record_of_row(const Statement& row) {
             static_cast<std::uint32_t>(row.number(4))};
 }
 
-// A log of before version 5 that is only looked at has none.
+// A log from before version 5 that is opened read-only has no table of blocks.
 base::Result<bool> has_blocks(Connection& connection) {
     const auto there = connection.number("SELECT count(*) FROM sqlite_schema WHERE type = 'table' AND name = 'blocks'");
     if (!there.ok()) return there.error();
@@ -85,7 +85,7 @@ base::Result<UnpackedBlocks::Ptr> RecordReader::block_from(std::uint64_t lsn) {
 
 base::Result<bool> RecordReader::at(std::uint64_t lsn, StoredRecord& record) {
     m_lost = {};
-    const auto copy = [&](const StoredRecord& found) {  // whoever shares the connection may unpack more, or let go of the block
+    const auto copy = [&](const StoredRecord& found) {  // another user of the connection may unpack more, or evict the block
         record = found;
         m_bytes.assign(found.xid).append(found.event);
         const std::string_view bytes = m_bytes;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The records of a log, wherever they lie: the newer ones in the table `records`, the older ones packed in `blocks` (packing.h). A record
-// moves from one to the other in one transaction and never back, so the table is asked first. Everybody who wants a record asks here.
-// One thread, with the connection it is given. Internal to storage/.
+// Reads a log's records: the newer ones from the table `records`, and the older ones from `blocks` (packing.h). A record moves into a block
+// in one transaction and never moves back, so the table is searched first. All reads of records go through this class. One thread, with the
+// given connection. Internal to storage/.
 #pragma once
 #include <functional>
 #include <memory>
@@ -11,7 +11,7 @@
 
 namespace indoubt::storage {
 
-// The blocks that a connection has unpacked last: the next record of a payment is likely to lie in one of them.
+// A cache of the blocks that a connection has unpacked last. The next record of a payment is likely to be in one of them.
 class UnpackedBlocks {
   public:
     struct Block {
@@ -19,7 +19,7 @@ class UnpackedBlocks {
         UnpackedRecords records;
     };
     using Ptr = std::shared_ptr<Block>;
-    Ptr of(std::uint64_t lsn) const;  // null: none of these
+    Ptr of(std::uint64_t lsn) const;  // null: it is in none of these
     void keep(Ptr block);
 
   private:
@@ -28,7 +28,7 @@ class UnpackedBlocks {
 
 class RecordReader {
   public:
-    using Take = std::function<bool(const StoredRecord&)>;  // false: no more
+    using Take = std::function<bool(const StoredRecord&)>;  // false: stop
     struct Range {
         std::uint64_t first_lsn = 0, last_lsn = 0;
     };
@@ -36,15 +36,16 @@ class RecordReader {
     RecordReader() = default;
     explicit RecordReader(Connection& connection) : m_connection(&connection) {}
 
-    // The record of this place; `record` holds until the next call. False: there is none. Nothing of it is judged but its block.
+    // Reads the record with this LSN, and returns false if there is none. `record` is valid until the next call. Only its block is
+    // verified.
     base::Result<bool> at(std::uint64_t lsn, StoredRecord& record);
-    // From there on, in order. Records that are missing are passed over without a word: whoever counts them sees it.
+    // Visits the records from that LSN on, in order. Missing records are skipped silently; the caller can detect them by counting.
     base::Result<> each(std::uint64_t from_lsn, const Take& take);
-    // What the block holds whose damage was the last error; 0: it was another.
+    // The records of the damaged block that caused the last error; 0 if the error had another cause.
     Range lost() const { return m_lost; }
 
   private:
-    // That has it, or else the next one; null: there is none.
+    // The block that contains this LSN, or else the next block. Null if there is none.
     base::Result<UnpackedBlocks::Ptr> block_from(std::uint64_t lsn);
     base::Error damaged(const UnpackedBlocks::Block& block, const base::Error& why);
     base::Result<> prepare(Statement& statement, const char* sql);
@@ -57,6 +58,6 @@ class RecordReader {
 };
 
 base::Result<std::uint64_t> first_record(Connection& connection);                      // 0: there is none
-base::Result<std::uint64_t> records_after(Connection& connection, std::uint64_t lsn);  // so many
+base::Result<std::uint64_t> records_after(Connection& connection, std::uint64_t lsn);  // their number
 
 }  // namespace indoubt::storage

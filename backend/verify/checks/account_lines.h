@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The settings of accounts as a trace tells them up to some event: by their openings, by changes, and by what a restart finds. For
-// checkers.
+// The account settings up to some event of a trace, derived from openings, changes and the state recovered at restarts. For checkers.
 #pragma once
 #include <algorithm>
 #include <map>
@@ -28,7 +27,8 @@ class AccountLines {
         const auto found = m_lines.find({node, account});
         return found == m_lines.end() ? plain : found->second.line;
     }
-    // What may be left there at the least: now, and by the most generous bound that it has ever had. What was granted then stays granted.
+    // The account's minimum balance: the current one, and the lowest that it has ever had. An overdraft that was granted earlier stays
+    // valid.
     std::int64_t floor(NodeId node, const std::string& account) const { return floor_of(of(node, account)); }
     std::int64_t lowest_floor(NodeId node, const std::string& account) const {
         const auto found = m_lines.find({node, account});

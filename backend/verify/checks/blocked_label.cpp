@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// 16. The blocked label is exact: shown iff prepared and no permitted terminator is reachable. Who could be asked and heard is given with
-// the label; what they knew and could bring about is read from the trace.
+// 16. The blocked label is exact: shown iff prepared and no permitted terminator is reachable. The label says which nodes were reachable;
+// what they knew and could decide is read from the trace.
 #include <algorithm>
 #include <set>
 
@@ -29,11 +29,11 @@ class LabelJudge {
             if (w.node == label.branch) m_prepared = w.record;
     }
 
-    // Nothing: the trace does not tell, because something waits for the disk, or was decided and may be forgotten again.
+    // Empty if the trace is inconclusive, because a write is pending, or because a decision was made and may have been forgotten.
     std::optional<bool> blocked() {
         const bool three_phase = m_rules.termination != Rules::none;
         if (m_branch.forcing && (three_phase || !m_branch.prepared)) return {};
-        // An operator's order under way: the branch waits for the disk, not for the decision.
+        // An operator action is in progress: the branch waits for the disk, not for the decision.
         if (happened([&](const Event& e) { return e.kind == EventKind::order && e.node == m_label.branch; })) return {};
         const bool ends = by_managers() || (three_phase ? by_termination() : by_peers());
         if (m_hidden) return {};
@@ -54,18 +54,18 @@ class LabelJudge {
         if (m_rules.uses_store) return by_store();
         if (!answers(m_story.xid.coordinator)) return false;
         if (m_rules.termination == Rules::none) return true;
-        bool pre_committed = false;  // a crash may have taken the record before it was on disk
+        bool pre_committed = false;  // a crash may have lost the record before it was on disk
         for (const Written& w : m_story.stands) {
             if (!w.record->coordinator || w.durable == never || m_trace[w.append].hlc > m_label.hlc) continue;
             const bool on_disk = m_trace[w.durable].hlc <= m_label.hlc;
             pre_committed = pre_committed || on_disk;
             m_hidden = m_hidden || !on_disk;
         }
-        // Otherwise it may still abort, or will know of nothing and say so.
+        // Without a pre-commit, the coordinator can still abort, or answer that it has no record.
         return !pre_committed || goes_on();
     }
 
-    // One of them that reaches enough others can take over; one that knows the end may have forgotten it since.
+    // An acceptor that reaches a majority can take over. One that knew the outcome may have forgotten it since.
     bool by_acceptors() {
         const auto reaches_majority = [&](NodeId manager) {
             const auto others = std::ranges::count_if(m_context.managers, [&](NodeId other) { return leads(manager, other); });
@@ -75,7 +75,7 @@ class LabelJudge {
         return std::ranges::any_of(m_context.managers, reaches_majority);
     }
 
-    // Whoever leads the replicas may tell, unless it leads in a term before this transaction.
+    // The leader of the replicas can answer, unless its term precedes this transaction.
     bool by_replicas() {
         const std::uint64_t began = m_prepared && m_prepared->agreement ? m_prepared->agreement->ballot : 0;
         bool ends = false;
@@ -88,7 +88,7 @@ class LabelJudge {
         return ends;
     }
 
-    // Any coordinator that reaches etcd can answer. Without etcd, the payment's own can still abort while a vote is missing.
+    // Any coordinator that reaches etcd can answer. Without etcd, the payment's own coordinator can still abort while a vote is missing.
     bool by_store() {
         const auto reaches_store = [&](NodeId manager) { return answers(manager) && leads(manager, commit::etcd::store_node()); };
         if (std::ranges::any_of(m_context.managers, reaches_store)) return true;
@@ -107,7 +107,7 @@ class LabelJudge {
 
     struct Led {
         std::size_t updaters = 0, here = 0, pre_committed = 0, pre_aborted = 0, untouched = 0, operational = 0;
-        bool unvoted = false;  // one that has not voted will refuse
+        bool unvoted = false;  // a branch that has not voted will refuse
     };
     Led led_by(NodeId leader) {
         Led led;
@@ -127,7 +127,7 @@ class LabelJudge {
         return led;
     }
 
-    // The coordinator, once it has sent PRE-COMMIT. By the site-failure rule one that has failed since leads nothing.
+    // Whether the coordinator can finish after sending PRE-COMMIT. Under the site-failure rule, one that has failed since cannot lead.
     bool goes_on() {
         const NodeId coordinator = m_story.xid.coordinator;
         if (m_rules.termination == Rules::sites) return !standing(m_trace, m_story, coordinator, m_label.hlc).failed;
@@ -135,7 +135,7 @@ class LabelJudge {
         return led.unvoted || led.untouched >= led.updaters / 2 + 1;
     }
 
-    // Three-phase commit: the branch itself, or one that it can ask, leads a termination to its end.
+    // Three-phase commit: the branch itself, or a branch that it can reach, can lead the termination protocol to its end.
     bool by_termination() {
         m_hidden = m_hidden || happened([](const Event& e) { return e.kind == EventKind::decide; });
         bool ends = false;
@@ -188,7 +188,7 @@ class LabelJudge {
     bool m_hidden = false;
 };
 
-// The site-failure rule promises for no partition: who then leads whom is nobody's to say.
+// The site-failure rule guarantees nothing during a partition, in which the leadership is undefined.
 bool promised(const Trace& trace, const Story& story, const BlockedLabel& label) {
     if (rules_of(story.protocol).termination != Rules::sites) return true;
     std::set<NodeId> there;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// 21. No YES leads out of an account's bounds as they were at that vote. A frozen account moves only by what was prepared before, and a
-// closed one has nothing and never moves again. Exempt legs of a follow-up, which give money back, are outside the limits
-// (events/payment.h).
+// 21. No YES vote violates the account's limits at the time of the vote. A frozen account changes only through payments that were prepared
+// earlier. A closed account is empty and never changes again. The limits do not apply to the exempt legs of a follow-up, which give money
+// back (events/payment.h).
 #include <algorithm>
 #include <map>
 
@@ -30,7 +30,8 @@ class BoundsJudge {
                 forget(event.node, [&](Index prepared) { return m_trace.durable_at(prepared) == never; });
                 break;
             case EventKind::restart:
-                forget(event.node, [&](Index prepared) { return m_trace.gone().contains(prepared); });  // the disk had lied
+                // the disk had falsely reported a sync
+                forget(event.node, [&](Index prepared) { return m_trace.gone().contains(prepared); });
                 break;
             case EventKind::balance:
                 for (const AccountLine& line : event.record()->accounts) m_balances[{event.node, line.name()}] = line.posted_minor;
@@ -97,7 +98,7 @@ class BoundsJudge {
         expected[event.xid] += note.amount.minor;
         std::int64_t most = note.balance_minor;
         for (const auto& [xid, minor] : expected) most += minor;
-        // A cap holds against customers' payments. A bank that has spent what it is owed must still be paid.
+        // A cap applies only to customers' payments. A bank that has spent what it is owed must still be paid.
         if (gives_back || (payment && events::is_of_clearing(*payment))) return;
         if (line.ceiling_minor != 0 && most > line.ceiling_minor) broken(i, note.account, msg("would exceed its maximum balance"));
     }
@@ -106,7 +107,7 @@ class BoundsJudge {
         const Event& event = m_trace[i];
         if (record.kind == RecordKind::account)
             for (const AccountLine& line : record.accounts) m_balances[{event.node, line.name()}] = line.posted_minor;
-        if (record.kind == RecordKind::lost)  // what was spent is among what it lacks
+        if (record.kind == RecordKind::lost)  // the lost records include the amounts spent
             for (auto& [place, spent] : m_spent)
                 if (place.first == event.node) spent.clear();
         if (record.kind == RecordKind::account_set && !record.accounts.empty() && record.accounts.front().state == AccountState::closed) {
@@ -140,9 +141,8 @@ class BoundsJudge {
     Finding& m_finding;
     AccountLines m_lines;
     std::map<Place, std::int64_t> m_balances;
-    std::map<Place, std::map<Xid, std::int64_t>>
-        m_expected;                                 // credits of branches that hold it; of this life, which is too few rather than too many
-    std::map<Place, std::map<Xid, Spent>> m_spent;  // debits that count towards the limit of a day, until they are undone
+    std::map<Place, std::map<Xid, std::int64_t>> m_expected;  // pending credits of this incarnation only, so a lower bound
+    std::map<Place, std::map<Xid, Spent>> m_spent;            // debits that count towards the daily limit, until they are rolled back
 };
 
 }  // namespace

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What banks owe each other. Where payments count it, each bank's part of a payment sums to zero with the leg at its clearing account, and
-// it books all of that or nothing. A window holds exactly the payments that were decided up to its cut and in no earlier one, a settlement
-// leaves nothing due, and what a bank has at the agent is what it believes to have there.
+// Checks what banks owe each other. In a cleared payment, each bank's legs sum to zero with the leg at its clearing account, and the bank
+// books all of them or none. A window contains exactly the payments that were decided up to its cut and are in no earlier window. A
+// settlement leaves nothing due. A bank's balance at the agent matches its own record of that balance.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -24,7 +24,7 @@ bool counts(const Story& story) {
 
 bool names(const Leg& leg, const std::string& purpose) { return leg.account.starts_with(leg.node.name() + "/" + purpose); }
 
-// The first leg that a bank left out when it booked its part; null: none. A bank that has done nothing since may still be at it.
+// The first leg that a bank omitted when it booked its part, or null. A bank that has done nothing since may still be booking.
 template <class Which>
 const Leg* left_out(const Trace& trace, const Story& story, Index& at, const Which& which) {
     std::map<NodeId, std::set<std::string>> booked;
@@ -41,8 +41,8 @@ const Leg* left_out(const Trace& trace, const Story& story, Index& at, const Whi
     return nullptr;
 }
 
-// When somebody first forgot a branch of it that was forced against the decision; never: nobody did. From then on the accounts count and
-// not the decision, so what the payment had taken is open again.
+// When a branch of the payment that was forced against the decision was first forgotten, or `never`. From then on the balances count
+// instead of the decision, so the amount that the payment had covered is open again.
 Index given_up_at(const Trace& trace, const Story& story) {
     const Outcome decided = committed_at(story) != never ? Outcome::commit : Outcome::abort;
     for (const Index i : story.events) {
@@ -52,7 +52,7 @@ Index given_up_at(const Trace& trace, const Story& story) {
     return never;
 }
 
-// The first window and the first settlement after a payment of clearing was given up. They take in what that has left open.
+// The first window and the first settlement after a clearing payment was given up. They include the amounts that it left open.
 std::set<const Story*> catching_up(const Trace& trace, const std::vector<std::pair<Index, const Story*>>& committed) {
     std::set<const Story*> found;
     for (const Story& story : trace.stories()) {
@@ -93,12 +93,13 @@ void check_windows(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories())
         if (story.payment && committed_at(story) != never) committed.emplace_back(committed_at(story), &story);
     std::sort(committed.begin(), committed.end());
-    std::map<Currency, std::int64_t> cut;  // up to where payments have their window
+    std::map<Currency, std::int64_t> cut;  // the time up to which payments belong to a window
     Sums due;
     const auto excused = catching_up(trace, committed);
     for (const auto& [at, story] : committed) {
         if (!events::is_of_clearing(*story->payment)) continue;
-        const bool judged = trace.whole() && !excused.contains(story);  // a part of a trace does not tell which payments it has to hold
+        // a partial trace does not show which payments the window must contain
+        const bool judged = trace.whole() && !excused.contains(story);
         if (judged)
             finding.exercised();
         else
@@ -142,7 +143,7 @@ void check_agent(const Trace& trace, const CheckContext&, Finding& finding) {
         if (std::none_of(story.payment->legs.begin(), story.payment->legs.end(), at_agent)) continue;
         if (!finding.can_judge(story)) continue;
         finding.exercised();
-        std::map<Currency, std::int64_t> apart;  // what one side has is what the other believes, with the other sign
+        std::map<Currency, std::int64_t> apart;  // the two sides' balances must be equal with opposite signs
         for (const Leg& leg : story.payment->legs)
             if (at_agent(leg)) apart[leg.amount.currency] += leg.signed_minor();
         for (const auto& [currency, minor] : apart)
