@@ -102,7 +102,7 @@ bool begins_like_iban(std::string_view number) {
            digit(number[3]);
 }
 
-// 6.22202E+18, or with a comma.
+// Matches 6.22202E+18, also with a decimal comma.
 bool shortened(std::string_view number) {
     const std::size_t e = number.find_first_of("Ee");
     if (e == number.npos || e < 3 || !digit(number[0]) || (number[1] != '.' && number[1] != ',')) return false;
@@ -164,7 +164,7 @@ bool looks_like_bic(std::string_view text) {
 
 bool looks_like_bank(std::string_view text) {
     const std::string code = bank_code(text);
-    const auto first = std::find_if(code.begin(), code.end(), digit);  // of a clearing system that is not named, or not by its code
+    const auto first = std::find_if(code.begin(), code.end(), digit);  // the clearing system is missing, or is not given by its code
     const bool numbered = code.end() - first >= 3 && std::all_of(first, code.end(), digit);
     return looks_like_bic(text) || of_clearing_system(code) || numbered;
 }
@@ -172,7 +172,8 @@ bool looks_like_bank(std::string_view text) {
 AccountName parts_of(std::string_view name) {
     const std::size_t at = name.rfind('@');
     const std::string_view bank = at == name.npos ? std::string_view() : name.substr(at + 1);
-    const bool named = at != name.npos && at > 0 && !bank.empty() && bank_code(bank) == bank;  // pay.me@somewhere is a number
+    // pay.me@somewhere is one name, not NUMBER@BANK
+    const bool named = at != name.npos && at > 0 && !bank.empty() && bank_code(bank) == bank;
     return named ? AccountName{std::string(name.substr(0, at)), std::string(bank)} : AccountName{std::string(name), ""};
 }
 

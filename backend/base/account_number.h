@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Account numbers and banks, as people, files and spreadsheets write them: one spelling for each.
+// Normalises account numbers and bank codes as they appear in user input, files and spreadsheets.
 //
-// An IBAN (ISO 13616) begins with its country, has the length that the country has registered, and two check digits that make it 1
-// modulo 97. It names an account wherever it is written. Any other number names one only together with its bank, so the books of a
-// participant call that account NUMBER@BANK.
-// Pure functions over text; any thread.
+// An IBAN (ISO 13616) begins with its country code, has the length registered for that country, and has two check digits that make it 1
+// modulo 97. It identifies an account by itself. Any other number does so only together with its bank, so a participant's ledger names that
+// account NUMBER@BANK. Pure functions; any thread.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -15,30 +14,32 @@
 
 namespace indoubt::base {
 
-// Groups, hyphens and other signs between the characters of an IBAN go, and "IBAN" in front of it; any other number stays as it was
-// written. What spreadsheets put around text (an apostrophe, ="...") goes from both, and spaces that only look like one are spaces.
+// Removes separators and a leading "IBAN" from an IBAN. Any other number keeps its spelling. In both cases, spreadsheet quoting (an
+// apostrophe, ="...") is removed and Unicode spaces become plain spaces.
 std::string account_number(std::string_view written);
 
-// It can only be meant as an IBAN: of a country that has them, and about as long. Its length and check digits may be wrong all the same.
-// A UUID, another hexadecimal identifier or a name in words is no IBAN, however it begins.
+// Whether the number must be intended as an IBAN: it starts with an IBAN country and has roughly the right length. Its exact length and
+// check digits may still be wrong. UUIDs, other hexadecimal identifiers and names in words never match, whatever their prefix.
 bool looks_like_iban(std::string_view number);
 bool is_iban(std::string_view number);
-// `bank`: where it is known. A number at a bank whose country has no IBANs is none, whatever it looks like.
+// Also considers `bank`, if it is known. A number at a bank in a country without IBANs is never an IBAN.
 bool means_iban(std::string_view number, std::string_view bank);
-bool begins_like_iban(std::string_view number);  // of whatever country, and of whatever length
-bool shortened(std::string_view number);         // 6.22202E+18: a spreadsheet took it for an amount, and the rest of its digits is gone
-// Why nobody can have this account number, as the end of a sentence; empty: it may be right.
+bool begins_like_iban(std::string_view number);  // for any country and any length
+// Whether a spreadsheet has converted the number to scientific notation (6.22202E+18), losing digits.
+bool shortened(std::string_view number);
+// Why the account number is invalid, worded as the end of a sentence. Empty if it may be valid.
 Text number_fault(std::string_view number);
 
-int iban_length(std::string_view country);  // 0: the country has none
+int iban_length(std::string_view country);  // 0: the country does not use IBANs
 std::string make_iban(const std::string& country, const std::string& rest);
-// For sandboxes: as long as those of the bank's country, which must have IBANs, and with the bank's letters in front where they have some.
+// Generates an IBAN for a sandbox. The bank's country must use IBANs. The result has that country's length, and its account part starts
+// with the bank's letters if the country's format has letters there.
 std::string made_up_iban(const std::string& bic, std::uint64_t number);
 
-// A BIC of 8 characters and the same with XXX are one bank: upper case, "XXX" removed. Numbers of national clearing systems stay.
+// Converts a BIC to upper case and removes the "XXX" suffix, which names the same bank. National clearing numbers are unchanged.
 std::string bank_code(std::string_view bank);
 bool looks_like_bic(std::string_view text);   // 4 letters, 2 letters, 2, optionally 3 more
-bool looks_like_bank(std::string_view text);  // or the code of a clearing system and a number there, such as USABA021000021
+bool looks_like_bank(std::string_view text);  // a BIC, or a clearing system code and member number, such as USABA021000021
 
 // The parts of a name in a participant's books. Without a bank: `bank` is empty.
 struct AccountName {

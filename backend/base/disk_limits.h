@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Limits that keep a sound disk from taking more, each by its name and with what helps.
+// Explains the limits that stop a healthy disk from accepting more data, and how to resolve each.
 #pragma once
 #include "base/text.h"
 
 namespace indoubt::base {
 
-// For an errno. Empty: it is something else.
+// Describes an errno value. Returns an empty text if it is not such a limit.
 Text no_room(int error_number);
 
 }  // namespace indoubt::base

@@ -13,7 +13,7 @@ namespace indoubt::base {
 
 namespace {
 
-// Of sched_setattr(2), for which the C library has no function before version 2.41.
+// The argument of sched_setattr(2), for which glibc has no wrapper before version 2.41.
 struct SchedulerWish {
     std::uint32_t size = sizeof(SchedulerWish), policy = SCHED_BATCH;
     std::uint64_t flags = 0;

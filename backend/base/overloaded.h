@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// For std::visit: one lambda for each kind that a variant holds. A kind without a lambda does not compile, so nobody forgets one.
+// Combines lambdas for std::visit, one for each alternative of a variant. A missing alternative is a compile error.
 #pragma once
 
 namespace indoubt::base {

@@ -12,7 +12,7 @@ bool is_space(char32_t c) {
     return c == ' ' || within(c, 0x09, 0x0d) || c == 0x85 || c == 0xa0 || c == 0x1680 || within(c, 0x2000, 0x200a) || c == 0x2028 ||
            c == 0x2029 || c == 0x202f || c == 0x205f || c == 0x3000;
 }
-// Joiners, marks of direction, soft hyphens, byte order marks: copied along from web pages and PDF files.
+// Joiners, directional marks, soft hyphens and byte order marks, which come with text copied from web pages and PDF files.
 bool is_unseen(char32_t c) {
     return c == 0xad || c == 0x61c || within(c, 0x200b, 0x200f) || within(c, 0x202a, 0x202e) || within(c, 0x2060, 0x2064) || c == 0xfeff;
 }
@@ -44,7 +44,7 @@ std::string plain_text(std::string_view written) {
             out += '-';
         } else if (is_apostrophe(c)) {
             out += '\'';
-        } else if (within(c, 0xff01, 0xff5e)) {  // as wide as a Chinese character
+        } else if (within(c, 0xff01, 0xff5e)) {  // fullwidth forms
             out += static_cast<char>(c - 0xff01 + '!');
         } else {
             out.append(written.substr(from, at - from));

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people, web pages and spreadsheets put between and around the characters that are meant. Pure functions; any thread.
+// Removes the formatting characters that users, web pages and spreadsheets add to text. Pure functions; any thread.
 #pragma once
 #include <string>
 #include <string_view>
 
 namespace indoubt::base {
 
-// One character of well-formed UTF-8; moves on behind it.
+// Decodes one character of well-formed UTF-8 and advances `at` past it.
 char32_t next_character(std::string_view text, std::size_t& at);
 
-// Trimmed, with one blank for any space, and plain signs for those that only look like them: no-break spaces, hyphens and apostrophes of
-// all kinds, and signs as wide as a Chinese character. What is not seen goes.
+// Trims the text, normalises whitespace to single spaces and removes invisible characters. No-break spaces, Unicode hyphens and
+// apostrophes, and fullwidth forms become their ASCII equivalents.
 std::string plain_text(std::string_view written);
 
-// 'TEXT and ="TEXT" keep a spreadsheet from reading a number; exports write them out. `text` has no spaces around it.
+// Removes the 'TEXT or ="TEXT" quoting that stops a spreadsheet from reading text as a number, and that exports keep. `text` must be
+// trimmed.
 std::string_view unguarded(std::string_view text);
 
 }  // namespace indoubt::base

@@ -9,7 +9,7 @@
 
 #include "base/bounded_read.h"
 
-// Of the programs' allocator; sanitizers have none.
+// Provided by the programs' allocator, and absent in sanitizer builds.
 extern "C" {
 __attribute__((weak)) int MallocExtension_GetNumericProperty(const char* property, std::size_t* value);
 __attribute__((weak)) void MallocExtension_ReleaseToSystem(std::size_t bytes);
@@ -19,8 +19,8 @@ namespace indoubt::base {
 namespace {
 
 constexpr double part_least = 0.1, shrink_factor = 0.95, growth_factor = 1.01;
-constexpr std::size_t given_back = 8'000'000;   // at a time: some milliseconds
-constexpr std::size_t spare_most = 24'000'000;  // is kept for what comes next in any case
+constexpr std::size_t given_back = 8'000'000;   // bytes released per call, which takes a few milliseconds
+constexpr std::size_t spare_most = 24'000'000;  // always kept for future allocations
 
 std::atomic<std::size_t> allowed_bytes{0};
 
@@ -63,7 +63,7 @@ void give_spare_back(const MemoryUse& use) {
 }
 
 void MemoryAllowance::change(std::size_t bytes) {
-    allowed_bytes += bytes - m_bytes;  // modulo 2^64: it may be less than before
+    allowed_bytes += bytes - m_bytes;  // modulo 2^64, because the allowance may shrink
     m_bytes = bytes;
 }
 

@@ -14,13 +14,13 @@ namespace {
 constexpr std::string_view replacement = "\xef\xbf\xbd";
 
 bool is_steering(char32_t c) {
-    return c < 0x20 || (c >= 0x7f && c < 0xa0) ||  // control characters, of one byte and of two
-           c == 0x2028 || c == 0x2029 ||           // breaks of lines and paragraphs
-           (c >= 0x202a && c <= 0x202e) ||         // embeddings and overrides of the direction (Unicode annex 9)
+    return c < 0x20 || (c >= 0x7f && c < 0xa0) ||  // C0 and C1 control characters
+           c == 0x2028 || c == 0x2029 ||           // line and paragraph separators
+           (c >= 0x202a && c <= 0x202e) ||         // bidirectional embeddings and overrides (Unicode annex 9)
            (c >= 0x2066 && c <= 0x2069);           // isolates
 }
 
-// Of one byte that is neither ASCII text nor the beginning of any of the characters above.
+// Whether a byte can be neither one of the characters above nor the start of one.
 bool is_harmless(char c) {
     const auto byte = static_cast<unsigned char>(c);
     return (byte >= 0x20 && byte < 0x7f) || (byte >= 0x80 && byte != 0xc2 && byte != 0xe2);

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people typed, for one line of a screen or terminal. Characters that would steer it (colours, moves of the cursor, line breaks,
-// a change of the writing's direction) are shown as signs, and everything else as it is. Pure functions; any thread.
+// Escapes user input for display on one line of a screen or terminal. Characters that control the display (colours, cursor movement, line
+// breaks, text direction) are replaced by visible symbols. Everything else is unchanged. Pure functions; any thread.
 #pragma once
 #include <string>
 #include <string_view>
 
 namespace indoubt::base {
 
-// A control character is its picture (U+2400 and following: a line break is "␊", an escape "␛"); what has none is named, such as
-// <U+202E>. Bytes that are no UTF-8 become U+FFFD.
+// A control character becomes its Unicode control picture (from U+2400: a line feed is "␊", an escape "␛"). One without a picture is shown
+// as its code point, such as <U+202E>. Invalid UTF-8 becomes U+FFFD.
 std::string shown(std::string_view typed);
 
 // Whether `shown` would change it.

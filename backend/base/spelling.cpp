@@ -16,10 +16,10 @@ struct Letter {
     char32_t letter;
     std::string_view plain;
 };
-// Unicode takes these for letters of their own; people type them like this.
+// Letters that Unicode does not decompose, with the ASCII that users type for them.
 constexpr Letter letters_of_their_own[] = {{U'ø', "o"}, {U'ł', "l"}, {U'đ', "d"},  {U'ð', "d"},  {U'þ', "p"}, {U'ħ', "h"},
                                            {U'ŧ', "t"}, {U'ı', "i"}, {U'æ', "ae"}, {U'œ', "oe"}, {U'ŋ', "n"}, {U'ĸ', "k"}};
-// And these it would take apart in a way that nobody types.
+// Characters whose Unicode decomposition is not what users type.
 constexpr Letter taken_whole[] = {{U'´', "'"}, {U'×', "*"}, {U'÷', "/"},   {U'ŀ', "l"},  {U'Ŀ', "l"},
                                   {U'ŉ', "n"}, {0x85, " "}, {0x2028, " "}, {0x2029, " "}};
 
@@ -29,7 +29,8 @@ const Letter* find_letter(const Letter (&table)[N], char32_t letter) {
     return found == std::end(table) ? nullptr : found;
 }
 
-// Above, below or through a letter. Marks that make another letter stay: the voicing of Japanese syllables, the vowels of Indian scripts.
+// Marks above, below or through a letter. Marks that form a different letter are kept, such as Japanese voicing marks and Indic vowel
+// signs.
 bool is_accent(utf8proc_int32_t c) {
     constexpr int overlay = 1, first_place = 10;  // canonical combining classes
     const utf8proc_property_t* property = utf8proc_get_property(c);
@@ -61,7 +62,7 @@ std::string spell(char32_t character) {
     return out;
 }
 
-// What is written in letters with accents, in Greek, Cyrillic and so on is asked for again and again.
+// Results below this code point are cached, because accented Latin, Greek, Cyrillic and similar letters are frequent.
 constexpr char32_t known_end = 0x3100;
 const std::string& spell_known(char32_t character) {
     static const std::vector<std::string> known = [] {

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The one rule for whoever looks for a text: which spellings are the same. Filters, search and the indexes on disk all compare what this
-// makes of both sides. Pure functions; any thread.
+// Text normalisation for searching. Filters, search and the indexes on disk all compare the normalised forms of both operands. Pure
+// functions; any thread.
 #pragma once
 #include <string>
 #include <string_view>
 
 namespace indoubt::base {
 
-// Of the rule below. The read model records it, and is rebuilt when it changes.
+// The version of the normalisation rule. The read model records it, and is rebuilt when it changes.
 inline constexpr int spelling_version = 1;
 
-// Small letters without accents, however these are written: "Müller" of a Mac, with the dots as a character of their own, is "muller". What
-// Unicode holds for another form of the same is the same: wide letters and digits, ligatures, all kinds of hyphens and apostrophes. So is
-// what people write where their keyboard lacks a letter: "ss" for a sharp s, l, o and d for those with a stroke, "ae". One blank for any
-// space, none around; what is not seen goes. What is no UTF-8 stays as it is.
+// Converts to lower case and removes accents, whether composed or decomposed (as on macOS): "Müller" becomes "muller". Fullwidth letters
+// and digits, ligatures, and variants of hyphens and apostrophes become their plain forms. Special letters become their usual ASCII
+// substitutes: "ss" for a sharp s, l, o and d for those with a stroke, and "ae". Whitespace is trimmed and normalised to single spaces, and
+// invisible characters are removed. Invalid UTF-8 is unchanged.
 std::string spelled(std::string_view written);
 
 // The same for a single character of ASCII that is no space.

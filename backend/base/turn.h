@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One turn of a thread that works on many things at once. What would wake another thread waits for the end of the turn and happens once.
-// Else that thread wakes up for the first record or answer, and has to write a second time for all the others.
+// Batches wake-ups within one iteration (turn) of a thread's event loop. Work that would wake another thread is deferred to the end of the
+// turn and done once. Otherwise that thread would wake for the first record or answer, and need a second write for the rest.
 //
-// Within a turn a thread must not wait for what it has put off.
+// Within a turn, a thread must not wait for work that it has deferred.
 #pragma once
 #include <algorithm>
 #include <functional>
@@ -21,7 +21,7 @@ class Turn {
         current() = m_outer;
     }
 
-    // Does `job` at the end of this thread's turn, or now if it has none. Of several jobs for the same `whom` only the first is done.
+    // Runs `job` at the end of this thread's turn, or immediately outside a turn. Of several jobs for the same `whom`, only the first runs.
     template <class Job>
     static void at_end(const void* whom, Job&& job) {
         Turn* turn = current();
@@ -30,7 +30,7 @@ class Turn {
             turn->m_jobs.emplace_back(whom, std::forward<Job>(job));
     }
 
-    // Does what was put off, in the order in which it came. The next turn begins.
+    // Runs the deferred jobs in order, and begins the next turn.
     void end() {
         while (!m_jobs.empty())
             for (const auto& [whom, job] : std::exchange(m_jobs, {})) job();

@@ -15,7 +15,8 @@ bool all_digits(std::string_view text) {
     return std::all_of(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
 }
 
-// "1,234,567" as "1234567", where `between` parts groups of three, or of two before the last (12,34,567). Nothing if it does not.
+// Converts "1,234,567" to "1234567". `between` must separate groups of three digits, or of two before the last group (12,34,567). Otherwise
+// nothing is returned.
 std::optional<std::string> without_groups(std::string_view whole, char between) {
     std::vector<std::string_view> groups;
     for (std::size_t from = 0; from <= whole.size();) {
@@ -27,7 +28,7 @@ std::optional<std::string> without_groups(std::string_view whole, char between) 
         return std::all_of(groups.begin() + 1, groups.end() - 1, [size](std::string_view group) { return group.size() == size; });
     };
     const bool indian = groups.size() > 2 && between == ',' && groups.front().size() <= 2 && inner(2);
-    // Nobody writes 0,500 for five hundred.
+    // 0,500 never means five hundred.
     if (groups.front().empty() || groups.front().size() > 3 || groups.front().front() == '0' || groups.back().size() != 3 ||
         !(inner(3) || indian))
         return std::nullopt;
@@ -39,7 +40,7 @@ std::optional<std::string> without_groups(std::string_view whole, char between) 
     return digits;
 }
 
-// With `mark` before the decimals, and any other sign only between groups of digits.
+// Reads `mark` as the decimal separator. Other separators are allowed only between groups of digits.
 std::string as_decimal(std::string_view text, char mark) {
     const std::size_t at = text.find(mark);
     const std::string_view whole = text.substr(0, at), decimals = at == text.npos ? std::string_view() : text.substr(at + 1);
@@ -55,7 +56,7 @@ std::string as_decimal(std::string_view text, char mark) {
     return decimals.empty() ? digits : digits + "." + std::string(decimals);
 }
 
-// "1.250,50 EUR": amounts are shown so, and copied.
+// Users paste amounts as they are displayed, such as "1.250,50 EUR".
 std::string_view without_currency(std::string_view text, const std::string& code) {
     if (text.starts_with(code))
         text.remove_prefix(code.size());
@@ -77,17 +78,17 @@ Result<Amount> typed_amount(std::string_view written, Currency currency) {
     const std::string plain = plain_text(written);
     const std::string_view text = currency.empty() ? std::string_view(plain) : without_currency(plain, currency.code());
     const auto [point, comma] = decimal_readings(text);
-    if (point.empty() && comma.empty()) return parse_amount(text, currency);  // which takes "+1.00", and says what is wrong with the rest
+    if (point.empty() && comma.empty()) return parse_amount(text, currency);  // parse_amount() accepts "+1.00" and reports any other error
     if (point.empty() || comma.empty() || point == comma) return parse_amount(point.empty() ? comma : point, currency);
-    // One mark, and three digits behind it.
+    // There is a single separator, followed by three digits.
     const bool point_parts = comma.find('.') == comma.npos;
     const std::string& whole = point_parts ? comma : point;
     std::string decimal = point_parts ? point : comma;
     const int digits = currency.minor_digits();
-    // Nobody has 1.25 yen, and 120,000 is how amounts are shown; but a program may write 120 yen as 120.000.
+    // 1.25 yen is impossible, and 120,000 is the display format. However, a program may write 120 yen as 120.000.
     const bool may_be_small = point_parts && decimal.ends_with(".000");
     if (digits == 0 && !may_be_small) return parse_amount(whole, currency);
-    if (digits > 2 && point_parts) return parse_amount(decimal, currency);  // "812.450 KWD", as it is written everywhere here
+    if (digits > 2 && point_parts) return parse_amount(decimal, currency);  // "812.450 KWD" is this program's own format
     for (int behind = 3; behind > digits && decimal.ends_with('0'); --behind) decimal.pop_back();
     if (decimal.ends_with('.')) decimal.pop_back();
     if (const auto small = parse_amount(decimal, currency); !small)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Amounts as people write them: "1.250,50", "1,250.50", "1'250.50", "1 250,50". Never a number of floating point, and nothing is rounded.
-// Pure functions; any thread.
+// Parses amounts in regional formats: "1.250,50", "1,250.50", "1'250.50", "1 250,50". It uses no floating point and never rounds. Pure
+// functions; any thread.
 #pragma once
 #include <string>
 #include <string_view>
@@ -9,14 +9,14 @@
 
 namespace indoubt::base {
 
-// As a plain decimal, "1250.50", where the decimal mark is a point, and where it is a comma. Empty: it cannot be read so.
+// The text as a plain decimal ("1250.50"), assuming a decimal point and assuming a decimal comma. An invalid reading is empty.
 struct DecimalReadings {
     std::string point, comma;
 };
 DecimalReadings decimal_readings(std::string_view number);
 
-// What a person typed where an amount in this currency is asked for. "1.250" is one and a quarter to some and a thousand to others: that is
-// refused, and both readings are named.
+// Parses an amount that a user entered in this currency. Ambiguous input such as "1.250" is rejected with an error that gives both
+// readings.
 Result<Amount> typed_amount(std::string_view written, Currency currency);
 
 }  // namespace indoubt::base

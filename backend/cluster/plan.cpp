@@ -26,7 +26,7 @@ base::Result<Plan> plan_of(const ClusterOptions& options, const DataDirectory& d
             msg("the directory %1 contains a cluster with dedicated coordinator nodes; start it without --colocated, or choose another "
                 "directory",
                 directory.path().string()));
-    const bool reminded = options.colocated && faults > 0;  // the nodes' own logs say whether it is so
+    const bool reminded = options.colocated && faults > 0;  // the nodes' logs verify this later
     if (managers > 0 && faults != faults_found && !reminded)
         return base::failed_precondition(
             faults_found > 0

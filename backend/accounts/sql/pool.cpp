@@ -28,7 +28,7 @@ constexpr auto attached_time_max = 1s;  // After that, an administrator can end 
 constexpr auto batch_delay_max = 20ms;
 constexpr auto detach_time = 250ms;
 constexpr auto deadline_interval = 100ms;
-constexpr auto lock_interval = 200ms;  // InnoDB refreshes its list of transactions only if nobody has read it for 100 ms.
+constexpr auto lock_interval = 200ms;  // InnoDB refreshes its list of transactions only if the list has not been read for 100 ms.
 
 template <class Function>
 auto unlocked(std::unique_lock<std::mutex>& lock, const Function& function) {

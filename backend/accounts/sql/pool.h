@@ -76,7 +76,8 @@ class Pool : public std::enable_shared_from_this<Pool> {
     const Clock::time_point m_started = Clock::now();
 
     std::mutex m_mutex;
-    // With the one that watches locks, these are 29 connections. PostgreSQL allows 97 by default, which is enough for three participants.
+    // Together with the connection that monitors locks, this makes 29. PostgreSQL allows 97 by default, which is enough for three
+    // participants.
     Lane m_prepares{16, 1024}, m_decisions{12, 65'536};
     std::list<Worker> m_workers;
     std::map<base::Xid, events::PaymentPtr> m_prepared;

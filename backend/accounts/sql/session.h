@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One database connection that carries out the calls of the accounts port. Its functions block, and one thread uses it at a time.
 //
-// Each branch inserts a row into indoubt_journal. That row exists exactly if the branch has committed, whoever ended it.
+// Each branch inserts a row into indoubt_journal. That row exists if and only if the branch has committed, regardless of who ended it.
 #pragma once
 #include <memory>
 #include <optional>
@@ -33,9 +33,9 @@ class Session {
     virtual Result<Vote> prepare(const std::string& branch, const std::vector<Posting>& postings) = 0;
     virtual Result<events::Outcome> end(const std::string& branch, events::Outcome outcome) = 0;
     virtual Result<std::vector<std::string>> prepared_branches() = 0;
-    // For a branch that the server has just failed to list. None: it has not ended after all.
+    // Looks up a branch that the server no longer lists as prepared. Returns Outcome::none if it has not ended after all.
     virtual Result<events::Outcome> journal_outcome(const std::string& branch) = 0;
-    // Fails on a server that cannot tell how a branch ended, such as a replica. Otherwise it updates `unsuitable`.
+    // Fails on a server that cannot report how a branch ended, such as a replica. Otherwise it updates `unsuitable`.
     virtual Result<> check_server() = 0;
 
     std::optional<Text> unsuitable;  // why the server's settings rule out new branches; existing ones can still be ended

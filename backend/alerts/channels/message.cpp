@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-namespace indoubt::channels {  // untranslated: mails and other programs get this
+namespace indoubt::channels {  // untranslated: this text goes into emails and to other programs
 
 namespace {
 

@@ -24,7 +24,7 @@ Json to_json(const Rule& rule) {
             {"within_s", rule.within_s}, {"ring", notify_via},    {"severity", word(rule.severity)}};
 }
 
-// Throws what nlohmann's library throws for a member that is missing or of another type.
+// Throws a Json::exception if a member is missing or has the wrong type.
 Rule rule_of(const Json& json) {
     Rule rule;
     rule.name = json.at("name").get<std::string>();
@@ -102,7 +102,7 @@ std::string with_channels_off(const std::string& text) {
 base::Result<Book> read_book(std::string_view text) {
     try {
         return book_of(Json::parse(text));
-    } catch (const Json::exception& error) {  // its library knows no other way to say so
+    } catch (const Json::exception& error) {  // the JSON library reports errors only as exceptions
         return damaged(base::verbatim(error.what()));
     }
 }

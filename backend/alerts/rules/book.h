@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The rules of a cluster as its data directory keeps them, in rules.json, which people may read and edit while it does not run.
+// The alert rules of a cluster, as stored in rules.json in its data directory. Users may read and edit the file while the cluster is
+// stopped.
 #pragma once
 #include <string>
 #include <string_view>
@@ -12,7 +13,7 @@ namespace indoubt::rules {
 
 inline constexpr std::string_view book_file = "rules.json";
 inline constexpr std::size_t book_bytes_max = 1u << 20;
-inline constexpr int book_format = 1;  // counted up by whoever changes what the file means
+inline constexpr int book_format = 1;  // increment this when the meaning of the file changes
 
 struct Book {
     std::vector<Rule> rules;  // by name
@@ -23,13 +24,13 @@ struct Book {
 };
 
 std::string written(const Book& book);
-// The same file for a copy of the cluster, whose alerts are to stay in its windows. What a newer version wrote stays; what cannot be read
-// is left as it is.
+// Returns the file with its notification channels disabled, so that a copy of the cluster shows alerts only in the console. Fields written
+// by a newer version are preserved, and an unreadable file is returned unchanged.
 std::string with_channels_off(const std::string& text);
-// DATA_LOSS says what is wrong and where; FAILED_PRECONDITION: a newer version of this program has written it.
+// Errors: DATA_LOSS, with the problem and its location; FAILED_PRECONDITION if a newer version wrote the file.
 base::Result<Book> read_book(std::string_view text);
 
-// The rule takes the place of one with its name. RESOURCE_EXHAUSTED: there are as many as may be.
+// Adds the rule, or replaces the rule with the same name. Errors: RESOURCE_EXHAUSTED if the maximum number of rules is reached.
 base::Result<> set(Book& book, Rule rule);
 
 }  // namespace indoubt::rules

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Rules as the service and its clients send them. What comes is read as it is: valid() judges it.
+// Converts alert rules to and from API messages. Decoding does not validate a rule; call valid() for that.
 #pragma once
 #include "alerts/rules/rule.h"
 #include "alerts/rules/silence.h"
@@ -8,7 +8,7 @@
 namespace indoubt::rules {
 
 void to_message(const Rule& rule, v1::AlertRule& out);
-base::Result<Rule> from_message(const v1::AlertRule& message);  // an error: a channel that this program does not know
+base::Result<Rule> from_message(const v1::AlertRule& message);  // fails on an unknown channel
 void to_message(const ChannelSettings& channels, v1::AlertWays& out);
 ChannelSettings from_message(const v1::AlertWays& message);
 void to_message(const ChannelsChange& change, v1::SetRuleRequest& out);

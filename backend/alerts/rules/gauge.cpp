@@ -21,7 +21,7 @@ view::FilterContext as_of(std::int64_t hlc) {
     return context;
 }
 
-// Never "0 %" of some, nor "100 %" of not all.
+// Never rounds a partial share to "0 %" or "100 %".
 std::string share_text(std::uint64_t part, std::uint64_t all) {
     if (all == 0 || part == 0) return "0";
     const std::uint64_t percent = (part * 200 + all) / (2 * all);
@@ -33,7 +33,7 @@ std::string more_than_text(const Limit& limit) { return limit.text().substr(word
 }  // namespace
 
 void Gauge::Sums::add(const Sums& other, int sign) {
-    const auto signed_one = static_cast<std::uint64_t>(sign);  // wraps back: what is taken off was added
+    const auto signed_one = static_cast<std::uint64_t>(sign);  // unsigned wraparound is safe: only values that were added are subtracted
     payments += signed_one * other.payments;
     hits += signed_one * other.hits;
     away += signed_one * other.away;
@@ -79,7 +79,8 @@ Gauge::Sums& Gauge::second(std::int64_t second) {
 void Gauge::over(const view::Transaction& payment) {
     const std::int64_t ended = payment.ended_hlc / ns_of_second;
     if (m_limit.measure == Measure::age) {
-        if (!m_begun.contains(payment.xid) && payment.begun_hlc >= (m_judged + 1) * ns_of_second) open(payment);  // nobody has seen it open
+        // it was never reported as open
+        if (!m_begun.contains(payment.xid) && payment.begun_hlc >= (m_judged + 1) * ns_of_second) open(payment);
         over_again(payment);
     }
     if (payment.duplicates_another() || !m_filter.matches(payment, as_of(payment.ended_hlc))) return;
@@ -92,7 +93,7 @@ void Gauge::over(const view::Transaction& payment) {
         case Measure::refused:
             one.hits = paid ? 0 : 1;
             break;
-        case Measure::took:  // a refusal after a time-out says nothing of how quick a payment is
+        case Measure::took:  // only commits count, because an abort after a timeout says nothing about latency
             if (!paid) return;
             one.hits = payment.age_ns(payment.ended_hlc) > m_limit.more_than ? 1 : 0;
             break;
@@ -106,7 +107,7 @@ void Gauge::over(const view::Transaction& payment) {
             break;
     }
     second(ended).add(one, 1);
-    if (ended <= m_judged) m_span.add(one, 1);  // its disk was slow: it counts from now on
+    if (ended <= m_judged) m_span.add(one, 1);  // reported late by a slow disk, so it counts from now on
 }
 
 void Gauge::turned_away(std::int64_t at_ns, std::uint64_t payments) {
@@ -214,7 +215,7 @@ void Gauge::judge(std::int64_t now, const Tell& tell) {
 }
 
 void Gauge::advance(std::int64_t watermark_ns, const Tell& tell) {
-    const std::int64_t last = watermark_ns / ns_of_second - 1;  // the last one that is over
+    const std::int64_t last = watermark_ns / ns_of_second - 1;  // the last complete second
     while (m_judged < last) {
         const std::int64_t now = ++m_judged;
         while (!m_seconds.empty() && m_seconds.front().second <= now - m_rule.within_s) {
@@ -227,7 +228,7 @@ void Gauge::advance(std::int64_t watermark_ns, const Tell& tell) {
         for (; !m_closing.empty() && m_closing.begin()->first <= now; m_closing.erase(m_closing.begin())) {
             const auto& [ended, xid] = *m_closing.begin();
             if (const auto known = m_begun.find(xid); known != m_begun.end() && known->second.ended == ended)
-                close(xid);  // else it is open again
+                close(xid);  // otherwise it has been reopened
         }
         judge(now, tell);
     }

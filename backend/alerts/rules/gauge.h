@@ -17,49 +17,49 @@
 
 namespace indoubt::rules {
 
-// So long all has to be well again before an alert is over: a reading that wavers around its limit is one alert.
+// An alert resolves only after its condition has been false for this long, so a value that oscillates around the threshold fires once.
 inline constexpr std::int64_t quiet_s = 60;
 
 class Gauge {
   public:
-    // `rule`: that valid() has passed. Judges from then on; what ended before, within its span, counts too.
+    // `rule` must have passed valid(). Evaluation starts at `from_ns`, and includes earlier payments that ended within the rule's span.
     Gauge(const Rule& rule, std::int64_t from_ns);
 
-    // A payment that is open, as it stands now; again whenever it changes.
+    // Reports an open payment. Call it again whenever the payment changes.
     void open(const view::Transaction& payment);
-    // It is over: once each, soon after it ended.
+    // Reports a finished payment. Call it once for each, soon after it ends.
     void over(const view::Transaction& payment);
-    // It was over before, and open since: it is no longer open, and counts no second time.
+    // Reports that a reopened payment has finished again. It is not counted a second time.
     void over_again(const view::Transaction& payment);
-    // Nobody took so many payments: a share of refusals counts them, of a rule for all payments.
+    // Reports payments that were rejected before they began. They count towards the rejection rate of a rule without a filter.
     void turned_away(std::int64_t at_ns, std::uint64_t payments);
-    // The same of one payment (view/fold/causes/rejections.h), for a rule for some: its filter is asked.
+    // Reports one such payment (view/fold/causes/rejections.h) to a rule with a filter, which counts it if it matches.
     void turned_away(const view::Transaction& payment);
-    // Such a rule cannot tell from their number alone which of them it is for.
+    // Whether the rule needs the individual rejected payments, because it cannot apply its filter to a count.
     bool asks_who_was_turned_away() const { return m_limit.measure == Measure::refused && !m_filter.empty(); }
 
     struct Turn {
-        bool firing = true;         // false: it is over
+        bool firing = true;         // false: the alert has resolved
         std::int64_t since_ns = 0;  // when it fired; with the rule's name, this identifies the alert
         std::int64_t at_ns = 0;
         Text text;   // why it fires, worded to stay true meanwhile; on resolving, the current value
-        Text worst;  // at the end: the most that it read
+        Text worst;  // on resolving: the worst value observed
     };
     using Tell = std::function<void(const Turn&)>;
-    // Everything that ended before `watermark_ns` has been taken. Judges each second up to there.
+    // Evaluates each second up to `watermark_ns`. All payments that ended before that time must have been reported.
     void advance(std::int64_t watermark_ns, const Tell& tell);
 
     // The alert fired before this process started, or before the range of the logs that is read.
     void resume(std::int64_t since_ns) { m_since_ns = since_ns; }
-    std::int64_t firing_since_ns() const { return m_since_ns; }  // 0: it does not
-    Text reading() const;                                        // in words
+    std::int64_t firing_since_ns() const { return m_since_ns; }  // 0 if it is not firing
+    Text reading() const;                                        // the current value as text
     const Text& worst() const { return m_worst_text; }           // the worst value while it fires; empty if it does not
-    std::uint64_t counted() const { return m_counted; }          // payments that matched and ended since it judges
+    std::uint64_t counted() const { return m_counted; }          // matching payments that have ended since evaluation started
 
   private:
     struct Sums {
-        std::uint64_t payments = 0, hits = 0;  // hits: refused, or slow
-        std::uint64_t away = 0;                // of those refused: before they began, so no list has them
+        std::uint64_t payments = 0, hits = 0;  // hits: rejected or slow payments
+        std::uint64_t away = 0;                // the hits that were rejected before they began, and so appear in no list
         base::WideSum money = 0;               // many large payments exceed 64 bits
         void add(const Sums& other, int sign);
     };
@@ -68,27 +68,28 @@ class Gauge {
         Sums sums;
     };
     struct Begun {
-        std::int64_t begun_ns = 0, ended = 0;  // the second; 0: it is open
+        std::int64_t begun_ns = 0, ended = 0;  // ended: the second in which it ended, or 0 while it is open
     };
     Sums& second(std::int64_t second);
     void refuse(std::int64_t at_ns, std::uint64_t payments);
     void close(const base::Xid& xid);
     void judge(std::int64_t second, const Tell& tell);
     bool passes() const;
-    std::uint64_t excess() const;  // how bad it is, to know the worst
+    std::uint64_t excess() const;  // a measure for finding the worst value
     Text firing_reason() const;
 
     Rule m_rule;
     Limit m_limit;
     view::Filter m_filter;
-    std::deque<Second> m_seconds;                         // ascending; within the span, and later
-    Sums m_span;                                          // of those that are judged
-    std::int64_t m_from;                                  // the first second that is judged
-    std::int64_t m_judged;                                // the last one that was
-    std::set<std::pair<std::int64_t, base::Xid>> m_open;  // age: those that match, by their begin
+    std::deque<Second> m_seconds;                         // ascending; those within the span and later ones
+    Sums m_span;                                          // the sum of the evaluated seconds in the span
+    std::int64_t m_from;                                  // the first second to evaluate
+    std::int64_t m_judged;                                // the last second evaluated
+    std::set<std::pair<std::int64_t, base::Xid>> m_open;  // for an age rule: matching open payments, by start time
     std::unordered_map<base::Xid, Begun, base::IdHash> m_begun;
-    std::set<std::pair<std::int64_t, base::Xid>> m_closing;  // of them, by the second in which they ended: open until that is judged
-    std::int64_t m_since_ns = 0, m_well_since = 0;           // well: the second; 0: it is not
+    // Entries of m_open that have ended, by the second of their end. They count as open until that second is evaluated.
+    std::set<std::pair<std::int64_t, base::Xid>> m_closing;
+    std::int64_t m_since_ns = 0, m_well_since = 0;  // m_well_since: the second since which the condition has been false, or 0
     std::uint64_t m_counted = 0, m_worst = 0;
     Text m_worst_text;
 };

@@ -58,7 +58,7 @@ NotifiedChannels NotifiedChannels::read(std::string_view text) {
                     notified.heard(one.at("rule").get<std::string>(), one.at("since_ns").get<std::int64_t>(), *channel);
             if (one.value("silenced", false)) notified.mark_silenced(one.at("rule").get<std::string>());
         }
-    } catch (const NotifiedJson::exception&) {  // its library knows no other way to say so
+    } catch (const NotifiedJson::exception&) {  // the JSON library reports errors only as exceptions
         return {};
     }
     return notified;

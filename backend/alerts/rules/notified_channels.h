@@ -17,7 +17,7 @@ inline constexpr std::size_t notified_bytes_max = 1u << 20;
 
 class NotifiedChannels {
   public:
-    // `since_ns`: with the rule's name it says which alert.
+    // The rule's name and `since_ns` identify the alert.
     std::vector<ChannelKind> channels(const std::string& rule, std::int64_t since_ns) const;
     void heard(const std::string& rule, std::int64_t since_ns, ChannelKind channel);
     void heard_end(const std::string& rule, ChannelKind channel);
@@ -27,7 +27,8 @@ class NotifiedChannels {
     bool was_silenced(const std::string& rule) const { return m_alerts.contains(rule) && m_alerts.at(rule).silenced; }
 
     std::string written() const;
-    static NotifiedChannels read(std::string_view text);  // of what cannot be read nobody has heard: twice is better than never
+    // Unreadable data counts as not notified, because a duplicate notification is better than a lost one.
+    static NotifiedChannels read(std::string_view text);
 
   private:
     struct Alert {

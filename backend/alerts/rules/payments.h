@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tells each payment that is over once, out of a view that tells again whatever has changed: somebody may write a note on one that ended
-// long ago, and a payment that was aborted is open again when a branch votes late or a crash takes a lazy record. One thread at a time.
+// Reports the end of each payment once, although the view reports every change. An operator may add a note to a payment that ended long
+// ago, and an aborted payment is reopened when a branch votes late or a crash loses a lazy record. One thread at a time.
 #pragma once
 #include <cstdint>
 #include <deque>
@@ -14,24 +14,25 @@ namespace indoubt::rules {
 
 class PaymentEnds {
   public:
-    // What a payment that has changed is: `open`; `over`, for the first time; over `again`, and counted before; or `known`.
+    // Classifies a changed payment. `open`: not finished. `over`: finished for the first time. `again`: finished after being reopened, and
+    // already counted. `known`: its end was already reported.
     enum class News : std::uint8_t { open, over, again, known };
     News look(const view::Transaction& payment);
-    // Whether look() has said, or would say, that it is over before now.
+    // Whether look() treats the end of this payment as already reported.
     bool knows(const view::Transaction& payment) const;
-    // Everything that ended before has been looked at.
+    // All payments that ended before `watermark_ns` must have been passed to look().
     void advance(std::int64_t watermark_ns);
 
   private:
     static constexpr std::int64_t remembered_ns = 120'000'000'000;  // how late the end of a payment never seen open may arrive
     std::unordered_set<base::Xid, base::IdHash> m_open, m_over;
-    std::unordered_set<base::Xid, base::IdHash> m_reopened;  // of m_open: they were over
-    std::deque<std::pair<std::int64_t, base::Xid>> m_ended;  // those of m_over
+    std::unordered_set<base::Xid, base::IdHash> m_reopened;  // the members of m_open that had finished before
+    std::deque<std::pair<std::int64_t, base::Xid>> m_ended;  // the members of m_over, with their end times
     std::int64_t m_forgotten_ns = 0;                         // every earlier end has been reported
-    std::int64_t m_first_ns = 0;                             // whatever began since was looked at soon
+    std::int64_t m_first_ns = 0;                             // payments that began after this time were observed promptly
 };
 
-// So a gauge hears of a payment that has changed.
+// Passes a changed payment to a gauge.
 void tell(Gauge& gauge, PaymentEnds::News news, const view::Transaction& payment);
 
 }  // namespace indoubt::rules

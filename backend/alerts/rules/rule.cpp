@@ -23,7 +23,7 @@ constexpr std::string_view measures[] = {"refused", "took", "age", "amount", "co
 constexpr std::string_view channels[] = {"window", "desktop", "webhook", "mail"};
 constexpr std::string_view webhook_formats[] = {"json", "slack", "alertmanager"};
 constexpr std::int64_t second_ns = 1'000'000'000;
-constexpr std::int64_t percent = 100;  // of what Limit::more_than counts for a share
+constexpr std::int64_t percent = 100;  // one percent in the unit of Limit::more_than
 
 std::string_view trimmed(std::string_view text) {
     while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
@@ -36,7 +36,7 @@ bool one_line(std::string_view text) {
            std::none_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; });
 }
 
-// "20", "20.5" or "0.25", in hundredths; nothing: it is none, or has more digits.
+// Parses "20", "20.5" or "0.25" into hundredths. Returns nothing for invalid text or too many digits.
 std::optional<std::int64_t> read_hundredths(std::string_view text) {
     const auto point = text.find('.');
     const std::string_view whole = text.substr(0, point), part = point == text.npos ? "0" : text.substr(point + 1);
@@ -172,7 +172,7 @@ base::Result<Rule> valid(Rule rule) {
 
 std::string counted(const Rule& rule, std::int64_t since_ns) {
     const Limit limit = read_limit(rule.when).value();
-    std::string terms = "(state:committed or is:refused)";  // not what only repeated another one
+    std::string terms = "(state:committed or is:refused)";  // duplicates of another payment are not counted
     if (limit.measure == Measure::refused) terms = "is:refused";
     if (limit.measure == Measure::took) terms = "state:committed " + limit.text();
     if (limit.measure == Measure::age) terms = "is:open " + limit.text();

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A rule: which payments it counts, and the limit behind which somebody has to know. Values that people type and read again; any thread.
+// An alert rule: a filter that selects payments, and a threshold above which the alert fires. Plain values; any thread.
 //
-//   refused>20%          of the payments that ended within the span, so many were refused (of 20 payments at least)
-//   took>2s              more than one in a hundred that were paid took longer (of 20 at least)
-//   age>10m              one has been open for longer
-//   amount>100000 EUR    they were of more money together
-//   count>1000           more of them ended
+//   refused>20%          more than this share of the payments that ended within the span were rejected (at least 20 payments)
+//   took>2s              the p99 latency of the committed payments is higher (at least 20 payments)
+//   age>10m              a payment has been open for longer
+//   amount>100000 EUR    the total amount of the payments that ended within the span is higher
+//   count>1000           more payments ended within the span
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -29,8 +29,8 @@ base::Result<Severity> severity_of(std::string_view word);  // An empty word mea
 struct Limit {
     Measure measure = Measure::count;
     std::int64_t more_than = 0;  // refused: hundredths of a percent; took, age: ns; amount: minor units; count: payments
-    base::Currency currency;     // amount
-    std::string text() const;    // reads as the same limit
+    base::Currency currency;     // only for an amount
+    std::string text() const;    // read_limit() parses this back to the same value
     friend bool operator==(const Limit&, const Limit&) = default;
 };
 // Errors name what is wrong: "when: ...".
@@ -39,13 +39,13 @@ base::Result<Limit> read_limit(std::string_view text);
 struct Rule {
     std::string name;
     std::string filter;                   // empty: all payments
-    std::string when;                     // a limit
-    std::int64_t within_s = 300;          // over payments that ended in so many seconds; not of an age
-    std::vector<ChannelKind> notify_via;  // beside the window
+    std::string when;                     // the threshold, as parsed by read_limit()
+    std::int64_t within_s = 300;          // the span: payments that ended within this many seconds count; unused for an age
+    std::vector<ChannelKind> notify_via;  // in addition to the console
     Severity severity = Severity::warning;
     friend bool operator==(const Rule&, const Rule&) = default;
 };
-// As it is kept: each part in its canonical spelling. INVALID_ARGUMENT names the part that is wrong, and says what would be right.
+// Returns the rule in its stored form, with each field in canonical spelling. INVALID_ARGUMENT names the invalid field and what it expects.
 base::Result<Rule> valid(Rule rule);
 
 // A filter for the payments that a valid rule counts when it fires at that time; for a share, the refused or slow ones. The filter names
@@ -66,7 +66,7 @@ struct ChannelSettings {
     std::string mail_from = {};  // empty: the default sender
     friend bool operator==(const ChannelSettings&, const ChannelSettings&) = default;
 };
-// What somebody changes of them; the rest stays as it is by then.
+// A partial update of the channel settings. Fields that are not set keep their current values.
 struct ChannelsChange {
     std::optional<std::string> webhook = {};
     std::optional<std::vector<std::string>> mail = {};
@@ -77,13 +77,13 @@ struct ChannelsChange {
     friend bool operator==(const ChannelsChange&, const ChannelsChange&) = default;
 };
 void change(ChannelSettings& channels, const ChannelsChange& change);
-// "https://hooks.example.org/..." of an address, without a name or a password before the server's: the rest may be a secret.
+// Shortens a URL to "https://hooks.example.org/...". The user name, password and path are omitted because they may be secret.
 std::string server_of(const std::string& address);
 base::Result<ChannelSettings> valid(ChannelSettings channels);
 
 inline constexpr std::size_t rules_max = 100;
 inline constexpr std::size_t name_bytes_max = 60, filter_bytes_max = 500;
 inline constexpr std::int64_t within_s_least = 10, within_s_most = 24 * 3600;
-inline constexpr std::uint64_t payments_least = 20;  // fewer say nothing of a share
+inline constexpr std::uint64_t payments_least = 20;  // the minimum sample size for a rate
 
 }  // namespace indoubt::rules

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Rules that make sense at once, whatever is paid. No cluster has them by itself: somebody tries one on the past, and keeps it.
+// Suggested alert rules that suit any workload. None is enabled by default: an operator tests one against the history and then saves it.
 #pragma once
 #include <vector>
 
@@ -8,7 +8,7 @@
 namespace indoubt::rules {
 
 std::vector<Rule> suggested();
-// Without those that a kept rule stands for: one that measures the same of all payments, whatever its limit, or has the same name.
+// Omits suggestions that a saved rule already covers: one with the same name, or with the same measure over all payments at any threshold.
 std::vector<Rule> suggested_beside(const std::vector<Rule>& kept);
 
 }  // namespace indoubt::rules

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Counts of payments that only grow, for whoever reads them again and again. One thread at a time.
+// Monotonic payment counters for clients that poll them. One thread at a time.
 #pragma once
 #include <array>
 #include <cstdint>
@@ -10,17 +10,17 @@
 namespace indoubt::rules {
 
 struct Totals {
-    // Up to how many milliseconds a payment of each step took; the last step has no end.
+    // Upper bounds of the latency histogram's buckets, in milliseconds. One more bucket has no upper bound.
     static constexpr std::array<std::int64_t, 12> steps_ms{5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10'000, 60'000};
 
     std::uint64_t committed = 0, refused = 0;
-    std::uint64_t turned_away = 0;                          // of those refused: before they began, while no node took them
-    std::map<events::Refusal, std::uint64_t> refusals;      // those refused, by why
-    std::array<std::uint64_t, steps_ms.size() + 1> took{};  // those committed, each in one step
-    std::int64_t took_ns = 0;                               // together
+    std::uint64_t turned_away = 0;  // the rejections that occurred before the payment began, because no node accepted it
+    std::map<events::Refusal, std::uint64_t> refusals;      // rejections by reason
+    std::array<std::uint64_t, steps_ms.size() + 1> took{};  // committed payments by latency bucket; not cumulative
+    std::int64_t took_ns = 0;                               // the sum of their durations
 
     void add(const view::Transaction& over) {
-        if (over.duplicates_another()) return;  // it was counted when it paid
+        if (over.duplicates_another()) return;  // the original payment was already counted
         if (over.state != view::PaymentState::committed) {
             ++refused;
             ++refusals[over.refusal];

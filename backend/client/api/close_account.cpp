@@ -132,7 +132,7 @@ Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& pla
         order.node = plan.account.node;
         order.settings = {};
         order.settings.state = state;
-        order.idempotency_key.clear();  // each step is an order of its own
+        order.idempotency_key.clear();  // each step is a separate operator action
         return client.set_account(order);
     };
     if (done.account.state != AccountState::closing) {
@@ -144,14 +144,14 @@ Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& pla
     Text lock_blockers;
     for (int attempt = 1;; ++attempt) {
         if (done.account.posted_minor > 0 && done.account.held_minor == 0) {
-            if (!plan.to) return unnamed();  // it has come since
+            if (!plan.to) return unnamed();  // money has arrived since the plan was made
             const auto paid = client.submit(rest_of(done.account, *plan.to, order, attempt), std::nullopt, Wait::applied);
             if (!paid) return paid.error();
             if (paid->outcome == events::Outcome::commit) {
                 done.xid = paid->xid;
                 done.moved_minor += done.account.posted_minor;
                 done.account.posted_minor = 0;
-            } else if (paid->refusal != events::Refusal::account_closed) {  // else a payment to it is still under way
+            } else if (paid->refusal != events::Refusal::account_closed) {  // otherwise an incoming payment is still in progress
                 return base::failed_precondition(
                     msg("the remaining balance could not be transferred to %1: %2; the account stays in the closing state and accepts no "
                         "other payments",

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Closing an account takes three steps: nothing new may come or go; one payment takes all that is left to another account; then its
-// participant grants that it is closed, for ever. What was begun here and interrupted is simply done again: it goes on where it stood.
+// Closing an account takes three steps: new payments are blocked, one payment transfers the remaining balance to another account, and the
+// participant closes the account permanently. If this is interrupted, running it again resumes at the step that it had reached.
 #pragma once
 #include "client/api/operator_client.h"
 
@@ -9,23 +9,23 @@ namespace indoubt::client {
 // The account that a person means by this number, alias or NUMBER@BANK. Errors: NOT_FOUND; INVALID_ARGUMENT if several fit.
 Result<view::AccountRow> one_account(OperatorClient& client, const std::string& text, std::optional<NodeId> node);
 
-// What closing an account would mean, before anything is done.
+// A preview of closing an account. Making it changes nothing.
 struct ClosePlan {
     view::AccountRow account;
-    std::optional<view::AccountRow> to;  // who gets what is left; none: nobody was named
-    std::vector<std::string> under_way;  // references of payments that are not decided yet: it is closed when they are over
-    std::vector<std::string> scheduled;  // and of those that wait for their day: they will be refused
+    std::optional<view::AccountRow> to;  // receives the remaining balance, if one was specified
+    std::vector<std::string> under_way;  // references of undecided payments, which must finish before the account closes
+    std::vector<std::string> scheduled;  // references of scheduled payments, which will be rejected
 };
-// Errors: NOT_FOUND; FAILED_PRECONDITION, such as an account that is below zero, or another currency than `to`.
+// Errors: NOT_FOUND; FAILED_PRECONDITION, for example if the account is overdrawn or its currency differs from that of `to`.
 Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& account, std::optional<NodeId> node, const std::string& to);
 
 struct ClosedAccount {
-    view::AccountRow account;      // as it is now
-    std::int64_t moved_minor = 0;  // to that of the plan
-    Xid xid;                       // by this payment; empty: nothing was left
+    view::AccountRow account;      // its current state
+    std::int64_t moved_minor = 0;  // transferred to ClosePlan::to
+    Xid xid;                       // the payment that transferred it; empty if no balance remained
 };
-// Carries it out, and waits a few seconds for payments under way. `order`: who, why; its account and settings do not count. Errors:
-// UNAVAILABLE, some are still under way, and the account stays `closing`; else as the cluster says.
+// Executes the plan, waiting a few seconds for payments in progress. `order` supplies the actor and reason; its account and settings are
+// ignored. Errors: UNAVAILABLE if payments are still in progress, and the account then stays `closing`; otherwise the cluster's error.
 Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& plan, AccountOrder order);
 
 }  // namespace indoubt::client

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The logs of a running cluster as what they are, files on this machine, and a moment up to which they can be read as one: for whoever
-// copies or verifies them without holding the cluster up. Blocks up to its deadline; any thread.
+// The log files of a cluster that runs on this machine, and a point in time up to which they are consistent. This allows copying or
+// verifying them without pausing the cluster. Blocks up to its deadline; any thread.
 #pragma once
 #include <string>
 #include <vector>
@@ -10,7 +10,7 @@
 namespace indoubt::client {
 
 struct LogCut {
-    std::int64_t hlc = 0;  // records that are later are not part of it
+    std::int64_t hlc = 0;  // later records are not part of the cut
     events::ClusterShape shape;
     std::string data_directory;
     struct Log {
@@ -19,7 +19,7 @@ struct LogCut {
     };
     std::vector<Log> logs;
 };
-// As connect() takes them, but of one cluster service only.
+// `targets` is as for connect(), but must name a single cluster service.
 Result<LogCut> cut_logs(const std::vector<Connection>& targets);
 
 // Has a gateway make a backup, and passes its files to `take` in parts.

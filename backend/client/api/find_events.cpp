@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t records_at_once = 1'000, batch_events = 10'000, remembered_events = 200'000;
 
-// A log, or another list of events, of which the first one that is left can be looked at.
+// A log or another sequence of events, with access to its next event.
 class Source {
   public:
     explicit Source(std::function<std::vector<events::Event>()> more) : m_more(std::move(more)) {}
@@ -39,7 +39,7 @@ class Source {
     bool m_over = false;
 };
 
-// What a payment is, its later events tell: a batch is judged when the next one has been folded.
+// Later events determine a payment's state, so a batch is filtered only after the next batch has been folded.
 class Judge {
   public:
     Judge(const EventQuestion& question, const EventFound& found) : m_question(question), m_found(found) {}
@@ -114,7 +114,7 @@ Result<std::vector<Text>> find_events(OperatorClient& client, const EventQuestio
             if (source.first() && (!next || events::position(*source.first()) < events::position(*next->first()))) next = &source;
         if (!next || (question.until_hlc != 0 && next->first()->hlc >= question.until_hlc)) break;
         events::Event event = next->take();
-        if (last == events::position(event)) continue;  // a log and the caller have it
+        if (last == events::position(event)) continue;  // both a log and the caller supplied it
         last = events::position(event);
         batch.push_back(std::move(event));
         if (batch.size() >= batch_events && !judge.add(std::exchange(batch, {}))) return missing;

@@ -18,18 +18,18 @@ namespace indoubt::client {
 struct EventQuestion {
     view::Filter filter;
     std::string actor;
-    view::Zone zone = nullptr;                                       // of whoever wrote at:09:00
+    view::Zone zone = nullptr;                                       // the user's time zone, for terms such as at:09:00
     const std::unordered_set<Xid, base::IdHash>* watched = nullptr;  // for is:watched
-    std::int64_t until_hlc = 0;  // only what happened before, and payments as they were then; 0: up to now
+    std::int64_t until_hlc = 0;  // search only earlier events, with payments in their state at that time; 0: up to now
 };
 
-// The next of those events that the caller has, in the one order; nothing: that was the last. Logs do not keep messages.
+// Returns the caller's next event in global order, or nothing at the end. This supplies messages, which logs do not store.
 using NextEvent = std::function<std::optional<events::Event>()>;
-// With the payment that it is about: null: of none, or not known. False: enough.
+// Receives a matching event and its payment, which is null if there is none or it is unknown. Return false to stop.
 using EventFound = std::function<bool(const events::Event& event, const view::PaymentPtr& payment)>;
 
-// Payments are judged by what became of them, as far as the next ten thousand events tell. Returns a sentence for each log that could not
-// be read to its end.
+// Payments are matched by their later state, as far as the next 10,000 events show it. Returns a message for each log that could not be
+// read to its end.
 Result<std::vector<Text>> find_events(OperatorClient& client, const EventQuestion& question, const NextEvent& on_event,
                                       const EventFound& found);
 

@@ -4,8 +4,8 @@
 
 namespace indoubt::client {
 
-// Opens a new account. Errors: INVALID_ARGUMENT the number is mistyped, ALREADY_EXISTS there is one of that name: a second one would get
-// money that is meant for the first.
+// Opens a new account. Errors: INVALID_ARGUMENT if the number is mistyped; ALREADY_EXISTS if the name is in use, because a second account
+// would receive money intended for the first.
 Result<> open_account(OperatorClient& client, NodeId node, const events::AccountLine& line, const std::string& actor);
 
 }  // namespace indoubt::client

@@ -23,7 +23,7 @@ class StateReader final : public EventSink {
             m_take(std::move(event));
         }
         m_seen += batch.size();
-        // On a busy computer whoever is woken for nothing takes the processor from whoever reads.
+        // Avoid needless wake-ups, which take processor time from the reader on a busy machine.
         if (!std::exchange(m_answers, true) || !m_says || m_whole) m_came.notify_one();
     }
     void connection(const Text& text) override {
@@ -42,23 +42,25 @@ class StateReader final : public EventSink {
     base::Result<> wait(std::int64_t asked_ns) {
         using namespace std::chrono_literals;
         std::unique_lock lock(m_mutex);
-        // Of several services one may break off, and the others go on.
+        // With several services, one may disconnect while the others continue.
         const auto comes = [&](const bool& what) {
             const auto news = [&] { return what || !m_trouble.empty(); };
-            for (auto seen = m_seen; !m_came.wait_for(lock, 60s, news) && m_seen > seen;) seen = m_seen;  // there is much to tell
+            // keep waiting while events arrive
+            for (auto seen = m_seen; !m_came.wait_for(lock, 60s, news) && m_seen > seen;) seen = m_seen;
             return m_came.wait_for(lock, 3s, [&] { return what; });
         };
         if (!comes(m_answers) || (m_says && !comes(m_whole)))
             return base::unavailable(m_trouble.empty() ? msg("the cluster has not sent its complete state")
                                                        : msg("the cluster has not sent its complete state: %1", m_trouble));
         if (m_says) return base::Ok{};
-        // An older service does not say: its state is complete when events are younger than the question, or none come any more.
+        // An older service does not signal completion. Its state is complete once an event is newer than the request, or events stop
+        // arriving.
         while (m_newest_hlc <= asked_ns)
             if (!m_came.wait_for(lock, 1s, [this, known = m_seen] { return m_seen > known; })) break;
         return base::Ok{};
     }
 
-    // And what has happened since. Gives up when none comes any more.
+    // Also waits for the events up to `hlc`. Gives up if events stop arriving.
     void go_on_until(std::int64_t hlc) {
         std::unique_lock lock(m_mutex);
         while (m_newest_hlc < hlc)
@@ -86,7 +88,7 @@ base::Result<> read_state(OperatorClient& client, std::uint64_t tail, const std:
     const auto began = std::chrono::steady_clock::now();
     const auto subscription = client.watch(reader, tail);
     auto read = reader.wait(asked_ns);
-    // After a long read that is an old state, and people would take it for how things stand now.
+    // After a long read the state is stale, and users would mistake it for the current state.
     if (read && std::chrono::steady_clock::now() - began > long_read)
         if (const auto clock = client.clock()) reader.go_on_until(clock->newest_hlc);
     return read;
@@ -106,7 +108,7 @@ std::vector<events::Event> recent_events(OperatorClient& client, std::uint64_t t
     const auto read = read_state(client, tail, [&](events::Event&& event) {
         if (wanted(event)) kept.push_back(std::move(event));
     });
-    static_cast<void>(read);  // what came before it broke off is still so
+    static_cast<void>(read);  // events received before a failure are still valid
     return kept;
 }
 

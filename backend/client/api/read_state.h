@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// All that a cluster tells a new watcher, read once. Any thread.
+// Reads, once, the initial state that a cluster sends to a new watcher. Any thread.
 #pragma once
 #include <functional>
 #include <vector>
@@ -15,7 +15,7 @@ base::Result<> read_state(OperatorClient& client, std::uint64_t tail, const std:
 // The cluster as it was at a time that lies within `moment`.
 view::View view_at(const PointInTime& moment, std::int64_t at_hlc);
 
-// Those wanted among the events of read_state().
+// Returns the events of read_state() that satisfy `wanted`.
 std::vector<events::Event> recent_events(OperatorClient& client, std::uint64_t tail,
                                          const std::function<bool(const events::Event&)>& wanted);
 

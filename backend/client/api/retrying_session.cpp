@@ -24,7 +24,7 @@ class PatientSession final : public SubmitSession {
             m_closing = true;
         }
         if (m_retries) m_retries->stop();
-        m_session.reset();  // whatever is under way is answered
+        m_session.reset();  // this answers all pending submissions
         for (const auto& [due, order] : m_due)
             order->done(base::unavailable(msg("the payment was not made: the session was closed before it could be retried")));
     }
@@ -52,7 +52,7 @@ class PatientSession final : public SubmitSession {
 
     void send(const OrderPtr& order) {
         m_session->submit(order->payment, order->wait, [this, order, tried = order->tries](const base::Result<SubmitReply>& reply) {
-            if (order->tries == tried) answered(order, reply);  // else the end of a try that was given up
+            if (order->tries == tried) answered(order, reply);  // otherwise the reply is to an abandoned attempt
         });
     }
 
@@ -90,7 +90,7 @@ class PatientSession final : public SubmitSession {
     std::unique_ptr<SubmitSession> m_session;
     const Patience m_patience;
     std::mutex m_mutex;
-    std::multimap<Clock::time_point, OrderPtr> m_due;  // to be tried again
+    std::multimap<Clock::time_point, OrderPtr> m_due;  // awaiting a retry
     bool m_closing = false;
     std::optional<base::PeriodicTask> m_retries;  // created for the first retry
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A payment that was refused only because it waited too long for an account is not lost: whoever submits many (an import, the morning's
-// traffic) does so through this session, which submits it again, under its own idempotency key, ever more rarely, until an end. Whoever
-// submits one is answered at once and decides what to do: asking again with the same key is as safe.
+// A session for bulk submissions, such as imports and generated traffic. It retries a payment that was aborted only because of a lock
+// timeout, under the same idempotency key and with exponential backoff, until a deadline. A client that submits a single payment gets the
+// result at once instead, and can retry with the same key just as safely.
 #pragma once
 #include <memory>
 
@@ -10,11 +10,11 @@
 namespace indoubt::client {
 
 struct Patience {
-    std::int64_t first_ms = 50, most_ms = 2000;  // before the second try, doubled for each further one
-    std::int64_t end_ms = 20000;                 // after the first try; then the refusal stands
+    std::int64_t first_ms = 50, most_ms = 2000;  // the initial and maximum delay; it doubles with each retry
+    std::int64_t end_ms = 20000;                 // measured from the first attempt; after that the rejection is final
 };
 
-// It was aborted, and the answer of its money was never known: another payment kept it waiting.
+// Whether the payment was aborted while it waited for another payment, before its funds could be checked.
 bool only_waited(const base::Result<SubmitReply>& reply);
 
 std::unique_ptr<SubmitSession> patient(std::unique_ptr<SubmitSession> session, Patience patience = {});

@@ -10,7 +10,7 @@ Prospects prospects_of(const view::View& view, const std::vector<base::Xid>& pay
     const Wanted wanted{std::nullopt, actor};
     for (const auto& xid : payments) {
         const auto payment = view.find(xid);
-        if (!payment) {  // only the logs still know it
+        if (!payment) {  // it remains only in the logs
             ++all.over;
             continue;
         }

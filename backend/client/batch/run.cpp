@@ -17,14 +17,14 @@ Outcome outcome_of_error(End end, const base::Error& error) { return {.end = end
 
 using base::ErrorCode;
 
-constexpr std::size_t at_once = 8;  // the service works on four orders at a time, and each waits for a disk
+constexpr std::size_t at_once = 8;  // the service runs four actions at a time, and each waits for a disk
 
 constexpr std::chrono::seconds delivered_within{10};
 constexpr std::chrono::milliseconds between_questions{20}, without_clock{500};
 
 bool aborts(client::Action order) { return order == client::Action::abort || order == client::Action::refuse; }
 
-// Remarks, claims and the steps of an approval end no payment.
+// Notes, claims and approval steps do not resolve a payment.
 bool ends_no_payment(const events::OperatorNote& order) {
     return order.facts.kind >= events::NoteKind::remark && order.facts.kind <= events::NoteKind::expiry;
 }
@@ -36,8 +36,8 @@ OrderPtr order_in(const events::Event& event) {
     return event.kind == events::EventKind::order && event.note() ? event.note()->order : nullptr;
 }
 
-// The last order that ends payments; null: nobody has given one. A payment knows its last order of any kind, and somebody may have written
-// a note on it since: then its history tells.
+// Returns the last operator action that resolves payments, or null if there is none. A payment stores only its last action of any kind, so
+// its history is read if that is, for example, a note.
 base::Result<OrderPtr> last_order(client::OperatorClient& client, const view::Transaction& payment) {
     if (!payment.order || !ends_no_payment(*payment.order)) return payment.order;
     const auto history = client.timeline(payment.xid);
@@ -50,10 +50,10 @@ base::Result<OrderPtr> last_order(client::OperatorClient& client, const view::Tr
 Outcome changed(client::OperatorClient& client, const view::Transaction& payment, const Judgement& now, client::Action order,
                 const std::string& actor) {
     Outcome outcome{End::changed, now.reason};
-    // Once it is decided there is nothing to abort, whoever has yet to hear of it.
+    // A decided payment cannot be aborted, even if some branches have not received the decision.
     outcome.ended = (now.left == Left::over && !payment.open()) || (aborts(order) && payment.decision != events::Outcome::none);
     const auto ordered = last_order(client, payment);
-    if (!ordered) return outcome;  // by itself or not: nobody can tell
+    if (!ordered) return outcome;  // it is unknown whether an operator resolved it
     if (const OrderPtr& first = *ordered) {
         if (first->actor != actor) outcome.text = msg("%1; %2 acted first: %3", outcome.text, first->actor, first->action);
     } else if (outcome.ended) {
@@ -66,7 +66,7 @@ Outcome changed(client::OperatorClient& client, const view::Transaction& payment
     return outcome;
 }
 
-// `work` on as many threads as it has things to do, and no more than the service answers at a time.
+// Runs `work` on one thread per item, up to the service's concurrency limit.
 void side_by_side(std::size_t things, const std::function<void()>& work) {
     std::vector<std::thread> workers;
     for (std::size_t i = 1; i < std::min(at_once, things); ++i) workers.emplace_back(work);
@@ -79,7 +79,7 @@ class Run {
     Run(client::OperatorClient& client, Surroundings& nodes, const Wanted& wanted, const Group& group, const Intent& intent)
         : m_client(client), m_nodes(nodes), m_wanted(wanted), m_group(group), m_intent(intent) {}
 
-    // What keeps all others from being tried; empty: nothing does.
+    // The error that prevents all remaining actions, or empty.
     Text gone() const {
         const std::lock_guard lock(m_mutex);
         return m_gone;
@@ -94,7 +94,7 @@ class Run {
         request.informed = m_intent.informed;
         request.look_again_ns = m_intent.look_again_ns;
         auto reply = m_client.order(request);
-        // The connection may have ended while the order was carried out. With the same key the cluster says what became of it.
+        // The connection may have dropped while the action ran. Repeating it with the same key returns its result.
         if (!reply && reply.error().code == ErrorCode::unavailable && !is_gone(reply.error())) reply = m_client.order(request);
         if (reply) return {reply->missed.empty() ? End::done : End::in_part, reply->text};
         const base::Error& error = reply.error();
@@ -104,7 +104,8 @@ class Run {
         return outcome_of_error(End::refused, error);
     }
 
-    // The service's view follows its nodes, under load by seconds. Until it has all that was so by now: once for all that were refused.
+    // Under load, the service's view lags its nodes by seconds. Waits until it has caught up to the current time, once for all rejected
+    // actions.
     void wait_until_delivered(const std::function<bool()>& go_on) {
         const auto now = m_client.clock();
         if (!now) return std::this_thread::sleep_for(without_clock);  // an older service has none
@@ -121,7 +122,7 @@ class Run {
     }
 
   private:
-    // How it is now, where that is no longer what the summary said.
+    // Returns the current outcome if the payment no longer matches the summary.
     std::optional<Outcome> look_again(const Member& member) {
         const auto payment = m_client.show(member.xid);
         if (!payment) {
@@ -134,7 +135,7 @@ class Run {
         return changed(m_client, **payment, now, m_group.order->order, m_intent.actor);
     }
 
-    // A node that is down is the state of the cluster. If the cluster itself does not answer, all others would wait for the same.
+    // A node that is down is a normal cluster state. If the cluster itself does not respond, all remaining actions would time out too.
     bool is_gone(const base::Error& error) {
         if (m_client.info()) return false;
         const std::lock_guard lock(m_mutex);
@@ -177,7 +178,7 @@ std::vector<Outcome> run(client::OperatorClient& client, Surroundings& nodes, co
     Run orders(client, nodes, wanted, group, intent);
     std::atomic<std::size_t> next{0};
     std::mutex telling;
-    std::vector<std::size_t> unsure;  // `telling`
+    std::vector<std::size_t> unsure;  // guarded by `telling`
     const auto goes_on = [&] { return orders.gone().empty() && go_on(); };
     const auto work = [&] {
         while (goes_on()) {
@@ -198,7 +199,8 @@ std::vector<Outcome> run(client::OperatorClient& client, Surroundings& nodes, co
     side_by_side(unsure.size(), [&] {
         for (std::size_t i = looked++; i < unsure.size(); i = looked++) {
             const std::size_t index = unsure[i];
-            if (goes_on()) orders.look_anew(group.payments[index], outcomes[index]);  // else the service's refusal is what is known
+            // otherwise the service's rejection is reported unchanged
+            if (goes_on()) orders.look_anew(group.payments[index], outcomes[index]);
             const std::lock_guard lock(telling);
             on_progress(index, outcomes[index]);
         }

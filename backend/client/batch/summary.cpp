@@ -35,7 +35,7 @@ Text over_text(const view::Transaction& payment) {
     return payment.state == view::PaymentState::committed ? msg("already committed") : msg("already aborted");
 }
 
-// The last reason to leave one out: the order would find nobody who could take it.
+// The final check: excludes a payment if no node that could execute the action is reachable.
 Judgement to_those_in_reach(Judgement judged, const view::View& nodes, const view::Transaction& payment) {
     Text away;
     bool anybody = judged.start.empty() && advice::reached(nodes, payment.xid.coordinator) && judged.order->order == Action::retry &&
@@ -62,10 +62,10 @@ Judgement judge(const view::View& nodes, const view::Transaction& payment, const
     Judgement judged;
     if (wanted.order == Action::note) return order(std::move(judged), {Action::note});
     const bool remarks = wanted.order == Action::claim || wanted.order == events::OrderKind::release_claim;
-    // What is over stays with whoever has claimed it until its customer knows, and waits for whoever it was handed over to.
+    // A finished payment stays claimed until its customer is informed, and one that was handed over waits for its recipient.
     const bool awaited = remarks && view::waits_for_a_person(payment);
     const commit::Advice advice = remarks ? commit::Advice{} : advice::advise(nodes, payment);
-    // A branch that went down meanwhile may have yet to hear how it ended: the advice on one payment says so too.
+    // A branch that went down meanwhile may not have received the outcome. The advice for a single payment reports this too.
     const bool unheard = !advice.to_tell.empty() || advice.ground == commit::Ground::ended_apart;
     if (!payment.open() && !payment.forced_open() && !awaited && !unheard) {
         judged.verdict = Verdict::settled;
@@ -99,7 +99,7 @@ Judgement judge(const view::View& nodes, const view::Transaction& payment, const
     if (wanted.order == Action::retry)
         return advice.verdict == Verdict::settled ? leave(judged, kind, judged.reason)
                                                   : to_those_in_reach(order(judged, {Action::retry}), nodes, payment);
-    // Whoever wants it delivered wants all to hear what is certain, also where no single record proves it and they have to ask.
+    // A delivery applies to every certain outcome, including one that no single record proves and that the branches must ask for.
     const bool fits = !wanted.order                     ? advice.verdict != Verdict::undetermined
                       : wanted.order == Action::deliver ? judged.certain()
                                                         : remedy && remedy->order == *wanted.order;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Many payments as one selection: how many, how much money, what is safe to do about which of them and why, and who is left out and why.
-// It judges each by the advisor that judges one alone (view/advice/evidence.h). run.h carries out what one of its groups says. Any thread.
+// Summarises a selection of payments: their count and amount, which action is safe for which of them and why, and which are excluded and
+// why. Each is evaluated by the advisor for single payments (view/advice/evidence.h). run.h executes the action of one group. Any thread.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -18,50 +18,50 @@
 namespace indoubt::batch {
 
 struct Wanted {
-    // deliver, retry, abort, refuse, claim, release_claim or note; nothing: for each payment what its advice comes to
+    // deliver, retry, abort, refuse, claim, release_claim or note; nothing: the advised action for each payment
     std::optional<client::Action> order;
-    std::string actor;  // who will order it: what somebody else has claimed is left to them
+    std::string actor;  // the acting operator; payments claimed by others are excluded
 };
 
 enum class Left : std::uint8_t {
-    no,            // there is an order for it
+    no,            // not excluded: an action applies
     over,          // nothing is left to do
-    undetermined,  // nobody in reach knows how it ends
-    out_of_reach,  // it is known, and whoever has to hear it cannot be asked now
-    claimed,       // somebody else works on it
-    other,         // something else is to be done about it
+    undetermined,  // no reachable node knows the outcome
+    out_of_reach,  // the outcome is known, but the nodes that need it are unreachable
+    claimed,       // another operator has claimed it
+    other,         // it needs a different action
 };
 
-// What is to be done about one payment by what is known now.
+// The action for one payment, based on current knowledge.
 struct Judgement {
-    std::optional<advice::Remedy> order;  // nothing: it is left out
+    std::optional<advice::Remedy> order;  // nothing: the payment is excluded
     Left left = Left::no;
     commit::Verdict verdict = commit::Verdict::undetermined;
     Text reason;
-    std::optional<advice::Remedy> instead = {};  // another order than the one that was asked for would help
-    bool for_a_person = false;                   // undetermined, and no answer may ever tell how it ends
-    base::NodeId start = {};                     // left out until this node, which is down, is back; empty: no node would help
-    bool forced_at_risk = false;                 // what was forced may yet be contradicted by whoever comes back
+    std::optional<advice::Remedy> instead = {};  // an action that would help, other than the requested one
+    bool for_a_person = false;                   // undetermined, and its outcome may never be learned from any node
+    base::NodeId start = {};                     // excluded until this node is up again; empty: no node would help
+    bool forced_at_risk = false;                 // a node that returns may still contradict the forced outcome
     bool certain() const { return verdict == commit::Verdict::safe_to_commit || verdict == commit::Verdict::safe_to_roll_back; }
 };
-// `nodes`: a view that knows how they are; the payment may come from anywhere.
+// `nodes` is a view with the current node states. It need not contain the payment.
 Judgement judge(const view::View& nodes, const view::Transaction& payment, const Wanted& wanted);
 
 struct Member {
     base::Xid xid;
     std::string reference;
     std::optional<events::Amount> amount;  // nothing: not known
-    std::size_t reason = 0;                // of its group
+    std::size_t reason = 0;                // an index into Group::reasons
 };
-struct Group {  // the same is to be done about all of them
+struct Group {  // payments that get the same action
     std::optional<advice::Remedy> order;
     Left left = Left::no;
     commit::Verdict verdict = commit::Verdict::undetermined;
-    std::vector<std::pair<Text, std::size_t>> reasons = {};  // and for how many each holds
-    std::vector<Member> payments = {};                       // in the order they came
+    std::vector<std::pair<Text, std::size_t>> reasons = {};  // each with the number of payments that it applies to
+    std::vector<Member> payments = {};                       // in the order in which they were added
     events::Sums money = {};
     std::optional<advice::Remedy> instead = {};
-    std::vector<base::NodeId> start_first = {};  // they are down, and without them no order changes anything
+    std::vector<base::NodeId> start_first = {};  // nodes that are down and must start before any action has an effect
 };
 
 class Summary {
@@ -73,11 +73,11 @@ class Summary {
     const std::vector<Group>& groups() const { return m_groups; }
     std::size_t payments() const { return m_payments; }  // in groups
     const events::Sums& money() const { return m_money; }
-    // Of those with an order; and whether all others are over.
+    // The number of payments that get an action, and whether all others have finished.
     std::size_t ordered() const;
     bool rest_is_over() const;
 
-    std::size_t over_before = 0;         // they fit the filter too, and were over before anybody looked: they are in no group
+    std::size_t over_before = 0;         // matching payments that had already finished; they are in no group
     view::CompleteUntil complete_until;  // unless it is exact, more payments may match and over_before is a lower bound
 
   private:
@@ -87,7 +87,7 @@ class Summary {
     events::Sums m_money;
 };
 
-// Every payment that matches the filter. `found`: how many so far; false gives it up.
+// Summarises every payment that matches the filter. `found` receives the count so far, and cancels by returning false.
 base::Result<Summary> summarize(client::OperatorClient& client, const view::View& nodes, const std::string& filter, Wanted wanted,
                                 const std::function<bool(std::size_t found)>& found);
 

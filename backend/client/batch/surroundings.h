@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How it is with the nodes: what the advice has to know beside the payment itself. Any thread.
+// The state of the nodes, which the advisor needs in addition to the payment itself. Any thread.
 #pragma once
 #include <chrono>
 #include <cstdint>
@@ -17,15 +17,16 @@ inline constexpr std::uint64_t beside_most = 100'000;  // newest events searched
 base::Result<std::vector<events::Event>> read_timeline(client::OperatorClient& client, const base::Xid& xid, client::ClusterInfo& info,
                                                        client::Coverages& coverage);
 
-// The fold that everybody uses, over these events of a payment (or none), those of what continues it, those of the nodes, and how each
-// node is now.
+// Builds a view with the standard fold from a payment's events (if any), those of its continuations, the node events and the current node
+// states.
 view::View known_of(client::OperatorClient& client, std::vector<events::Event> events, const client::ClusterInfo& info);
 
-// What keeps these payments waiting: links that are cut, and who is away or was not reached, since when as far as that matters.
+// Finds what blocks these payments: cut links and nodes that are down or unreachable, with start times where relevant.
 view::Broken broken_around(client::OperatorClient& client, const client::Coverages& coverage,
                            const std::vector<view::TransactionPtr>& payments);
 
-// The view of known_of() for work that lasts: the nodes are asked again every half second, for one may go down or return meanwhile.
+// The view of known_of() for long-running work. It refreshes the node states every half second, because a node may fail or return
+// meanwhile.
 class Surroundings {
   public:
     static base::Result<view::View> read(client::OperatorClient& client);

@@ -30,7 +30,7 @@ Text fault_of(const events::Party& party, NumberKind kind) {
 
 constexpr std::size_t grouped_digits_least = 8;
 
-// Digits that are written in groups, without what parts them; empty: it is another kind of number, or has no groups.
+// Removes the separators from a number written in groups of digits. Empty if it has no groups or is another kind of number.
 std::string digits_of_groups(const std::string& account) {
     std::string digits;
     for (const char c : account) {
@@ -52,7 +52,7 @@ bool is_card_number(const std::string& name) {
     return number.find_first_not_of("0123456789 -.") == std::string::npos && base::holds_card_number(number);
 }
 
-// Why a name that matches no account must not become one; empty: it may.
+// Why no account may be opened under this unknown name. Empty if one may.
 Text why_never_opened(const std::string& name, NumberKind kind) {
     if (is_card_number(name))
         return msg("it is a full card number, which is never stored; give the account number or an alias such as card:4471");
@@ -74,7 +74,7 @@ struct Named {
     NumberKind kind;
 };
 
-// Each party of the file once. Those with a bank come first: they decide for those without.
+// Lists each party of the file once. Those with a bank come first, because they determine the placement of those without.
 std::vector<Named> parties_of(const PaymentFile& file) {
     std::vector<Named> with_bank, without;
     std::set<std::pair<std::string, std::string>> seen;
@@ -166,7 +166,8 @@ class Places {
         const events::Party party{{}, number_in_books(written.account), written.bic};
         std::vector<view::AccountRow> rows;
         if (const auto found = m_known.find(party.account); found != m_known.end()) rows = found->second;
-        // Earlier versions opened accounts by the rules alone, one of a number at each participant: where they say is looked first.
+        // Earlier versions placed accounts by the mapping rules alone, so a number can exist at each participant. Look first where the
+        // rules point.
         const auto by_rule = m_mapping.node_of(party);
         std::stable_partition(rows.begin(), rows.end(), [&](const view::AccountRow& row) { return by_rule && row.node == *by_rule; });
         Mapping::Place place = is_meant_as_iban(party, kind) ? of_iban({&party, kind}, rows) : of_number(party, rows);
@@ -184,7 +185,7 @@ class Places {
         return Mapping::Place{node, "", view::with_external_hint(m_mapping.shape(), party.account, why)};
     }
 
-    // Blanks between digits mean nothing. Hyphens may: they go only if somebody has the number without them.
+    // Spaces between digits are insignificant. Hyphens may matter, so they are removed only if an account has the number without them.
     std::string number_in_books(const std::string& account) const {
         const std::string digits = digits_of_groups(account);
         if (digits.empty() || m_known.contains(account)) return account;
@@ -250,7 +251,7 @@ class Places {
     Mapping& m_mapping;
     const ByNumber& m_known;
     std::set<std::string> m_numbers;                                     // as the file writes them
-    std::map<std::string, base::NodeId> m_new;                           // IBANs that nobody has yet
+    std::map<std::string, base::NodeId> m_new;                           // IBANs that have no account yet
     std::map<std::string, std::map<std::string, base::NodeId>> m_banks;  // other numbers, and the banks that the file names with them
 };
 

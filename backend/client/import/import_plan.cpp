@@ -27,8 +27,8 @@ const events::Party& party_of(const Payment& payment, const events::Leg& leg) {
     return leg.kind == LegKind::debit ? payment.debtor : payment.creditor;
 }
 
-// In what an account is kept, as far as the file tells: it may say so beside another payment. Else the money of the account's country is
-// more likely than any other that is paid from it.
+// Infers each account's currency from the file, which may state it in another payment. Otherwise the currency of the account's country is
+// preferred over others that are paid from it.
 class AccountCurrencies {
   public:
     void learn(const events::Leg& leg, const PaymentOrder& order) {
@@ -47,7 +47,7 @@ class AccountCurrencies {
     std::map<std::pair<base::NodeId, std::string>, NamedAccount> m_known;
 };
 
-// One whose opening is lost is opened again: its participant adds the amount.
+// An account whose opening record was lost counts as missing. When it is reopened, its participant adds the opening amount.
 bool is_there(const Plan& plan, const events::Leg& leg) {
     const view::AccountRow* known = plan.account_of(leg);
     return (known && !known->unopened) || plan.mapping.is_external(leg.node);
@@ -58,7 +58,7 @@ bool payer_is_there(const Plan& plan, const Payment& payment) {
                        [&](const events::Leg& leg) { return leg.kind != LegKind::debit || is_there(plan, leg); });
 }
 
-// Accounts that the file names and nobody has, each once.
+// Finds the distinct accounts in the file that do not exist.
 base::Result<Openings> find_accounts_to_open(const std::vector<PaymentOrder>& orders, const std::string& amount, bool of_payees,
                                              const Plan& plan) {
     Openings openings;
@@ -82,8 +82,8 @@ base::Result<Openings> find_accounts_to_open(const std::vector<PaymentOrder>& or
     return openings;
 }
 
-// Where a file names the same payment again: the place of the first. Both are paid, for the position tells them apart (two equal
-// wages are two wages); that somebody may have meant one is for a person to see.
+// Maps each repeated payment in a file to the position of its first occurrence. Both are paid, because their positions distinguish them and
+// equal payments can be intended. The user is shown the repetition in case it is a mistake.
 std::map<std::size_t, std::size_t> said_twice(const std::vector<PaymentOrder>& orders, const Plan& plan) {
     using What = std::tuple<std::string, view::AccountId, view::AccountId, std::string, std::int64_t>;
     std::map<What, std::size_t> first;
@@ -146,11 +146,11 @@ std::string purpose_of(const Payment& payment) {
     return like.money + ' ' + (like.reference.empty() ? like.end_to_end_id : like.reference);
 }
 
-// Whoever marks a row as cancelled may think that this is enough. Of one that an earlier import has brought it is not.
+// Marking a row as cancelled does not cancel a payment that an earlier import has scheduled, so the user is warned.
 void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFile& file, Plan& plan) {
     if (std::all_of(file.orders.begin(), file.orders.end(), [](const PaymentOrder& one) { return one.withheld.empty(); })) return;
     const auto waiting = client.scheduled("state:waiting", std::numeric_limits<std::size_t>::max());
-    if (!waiting) return;  // an older cluster keeps none
+    if (!waiting) return;  // an older cluster has no scheduled payments
     std::map<std::string, std::string> days;
     for (const client::ParkedPayment& one : waiting->payments)
         if (one.payment) days.emplace(purpose_of(*one.payment), one.due);
@@ -212,14 +212,14 @@ base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& fi
 }
 
 Openings accounts_of_new_payees(const PaymentFile& file, const Plan& plan) {
-    auto found = find_accounts_to_open(file.orders, "0", true, plan);  // every currency can hold nothing
+    auto found = find_accounts_to_open(file.orders, "0", true, plan);  // zero is valid in every currency
     return found ? std::move(*found) : Openings();
 }
 
 base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& session, const PaymentFile& file,
                                                          const ImportOptions& options, Plan& plan) {
     std::vector<std::size_t> places, answered;
-    std::vector<Payment> rows;  // lent by the plan: a large file is not held twice
+    std::vector<Payment> rows;  // borrowed from the plan, so that a large file is not in memory twice
     for (std::size_t i = 0; i < plan.payments.size(); ++i) {
         if (!plan.payments[i]) continue;
         places.push_back(i);
@@ -294,7 +294,7 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
             result.outcome = OrderOutcome::committed;
             if (result.duplicate) {
                 result.reason = msg("paid before");
-                result.remark.clear();  // of what would be done today
+                result.remark.clear();  // it describes what would have been done today
             }
             break;
         case events::Outcome::abort:

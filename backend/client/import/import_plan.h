@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What each row of a payment file becomes, found out before anything is paid. import_payments() carries the plan out, preview_file() shows
-// it: so what is shown is what would be done.
+// Determines what happens to each row of a payment file before anything is paid. import_payments() executes the plan and preview_file()
+// displays it, so the preview matches the import.
 //
 // Blocking; any thread.
 #pragma once
@@ -14,16 +14,16 @@
 
 namespace indoubt::workload {
 
-using Openings = std::map<base::NodeId, std::map<std::string, events::AccountLine>>;  // by who is to have them and events::account_name
+using Openings = std::map<base::NodeId, std::map<std::string, events::AccountLine>>;  // by participant and events::account_name
 
 struct Plan {
-    Mapping mapping;                                       // with the accounts of the file in their places
-    std::vector<std::optional<events::Payment>> payments;  // beside the file's orders: what is to be submitted
-    std::vector<OrderResult> results;                      // beside them, of the others: why not
-    std::map<std::size_t, OrderResult> allowed;            // suspected duplicates that are paid all the same
-    std::map<std::size_t, Text> tries;                     // of orders that were tried before: what came of it
-    Openings to_open;                                      // nobody has them yet
-    std::map<std::size_t, std::size_t> again;              // orders that name the same payment as an earlier one of the file, and that one
+    Mapping mapping;                                       // includes the placement of the file's accounts
+    std::vector<std::optional<events::Payment>> payments;  // parallel to the file's orders: the payments to submit
+    std::vector<OrderResult> results;                      // parallel to the file's orders: why the others are not submitted
+    std::map<std::size_t, OrderResult> allowed;            // suspected duplicates that are paid anyway
+    std::map<std::size_t, Text> tries;                     // the results of earlier attempts, by order
+    Openings to_open;                                      // accounts that do not exist yet
+    std::map<std::size_t, std::size_t> again;              // maps an order to an identical earlier one in the file
     // The existing accounts that the payments name, by participant and events::Leg::name.
     std::map<std::pair<base::NodeId, std::string>, std::shared_ptr<const view::AccountRow>> accounts = {};
     std::map<std::size_t, events::RiskForecast> risk = {};  // of the orders that the risk rules may stop
@@ -33,15 +33,15 @@ struct Plan {
     const events::AccountLine* opening_of(const events::Leg& leg) const;  // null: the import does not open it
 };
 
-// Errors: nobody could be asked, or an opening amount that a currency cannot hold.
+// Fails if the cluster cannot be queried, or if the opening amount is invalid in one of the currencies.
 base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping, const ImportOptions& options);
 
-// Accounts that payees of the file name and nobody has, with nothing on them. Where the payer's account is not there either, the payee's
-// alone would help nobody. Before the comparison, which takes payments out of the plan.
+// Returns the payees' missing accounts, with zero balances. Rows whose payer's account is missing too are skipped. Call this before
+// compare_with_paid(), which removes payments from the plan.
 Openings accounts_of_new_payees(const PaymentFile& file, const Plan& plan);
 
-// Takes out of the plan what was paid before, what is suspected to have been, what waits for a day on which it could only be refused,
-// and what is due later today. Returns the rows that have their answer now.
+// Removes from the plan payments that were already paid, suspected duplicates, scheduled payments that would certainly be rejected, and
+// payments due later today. Returns the rows that now have a result.
 base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& session, const PaymentFile& file,
                                                          const ImportOptions& options, Plan& plan);
 

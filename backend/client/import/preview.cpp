@@ -24,7 +24,7 @@ Fate fate_of(const OrderResult& result) {
     return result.outcome == OrderOutcome::rejected ? Fate::refused : Fate::unknown;
 }
 
-// Of a row that is not paid now, as the import would say it.
+// Describes a row that is not paid now, in the same words as the import.
 PreviewRow row_of(OrderResult result) {
     const bool waits = result.outcome == OrderOutcome::scheduled;
     return {result.position,
@@ -61,7 +61,7 @@ PreviewRow row_to_pay(const Plan& plan, const PaymentFile& file, std::size_t i, 
     return row;
 }
 
-// Who pays more today than there is.
+// Finds payers whose payments today exceed their funds.
 class Funds {
   public:
     void take(const Plan& plan, const events::Payment& payment, bool lacks_funds) {
@@ -70,7 +70,7 @@ class Funds {
             Account& account = m_accounts[{leg.node, leg.name()}];
             if (account.takes.currency.empty()) account = {{0, leg.amount.currency}, available(plan, leg)};
             account.lacks_funds = account.lacks_funds || lacks_funds;
-            // What no number can hold is more than anybody has.
+            // A sum that overflows exceeds any balance.
             if (!base::add_minor(account.takes.minor, leg.amount.minor)) account.takes.minor = std::numeric_limits<std::int64_t>::max();
         }
     }
@@ -95,7 +95,7 @@ class Funds {
     std::map<std::pair<base::NodeId, std::string>, Account> m_accounts;
 };
 
-// Refused, and paid if the account were there.
+// Whether the row is rejected only because an account does not exist.
 bool names_stranger(const Plan& plan, const PaymentOrder& order, const PreviewRow& row) {
     if (row.fate != Fate::refused || row.code != events::iso_reason(events::Refusal::unknown_account)) return false;
     const auto can_be_opened = [&](const events::Party& party) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What an import would do with each row of a payment file, before it does it. Nothing is paid, opened or kept for this.
+// Previews what an import would do with each row of a payment file. Nothing is paid, opened or stored.
 //
-// The cluster is asked the same questions in the same way as by import_payments(): whose the accounts are, what each row becomes, and
-// which rows were paid before. Risk rules, account states, funds and limits are applied row by row, as they are now (forecast.h).
+// It makes the same queries as import_payments(): where the accounts are, what each row becomes, and which rows were paid before. The
+// current risk rules, account states, funds and limits are applied row by row (forecast.h).
 //
 // Blocking; any thread.
 #pragma once
@@ -24,7 +24,7 @@ enum class Fate : std::uint8_t {  // exceptions first: rows are shown in this or
     suspected,                    // may have been paid before: paid only with ImportOptions::allow_duplicates
     review,                       // the risk rules will hold it
     paid_before,
-    ahead,  // kept by the cluster and paid on its day
+    ahead,  // scheduled: stored by the cluster and paid on its execution date
     now,
 };
 inline constexpr std::size_t fate_kinds = 7;
@@ -35,10 +35,10 @@ struct PreviewRow {
     Fate fate = Fate::now;
     std::string code;                                    // refused, suspected: the ISO 20022 reason code
     Text reason;                                         // refused, suspected, unknown
-    Text remark;                                         // of what is paid: "execution date 2010-11-25 is past: paid today"
+    Text remark;                                         // for a row that is paid: "execution date 2010-11-25 is past: paid today"
     std::string paid_on;                                 // ahead: "2027-01-03"
     std::optional<client::EarlierPayment> earlier = {};  // paid_before, suspected: the payment that it repeats
-    bool waits = false;                                  // ahead: an earlier import has brought it, and it waits for its day
+    bool waits = false;                                  // ahead: an earlier import has already scheduled it
     bool attempted = false;                              // unknown: the import submits it, so it may be paid
     bool held = false;                                   // waits: it is held for review
 };
@@ -49,7 +49,7 @@ struct ShortOfMoney {
     events::Amount takes, available;
 };
 
-// So many accounts that payees of the file name and nobody has, and who would have them.
+// The number of missing payee accounts, and the participant that would hold them.
 struct NewPayees {
     base::NodeId node;
     std::size_t accounts = 0;
@@ -61,18 +61,18 @@ struct FateTotal {
 };
 
 struct Preview {
-    std::vector<PreviewRow> rows;  // beside PaymentFile::orders
+    std::vector<PreviewRow> rows;  // parallel to PaymentFile::orders
     std::array<FateTotal, fate_kinds> totals;
     std::vector<ShortOfMoney> short_of_money;
     std::vector<NewPayees> new_payees;  // opened with ImportOptions::open_payees or open_accounts; else payments to them are refused
     std::size_t accounts_to_open = 0;   // with either of these options
-    std::size_t strangers = 0;          // without: payments that are refused only because nobody has an account that they name
+    std::size_t strangers = 0;          // without them: payments that are rejected only because an account does not exist
 
     const FateTotal& total(Fate fate) const { return totals[static_cast<std::size_t>(fate)]; }
-    std::vector<std::size_t> exceptions_first() const;  // places in `rows`, by fate and then as in the file
+    std::vector<std::size_t> exceptions_first() const;  // indexes into `rows`, by fate and then in file order
 };
 
-// `options`: as for the import; of them count open_accounts, open_payees, now_ns and allow_duplicates.
+// `options` is as for the import. Only open_accounts, open_payees, now_ns and allow_duplicates are used.
 base::Result<Preview> preview_file(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping,
                                    const ImportOptions& options);
 

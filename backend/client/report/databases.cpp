@@ -34,7 +34,7 @@ std::vector<Fact> facts_at_servers(const KnownPayment& known, const view::Transa
     return facts;
 }
 
-// The ids that an administrator finds in the servers' own logs, also when it is over.
+// The ids under which an administrator finds the branches in the servers' own logs, even after the transaction has finished.
 Table branches_table(const KnownPayment& known) {
     Table table{msg("Branches"), {{msg("Server"), Of::as_is}, {msg("Database"), Of::as_is}, {msg("Branch id"), Of::as_is}}, {}};
     for (const auto& event : known.events) {
@@ -46,7 +46,7 @@ Table branches_table(const KnownPayment& known) {
     return table;
 }
 
-// This program never decides. It writes down what a manager's log, a server or a person has said.
+// This program never decides an XA transaction. It records the decision of a transaction manager's log, a server or an operator.
 Text decision_step(const view::Transaction& t) {
     if (t.decision == events::Outcome::commit) return t.reason.empty() ? msg("logged COMMIT") : msg("logged COMMIT: %1", t.reason);
     return t.reason.empty() ? msg("logged ROLLBACK") : msg("logged ROLLBACK: %1", t.reason);
@@ -56,7 +56,7 @@ Table servers_table(const KnownPayment& known, const view::Transaction& t, const
     Table table{msg("Server details"), {{msg("Server"), Of::as_is}, {msg("Property")}, {msg("Value")}}, {}};
     for (const auto& there : known.server_evidence) {
         const auto* branch = t.branch(there.node);
-        if (!branch || !branch->in_doubt()) continue;  // what it had said is over
+        if (!branch || !branch->in_doubt()) continue;  // the server's details are stale
         Text server = verbatim(server_name(known.view, there.node));
         for (const auto& one : there.branches)
             for (const auto& fact : advice::facts_of(one, t.decision, reader.now_hlc - there.hlc))

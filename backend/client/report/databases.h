@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reports where a cluster stands for databases of the user's own: of a transaction that another program has left prepared there, and of a
-// stretch of time. Nobody pays there, so they speak of servers, and of who has settled what.
+// Reports for a cluster that monitors the user's own databases: on a transaction that another program left prepared, and on a time range.
+// Such a cluster has no payments, so the reports describe servers and who resolved which transaction.
 #pragma once
 #include "client/report/payment.h"
 

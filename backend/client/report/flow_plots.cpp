@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::int64_t second_ns = 1'000'000'000, minute_s = 60, hour_s = 3600, day_s = 86'400;
 
-// What a clock shows, with its date where the chart has several days.
+// Formats a time of day, with its date if the chart spans several days.
 struct Clock {
     view::Zone zone = nullptr;
     bool with_date = false;
@@ -31,7 +31,7 @@ std::vector<Plot::Mark> ticks_of(std::int64_t from_s, std::int64_t until_s, std:
             step = one;
             break;
         }
-    const std::int64_t ahead = view::shown_ns(from_s * second_ns, zone) / second_ns - from_s;  // a day begins when its clocks say so
+    const std::int64_t ahead = view::shown_ns(from_s * second_ns, zone) / second_ns - from_s;  // days begin at local midnight
     std::vector<Plot::Mark> ticks;
     for (std::int64_t at = ((from_s + ahead + step - 1) / step) * step - ahead; at < until_s; at += step) {
         const std::string whole = time_text(at * second_ns, zone);
@@ -61,7 +61,7 @@ Plot frame(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s, con
     return plot;
 }
 
-// A last bar of a shorter time would look like a drop.
+// A last bar that covers a shorter interval would look like a drop.
 Text bars_text(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s) {
     const std::int64_t rest = (until_s - from_s) % bucket_s;
     const Text each = base::duration_text(bucket_s * second_ns);

@@ -9,7 +9,7 @@
 namespace indoubt::report {
 
 struct Trouble {
-    std::int64_t since_hlc = 0, until_hlc = 0;  // until 0: it lasts
+    std::int64_t since_hlc = 0, until_hlc = 0;  // until_hlc is 0 while it is ongoing
 };
 
 // There are none if nothing was decided.

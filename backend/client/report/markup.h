@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Text between marks of HTML and SVG: whatever it holds, it stays text.
+// Escapes text for HTML and SVG, so that it is never interpreted as markup.
 #pragma once
 #include <string>
 #include <string_view>

@@ -35,14 +35,14 @@ using view::View;
 
 constexpr std::size_t others_most = 20, orders_of_payment_most = 200;
 
-// As the filter language writes a value, whatever it holds.
+// Quotes any value for the filter language.
 std::string quoted(const std::string& value) {
     std::string out = "\"";
     for (const char c : value) out += (c == '"' || c == '\\' ? "\\" : "") + std::string(1, c);
     return out + '"';
 }
 
-// What else this payer has open: who has paid again already must not hear that they may.
+// Adds the payer's other open payments, so that a customer who has already paid again is not advised to do so.
 void add_others(OperatorClient& client, const Transaction& t, std::vector<events::Event>& events) {
     if (!t.payment || t.payment->debtor.account.empty()) return;
     const auto open = client.list("is:open account:" + quoted(t.payment->debtor.account), others_most);
@@ -62,7 +62,7 @@ void add_state(std::vector<Fact>& facts, const Transaction& t, const Reader& rea
         {t.open() ? msg("age") : msg("duration"), base::duration_text(t.open() ? reader.now_hlc - since : t.age_ns(reader.now_hlc))});
 }
 
-// What is safe, why, and the step that takes it on without forcing anything.
+// Adds what is safe and why, and the next step that needs no heuristic decision.
 void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t) {
     const auto against = t.damage && !t.damage_open() ? advice::ForcedAgainst{} : advice::forced_against(view, t);
     std::vector<Text> branches;
@@ -74,7 +74,8 @@ void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t
                                                       base::join_and(branches))});
     facts.push_back({msg("discrepancy"), against.stake.empty() ? "" : amounts_text(against.stake)});
     const auto advised = advice::advise(view, t);
-    if (against.branches.empty() || advised.verdict != commit::Verdict::settled) {  // else there is something left to do
+    // otherwise the verdict would hide that a repair is still needed
+    if (against.branches.empty() || advised.verdict != commit::Verdict::settled) {
         facts.push_back({msg("advice"), advice::verdict_text(advised, against)});
         facts.push_back({msg("rationale"), advice::reason_of(advised)});
     }
@@ -85,7 +86,7 @@ void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t
     facts.push_back({msg("safe next step"), advice::next_command(view, t, advised)});
 }
 
-// What to tell the customer now, and what they have heard last.
+// Adds what to tell the customer now, and what they were last told.
 void add_customer(std::vector<Fact>& facts, const Transaction& t, const KnownPayment& known, const Reader& reader) {
     add_sentences(facts, msg("customer message"), advice::customer_words(known.view, t, known.attempts));
     const auto informed = advice::last_informed(known.orders.orders);
@@ -130,7 +131,7 @@ std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, cons
     return facts;
 }
 
-// Who did it, and why; of an outcome that takes two people, both.
+// Who acted and why. With four-eyes approval, both users are named.
 Text by_whom(const auto& order) {
     const std::string& approver = order.facts.approved_by;
     const Text why = approver.empty() ? order.reason : events::requester_words(order.facts);
@@ -138,7 +139,7 @@ Text by_whom(const auto& order) {
     return why.empty() ? who : msg("%1: %2", who, why);
 }
 
-// When it was forced, by whom and why: its order in the branch's log tells. What made that good later is a step of its own.
+// Adds when, by whom and why a branch was forced, from the operator action in its log. A later repair is a separate step.
 void add_forced(std::vector<Step>& steps, const Transaction& t, const view::Branch& branch, const client::OrderList& known) {
     if (branch.ended_externally)
         return steps.push_back({branch.decided_hlc, branch.node, view::ended_externally_text(branch.heuristic), branch.decided_lsn});
@@ -152,7 +153,7 @@ void add_forced(std::vector<Step>& steps, const Transaction& t, const view::Bran
                       by.empty() ? msg("forced: %1", base::term(events::word(branch.heuristic)))
                       : commits  ? msg("COMMIT forced by %1", by)
                                  : msg("ROLLBACK forced by %1", by),
-                      compensated && informed ? order->lsn : branch.decided_lsn};  // the branch's newest record tells what is now
+                      compensated && informed ? order->lsn : branch.decided_lsn};  // the branch's newest record gives its current state
     if (informed || !compensated) steps.push_back(forced);
     if (!compensated || !branch.closed_by) return;
     steps.push_back({branch.decided_hlc, branch.node, msg("compensated by %1", by_whom(*branch.closed_by)), branch.decided_lsn});
@@ -163,7 +164,7 @@ Text ended_text(const view::Branch& branch) {
     return branch.phase == view::BranchPhase::committed ? msg("committed") : msg("rolled back");
 }
 
-// In short, with crashes and faults meanwhile; what people did has a table of its own.
+// A short timeline, including crashes and faults. Operator actions have their own table.
 std::vector<Step> steps_of(const KnownPayment& known, const Transaction& t, const Reader& reader) {
     std::vector<Step> steps{{t.begun_hlc, t.xid.coordinator, msg("started the payment")}};
     for (const auto& branch : t.branches) {
@@ -214,7 +215,7 @@ Table money_table(const View& view, const Transaction& t, const Reader& reader) 
 
 client::OrderList orders_in(const std::vector<events::Event>& events) {
     client::OrderList found;
-    std::set<std::tuple<std::string, Text, Text, std::string>> known;  // several logs may have the same one
+    std::set<std::tuple<std::string, Text, Text, std::string>> known;  // several logs may contain the same action
     for (const auto& event : events)
         if (event.kind == events::EventKind::append)
             if (auto order = view::given_order(event);

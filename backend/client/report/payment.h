@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One payment, so that a colleague can take over: who pays whom, where it stands and since when, what to do about it and why, what to
-// tell the customer, what happened, what each node has on disk, and who did what. A report and a ticket come from here alike.
+// The handover report of one payment: its parties, its state and since when, the advised action and why, what to tell the customer, the
+// timeline, each node's log records, and the operator actions. Reports and tickets are both built from it.
 #pragma once
 #include "base/text.h"
 #include "client/report/words.h"
@@ -10,20 +10,20 @@
 
 namespace indoubt::report {
 
-// What is known of a payment, whoever has read it: the cluster was asked, or a console has followed it.
+// What is known about a payment, either from a query to the cluster or from a console's live view.
 struct KnownPayment {
-    view::View view;                                           // it, what else its payer has open, and how the nodes are
-    view::Broken broken;                                       // what stands in its way now
-    std::vector<events::Event> marks;                          // what befell the nodes, from before its begin
+    view::View view;                                           // the payment, its payer's other open payments, and the node states
+    view::Broken broken;                                       // what currently blocks it
+    std::vector<events::Event> marks;                          // node events, starting before the payment began
     client::OrderList orders;                                  // for this payment, newest first
-    std::vector<Text> missing;                                 // a sentence each: what could not be read
-    std::vector<advice::ServerEvidence> server_evidence = {};  // where databases are shown: what their servers tell
-    std::vector<events::Event> events = {};                    // ...and its own events, whose records name its branches there
+    std::vector<Text> missing;                                 // one sentence for each item that could not be read
+    std::vector<advice::ServerEvidence> server_evidence = {};  // XA only: what the database servers report
+    std::vector<events::Event> events = {};                    // XA only: the transaction's events, whose records name its branches
     advice::OtherAttempts attempts = {};
 };
 Report of_payment(const KnownPayment& known, const view::Transaction& payment, const Reader& reader);  // pure; any thread
 base::Result<Report> of_payment(client::OperatorClient& client, const base::Xid& xid,
-                                const Reader& reader);  // asks; not for a GUI's thread
+                                const Reader& reader);  // queries the cluster; not for a GUI's thread
 
 client::OrderList orders_in(const std::vector<events::Event>& events);  // each once, newest first
 view::Broken broken_in(const view::View& view);

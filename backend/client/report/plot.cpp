@@ -11,7 +11,7 @@ namespace indoubt::report {
 
 namespace {
 
-constexpr double edge_left = 64, edge_right = 10, edge_top = 28, edge_foot = 24, letter_width = 7.2;  // of a letter, about
+constexpr double edge_left = 64, edge_right = 10, edge_top = 28, edge_foot = 24, letter_width = 7.2;  // letter_width is approximate
 constexpr const char *dark_ink = "#1b2128", *grey_ink = "#5a6472", *line_ink = "#d5dbe1", *bar_ink = "#149a6e", *trouble_ink = "#eceff2";
 
 std::string number(double value) {
@@ -53,7 +53,7 @@ double round_up(double most) {
     return 10 * power;
 }
 
-// Of ten, in ms: "0.1 ms", "100 ms", "10 s".
+// Formats a power of ten milliseconds: "0.1 ms", "100 ms", "10 s".
 std::string power_text(int power) {
     if (power < 0) return "0." + std::string(static_cast<std::size_t>(-power - 1), '0') + "1 ms";
     return "1" + std::string(static_cast<std::size_t>(power < 3 ? power : power - 3), '0') + (power < 3 ? " ms" : " s");
@@ -156,7 +156,7 @@ class Drawing {
         }
     }
 
-    // A value between two gaps has no line: it is a dot.
+    // An isolated value between two gaps is drawn as a dot.
     void draw_line(const Series& series) {
         const bool dashed = series.look == Series::Look::dashed;
         const auto& values = series.values;
@@ -180,7 +180,7 @@ class Drawing {
         }
     }
 
-    // What each look means, above.
+    // Draws the legend above the chart.
     void draw_names() {
         double x = edge_left;
         const auto name = [&](const std::string& text) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A chart of a report: what happened over a stretch of time, as bars or as lines. Drawn as SVG, so that a page needs nothing else, and in
-// patterns besides colours, so that a print in grey says the same. Its caption says in words what is to be seen. Pure functions; any
-// thread.
+// A bar or line chart of a time range in a report. It is drawn as SVG, so that the page is self-contained, and uses patterns as well as
+// colours, so that it prints in greyscale. Its caption describes it in words. Pure functions; any thread.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -13,10 +12,10 @@
 namespace indoubt::report {
 
 struct Series {
-    enum class Look : unsigned char { full, hollow, line, dashed };  // the first two are bars, which stand on each other
+    enum class Look : unsigned char { full, hollow, line, dashed };  // the first two are stacked bars
     Text name;
     Look look = Look::full;
-    std::vector<double> values;  // below 0: there is none
+    std::vector<double> values;  // negative: no value
 };
 
 struct Plot {
@@ -28,10 +27,10 @@ struct Plot {
         double at = 0;  // in buckets from the left
         std::string text;
     };
-    std::vector<Mark> ticks;                               // times below
-    std::vector<std::pair<double, double>> troubles = {};  // grey behind the rest
-    Text trouble = {};                                     // what that means: "something was wrong"
-    bool durations = false;                                // values in ms, drawn by their powers of ten
+    std::vector<Mark> ticks;                               // labels of the time axis
+    std::vector<std::pair<double, double>> troubles = {};  // ranges with a grey background
+    Text trouble = {};                                     // the legend for those ranges: "something was wrong"
+    bool durations = false;                                // the values are in ms, on a logarithmic scale
 };
 
 inline constexpr int plot_width = 680, plot_height = 190;

@@ -14,7 +14,7 @@ namespace indoubt::report {
 
 namespace {
 
-constexpr std::size_t padded_most = 80;  // one long reason does not push every other row out of sight
+constexpr std::size_t padded_most = 80;  // so that one long reason does not widen every other row
 
 std::size_t letters(std::string_view text) {
     std::size_t count = 0;
@@ -35,7 +35,7 @@ void write_line(std::string& out, std::string line) {
 
 bool at_the_right(Of of) { return of == Of::number || of == Of::count; }
 
-// A program reads counts without separators, people read them with.
+// Counts are stored without separators for programs, and displayed with them.
 std::string cell_text(const Text& text, Of of) {
     std::string shown = text.english();
     if (of == Of::count && shown.find_first_not_of("0123456789") == shown.npos)
@@ -43,7 +43,7 @@ std::string cell_text(const Text& text, Of of) {
     return shown;
 }
 
-// "tell the customer" stands at the beginning of a line.
+// Capitalises a text such as "tell the customer" for the start of a line.
 std::string at_begin(const Text& text) {
     std::string name = text.english();
     if (!name.empty()) name.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(name.front())));
@@ -77,14 +77,15 @@ void write_plain(std::string& out, const Table& table) {
             const bool more =
                 std::any_of(line.begin() + static_cast<std::ptrdiff_t>(i) + 1, line.end(), [](const auto& cell) { return !cell.empty(); });
             if (letters(line[i]) <= widths[i] || !more) continue;
-            write_line(out, std::exchange(text, std::string(column, ' ')));  // the others stand below their heads, a line further down
+            // the remaining cells continue in their columns on the next line
+            write_line(out, std::exchange(text, std::string(column, ' ')));
         }
         write_line(out, std::move(text));
     }
     for (const Text& sentence : table.remarks) out += "  " + base::shown(at_begin(sentence)) + "\n";
 }
 
-// "16,006.54 EUR + 46,263 JPY" has two lines where there is no room for one, and no amount is torn apart.
+// Lets "16,006.54 EUR + 46,263 JPY" wrap between amounts, but never within one.
 std::string amounts_whole(const std::string& amounts) {
     std::string out;
     for (std::size_t i = 0; i < amounts.size(); ++i)
@@ -97,7 +98,7 @@ bool is_time(const std::string& text) {
     return text.size() <= longest && text.find(':') != text.npos && text.find_first_not_of("0123456789-+:. ") == text.npos;
 }
 
-// A time, an amount or a reference stays whole, so that it can be copied. A word that would leave no room for other columns may be broken.
+// Times, amounts and references do not wrap, so that they can be copied. A word that would leave no room for other columns may be broken.
 std::string class_of(const std::string& text, Of of) {
     constexpr std::size_t long_word = 36, narrow_word = 20;  // banks allow 35 letters, a UETR has 36
     if (at_the_right(of)) return text.find('+') == text.npos ? " class=\"number whole\"" : " class=\"number\"";
@@ -114,7 +115,7 @@ std::string class_of(const std::string& text, Of of) {
 
 std::string cell(const std::string& text, Of of) {
     const std::string marks = class_of(text, of) + (at_the_right(of) ? " align=\"right\"" : " align=\"left\"");
-    if (text.empty()) return "<td" + marks + ">&#160;</td>";  // behind a last cell without any text Qt gives the next heading no room
+    if (text.empty()) return "<td" + marks + ">&#160;</td>";  // after an empty last cell, Qt leaves no space before the next heading
     return element("td", of == Of::number ? amounts_whole(text) : text, marks);
 }
 
@@ -162,7 +163,7 @@ constexpr const char* style =
     "svg { max-width: 100%; height: auto; }\n"
     ".facts th { width: 150px; font-weight: normal; color: #5a6472; }\n"
     "</style>\n";
-// Not for Qt, which has margins of its own: it keeps to these on paper too, and there moves tables further in than texts.
+// Omitted for Qt, which has its own margins. It would apply these when printing too, and indent tables further than text.
 constexpr const char* on_screen = "<style>@media screen { body { max-width: 700px; margin: 30px auto; } }</style>\n";
 
 }  // namespace
@@ -221,7 +222,7 @@ std::string plain_text(Report report) {
 
 std::string html(Report report, Pictures pictures) {
     translate(report, events::display_text);
-    // Even if a text got through as a mark, nothing in it would run or be loaded.
+    // The content security policy prevents scripts and external loads, even if some text were not escaped.
     std::string out = "<!DOCTYPE html>\n<html lang=\"" + escaped(report.language) +
                       "\">\n<head>\n<meta charset=\"utf-8\">\n"
                       "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\">\n";

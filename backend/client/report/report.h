@@ -21,29 +21,29 @@ enum class Of : unsigned char { words, as_is, number, reason, count };
 struct Fact {
     Fact(Text fact_name, Text words) : name(std::move(fact_name)), text(std::move(words)) {}
     Fact(Text fact_name, const std::string& data) : name(std::move(fact_name)), text(base::verbatim(data)) {}
-    Text name, text;  // without a name it goes on with the fact before it
+    Text name, text;  // a fact without a name continues the previous one
 };
 
 struct Column {
     Text title;
-    Of of = Of::words;  // numbers stand at the right
+    Of of = Of::words;  // numbers are right-aligned
 };
 
 struct Table {
     Text title;
     std::vector<Column> columns;
     std::vector<std::vector<Text>> rows;
-    std::vector<Text> remarks = {};  // below it, a sentence each: what was left out, or why it is empty
+    std::vector<Text> remarks = {};  // sentences below the table: what was omitted, or why it is empty
 };
 
 struct Report {
     Text title;                                   // "Payment"
-    std::string subject;                          // "INV-2042, 120.00 EUR"; may be typed
+    std::string subject;                          // "INV-2042, 120.00 EUR"; may contain user input
     std::vector<Text> summary;                    // a sentence each
-    std::vector<Fact> facts;                      // one without a text is left out
-    std::vector<Table> tables;                    // one without rows and remark too
+    std::vector<Fact> facts;                      // a fact without text is omitted
+    std::vector<Table> tables;                    // a table without rows or remarks is omitted
     std::vector<Plot> plots = {};                 // before the tables
-    std::string language = "en";                  // as HTML names it
+    std::string language = "en";                  // an HTML language tag
     std::shared_ptr<const Figures> figures = {};  // of a time range: the values behind the words
 };
 
@@ -53,8 +53,8 @@ void translate(Report& report, const std::function<std::string(const Text&)>& re
 std::string heading(const Report& report);  // "Payment INV-2042, 120.00 EUR"
 std::string plain_text(Report report);      // for a ticket or a mail
 
-// One file that loads nothing, and prints on A4. Who shows it with something that cannot draw SVG gets a picture's place instead:
-// <img src="plot0">, for the first.
+// The HTML report is one self-contained file that prints on A4. For viewers that cannot draw SVG, `named` emits image placeholders instead,
+// starting with <img src="plot0">.
 enum class Pictures : unsigned char { drawn, named };
 std::string html(Report report, Pictures pictures = Pictures::drawn);
 

@@ -12,7 +12,7 @@
 namespace indoubt::report {
 
 std::string time_beside(std::int64_t utc_ns, std::int64_t known_ns, view::Zone zone) {
-    constexpr std::size_t day = 10, offset = 23;  // letters before each
+    constexpr std::size_t day = 10, offset = 23;  // positions in the text
     std::string text = time_text(utc_ns, zone);
     const std::string known = time_text(known_ns, zone);
     if (text.empty() || known.empty()) return text;
@@ -21,7 +21,7 @@ std::string time_beside(std::int64_t utc_ns, std::int64_t known_ns, view::Zone z
 }
 
 std::string span_text(Span span, view::Zone zone) {
-    constexpr std::size_t day = 10, seconds = 19;  // letters
+    constexpr std::size_t day = 10, seconds = 19;  // lengths in characters
     const std::string from = time_text(span.from_hlc, zone), until = time_text(span.until_hlc, zone);
     const bool one_day = from.substr(0, day) == until.substr(0, day);
     return from.substr(0, seconds) + " - " + until.substr(one_day ? day + 1 : 0, one_day ? seconds - day - 1 : seconds) + until.substr(23);

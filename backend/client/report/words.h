@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How reports write times, money and people. A report is read on other days and in other places: each time has its date and its offset.
+// Formats times, amounts and parties for reports. Each time includes its date and UTC offset, because a report is read later and in other
+// time zones.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -15,18 +16,18 @@ namespace indoubt::report {
 
 using base::verbatim;
 
-// Of whoever asks for a report.
+// The user who requests a report.
 struct Reader {
-    std::int64_t now_hlc = 0;  // what time it is in the cluster
+    std::int64_t now_hlc = 0;  // the cluster's current time
     view::Zone zone = nullptr;
     std::string name = {};
-    bool unmasked = false;  // may read account numbers in full, and has had that recorded
+    bool unmasked = false;  // may see full account numbers, and this access has been logged
 };
 
 using summary::Span;
 using summary::Step;
 using view::time_text;
-// Without the day and the offset that it shares with a time which the reader has before them.
+// Omits the date and the offset where they equal those of `known_ns`, a time that the report has already shown.
 std::string time_beside(std::int64_t utc_ns, std::int64_t known_ns, view::Zone zone);
 std::string span_text(Span span, view::Zone zone);   // "2026-11-20 09:02:10 - 09:15:30 +01:00"
 std::string count_text(std::uint64_t count);         // "5,569"
@@ -36,22 +37,23 @@ std::string account_text(std::string_view account, const Reader& reader);
 std::string party_text(const events::Party& party, const Reader& reader);  // "Mara Lindholm, DE37 .. 1108, HAFBDEH0XXX"
 std::string party_name(const events::Party& party, const Reader& reader);  // "Mara Lindholm"
 Text state_text(const view::Transaction& transaction);                     // "in doubt", "committed, damage of 120.00 EUR"
-// Of which cluster, when and for whom it was made.
+// Adds the cluster, the creation time and the user to the report.
 void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts = true);
-void add_sentences(std::vector<Fact>& facts, Text name, const std::vector<Text>& sentences);  // the name stands beside the first
-Report report_of(const Text& title, Span span, const Reader& reader);                         // with its subject, begin and end
-Text name_in(const view::View& view, base::NodeId node);                                      // "B (Banque du Lac)"
+// only the first sentence is labelled with `name`
+void add_sentences(std::vector<Fact>& facts, Text name, const std::vector<Text>& sentences);
+Report report_of(const Text& title, Span span, const Reader& reader);  // with its subject, begin and end
+Text name_in(const view::View& view, base::NodeId node);               // "B (Banque du Lac)"
 // A sentence for each node that did not answer.
 std::vector<Text> not_reached(const client::Coverages& coverage, view::Zone zone);
 
 // Appends the node changes and faults that happened while the transaction was open.
 void add_steps_of_nodes(std::vector<Step>& steps, const std::vector<events::Event>& marks, const view::Transaction& t,
                         const Reader& reader);
-// In their order. `known_ns`: time_beside, here and below.
+// In chronological order. Here and below, `known_ns` is as for time_beside().
 Table steps_table(std::vector<Step> steps, const view::View& view, std::int64_t known_ns, const Reader& reader);
 Table steps_table(const summary::RangeSummary& range, const view::View& view, std::int64_t known_ns, const Reader& reader);
 
-// Oldest first. `with_payment`: what each was about stands beside it; `databases`: that is no payment.
+// Oldest first. `with_payment` adds the subject of each action. `databases` means that the subjects are XA transactions, not payments.
 Table orders_table(const summary::Actions& actions, std::int64_t known_ns, const Reader& reader, bool with_payment, bool databases = false);
 Table orders_table(const client::OrderList& found, std::int64_t known_ns, const Reader& reader);  // of one payment
 

@@ -11,19 +11,20 @@ namespace indoubt::report {
 
 struct XaAdvice {
     enum class Ending {
-        not_known,         // whoever made it has to be asked, or its log read
+        not_known,         // ask the program that created it, or read its log
         likely_roll_back,  // its manager's log holds no decision
-        leave_alone,       // something settles it by itself, and breaks if somebody else does
+        leave_alone,       // another component resolves it automatically, and would break if an operator did
         commit,            // decided
         roll_back,         // decided
         apart,             // one server has done the opposite of what was decided
         over,
     } ending = Ending::not_known;
-    std::string by_word_at;  // over: this server does not remember how it ended, and a person has said so; empty: all servers know
+    // for a finished transaction: the server that has forgotten the outcome, which an operator supplied; empty if all servers know it
+    std::string by_word_at;
     Text title;
-    // Sentences. What was read in a log, or typed, has neither a capital letter nor a full stop.
+    // Sentences. Text quoted from a log or from user input is neither capitalised nor given a full stop.
     std::vector<Text> reason;
-    std::vector<Text> settles;  // where the decision stands, and who may carry it out; empty: that is known
+    std::vector<Text> settles;  // where the decision is recorded and who may apply it; empty if it is already known
 };
 XaAdvice xa_advice(const view::View& view, const view::Transaction& transaction);
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A data directory that is a copy of another one says so at each start: two clusters that both believe to be the original would both be
-// believed by people. Internal to cluster.
+// A data directory that is a copy reports this at each start, so that users do not mistake it for the original cluster. Internal to
+// cluster.
 #pragma once
 #include <filesystem>
 #include <string>
@@ -9,10 +9,10 @@
 
 namespace indoubt::cluster {
 
-// A backup is no data directory, and one that was not restored to its end is none yet: FAILED_PRECONDITION, before a byte is written there.
+// Fails with FAILED_PRECONDITION if the directory is a backup or an incomplete restore. Call it before writing anything there.
 base::Result<> check_no_backup(const std::filesystem::path& directory);
 
-// Of a restored directory, from when and of what it is a copy; empty: it is none.
+// Describes the source and time of a restored directory. Empty if the directory was not restored.
 std::string restored_notice(const std::filesystem::path& directory);
 
 }  // namespace indoubt::cluster

@@ -36,7 +36,7 @@ base::Error of_another_cluster(const std::string& database) {
         "the database %1 belongs to a different cluster than the other databases in its directory; restore the original file", database));
 }
 
-// The environment guards production against faults: a directory stays what it was when it was made.
+// The environment protects production from fault injection, so it cannot change after the directory is created.
 base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::string& database) const {
     if (const auto protocol = commit::find_protocol(wanted.protocol.name); of_a_group && protocol.ok() && !(*protocol)->make_group)
         return base::failed_precondition(
@@ -70,7 +70,7 @@ base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::str
                       "built-in ledger; specify their address again",
                       database, member.node.name()));
     }
-    // What a majority of the managers has accepted stands only while they are the same.
+    // A value accepted by a majority is safe only while the set of acceptors or replicas stays the same.
     if (cluster->managers() != wanted.managers()) {
         std::string names;
         for (const base::NodeId manager : cluster->managers()) names += (names.empty() ? "" : ", ") + manager.name();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whose log a file holds, in which cluster it was made, and whether it fits the one that is to be started. Internal to cluster.
+// Identifies the node and the cluster that wrote a log, and checks that it fits the cluster being started. Internal to cluster.
 #pragma once
 #include <memory>
 #include <optional>
@@ -10,15 +10,15 @@
 namespace indoubt::cluster {
 
 struct LogShape {
-    base::NodeId writer;                                           // empty: nobody has written anything yet
-    std::shared_ptr<const events::ClusterShape> cluster;           // as the log tells it; null: it is new
+    base::NodeId writer;                                           // empty: the log has no records yet
+    std::shared_ptr<const events::ClusterShape> cluster;           // as recorded in the log; null for a new log
     bool of_a_group = false;                                       // it holds decisions of a replicated coordinator
-    bool has_lived = false;                                        // it tells of more than starts: accounts, payments, orders
+    bool has_lived = false;                                        // it has accounts, payments or operator actions, and not only starts
     std::shared_ptr<const events::ClusterShape> latest = nullptr;  // of its last start
 
     // `first`: the first record of the whole log, which a snapshot may have replaced in `recovered`.
     static LogShape of(const events::Event* first, const ports::Recovered& recovered);
-    // That a cluster of the shape `wanted` may go on with this log. Errors: FAILED_PRECONDITION, with the option that is right.
+    // Checks that a cluster of shape `wanted` may use this log. Errors: FAILED_PRECONDITION, naming the correct option.
     base::Result<> fits(const events::ClusterShape& wanted, const std::string& database) const;
 };
 

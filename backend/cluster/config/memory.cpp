@@ -7,7 +7,7 @@
 namespace indoubt::cluster {
 namespace {
 
-// Measured; the last three are of usual payments with three legs, in bytes.
+// Measured values. The sizes of events and payments are in bytes, for typical payments with three legs.
 constexpr std::size_t process_mb = 60, node_mb = 15;
 constexpr std::size_t of_an_event = 110, of_a_payment = 5000, of_a_traced_event = 2000;
 constexpr std::size_t of_a_log_record = 1200, snapshot_records_min = 10'000;
@@ -22,7 +22,7 @@ constexpr auto look_every = std::chrono::milliseconds(base::memory_judged_every)
 MemoryShares share_out(int memory_mb, std::size_t nodes) {
     const auto all = static_cast<std::size_t>(memory_mb), taken = process_mb + node_mb * nodes;
     const std::size_t rest = std::max(all > taken ? all - taken : 0, all / 4) * 1'000'000;
-    MemoryShares shares;  // the rest is for what is under way, and for the allocator
+    MemoryShares shares;  // the remainder is for work in progress and the allocator
     shares.hub.bytes = rest / 5;
     shares.hub.events = std::min(base::limits::hub_events_max, shares.hub.bytes / of_an_event);
     shares.hub.payments = rest / 5 / of_a_payment;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How the memory that a cluster may take is shared out between what it shows of the past: events for consoles that come later, payments
-// that are over, and each node's trace. What is open, and accounts, stay whatever they take; what leaves is on disk.
+// Divides a cluster's memory budget between its history caches: events for consoles that connect later, finished payments, and each node's
+// trace. Open payments and accounts always stay in memory. Evicted data remains on disk.
 #pragma once
 #include <cstddef>
 
@@ -16,7 +16,7 @@ inline constexpr int memory_mb_min = 100;
 struct MemoryShares {
     operators::HubLimits hub;
     std::size_t trace_events = 0;      // of each node's trace
-    std::size_t snapshot_records = 0;  // between two snapshots of a node: a start holds these of all nodes at once
+    std::size_t snapshot_records = 0;  // records between two snapshots of a node; startup loads those of all nodes at once
 };
 MemoryShares share_out(int memory_mb, std::size_t nodes);
 
@@ -26,8 +26,8 @@ std::size_t replayed_records_max(const ClusterOptions& options);
 
 operators::HubLimits part_of(const operators::HubLimits& share, double part);
 
-// Looks on while the cluster runs, on a thread of its own: whatever else grows, the hub holds so much less of the past, and memory that was
-// freed goes back to the kernel before the process takes too much.
+// Monitors memory use on its own thread while the cluster runs. It shrinks the hub's history as other data grows, and returns freed memory
+// to the kernel before the process exceeds its limit.
 class MemoryKeeper {
   public:
     MemoryKeeper(operators::Hub& hub, const operators::HubLimits& share, int memory_mb);
@@ -37,7 +37,7 @@ class MemoryKeeper {
     operators::Hub& m_hub;
     const operators::HubLimits m_share;
     const base::MemoryAllowance m_allowance;
-    double m_part = 1;  // of its share that the hub may use
+    double m_part = 1;  // the fraction of its budget that the hub may use
     unsigned m_runs = 0;
     base::PeriodicTask m_task;
 };

@@ -11,9 +11,9 @@ namespace {
 constexpr auto audit_most = std::chrono::milliseconds(500);
 }  // namespace
 
-// The log of one node keeps who did this: the coordinator's, else the next that is up. The struck node's own only if there is no
-// other: what it has not synced shall stay unsynced when it is crashed. On disk before it is carried out, unless that disk stands
-// still: an emergency must not wait for it.
+// The action is logged at the coordinator, or else at the next node that is up. The affected node is used only if there is no other, so
+// that its unsynced records stay unsynced when it is crashed. The record is on disk before the action runs, unless that disk has stalled,
+// because an emergency action must not wait for it.
 bool Audit::write(Text action, const events::OperatorNote& note, base::NodeId struck) const {
     auto order = std::make_shared<events::OperatorNote>(note);
     order->action = std::move(action);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What somebody does to nodes and faults goes around the protocol. The log of one node keeps who did it, and why. Any thread that may wait
-// for a disk.
+// Operator actions on nodes and faults bypass the commit protocol, so their actor and reason are recorded in one node's log. Any thread
+// that may wait for a disk.
 #pragma once
 #include "base/text.h"
 #include "cluster/config/options.h"
@@ -11,7 +11,7 @@ namespace indoubt::cluster {
 class Audit {
   public:
     Audit(const Roster& members, ProgramLog log) : m_members(members), m_log(std::move(log)) {}
-    // `struck`: the node it is done to. False: no node is up that could write it down.
+    // `struck` is the affected node. Returns false if no node is up to log the action.
     bool write(Text action, const events::OperatorNote& note, base::NodeId struck = {}) const;
 
   private:

@@ -17,7 +17,7 @@ operators::FaultFacts facts_of(const runtime::FaultRule& rule, const runtime::Fa
             .held = static_cast<std::uint32_t>(box.held(rule.id))};
 }
 
-// One node makes the event: the first of these that is up, else any other. Null: no node is up.
+// Passes the event to the first of these nodes that is up, or else to any other. Returns null if no node is up.
 static std::shared_ptr<Life> tell_one(const Members& members, std::vector<base::NodeId> candidates, const runtime::DriverInput& input) {
     for (const auto& node : members) candidates.push_back(node->id());
     for (const auto& candidate : candidates) {

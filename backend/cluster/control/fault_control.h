@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Fault rules as people set and clear them. The rules themselves strike in each node's driver (engine/runtime/faults.h).
+// Adds and clears fault rules for operators. The rules are triggered in each node's driver (engine/runtime/faults.h).
 #pragma once
 #include <memory>
 #include <optional>
@@ -24,7 +24,7 @@ class FaultControl {
 
     base::Result<operators::FaultFacts> add(const std::string& rule, const events::OperatorNote& note);
     std::vector<operators::FaultFacts> list() const;
-    // Messages that a rule held back go on. Errors: NOT_FOUND.
+    // Also releases the messages that the rule was holding. Errors: NOT_FOUND.
     base::Result<std::size_t> clear(std::optional<std::uint64_t> id, const events::OperatorNote& note);
 
   private:

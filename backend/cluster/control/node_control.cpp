@@ -48,7 +48,7 @@ void NodeControl::launch(Node& node) {
 void NodeControl::run() {
     std::lock_guard lock(m_mutex);
     for (auto& node : m_members)
-        if (node->life()) launch(*node);  // the others stay down until somebody restarts them
+        if (node->life()) launch(*node);  // the others stay down until an operator restarts them
     if (!m_links.wait(links_most_ms, nullptr)) m_log(Remark::trouble, "some nodes are not connected yet");
 }
 
@@ -92,9 +92,9 @@ void NodeControl::take_down(Node& node, const Text& why, bool gently, Text probl
     report_failure(node.id());
 }
 
-// The failure detector: this process knows which of its nodes has ended, so nobody guesses by time-outs, a node that is
-// suspended or cut off is never taken for a dead one, and the report comes before that node can be back. What it had sent is read first. It
-// is not perfect: frames that were on their way when the streams were cut are lost, and a death of the whole process is never reported.
+// The failure detector. This process knows which of its nodes has ended, so no timeouts are needed, a suspended or partitioned node is
+// never reported as dead, and the report arrives before the node can restart. Messages that the node had sent are read first. There are two
+// limits: frames in flight when the streams are cut are lost, and a crash of the whole process is never reported.
 void NodeControl::report_failure(base::NodeId id) {
     for (const auto& other : m_members) {
         auto life = other->life();
@@ -107,7 +107,7 @@ void NodeControl::report_failure(base::NodeId id) {
 
 void NodeControl::ended(base::NodeId id, base::Incarnation incarnation, const Text& why, bool broken) {
     m_worker.run([this, id, incarnation, why, broken] {
-        // What the node sent in its last step is on its way: streams that are cut at once would eat it.
+        // Messages from the node's last step are still in flight, and closing the streams at once would lose them.
         if (!broken) std::this_thread::sleep_for(10ms);
         std::lock_guard lock(m_mutex);
         Node* node = m_members.find(id);
@@ -150,7 +150,7 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
             [[fallthrough]];
         case NodeAction::restart:
         case NodeAction::accept_loss: {
-            if (seen && life && life->incarnation() > *seen) {  // The operator saw it down, and it is back by now.
+            if (seen && life && life->incarnation() > *seen) {  // The operator saw the node down, but it has restarted since.
                 const auto who = m_started_by.find(id);
                 return base::failed_precondition(who == m_started_by.end()
                                                      ? msg("node %1 has already been restarted", name)
@@ -191,7 +191,7 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
     return node.facts();
 }
 
-// The node itself too: its driver announces on its next messages what its sampler has a reason to keep.
+// This includes the announcing node, whose driver marks its next messages for the payments that its sampler keeps.
 void NodeControl::announce(const base::Xid& xid) {
     for (const auto& node : m_members)
         if (!node->want_trace(xid)) promote_later(*node, {});
@@ -202,7 +202,7 @@ void NodeControl::keep_trace(const base::Xid& xid) {
     for (const auto& node : m_members) {
         auto life = node->life();
         const bool reported = node->want_trace(xid);
-        if (reported && (!life || life->paused())) continue;  // it promotes when it goes on
+        if (reported && (!life || life->paused())) continue;  // it promotes the trace when it resumes
         const auto promise = std::make_shared<std::promise<void>>();
         handed_over.push_back(promise->get_future());
         const auto done = [promise] { promise->set_value(); };

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The life of the nodes: one at a time is started, stopped, crashed, suspended or resumed, or
-// goes down by itself. It also tells the others when one has ended, and asks nodes to keep the trace of a payment.
+// Manages the lifecycle of the nodes, one at a time: start, stop, crash, suspend, resume and spontaneous failure. It also notifies the
+// other nodes when one has ended, and asks nodes to keep the trace of a payment.
 //
-// Threads: run() and stop() on the thread that starts and stops the cluster; control() and keep_trace() on any that may wait;
-// ended() and announce() on a node's loop thread, where they only enqueue.
+// Threads: run() and stop() on the thread that starts and stops the cluster; control() and keep_trace() on any that may block; ended() and
+// announce() on a node's loop thread, where they only enqueue.
 #pragma once
 #include <functional>
 #include <map>
@@ -38,15 +38,17 @@ class NodeControl {
     base::Result<> admit(Node& node);
     void replace(Node& node, const Text& problem = {});
     void run();
-    // `gently`: where nothing may be broken on purpose, a restart is a stop and a start. `seen`: it is for no later life than this one.
+    // `gently`: fault injection is not allowed, so a restart is a clean stop and a start. `seen`: the action does not apply to a later
+    // incarnation.
     base::Result<operators::NodeFacts> control(base::NodeId node, operators::NodeAction action, const events::OperatorNote& note,
                                                bool gently, std::optional<base::Incarnation> seen = {});
-    // The Life of that incarnation has ended by itself. `broken`: its log has failed.
+    // That incarnation has ended without an operator action. `broken`: its log has failed.
     void ended(base::NodeId node, base::Incarnation incarnation, const Text& why, bool broken);
     void stop(const Text& why, events::NoteTopic topic);
 
-    void announce(const base::Xid& xid);    // a node has a reason to keep this payment's trace
-    void keep_trace(const base::Xid& xid);  // a person has; returns when the nodes have handed over what they had, or after a moment
+    void announce(const base::Xid& xid);  // a node requests that this payment's trace be kept
+    // The same for an operator. Returns when the nodes have handed over their traces, or after a short timeout.
+    void keep_trace(const base::Xid& xid);
 
   private:
     base::Result<> begin(Node& node);                                                     // m_mutex
@@ -54,7 +56,7 @@ class NodeControl {
     base::Result<> bring_up(Node& node, const events::OperatorNote* accepted = nullptr);  // m_mutex
     void take_down(Node& node, const Text& why, bool gently, Text problem = {});
     void report_failure(base::NodeId node);
-    // Of a node that is down, on the worker; `done`, if any, after it.
+    // Promotes the traces of a node that is down, on the worker, and then calls `done` if it is set.
     void promote_later(Node& node, std::function<void()> done);
 
     Members& m_members;
@@ -62,9 +64,10 @@ class NodeControl {
     const Checks m_checks;
     const Audit& m_audit;
     const ProgramLog m_log;
-    std::mutex m_mutex;                                // one node is started or ended at a time
-    std::map<base::NodeId, std::string> m_started_by;  // whoever began its present life; nobody: it began with the cluster. m_mutex
-    operators::Worker m_worker{"cluster-shell"};       // takes down nodes that ended by themselves
+    std::mutex m_mutex;  // one node is started or ended at a time
+    // The operator who started each node's current incarnation, if it did not start with the cluster. Guarded by m_mutex.
+    std::map<base::NodeId, std::string> m_started_by;
+    operators::Worker m_worker{"cluster-shell"};  // takes down nodes that ended by themselves
 };
 
 }  // namespace indoubt::cluster

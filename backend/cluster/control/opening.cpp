@@ -14,7 +14,7 @@ namespace indoubt::cluster {
 
 namespace {
 
-// Side by side: each waits for its own file.
+// Runs in parallel, because each node waits for its own file.
 template <class Step>
 std::vector<base::Result<>> each(const std::vector<Node*>& nodes, const Step& step) {
     std::vector<std::future<base::Result<>>> running;
@@ -61,7 +61,7 @@ base::Result<> Opening::open() {
         if (!read[i] && storage::SqliteLog::is_newer(all[i]->facts().database)) return read[i];
     const auto known = opened();
     m_young = std::none_of(known.begin(), known.end(), [](Node* node) { return node->opening().identity().has_value(); });
-    if (const auto* failed = first_failure(read); failed && m_young) {  // nobody can say that this is a cluster of ours
+    if (const auto* failed = first_failure(read); failed && m_young) {  // no log shows that this directory holds an Indoubt cluster
         if (failed->error().code != base::ErrorCode::data_loss) return *failed;
         Text all_of_them;
         for (const auto& one : read)
@@ -108,8 +108,8 @@ void Opening::tell_searches(const std::vector<Node*>& started) const {
                                     ". New payments may be slower until this finishes");
 }
 
-// Whose the logs are: what most of them say. One that is new takes the name of the others, which is none where they were made before
-// clusters had one; where all are new, so is the cluster.
+// Determines the cluster's identity from the majority of the logs. A new log adopts the identity of the others, which is empty if they
+// predate cluster identities. If all logs are new, the cluster is new.
 base::Result<> Opening::identify() {
     std::map<std::uint64_t, std::vector<Node*>> reported;
     for (Node* node : opened())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which idempotency keys came within the last minute. Two sets take turns: one is forgotten when the other is a minute old. Each holds half
-// a million keys in some 20 MB; where more than that come in a minute, 8,000 a second, the sets take turns sooner.
+// The idempotency keys seen within the last minute. Two sets rotate: the older is discarded when the newer is a minute old. Each holds half
+// a million keys in about 20 MB, so they rotate sooner above about 8,000 keys per second.
 #pragma once
 #include <chrono>
 #include <cstdint>
@@ -12,10 +12,10 @@ namespace indoubt::cluster {
 class RecentKeys {
   public:
     using Time = std::chrono::steady_clock::time_point;
-    static constexpr std::chrono::seconds known_for{60};  // at least, after a key came last
+    static constexpr std::chrono::seconds known_for{60};  // the minimum retention after a key was last seen
     static constexpr std::size_t most = 500'000;
 
-    bool add(const std::string& key, Time now);  // false: it came before
+    bool add(const std::string& key, Time now);  // false: the key was already known
     void forget_old(Time now);
     bool empty() const { return m_now.empty() && m_before.empty(); }
 
@@ -23,7 +23,7 @@ class RecentKeys {
     void take_turns(Time now);
 
     std::unordered_set<std::uint64_t> m_now, m_before;  // hashes
-    Time m_since;                                       // the first of m_now
+    Time m_since;                                       // when m_now received its first key
 };
 
 }  // namespace indoubt::cluster

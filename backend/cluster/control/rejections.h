@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Counts the payments that were turned away because the coordinator was down or suspended, or because several managers had no leader.
-// Thousands may come in a second, so it tells the hub once a second how many there were. A payment that is
-// retried within a minute counts once. The payments themselves it hands on at once, for rules that count only some of them.
+// Counts the payments that were rejected because the coordinator was down or suspended, or because several managers had no leader. There
+// may be thousands per second, so the counts go to the hub once a second. A payment that is retried within a minute counts once. The
+// payments themselves are passed on immediately, for alert rules with a filter.
 #pragma once
 #include <chrono>
 #include <cstdint>
@@ -21,10 +21,10 @@ class Rejections {
   public:
     Rejections(operators::Hub& hub, const HostClock& clock);  // before the hub starts
 
-    // Any thread, quick. `protocol`: what the payment would have been made by.
+    // Any thread; returns quickly. `protocol` is the one that the payment would have used.
     void add(base::NodeId node, const Text& why, events::PaymentPtr payment, const events::ProtocolChoice& protocol);
     void report();  // pushes the counts to the hub now
-    void stop();    // tells what it has; before the hub stops
+    void stop();    // reports the pending counts; call it before the hub stops
 
   private:
     using Time = std::chrono::steady_clock::time_point;
@@ -32,7 +32,7 @@ class Rejections {
     operators::Hub& m_hub;
     operators::HubSource& m_source;
     const HostClock& m_clock;
-    std::mutex m_mutex;                                               // what follows
+    std::mutex m_mutex;                                               // guards the members below
     std::map<std::pair<base::NodeId, Text>, std::uint64_t> m_counts;  // not reported yet, by node and reason
     RecentKeys m_keys;                                                // of payments that were counted
     std::int64_t m_latest_hlc = 0;

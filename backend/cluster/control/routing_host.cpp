@@ -36,7 +36,7 @@ std::vector<operators::NodeFacts> RoutingHost::nodes() const {
 
 base::Result<> RoutingHost::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                                    operators::ProgressCallback progress) {
-    // A group keeps what waits for its day, and begins it with whoever leads then: no other protocol can be asked for.
+    // A replicated group stores a scheduled payment, and its leader at that time starts it, so no other protocol can be requested.
     const auto day = events::day_of(payment->execution_date);
     if ((events::is_stored_first(*payment) || (day && *day > today())) && m_roster.replicated(m_roster.shape().protocol.name))
         protocol.reset();
@@ -98,8 +98,8 @@ base::Result<> RoutingHost::begin(Submission submission) {
     return (*life)->submit(std::move(payment), std::move(protocol), std::move(submission.progress), submission.paid);
 }
 
-// Whoever may begin payments keeps those that wait: the coordinator, or of a group its leader. Where that one is gone, any other manager
-// that is asked looks for a new one.
+// Scheduled payments are stored by the node that starts payments: the coordinator, or the leader of a group. If the leader is gone, asking
+// any other replica triggers the search for a new one.
 base::Result<> RoutingHost::withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note,
                                                operators::AnswerCallback answer) {
     Member* keeper = &m_roster.coordinator();

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One moment up to which the logs of all nodes can be read as one. Nobody is held up for it: a node's hybrid clock never goes back, so all
-// that it makes after the moment bears a later time; it is only waited for what was made before, until that is on disk.
+// Finds a point in time up to which the logs of all nodes are consistent, without pausing any node. A node's hybrid clock never goes back,
+// so all records created after that point have later times. The cut only waits until the earlier records are on disk.
 //
-// Why the logs up to there are what a power cut of all nodes at that moment leaves: each is a beginning of its log, and what a record
-// rests on (the vote behind a decision, the decision behind a booking) has an earlier time, wherever it was written.
+// The logs up to the cut are what a simultaneous power failure of all nodes would leave. Each is a prefix of its log, and any record that
+// another depends on (the vote behind a decision, the decision behind a posting) has an earlier time, whichever node wrote it.
 #include <chrono>
 #include <thread>
 
@@ -22,10 +22,10 @@ base::Result<std::int64_t> cut_of(const Members& members, const HostClock& clock
     const auto until = std::chrono::steady_clock::now() + cut_most;
     for (const auto& node : members) {
         const auto life = node->life();
-        if (!life) continue;  // its log stands still, and its next life begins later
+        if (!life) continue;  // its log does not change, and its next incarnation starts later
         auto passed = std::make_shared<std::atomic<bool>>(false);
         life->after([passed] { passed->store(true); });
-        // One that is suspended has finished what it was at; one that ends has left on disk what it leaves to its next life.
+        // A suspended node has finished its current step, and a node that ends has written all that its next incarnation will see.
         while (!passed->load() && !life->paused() && node->life() == life && std::chrono::steady_clock::now() < until)
             std::this_thread::sleep_for(look_again);
         const std::uint64_t written = life->figures().log.appended_lsn;

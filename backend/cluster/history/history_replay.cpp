@@ -13,9 +13,9 @@
 
 namespace indoubt::cluster {
 
-static constexpr std::size_t last_records = 5'000;  // of long logs this many are replayed with their payments
+static constexpr std::size_t last_records = 5'000;  // for long logs, this many records are replayed with their payments
 
-// What it has written of people's orders for payments that the others know to be open.
+// The operator actions in a late node's log that concern payments which the view shows as open.
 static std::vector<events::Event> late_orders(const RecoveredLog& late, const operators::Hub& hub) {
     const auto known = hub.with_view([](const view::View& now) { return now.open_transactions(); });
     const std::set<base::Xid> open(known.begin(), known.end());
@@ -27,8 +27,8 @@ static std::vector<events::Event> late_orders(const RecoveredLog& late, const op
 }
 
 void HistoryReplay::tell_history() {
-    // The view is a fold over events, and events of earlier lives of this process are only in the logs: tell again what is open
-    // anywhere, and of small logs everything, before the nodes' first events of today (their balances replace the sums).
+    // The view is a fold over events, and the events of earlier runs exist only in the logs. Replay every payment that is open at any node,
+    // or everything if the logs are small. This precedes the nodes' first live events, whose balances replace the computed sums.
     std::set<base::Xid> open;
     std::size_t total = 0;
     bool whole = true, lossy = false;
@@ -38,7 +38,7 @@ void HistoryReplay::tell_history() {
         for (const auto& xid : life->core().open()) open.insert(xid);
         total += life->recovered().tail.size();
         whole = whole && life->recovered().snapshot_lsn == 0;
-        lossy = lossy || life->core().losses().any();  // nobody knows all its balances
+        lossy = lossy || life->core().losses().any();  // some of its balances are unknown
     }
     whole = whole && total <= m_events_max;
     if (!whole) m_hub.tells_from(m_clock.host_ns());
@@ -63,10 +63,10 @@ void HistoryReplay::tell_history() {
         };
         RecordTimes times;
         auto orders = open_orders(*life, open, orders_read_most, &times);
-        std::map<base::Xid, std::int64_t> dated;  // the last record of each payment: those of one keep their order
+        std::map<base::Xid, std::int64_t> dated;  // the time of each payment's last record, to keep its records in order
         for (const auto& record : recovered.snapshot) {
             if (!wanted(*record, false)) continue;
-            events::Event event;  // a snapshot has no times: what the log cannot date is before everything that it can
+            events::Event event;  // a snapshot has no times, so records that the log cannot date precede all others
             event.node = node->id();
             event.seq = delivered.size() + 1;
             event.lsn = 1;
@@ -74,7 +74,7 @@ void HistoryReplay::tell_history() {
             if (const auto time = times.find({record->xid, record->kind, record->coordinator}); time != times.end())
                 dated[record->xid] = std::max(dated[record->xid], time->second);
             if (const auto time = dated.find(record->xid); time != dated.end()) event.hlc = event.at_ns = time->second;
-            // Account lines are balances as of the snapshot, and nobody knows when that was: no incarnation says so.
+            // Account lines are balances as of the snapshot. Their time is unknown, which incarnation 0 indicates.
             event.kind = record->kind == events::RecordKind::account ? events::EventKind::balance : events::EventKind::append;
             event.xid = record->xid;
             event.payload = record;
@@ -84,7 +84,7 @@ void HistoryReplay::tell_history() {
         for (const auto& event : recovered.tail) {
             if (!event->record() || !wanted(*event->record(), whole)) continue;
             delivered.push_back(replayed(*event));
-            if (!whole && event->record()->kind == events::RecordKind::account) {  // what was posted since is not replayed with it
+            if (!whole && event->record()->kind == events::RecordKind::account) {  // later postings are not replayed with it
                 delivered.back().kind = events::EventKind::balance;
                 delivered.back().incarnation = 0;
             }
@@ -93,7 +93,7 @@ void HistoryReplay::tell_history() {
             auto accounts = accounts_before(*life, node->id(), delivered);
             std::erase_if(delivered, [](const auto& event) { return event.kind == events::EventKind::balance; });
             delivered.insert(delivered.begin(), std::make_move_iterator(accounts.begin()), std::make_move_iterator(accounts.end()));
-            std::int64_t place = 0;  // what has none in the log is ordered by its place here
+            std::int64_t place = 0;  // events without an incarnation are ordered by their position here
             for (auto& event : delivered) {
                 if (event.incarnation != 0) continue;
                 event.seq = static_cast<std::uint64_t>(++place);
@@ -104,8 +104,8 @@ void HistoryReplay::tell_history() {
     }
 }
 
-// What its accounts were opened with, or their balances of today would count as that. Its payments are replayed from the others' records,
-// but for what people have said of them.
+// Replays the opening balances of the node's accounts, or its current balances would be taken for them. Its payments are replayed from the
+// other nodes' records, except for their operator actions.
 void HistoryReplay::tell_books(const Member& late) {
     const auto life = late.recovered_log();
     if (m_not_delivered.erase(late.id()) == 0 || !life) return;
@@ -119,7 +119,7 @@ void HistoryReplay::tell_books(const Member& late) {
     m_past->push(std::move(delivered));
 }
 
-// Who folds events must hear of a node that makes none: it has ended, in some life of before.
+// A node that failed to start emits no events, so the view is told that it ended in an earlier incarnation.
 void HistoryReplay::tell_refused(const Member& node) {
     const auto facts = node.facts();
     auto note = std::make_shared<events::Note>();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the nodes' logs tell of their earlier lives. The view is a fold over events, and those of former runs of this program are only in
-// the logs: they are replayed before the nodes' first events of today.
+// Replays the history of earlier incarnations from the nodes' logs. The view is a fold over events, and those of earlier runs exist only in
+// the logs, so they are replayed before the nodes' first live events.
 #pragma once
 #include <set>
 
@@ -15,9 +15,10 @@ class HistoryReplay {
     HistoryReplay(const Roster& members, operators::Hub& hub, const HostClock& clock, std::size_t events_max)
         : m_members(members), m_hub(hub), m_clock(clock), m_events_max(events_max) {}
 
-    void tell_history();                    // of all that have begun; before the hub starts
-    void tell_refused(const Member& node);  // it did not start, and why
-    void tell_books(const Member& late);    // and what people said; it has begun now, and did not with the others; before it runs
+    void tell_history();                    // for all started nodes; call it before the hub starts
+    void tell_refused(const Member& node);  // reports that the node did not start, and why
+    // Replays the accounts and operator actions of a node that starts later than the others. Call it before the node runs.
+    void tell_books(const Member& late);
 
   private:
     const Roster& m_members;
@@ -25,8 +26,8 @@ class HistoryReplay {
     const HostClock& m_clock;
     const std::size_t m_events_max;
     operators::HubSource* m_past = nullptr;
-    std::uint64_t m_refusals = 0;            // nodes that did not start, each time
-    std::set<base::NodeId> m_not_delivered;  // did not start with the others: nobody has heard of their accounts
+    std::uint64_t m_refusals = 0;            // the number of failed node starts
+    std::set<base::NodeId> m_not_delivered;  // nodes that did not start with the others, so the view lacks their accounts
 };
 
 }  // namespace indoubt::cluster

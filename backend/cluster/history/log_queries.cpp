@@ -12,9 +12,9 @@
 namespace indoubt::cluster {
 namespace {
 
-constexpr std::int64_t index_wait_ms = 60'000;       // for the indexes: after an upgrade they begin with the first record
-constexpr std::size_t paid_rows_at_a_time = 2'000;   // then others may ask that log
-constexpr std::uint64_t ended_within_records = 512;  // what became of a payment stands so soon behind its booking, as a rule
+constexpr std::int64_t index_wait_ms = 60'000;       // for the indexes, which are rebuilt from the first record after an upgrade
+constexpr std::size_t paid_rows_at_a_time = 2'000;   // other queries to the log can run between batches
+constexpr std::uint64_t ended_within_records = 512;  // a payment's outcome usually follows its posting within this many records
 
 void into_one_order(std::vector<events::Event>& events) {
     std::stable_sort(events.begin(), events.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
@@ -31,7 +31,7 @@ void add(operators::Host::Past& past, base::Result<Answer>&& found, bool caught_
 
 operators::Host::Past LogQueries::payment(const base::Xid& xid, bool wait) const {
     Past past;
-    // All at once: each catches up on its own thread.
+    // Start all indexes catching up before waiting for any, because each has its own thread.
     if (wait)
         for (const auto& node : m_members)
             if (auto life = node->reach()) (*life)->log().catch_up(0);
@@ -61,7 +61,7 @@ operators::Host::Past LogQueries::account(base::NodeId id, const std::string& ac
     const auto life = m_members.reach(id);
     if (!life) return {{}, false, {id}};
     const auto& log = (*life)->log();
-    // Who turns pages has the indexes brought up for the first one alone: the others are about what they know.
+    // Only the first page waits for the indexes to catch up. Later pages cover records that are already indexed.
     const bool old = below != 0 && log.stats().indexed_lsn > below + ended_within_records;
     const bool caught_up = old || log.catch_up(m_index_wait_ms);
     const std::uint64_t indexed = log.stats().indexed_lsn;
@@ -80,7 +80,7 @@ operators::Host::Past LogQueries::account(base::NodeId id, const std::string& ac
     return past;
 }
 
-// In steps, so that other questions to this log come between.
+// Works in batches, so that other queries to this log can run in between.
 base::Result<std::vector<std::string>> LogQueries::banks_named(base::NodeId id, const std::string& account) const {
     constexpr std::size_t records_of_a_step = 2000;
     auto node = m_members.known(id);
@@ -117,7 +117,7 @@ base::Result<std::vector<events::EarlierPayment>> LogQueries::paid_like(base::No
         if (stats.index_broken) return unknown(msg("node %1 cannot read its record %2", payer.name(), stats.indexed_lsn + 1));
         return unknown(msg("node %1 has read %2 of its %3 records", payer.name(), stats.indexed_lsn, stats.synced_lsn));
     }
-    // Rows of one money stay together: each payment answers for one of them.
+    // Rows with the same `money` stay in one batch, because each earlier payment matches only one of them.
     std::vector<const events::Likeness*> sorted;
     for (const auto& row : rows) sorted.push_back(&row);
     std::sort(sorted.begin(), sorted.end(), [](const auto* a, const auto* b) { return a->money < b->money; });

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The cluster's memory beyond its view: answered from the nodes' logs, through their indexes. These calls may wait for a disk;
+// Queries for history that is no longer in the view, answered from the nodes' logs through their indexes. These calls may wait for a disk;
 // service/host/host.h says on which threads they run.
 #pragma once
 #include <span>
@@ -15,7 +15,7 @@ class LogQueries {
   public:
     using Past = operators::Host::Past;
     using Records = operators::Host::Records;
-    // `index_wait_ms`: so long a question waits for indexes that are behind, then it says what it could not ask.
+    // A query waits up to `index_wait_ms` for indexes that are behind, and then reports which logs it could not search.
     LogQueries(const Roster& members, const HostClock& clock, std::int64_t index_wait_ms)
         : m_members(members), m_clock(clock), m_index_wait_ms(index_wait_ms) {}
 
@@ -31,7 +31,7 @@ class LogQueries {
     const std::int64_t m_index_wait_ms;
 };
 
-// One moment up to which the logs of these nodes can be read as one: cut.cpp.
+// Returns a point in time up to which the logs of these nodes are consistent (cut.cpp).
 base::Result<std::int64_t> cut_of(const Members& members, const HostClock& clock);
 
 }  // namespace indoubt::cluster

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t payments_at_once = 2'000;  // their records are in memory together
 
-// Past what cannot be read, as the node goes on without it, too.
+// Skips unreadable records, as the node itself does.
 void read_behind_index(const RecoveredLog& life, std::uint64_t from, std::uint64_t until, const std::set<base::Xid>& open,
                        const std::function<void(events::Event&&)>& take) {
     auto log = storage::LogReader::open(life.log().path(), storage::LogReader::Beside::the_node);

@@ -24,9 +24,9 @@ inline constexpr std::uint64_t orders_read_most = 1'000'000;
 // it.
 using RecordTimes = std::map<std::tuple<base::Xid, events::RecordKind, bool>, std::int64_t>;
 
-// In the order of the log. Through the index as far as that goes, and from the records behind it: nobody waits for the index. Where a
-// damaged record keeps it far behind, only the newest `most_read` are read, about a second's work: else each start would read the whole
-// log. `times`: of the other records of these payments that it came by.
+// Returns the actions in log order. It uses the index as far as that reaches and scans the remaining records, so it never waits for the
+// index. If a damaged record keeps the index far behind, only the newest `most_read` records are scanned (about a second's work), or each
+// start would read the whole log. `times` receives the times of the other records of these payments that were read.
 std::vector<events::Event> open_orders(const RecoveredLog& life, const std::set<base::Xid>& open,
                                        std::uint64_t most_read = orders_read_most, RecordTimes* times = nullptr);
 

@@ -20,7 +20,7 @@ std::vector<events::Event> balance_events(base::NodeId node, const std::vector<e
         record->kind = events::RecordKind::account;
         record->accounts.assign(lines.begin() + static_cast<std::ptrdiff_t>(at),
                                 lines.begin() + static_cast<std::ptrdiff_t>(std::min(lines.size(), at + lines_per_event)));
-        events::Event event;  // of no incarnation: nobody knows since when they are so
+        events::Event event;  // no incarnation, because the time of these balances is unknown
         event.node = node;
         event.seq = event.lsn = 1 + delivered.size();
         event.hlc = event.at_ns = 1 + static_cast<std::int64_t>(delivered.size());
@@ -31,7 +31,7 @@ std::vector<events::Event> balance_events(base::NodeId node, const std::vector<e
     return delivered;
 }
 
-// A start reads what stands behind each node's snapshot. Of a payment that has begun behind all of them every record is among that.
+// Startup reads the records after each node's snapshot. They include every record of a payment that began after all the snapshots.
 Xids last_payments(const Roster& members, std::size_t records) {
     std::vector<std::int64_t> times;
     std::int64_t all_known = 0;
@@ -54,7 +54,7 @@ Xids last_payments(const Roster& members, std::size_t records) {
     return xids;
 }
 
-// Today's balances less what the replayed payments have moved. What that is the view itself says: it will book them again.
+// The current balances minus the effect of the replayed payments. A view computes that effect, because the view will post them again.
 std::vector<events::Event> accounts_before(const RecoveredLog& life, base::NodeId node, const std::vector<events::Event>& delivered) {
     std::vector<events::AccountLine> lines = life.core().books().lines();
     view::View booked;

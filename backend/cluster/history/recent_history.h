@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the logs tell of the time before a start, so that whoever connects sees the last stretch as if nothing had happened: the payments
-// that have begun among the last so many records, and the accounts as they were before those were booked. For logs that are too long to be
-// replayed in full.
+// Restores recent history from logs that are too long to replay in full, so that clients see it after a restart. It consists of the
+// payments that began within a given number of final records, and the account balances before those payments were posted.
 #pragma once
 #include <unordered_set>
 #include <vector>
@@ -12,7 +11,7 @@ namespace indoubt::cluster {
 
 using Xids = std::unordered_set<base::Xid, base::IdHash>;
 
-// Of the nodes that have begun and do not run yet.
+// Uses the nodes that have started but are not running yet.
 Xids last_payments(const Roster& members, std::size_t records);
 
 // `delivered`: the replayed events of payments at this node. The lines come as balances.

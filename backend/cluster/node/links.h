@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which node has a stream to which. Nodes that manage payments are linked with everybody from the start; participants dial each other with
-// their first message. Any thread.
+// Tracks the streams between nodes. Nodes that coordinate payments connect to all others at startup, and participants connect to each other
+// with their first message. Any thread.
 #pragma once
 #include <condition_variable>
 #include <map>
@@ -18,7 +18,8 @@ class Links {
     bool eager(base::NodeId from, base::NodeId to) const { return m_members.shape().manages(from) || m_members.shape().manages(to); }
     void linked(base::NodeId node, base::NodeId peer);
     void gone(base::NodeId node);
-    // Until all that are up and are to be linked from the start are. `one`: only its links matter; null: all. False: not within that time.
+    // Waits until the startup links between all nodes that are up exist, or only those of `one` if it is not null. Returns false on
+    // timeout.
     bool wait(std::int64_t most_ms, const Node* one);
 
   private:

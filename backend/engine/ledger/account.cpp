@@ -10,7 +10,7 @@ namespace indoubt::ledger {
 
 namespace {
 
-constexpr std::int64_t no_floor = -(balance_most / 2);  // further down than any sum of payments, and no difference with it overflows
+constexpr std::int64_t no_floor = -(balance_most / 2);  // lower than any sum of payments, and no subtraction with it overflows
 
 }  // namespace
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One account as its participant's ledger has it: what lies there, what is promised, and the bounds that a vote keeps.
+// One account in a participant's ledger: its balance, its holds, and the limits that a vote enforces.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -14,26 +14,26 @@ struct Account {
     base::Currency currency;
     std::int64_t posted_minor = 0;
     std::int64_t held_minor = 0;
-    std::int64_t expected_minor = 0;  // credits of branches that hold it: a balance can never overflow at a commit, nor pass its ceiling
+    std::int64_t expected_minor = 0;  // pending credits, so that a commit can never overflow the balance or exceed its maximum
     std::int64_t limit_minor = -1;
-    std::string bank;  // in the account's name; else set since (events::AccountSettings)
+    std::string bank;  // part of the account's name, or set later (events::AccountSettings)
     bool alone = false;
     events::AccountKind kind = events::AccountKind::current;
     events::AccountState state = events::AccountState::open;
     std::int64_t floor_minor = 0, ceiling_minor = 0, day_limit_minor = 0;
     std::string aliases;
-    // What was booked out of it on that day by payments that were prepared then, as far as anybody counted (Ledger::counts_on).
+    // The debits posted by payments that were prepared on `spent_day` and count towards the daily limit (Ledger::counts_on).
     std::int64_t spent_minor = 0;
     events::Day spent_day = 0;
 
-    // All but the balance, and what was spent.
+    // Sets everything except the balance and the amount spent.
     void set(const events::AccountLine& line);
-    // With the balance, as a snapshot has it.
+    // Also sets the balance, from a snapshot.
     void restore(const events::AccountLine& line);
     events::AccountLine line(std::string number) const;
 
-    std::int64_t least_minor() const;  // that may be left
-    // What could go out if everything on hold were undone, and what can go out whatever becomes of that.
+    std::int64_t least_minor() const;  // the lowest permitted balance
+    // reachable_minor() could be debited if all holds were released. available_minor() can be debited however they end.
     std::int64_t reachable_minor() const { return posted_minor - least_minor(); }
     std::int64_t available_minor() const { return reachable_minor() - held_minor; }
     std::int64_t spent_on(events::Day day) const { return day == spent_day ? spent_minor : 0; }

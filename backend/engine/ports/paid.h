@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a node has paid, by idempotency key: an index on its disk that forgets nothing. The core (engine/runtime/keys.h) knows the keys of
-// late, until the index has them on disk; so the two together know every key, at any moment and after any crash. The index is asked before
-// a payment reaches the core, and answers later: nobody waits for the disk on the node's loop thread.
+// An index on disk of all payments that a node has paid, by idempotency key. Entries are never removed. The core (engine/runtime/keys.h)
+// keeps recent keys until the index has them on disk, so together they know every key at all times, even after a crash. The index is
+// queried before a payment reaches the core and answers asynchronously, so the node's loop thread never waits for the disk.
 #pragma once
 #include <cstdint>
 #include <functional>
@@ -13,30 +13,30 @@
 
 namespace indoubt::ports {
 
-inline constexpr std::size_t paid_list_keys = 4096;      // that a node hands over at once...
-inline constexpr std::size_t paid_lists_under_way = 32;  // ...and lists that may wait for the disk
+inline constexpr std::size_t paid_list_keys = 4096;      // keys that a node hands over in one list
+inline constexpr std::size_t paid_lists_under_way = 32;  // lists that may be waiting for the disk
 
 struct Paid {
     base::Digest128 key;       // of the idempotency key: engine/runtime/digest.h
     base::Xid xid;             // the transaction that paid under it
     std::int64_t ended_s = 0;  // UTC seconds
-    base::Digest128 payment;   // what was paid; zero: nobody kept it
+    base::Digest128 payment;   // the digest of the payment; zero if it was not stored
     friend bool operator==(const Paid&, const Paid&) = default;
 };
 using PaidList = std::shared_ptr<const std::vector<Paid>>;
 
 struct PaidQuestion {
-    std::uint64_t number = 0;  // names the question in its answer
+    std::uint64_t number = 0;  // identifies the query in its answer
     base::Digest128 key;
-    std::string key_text = {};  // as the payment has it: while the index is being made from an older file, its log is searched
-    std::size_t page = 0;       // not 0: so many keys that come after `key`, in order, for another replica
+    std::string key_text = {};  // the original key, for searching the log while the index is being built from an older file
+    std::size_t page = 0;       // if not 0, list this many keys after `key`, in order, for another replica
 };
 struct PaidAnswer {
     std::uint64_t number = 0;
-    std::vector<Paid> found;  // of one key: none or one
+    std::vector<Paid> found;  // at most one entry for a single key
 };
 
-// Reads the records of a log from the first one on, in order, and tells what they say was paid.
+// Receives the records of a log in order from the first, and reports the payments that they show as paid.
 using PaidReader = std::function<void(const events::Event& record, std::vector<Paid>& found)>;
 
 }  // namespace indoubt::ports

@@ -7,7 +7,7 @@
 
 namespace indoubt::runtime {
 
-// A branch that was forced may turn out to contradict the decision. Then its legs are booked after all, and no closed account moves.
+// A forced branch may turn out to contradict the decision. Its legs must then be posted after all, which a closed account would prevent.
 static bool is_forced_on(const std::vector<events::RecordPtr>& records, const std::string& account) {
     const bool forced =
         std::any_of(records.begin(), records.end(), [](const auto& record) { return record->kind == events::RecordKind::heuristic; });

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A node whose log has lost records (events/losses.h). That it knows nothing of a transaction of that time proves nothing: as a
-// coordinator it says so instead of presuming, and does not go on with what an old copy shows half done; as a branch it acknowledges
-// nothing that it has not booked, refuses nothing that it may have accepted, and gives no evidence. What the other nodes' logs prove is
-// written down here again, once (engine/runtime/repair_records.h).
+// The behaviour of a node whose log has lost records (events/losses.h). For a transaction in the lost range, the absence of a record proves
+// nothing. A coordinator reports that instead of presuming an outcome, and does not resume transactions that an old copy shows as
+// unfinished. A branch does not acknowledge what it has not posted, does not refuse what it may have accepted, and gives no evidence.
+// Whatever the other nodes' logs prove is logged here again, once (engine/runtime/repair_records.h).
 #include <algorithm>
 
 #include "base/text.h"
@@ -26,25 +26,26 @@ bool tells_decision(const events::RecordPtr& record) {
 
 }  // namespace
 
-// Of an old copy: a coordinator's half that had not decided then may have decided since.
+// A coordinator instance that is undecided in an old copy of the log may have decided after the copy was made.
 bool Core::outdated(const Key& key, const Instance& instance) const {
     return key.coordinator && !key.xid.coordinator.empty() && m_losses.cover(key.xid, m_config.self) &&
            std::none_of(instance.records.begin(), instance.records.end(), tells_decision);
 }
 
-// Of a branch: that its transaction is over proves no abort, for it may have booked the commit, and lost that. Once all logs are read, what
-// none of them tells was not; but where several decide together, and one of them has lost records, nobody knows.
+// A finished transaction does not prove that this branch aborted, because it may have posted the commit and lost the record. Once all logs
+// have been read, a commit that none of them shows did not happen. The exception is a replicated decision where one replica has lost
+// records, whose outcome stays unknown.
 bool Core::distrusts(const Xid& xid) const {
     const bool nobody_knows = m_several_managers && m_losses.unsure();
     return (m_losses.open() || nobody_knows) && m_losses.cover(xid, m_config.self);
 }
 
-// True: it was about a transaction whose records may be among the lost ones, and is answered as far as it can be.
+// Returns true if the message concerns a transaction whose records may be lost. It has then been answered as far as possible.
 bool Core::may_have_known(const events::Message& message, const Key& key, std::uint64_t token, Outputs& outputs) {
     const bool asks_outcome = key.coordinator && (message.kind == MessageKind::inquiry || message.kind == MessageKind::vote_yes);
     const bool here = m_losses.cover(message.xid, m_config.self) && !(key.coordinator ? m_ended : m_finished).contains(message.xid);
     if (!here && !(message.lost && asks_outcome)) {
-        // A whole log remembers every branch that was ready: one that receives COMMIT for what it never heard of has lost it unnoticed.
+        // A complete log has every prepared branch, so a COMMIT for an unknown branch reveals an undetected loss.
         const bool unnoticed =
             !key.coordinator && message.kind == MessageKind::commit && m_config.notices_lost_branches && !m_finished.contains(message.xid);
         if (unnoticed) m_unbooked.insert(message.xid);
@@ -55,7 +56,7 @@ bool Core::may_have_known(const events::Message& message, const Key& key, std::u
         const commit::Identity self{context(message.xid.coordinator), message.xid, message.protocol};
         events::Message answer = self.to(message.from, MessageKind::undecided);
         answer.presumed = true;
-        answer.lost = here;  // else it is the branch that has lost records, and they are being looked for
+        answer.lost = here;  // otherwise the branch has lost records, and is trying to recover them
         if (const auto known = m_ended.knowledge(message.xid); known == events::Knowledge::committed || known == events::Knowledge::aborted)
             answer.kind = known == events::Knowledge::committed ? MessageKind::commit : MessageKind::abort;
         send(std::move(answer), 0, token, outputs);
@@ -79,8 +80,9 @@ bool Core::may_have_known(const events::Message& message, const Key& key, std::u
 
 void Core::refuse_prepare(const events::Message& prepare, events::Refusal refusal, Text text, std::uint64_t token, Outputs& outputs,
                           events::AgreementPtr says) {
-    // These two reasons pass, and a copy of this PREPARE may come when they have. It must find a NO: its payment is over by then, and
-    // where COMMIT is presumed, that would be the answer to a YES. Lazy, for a later life refuses it anyway.
+    // These two reasons are temporary, so a duplicate PREPARE could succeed later. It must get a NO too: the payment has finished by then,
+    // and under presumed commit a YES would be answered with COMMIT. The record is lazy, because a later incarnation refuses the PREPARE
+    // anyway.
     const bool passes = refusal == events::Refusal::lock_timeout || refusal == events::Refusal::paid_before;
     if (passes && !m_finished.contains(prepare.xid)) {
         auto refused = std::make_shared<events::Record>();
@@ -99,8 +101,8 @@ void Core::refuse_prepare(const events::Message& prepare, events::Refusal refusa
     send(std::move(no), 0, token, outputs);
 }
 
-// A coordinator that has lost records may have had this payment under way already: its branches still hold the key, or keep it since they
-// ended without the coordinator's word. Who has it; empty: nobody here.
+// A coordinator that has lost records may have started this payment before. Its branches then still hold the idempotency key, or have kept
+// it because they ended without the coordinator's decision. Returns the key's holder at this node, or an empty entry.
 events::LogEntry Core::holder_of_key(const events::Message& prepare, const ports::Paid* paid) const {
     events::LogEntry holder;
     if (!prepare.lost || !prepare.payment || prepare.payment->idempotency_key.empty()) return holder;
@@ -120,7 +122,8 @@ events::LogEntry Core::holder_of_key(const events::Message& prepare, const ports
     return holder;
 }
 
-// A branch that ended without its coordinator's word keeps the key of what it has committed: nobody else may remember that it was used.
+// A branch that committed without its coordinator's decision keeps the idempotency key, because it may be the only node that knows the key
+// was used.
 void Core::keep_key_of_orphan(const Key& key, const Instance& instance) {
     events::RecordPtr prepared, end;
     for (const auto& record : instance.records) {
@@ -132,14 +135,14 @@ void Core::keep_key_of_orphan(const Key& key, const Instance& instance) {
     if (!m_keys.find(digest)) m_keys.put(digest, {key.xid, end->at_ns / 1'000'000'000, digest_of(instance)});
 }
 
-// By another branch's record, or by a person.
+// Whether the branch was ended by another branch's record or by an operator.
 bool Core::ends_alone(const events::Record& record) const {
     if (record.coordinator) return false;
     if (record.kind == RecordKind::heuristic || events::compensates(record)) return true;
     return record.kind == RecordKind::decision && !record.node.empty() && !m_config.shape->manages(record.node);
 }
 
-// What a branch had booked before, and has lost: its legs are posted as they were, whatever the balance is now.
+// Posts again the legs of a branch whose posting was lost, regardless of the current balance.
 void Core::book_again(const events::Record& record, std::vector<ledger::Granted>& granted) {
     m_books.post(record.xid, record.payment, granted);
     m_finished.finish(record.xid, events::Knowledge::committed);
@@ -147,8 +150,7 @@ void Core::book_again(const events::Record& record, std::vector<ledger::Granted>
         m_keys.put(key_digest(record.payment->idempotency_key), {record.xid, record.at_ns / 1'000'000'000, {}});
 }
 
-// This node had agreed to the payment, so the accounts that its log does not know were opened in the part that is lost: with how much,
-// nobody can tell.
+// This node had voted YES, so any account missing from its log was opened in the lost part. Its opening balance is unknown.
 void Core::open_unknown(const events::Payment& payment, std::uint64_t token, Outputs& outputs) {
     if (m_books.external()) return;
     std::vector<events::AccountLine> lines;
@@ -169,19 +171,20 @@ void Core::open_unknown(const events::Payment& payment, std::uint64_t token, Out
     (void)replay(openings, 0);
 }
 
-// What somebody says an account was opened with is added to what payments have proved since.
+// The opening balance that an operator supplies is added to the recovered postings.
 void Core::open_again(const std::vector<events::AccountLine>& lines) {
     for (const events::AccountLine& line : lines)
         if (m_losses.reopened(line.name())) m_books.open_again(line);
     if (!m_losses.any()) return;
-    for (const auto& [key, instance] : m_instances)  // what they name may be known only now
+    for (const auto& [key, instance] : m_instances)  // their accounts may have become known only now
         if (const auto lost = key.coordinator ? nullptr : lost_branch(*this, key.xid)) m_books.hold_known_part(key.xid, lost);
 }
 
 const commit::Protocol& Core::protocol_of(const Key& key, const events::ProtocolChoice& choice) const {
     auto protocol = commit::find_protocol(choice.name);
     if (!protocol) protocol = commit::find_protocol(m_config.shape->protocol.name);
-    // An old copy may show a branch further back than it was: where branches end a transaction by where they stand, it only listens.
+    // An old copy may show a branch in an earlier state than it had reached. If the protocol terminates based on branch states, this branch
+    // therefore only waits for the decision.
     if (protocol && !key.coordinator && (*protocol)->declared.termination != commit::Declared::none &&
         m_losses.cover(key.xid, m_config.self))
         protocol = commit::find_protocol("2pc-pa");
@@ -189,7 +192,7 @@ const commit::Protocol& Core::protocol_of(const Key& key, const events::Protocol
     return **protocol;
 }
 
-// A branch whose records are gone is there again, as this one says, and goes on from it as after a restart.
+// Recreates a lost branch from this record, and resumes it as after a restart.
 void Core::stand_again(const events::RecordPtr& record, std::uint64_t token, Outputs& outputs) {
     const Key key{record->xid, false};
     if (record->kind == RecordKind::prepared)
@@ -206,7 +209,7 @@ void Core::stand_again(const events::RecordPtr& record, std::uint64_t token, Out
     release(key, outputs);
 }
 
-// What was decided of a branch that is lost here, and what it has to book. False: nothing of it was news.
+// Applies the decision and the legs of a branch that was lost here. Returns false if nothing was new.
 bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::Granted>& list, std::uint64_t token, Outputs& outputs) {
     const Key key{decision->xid, false};
     const auto deliver = [&] {
@@ -216,13 +219,15 @@ bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::G
         const auto& branch = m_instances.at(key).machine;
         if (!can_book(*this, {order.kind, order.note, order.proof_lsn, order.proof_node}, key.xid)) return false;
         const bool takes = branch->permits({order.kind, order.note, order.proof_lsn, order.proof_node}).ok();
-        const bool news = takes || branch->phase() != commit::Phase::heuristic;  // or its record is on the way to the disk
+        const bool news = takes || branch->phase() != commit::Phase::heuristic;  // or its record is still being written
         if (takes) on_order(order, token, outputs);
         return news;
     };
-    if (m_instances.contains(key)) return m_losses.cover(key.xid, m_config.self) && deliver();  // in doubt, or somebody has forced it since
+    // it is in doubt, or an operator has forced it since
+    if (m_instances.contains(key)) return m_losses.cover(key.xid, m_config.self) && deliver();
     if (decision->outcome != Outcome::commit || m_finished.contains(decision->xid)) return false;
-    if (m_books.external()) {  // They know whether they have booked it, so the branch is restored as prepared and Commit is repeated.
+    // External accounts know whether they posted it, so the branch is restored as prepared and Commit is repeated.
+    if (m_books.external()) {
         auto prepared = std::make_shared<events::Record>();
         prepared->kind = RecordKind::prepared;
         prepared->forced = true;
@@ -234,7 +239,7 @@ bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::G
         return deliver();
     }
     open_unknown(*decision->payment, token, outputs);
-    Text why = decision->text;  // it is not to be booked unseen
+    Text why = decision->text;  // if set, it must not be posted without review
     if (const auto* leg = m_books.in_other_currency(*decision->payment))
         why = msg("account %1 was opened again in another currency than %2", leg->name(), leg->amount.currency.code());
     if (why.empty()) {
@@ -242,7 +247,7 @@ bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::G
         book_again(*decision, list);
         return true;
     }
-    // So this branch stands against the decision, and is damage that everybody sees and a person puts right.
+    // The branch then contradicts the decision. It is recorded as heuristic damage for an operator to repair.
     auto stands = std::make_shared<events::Record>(*decision);
     stands->kind = RecordKind::heuristic;
     stands->outcome = Outcome::abort;
@@ -271,7 +276,7 @@ void Core::on_repair_records(const RepairRecords& repair, std::uint64_t token, O
         if (record->kind == RecordKind::prepared) {
             if (m_instances.contains({record->xid, false}) || m_finished.contains(record->xid)) continue;
             if (!m_losses.cover(record->xid, m_config.self)) continue;
-            if (m_books.in_other_currency(*record->payment)) continue;  // this node had said NO
+            if (m_books.in_other_currency(*record->payment)) continue;  // this node had voted NO
             stand_again(record, token, outputs);
             ++done;
             continue;

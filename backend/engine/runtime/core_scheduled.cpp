@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that wait for their day. Whoever may begin payments keeps them: the coordinator in its log, a Raft group in its own. On its day
-// one is submitted like any other, under the same idempotency key, by the one driver. So it may be begun twice, by a crash or a change of
-// leader, and is paid once; and its waiting is over only once its outcome is on disk, or it would be lost.
-// engine/runtime/due_payments.h decides in which order the payments of a day begin, and when one that lacked funds is retried.
+// Scheduled payments. They are stored where payments are started: in the coordinator's log, or in a Raft group's log. On its execution date
+// a payment is submitted like any other, under the same idempotency key and by the same driver. A crash or a leader change may therefore
+// start it twice, but it is paid once. It stays scheduled until its outcome is on disk, or it could be lost. engine/runtime/due_payments.h
+// decides in which order the payments of a day begin, and when one that lacked funds is retried.
 #include <algorithm>
 
 #include "base/text.h"
@@ -21,7 +21,7 @@ using Step = ScheduledPayments::Step;
 
 namespace {
 
-constexpr std::size_t begun_at_once = 64;  // of those whose day has come: a payroll leaves room for others
+constexpr std::size_t begun_at_once = 64;  // limits concurrent due payments, so that a payroll leaves room for others
 constexpr std::int64_t again_first_ms = 1000, again_most_ms = 600'000;
 
 // Lack of funds is final only once the execution date is over, and at once for a queued or undated payment. An instalment of a loan is
@@ -57,7 +57,7 @@ bool Core::may_begin_payments() const {
     return m_started && (m_instances.contains({Xid{}, true}) ? leadership().established : m_config.is_coordinator());
 }
 
-// False: it may begin now.
+// Returns false if the payment may begin now.
 bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs) {
     if (submit.scheduled || m_today == 0) return false;
     const auto asked = std::find_if(m_scheduled_asks.begin(), m_scheduled_asks.end(), [&](const ScheduledAsk& ask) {
@@ -73,7 +73,7 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
             outputs.push_back({std::move(another), 0, token});
             return true;
         }
-        if (waits && known->due <= m_today) return false;  // its day has come, and whoever asks may begin it
+        if (waits && known->due <= m_today) return false;  // it is due, so a resubmission may start it
         OutAnswer again = stored_answer(*before, submit.request);
         again.duplicate = true;
         if (!waits)
@@ -99,7 +99,7 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
     record->forced = true;
     record->idempotency_key = submit.payment->idempotency_key;
     record->payment = submit.payment;
-    // A group begins it with whoever leads then, and only the cluster's own protocol can be led by any.
+    // A group's leader at that time starts it, and only the cluster's own protocol can be led by any replica.
     record->protocol = submit.protocol && !m_instances.contains({Xid{}, true}) ? *submit.protocol : events::ProtocolChoice{"", false};
     record->parking =
         std::make_shared<const events::Parking>(events::Parking{std::string(events::word(reason)),
@@ -114,7 +114,7 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
     return true;
 }
 
-// The clock may have been set back: then the others wait on.
+// If the clock was set back, payments that are no longer due keep waiting.
 void Core::on_day(events::Day day, std::uint64_t token, Outputs& outputs) {
     m_today = day;
     m_books.begin_day(day);
@@ -133,7 +133,7 @@ void Core::try_scheduled_again(std::uint64_t token, Outputs& outputs) {
     wait_with_scheduled(outputs);
 }
 
-// Where nothing is to be decided nobody misses a leader that is gone.
+// An idle group does not notice that its leader is gone, so this prompts it to check.
 void Core::want_leader(std::uint64_t token, Outputs& outputs) {
     const Key group{Xid{}, true};
     if (m_instances.contains(group)) run(group, commit::Told{commit::ToldKind::asked, {}}, token, outputs);
@@ -172,7 +172,7 @@ void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
             m_scheduled.set_step(key, Step::held);
             continue;
         }
-        // A participant that has not been heard of in this life would have to refuse, and one that is down says nothing.
+        // A participant that has not been heard from in this incarnation would have to refuse, and one that is down does not answer.
         const bool all_here =
             !connecting && std::none_of(legs.begin(), legs.end(), [this](const events::Leg& leg) { return m_away.contains(leg.node); });
         m_scheduled.set_step(key, all_here ? Step::begins : Step::later);
@@ -223,10 +223,10 @@ void Core::wait_with_scheduled(Outputs& outputs) {
     outputs.push_back({OutTimer{Xid{}, true, TimerKind::scheduled, delay_ms, false}, 0, 0});
 }
 
-// What became of a payment that was parked, or may have been.
+// Handles the result of a payment that is, or may be, scheduled.
 void Core::scheduled_answered(const base::Digest128& key, const OutAnswer& answer, std::uint64_t token, Outputs& outputs) {
     const auto* entry = m_scheduled.find(key);
-    // Of a commit it does not matter who had begun it: a life before this one may have, and died before it could write down the end.
+    // A commit counts whoever started the payment: an earlier incarnation may have started it and crashed before logging the end.
     if (!entry || !entry->waits() || entry->step == Step::ends || (entry->step != Step::begins && answer.outcome != Outcome::commit))
         return;
     const RecordPtr scheduled = entry->scheduled;
@@ -291,14 +291,14 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     const auto asked = std::find_if(m_scheduled_asks.begin(), m_scheduled_asks.end(), [&](const ScheduledAsk& ask) {
         return ask.record->kind == RecordKind::scheduled_over && ask.record->idempotency_key == withdraw.idempotency_key;
     });
-    if (asked != m_scheduled_asks.end()) {  // somebody else has withdrawn it, and the group has yet to agree
+    if (asked != m_scheduled_asks.end()) {  // another request has cancelled it, and the group has not committed that yet
         const RecordPtr over = asked->record;
         answer.duplicate = true;
         answer.text = msg("already cancelled");
         m_scheduled_asks.push_back({over, std::move(answer), token});
         return;
     }
-    const auto open = m_open_keys.find(key);  // perhaps since a life or a leader of before
+    const auto open = m_open_keys.find(key);  // it may have been opened by an earlier incarnation or leader
     const bool begun = open != m_open_keys.end() ? m_instances.at(open->second).outcome != Outcome::abort : m_keys.find(key).has_value();
     if (begun || entry->step == Step::begins || entry->step == Step::ends)
         return turn_away(base::failed_precondition(msg("the payment is already being executed; `indoubtctl tx abort` may still stop it")));
@@ -311,7 +311,7 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     over.order = std::move(note);
     answer.text = msg("cancelled");
     end_scheduled(entry->scheduled, ParkedEnd::withdrawn, std::move(over), std::move(answer), token, outputs);
-    begin_scheduled(token, outputs);  // those that waited behind it
+    begin_scheduled(token, outputs);  // starts the payments that were queued behind it
 }
 
 void Core::end_scheduled(const RecordPtr& scheduled, ParkedEnd end, events::Record&& over, std::optional<OutAnswer> answer,
@@ -343,7 +343,7 @@ void Core::write_scheduled(std::shared_ptr<events::Record> record, std::optional
     if (m_instances.contains(group) && !m_uses_store) {
         if (answer) m_scheduled_asks.push_back({record, std::move(*answer), token});
         events::LogEntry entry;
-        entry.end = !record->forced;  // it hurries nobody
+        entry.end = !record->forced;  // a lazy record is not urgent
         entry.record = std::move(record);
         return run(group, commit::Told{commit::ToldKind::propose, std::move(entry), leadership().term}, token, outputs);
     }
@@ -351,7 +351,7 @@ void Core::write_scheduled(std::shared_ptr<events::Record> record, std::optional
     if (answer) m_answers.push_back({lsn, std::move(*answer), token});
 }
 
-// Into the log of this node; from now on it counts.
+// Appends the record to this node's log. It takes effect immediately.
 std::uint64_t Core::keep_scheduled(std::shared_ptr<events::Record> record, std::uint64_t token, Outputs& outputs) {
     if (record->kind == RecordKind::scheduled && record->low_water == 0) record->low_water = m_next_lsn;
     if (record->order) chain(*record);
@@ -359,7 +359,7 @@ std::uint64_t Core::keep_scheduled(std::shared_ptr<events::Record> record, std::
     return append(std::move(record), {}, token, 0, outputs);
 }
 
-// The group has agreed to a record: each replica writes it down. Its log keeps it until then, so nobody waits for this disk.
+// The group has committed a record, and each replica logs it. The write is lazy, because the group's log keeps the record until then.
 void Core::agreed(const commit::Told& agreement, std::uint64_t token, Outputs& outputs) {
     if (agreement.index <= m_scheduled.applied()) return;  // delivered again after a restart
     auto record = std::make_shared<events::Record>(*agreement.entry.record);
@@ -379,7 +379,7 @@ void Core::agreed(const commit::Told& agreement, std::uint64_t token, Outputs& o
     begin_scheduled(token, outputs);
 }
 
-// This node leads no more; null: nothing that it had proposed will be agreed to for sure.
+// This node is no longer the leader. If `record` is null, none of its pending proposals is certain to be committed.
 void Core::not_agreed(const RecordPtr& record, std::uint64_t token, Outputs& outputs) {
     m_scheduled.rest();
     m_due = {};
