@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A struct that has a list of fields (events/fields.h, view/export/fields.h), to and from the generated class of its message. Both go
-// through the bytes of the wire, so a field that is added to the list needs no line here. For .cpp files only: compiled anew for every
+// Converts a struct that has a field list (events/fields.h, view/export/fields.h) to and from the generated class of its message. Both
+// directions go through the wire format, so a new field needs no change here. For .cpp files only, because it is instantiated for every
 // struct.
 #pragma once
 #include <google/protobuf/descriptor.h>
@@ -20,7 +20,7 @@ void to_generated(const T& value, Message& out) {
         encoder.body(value);
     }
     if (out.ParseFromString(bytes)) return;
-    // A text in it is no UTF-8. So whoever reads the message has to refuse it, for half a payment would pass for a whole one.
+    // A string is not valid UTF-8. Make the message invalid so that its reader rejects it; otherwise a partial payment would look complete.
     const auto* type = Message::descriptor();
     for (int i = 0; i < type->field_count(); ++i)
         if (type->field(i)->type() == google::protobuf::FieldDescriptor::TYPE_STRING && !type->field(i)->is_repeated())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that continue another one (a capture, refunds, a return) never take more than it was, all together; and they continue only what
-// was paid. The money that a bank keeps for open authorisations is what is left of these.
+// The follow-ups of a payment (a capture, refunds, a return) never add up to more than its amount, and they follow only a payment that was
+// paid. The money that a bank reserves for open authorisations equals the remaining amount of those authorisations.
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -15,14 +15,14 @@ namespace {
 
 using events::LegKind;
 
-// Nothing: somebody has forced a branch, or the trace does not tell.
+// Empty if a branch was forced, or if the trace does not show the outcome.
 std::optional<bool> was_paid(const Trace& trace, const Story& story) {
     if (!story.heuristics.empty() || !story.told) return std::nullopt;
-    // A COMMIT record that never came into force was lost in a crash.
+    // A COMMIT record that never took effect was lost in a crash.
     return story.decisions.empty() ? commit_announced(trace, story) : committed_at(story) != never;
 }
 
-// What it is about, and what it gives back at once out of a bank's own account.
+// How much of the original payment a follow-up uses: its amount, plus what it pays back at once from a bank's own account.
 std::int64_t takes_of_it(const events::Payment& payment, base::Currency currency) {
     std::int64_t taken = payment.amount.currency == currency ? payment.amount.minor : 0;
     for (const events::Leg& leg : payment.legs)
@@ -44,7 +44,7 @@ void check_follow_ups(const Trace& trace, const CheckContext&, Finding& finding)
         if (was == true) paid[story.payment->idempotency_key] = &story;
     }
     std::map<std::string, std::int64_t> taken;
-    // A refund that was returned took nothing. A capture, which is paid from reserved money, stays taken.
+    // A refund that was returned does not count. A capture, which is paid from reserved money, still counts.
     for (const auto& [key, story] : paid) {
         const auto refund = story->payment->type == "return" ? paid.find(story->payment->follows) : paid.end();
         if (refund == paid.end()) continue;
@@ -53,7 +53,7 @@ void check_follow_ups(const Trace& trace, const CheckContext&, Finding& finding)
         if (!undone.follows.empty() && std::none_of(undone.legs.begin(), undone.legs.end(), from_reserved))
             taken[undone.follows] -= story->payment->amount.minor;
     }
-    std::map<std::pair<NodeId, std::string>, std::int64_t> open;  // what the legs have left in the accounts for authorisations
+    std::map<std::pair<NodeId, std::string>, std::int64_t> open;  // the balances of the accounts for authorisations, from the legs
     for (const auto& [key, story] : paid) {
         const events::Payment& payment = *story->payment;
         for (const events::Leg& leg : payment.legs)

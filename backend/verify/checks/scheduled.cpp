@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// 20. A payment that waits for its day does not begin before it, is said to have been paid only if it was, and is not forgotten.
-// Lack of funds ends it only after its day; until then it may go on waiting.
-// A queued request ends at its first rejection, and is then neither stored again nor paid.
-// A payment that the risk rules stop does not begin unless it is released.
+// 20. A scheduled payment does not begin before its execution date, is recorded as paid only if it was, and is never forgotten.
+// Insufficient funds end it only after that date; until then it may keep waiting. A queued request ends at its first rejection, and is then
+// neither stored again nor paid. A payment that the risk rules stop does not begin unless it is released.
 #include <algorithm>
 #include <map>
 
@@ -19,7 +18,7 @@ namespace {
 using events::Day;
 using events::ParkedEnd;
 
-// The driver tells its node which day it is, as long as something waits there.
+// The driver reports the current day to its node as long as the node has scheduled payments.
 std::optional<Day> reported_day(const Event& event) {
     if (event.kind != EventKind::note || event.topic() != events::NoteTopic::day_began || event.note()->count == 0) return std::nullopt;
     return static_cast<Day>(event.note()->count);
@@ -29,7 +28,7 @@ struct Waiting {
     Index scheduled = never, over = never;
     Day due = 0;
     NodeId node;
-    Xid begun = {};  // as which payment it began last
+    Xid begun = {};  // the XID of its latest attempt
     bool stopped = false, waits_for_funds = true, instalment = false;
 };
 
@@ -50,7 +49,7 @@ bool commit_may_be_missing(const Story& story) { return !story.told && !story.de
 bool committed(const Trace& trace, const Xid& xid) {
     const Story* story = trace.story(xid);
     if (!story || !story->heuristics.empty())
-        return true;  // before what the trace tells; or forced, which counts as paid, and its damage is reported
+        return true;  // it precedes the trace; or it was forced, which counts as paid, and its damage is reported
     return committed_at(*story) != never || commit_announced(trace, *story) || commit_may_be_missing(*story);
 }
 
@@ -96,19 +95,20 @@ void check_rejections_are_final(const Trace& trace, Finding& finding) {
 
 void check_scheduled(const Trace& trace, const CheckContext& context, Finding& finding) {
     check_rejections_are_final(trace, finding);
-    std::map<std::string, std::map<std::uint64_t, Waiting>> all;  // by key, then by the number of its waiting
+    std::map<std::string, std::map<std::uint64_t, Waiting>> all;  // by key, then by the number of its scheduling
     std::map<NodeId, Day> today;
     Day last_day = 0;
     for (Index i = 0; i < trace.size(); ++i) {
         const Event& event = trace[i];
-        if (event.kind == EventKind::restart) today.erase(event.node);  // each life names its day anew, if something waits in it
+        // each incarnation reports the day again if it has scheduled payments
+        if (event.kind == EventKind::restart) today.erase(event.node);
         if (const auto day = reported_day(event)) last_day = today[event.node] = *day;
         const events::Record* record = event.kind == EventKind::append ? event.record() : nullptr;
         const bool continues = record && record->kind == RecordKind::scheduled_over && record->payment;
         const events::RecordPtr next = continues ? events::split_series_step(*record).next : nullptr;
         if (const auto* stored = next ? next.get() : record; stored && stored->kind == RecordKind::scheduled && stored->parking) {
             Waiting& one = all[stored->idempotency_key][stored->low_water];
-            if (one.scheduled == never) one = waiting_of(*stored, i, event.node);  // of several replicas each writes it down
+            if (one.scheduled == never) one = waiting_of(*stored, i, event.node);  // every replica logs it
         }
         if (record && record->kind == RecordKind::scheduled_over && record->parking) {
             Waiting& one = all[record->idempotency_key][record->low_water];
@@ -124,7 +124,8 @@ void check_scheduled(const Trace& trace, const CheckContext& context, Finding& f
                 finding.broken(i, msg("%1 is recorded as executed by %2, which was never committed", record->idempotency_key,
                                       record->parking->xid.short_text()));
         }
-        if (record && record->kind == RecordKind::lost && !record->spans.empty())  // whether its own were withdrawn, nobody knows any more
+        // The loss makes it unknown whether this node's scheduled payments were cancelled.
+        if (record && record->kind == RecordKind::lost && !record->spans.empty())
             for (auto& [key, waitings] : all)
                 for (auto& [number, one] : waitings)
                     if (one.node == event.node && one.over == never && trace[one.scheduled].record()->proof_lsn == 0) one.over = i;
@@ -145,7 +146,7 @@ void check_scheduled(const Trace& trace, const CheckContext& context, Finding& f
     for (const auto& [key, waitings] : all)
         for (const auto& [number, one] : waitings) {
             if (one.over != never || one.scheduled == never || trace.durable_at(one.scheduled) == never || one.due > last_day) continue;
-            if (trace.gone().contains(one.scheduled)) continue;  // the disk had lied
+            if (trace.gone().contains(one.scheduled)) continue;  // the disk lost a synced record
             const Story* begun = trace.story(one.begun);
             if (begun && tied(trace, *begun)) continue;  // it began, and its protocol leaves it blocked
             if (begun && waits_behind_tie(trace, *begun)) continue;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where a branch stands at a moment, by what the trace tells of its records.
+// The state of a branch at a point in time, according to its records in the trace.
 #pragma once
 #include "verify/checks/trace.h"
 
@@ -7,7 +7,7 @@ namespace indoubt::checks {
 
 struct Stand {
     bool prepared = false;
-    bool forcing = false;  // its PREPARED is written and not yet durable: neither in doubt nor out of it
+    bool forcing = false;  // its PREPARED is written but not durable, so it may or may not be in doubt
     bool settled = false;  // decided, forced or refused
     bool voted = false;
     bool pre_committed = false, pre_aborted = false;  // three-phase commit, by its last record
@@ -18,7 +18,8 @@ struct Stand {
 // After the events up to `hlc`.
 Stand standing(const Trace& trace, const Story& story, NodeId node, std::int64_t hlc);
 
-// Quorum 3PC: so many stand on either side that neither can ever have its quorum. Its own rule leaves it so, and it is shown as blocked.
+// Quorum 3PC: the branches are split so that neither side can ever reach its quorum. The protocol cannot resolve this, and the payment is
+// shown as blocked.
 bool tied(const Trace& trace, const Story& story);
 
 }  // namespace indoubt::checks

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A node comes back with an older disk, or an empty one. As live (cluster/losses.h, cluster/repair/log_repairer.h) it is known that its
-// records are gone, and the other nodes' logs are read for what they prove.
+// A node restarts with an older disk or an empty one. As in a live cluster (cluster/losses.h, cluster/repair/log_repairer.h), the loss of
+// records is known, and the other nodes' logs are read for evidence.
 #include <algorithm>
 #include <set>
 
@@ -28,7 +28,7 @@ void World::put_back_disk(NodeId id, std::size_t records) {
     runtime::Loss loss;
     loss.what = base::verbatim(records == 0 ? "the disk was replaced" : "an older backup was restored");
     loss.last_life = node.incarnation;
-    for (const NodeId manager : m_managers) {  // one that runs gives out more, and those it knows whole
+    for (const NodeId manager : m_managers) {  // a running manager's later XIDs are not affected by the loss
         const Node& other = at(manager);
         Xid newest{manager, other.incarnation, other.driver ? 0 : base::xid_counter_max};
         for (const Event& event : m_trace)
@@ -47,8 +47,8 @@ void World::put_back_disk(NodeId id, std::size_t records) {
     node.lost = runtime::record_of(loss, node.disk.recover());
 }
 
-// Until all witnesses were read; again when it receives COMMIT for what it has lost (`again`). What a witness has written down lazily may
-// be what proves it: it is read once that is on its disk.
+// Repeats until all witnesses have been read, and runs again when the node receives COMMIT for a lost branch (`again`). The proof may be a
+// lazy record of a witness, so a witness is read only once its log is synced.
 void World::repair_log(Node& node, std::uint64_t life, bool again) {
     if (node.life != life || !node.driver) return;
     const std::set<NodeId> unread = node.driver->core().losses().unread();
@@ -90,7 +90,7 @@ void World::tell_what_is_proved(const Node& witness, Node& node) {
     m_answers[repair.request] = [this, &node, life = node.life, from = witness.id, whole](const runtime::OutAnswer& answer) {
         if (answer.text != "0" || node.life != life || !node.driver) return;
         std::vector<NodeId> ask_too;
-        if (!whole)  // it cannot tell all
+        if (!whole)  // the witness has lost records too
             for (const NodeId other : m_order)
                 if (other != node.id && !node.driver->core().losses().asked(other)) ask_too.push_back(other);
         deliver(node, runtime::RepairRecords{0, runtime::was_read(from, whole, ask_too)});

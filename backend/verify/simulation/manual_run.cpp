@@ -15,10 +15,11 @@ namespace {
 
 constexpr int idle_firings_max = 40;  // of all timers together
 
-// How often a timer fires without progress before the default moves give up on it. A Raft follower needs three timeouts to stand.
+// How often a timer fires without progress before the default moves give up on it. A Raft follower needs three timeouts to become a
+// candidate.
 int patience_with(commit::TimerKind kind) { return kind == commit::TimerKind::election ? 4 : 2; }
 
-// Two messages are the same for a move if they differ only in what people read or operator actions rest on.
+// Two messages are the same for a move if they differ only in display text or in the evidence for operator actions.
 events::Message essence_of(events::Message message) {
     message.text.clear();
     message.refusal = events::Refusal::none;
@@ -94,7 +95,7 @@ bool ManualRun::belongs(const Xid& xid, const PlannedMove& move) const {
     return payment && payment->refs.reference == move.reference;
 }
 
-// The messages that `which` counts. Of those that say the same, the oldest pending one stands for all.
+// The messages that `which` counts. Identical messages are represented by the oldest pending one.
 std::vector<std::size_t> ManualRun::messages_for(const PlannedMove& move) const {
     const auto fits = [&](std::size_t message) {
         const events::Message& sent = *envelope(message).message;
@@ -454,7 +455,7 @@ void ManualRun::after_crash(NodeId node) {
         if (m_world.up(other)) m_work.push_back({Kind::report, other, node});
 }
 
-// The others hear of a node's crash before they hear that it is back.
+// The other nodes learn of a node's crash before they learn of its restart.
 void ManualRun::welcome_restarted() {
     for (const NodeId node : m_world.nodes()) {
         if (!m_world.up(node) || m_crashed.erase(node) == 0) continue;

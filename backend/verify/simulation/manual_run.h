@@ -35,7 +35,7 @@ class ManualRun {
     // One entry for each message in Network::under_way.
     struct SentMessage {
         int event = -1;           // its send event in the trace
-        std::size_t first = 0;    // the first message that says the same
+        std::size_t first = 0;    // the first identical message
         std::int64_t due_ns = 0;  // not 0: a fault delays it
         bool delivered = false;
     };
@@ -93,13 +93,13 @@ class ManualRun {
     std::int64_t m_begin_ns = 0;
     std::size_t m_next_step = 0;
     std::vector<SentMessage> m_messages;
-    std::vector<std::pair<events::Message, std::size_t>> m_distinct;  // what messages say, and the first that said it
+    std::vector<std::pair<events::Message, std::size_t>> m_distinct;  // each distinct message, and its first occurrence
     std::vector<Work> m_work;                                         // oldest first
     std::set<NodeId> m_crashed;                                       // and not yet restarted
     std::set<std::pair<NodeId, NodeId>> m_greetings;                  // from, to: they wait for a partition to end
-    std::set<std::pair<NodeId, NodeId>> m_suspicions;                 // who, whom: already reported
+    std::set<std::pair<NodeId, NodeId>> m_suspicions;                 // observer, suspected node: already reported
 
-    // Timers never run out, so the default moves end when the timers have fired a few times without any progress.
+    // There is always another timer, so the default moves end when the timers have fired a few times without any progress.
     std::set<std::tuple<NodeId, std::size_t, Progress>> m_reached;
     std::map<std::tuple<NodeId, std::string, bool, commit::TimerKind>, int> m_idle_firings;
     int m_idle_total = 0;

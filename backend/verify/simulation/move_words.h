@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the stepper's moves are called on buttons and in captions. Internal to simulation.
+// The labels and descriptions of the stepper's moves, for buttons and captions. Internal to simulation.
 #pragma once
 #include <span>
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace indoubt::simulation {
 
-// What the words for a move depend on, besides the move itself.
+// What the text of a move depends on, besides the move itself.
 struct MoveFacts {
     std::string payment;                // its reference, if the scenario has several payments
     bool again = false;                 // the message was delivered before
@@ -19,7 +19,7 @@ struct MoveFacts {
 
 // Fills the label and the description.
 void name_move(OfferedMove& offered, const MoveFacts& facts, const World& world);
-// Adds to the description what came of the move: the vote that was cast, or a crash that a fault rule caused.
+// Adds the result of the move to its description: the vote that was cast, or a crash that a fault rule caused.
 void tell_outcome(OfferedMove& made, const MoveFacts& facts, std::span<const Event> caused, const World& world);
 
 }  // namespace indoubt::simulation

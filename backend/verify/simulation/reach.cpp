@@ -17,7 +17,7 @@ bool Reach::carries(NodeId from, NodeId to, events::MessageKind kind, const Xid&
         if (rule.what != "any" && rule.what != events::word(kind)) return false;
         return rule.covers(from, to);
     };
-    // As in the FaultBox the first rule that fits decides: once where the message leaves, and once, for those that hold, where it arrives.
+    // As in the FaultBox, the first matching rule applies: once at the sender, and once at the recipient for rules that hold messages.
     const auto leaving =
         std::find_if(m_rules.begin(), m_rules.end(), [&](const FaultRule& rule) { return rule.act != FaultAct::hold && strikes(rule); });
     const auto arriving =

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who can talk to whom, exactly, at one moment: which nodes are there, which links carry, and which rules lose, cut or hold back messages
-// for good. A rule that strikes only so many times stops nobody, for whoever gets no answer asks again.
+// Exactly which nodes can communicate at one point in time: which nodes are up, which links work, and which rules permanently drop, cut or
+// hold messages. A rule that triggers a limited number of times blocks nothing, because a node that gets no reply retries.
 #pragma once
 #include <vector>
 
@@ -13,7 +13,7 @@ class Reach {
     explicit Reach(World& world) : m_world(&world), m_rules(world.faults().list()) {}
 
     bool there(NodeId node) const { return m_world->running(node); }
-    // Sent often enough, a message of this kind arrives, and in time: before its sender would ask once more.
+    // Whether a message of this kind arrives if it is sent often enough, and arrives before its sender would retry.
     bool carries(NodeId from, NodeId to, events::MessageKind kind, const Xid& xid) const;
 
   private:

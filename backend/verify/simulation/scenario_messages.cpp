@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The direction from a plan to messages. scenario_plan.cpp has the other one.
+// Converts a plan to messages. scenario_plan.cpp has the opposite direction.
 #include "verify/simulation/scenario_messages.h"
 
 #include <google/protobuf/text_format.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The cluster of one scenario: it takes the scenario's steps and is judged, whether time runs or the stepper drives it. Internal to
+// The cluster of one scenario. It runs the scenario's steps and is checked, either in virtual time or driven by the stepper. Internal to
 // simulation.
 #pragma once
 #include <map>
@@ -46,7 +46,7 @@ class ScenarioRun {
     std::int64_t m_last_step_ns = 0;
     std::vector<std::string> m_remarks;
     std::map<std::string, Xid> m_payments;                       // reference -> the XID of its last submit
-    std::map<std::string, std::string> m_orders_refused;         // reference -> the last answer that turned one away
+    std::map<std::string, std::string> m_orders_refused;         // reference -> the last rejection of an operator action
     std::map<std::uint64_t, const runtime::FaultRule*> m_rules;  // id of an armed rule -> the plan's rule
     std::set<const runtime::FaultRule*> m_fired;                 // the plan's rules that triggered before they were cleared
 };

@@ -19,7 +19,7 @@ class AccountLifecycles : public std::enable_shared_from_this<AccountLifecycles>
 
     bool any() { return m_prng.below(3) == 0; }
 
-    // Bounds that bind: about what the accounts have, and some of what is paid in such a life.
+    // Sets limits that will be reached: they are close to the account balances, or a part of what a run pays.
     void bound(NodeId node) {
         for (const auto& line : seed_accounts(node)) {
             AccountSettings settings;
@@ -39,7 +39,7 @@ class AccountLifecycles : public std::enable_shared_from_this<AccountLifecycles>
                 return set(node, line.name(), {.state = AccountState::frozen}, "account frozen");
             case 1:
                 return set(node, line.name(), {.state = AccountState::no_payments_out}, "account frozen");
-            case 2:  // below what is used, perhaps
+            case 2:  // possibly less than the overdraft in use
                 return set(node, line.name(), {.floor_minor = -m_prng.between(0, 5'000)}, "account bounded");
             case 3:
                 return close(node, line);
@@ -53,7 +53,7 @@ class AccountLifecycles : public std::enable_shared_from_this<AccountLifecycles>
         if (m_world.set_account(node, account, settings)) ++m_coverage.faults[counted];
     }
 
-    // As client/api/close_account.h does it, without looking whether a step was granted: the ledger has to.
+    // Follows client/api/close_account.h, but without checking whether each step succeeded: the ledger must enforce that.
     void close(NodeId node, const events::AccountLine& line) {
         set(node, line.name(), {.state = AccountState::closing}, "account closing");
         const std::int64_t now = m_world.now_ns();

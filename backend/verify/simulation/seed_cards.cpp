@@ -15,7 +15,7 @@ using base::Currency;
 constexpr std::uint64_t one_life_in = 3;
 constexpr std::int64_t card_balance = 200'000;
 
-// What the service tells a clerk who asks now: every payment that was begun, and how it ended.
+// What the service would report now: every payment that has begun, and its outcome.
 std::vector<types::FollowUp> known_payments(const World& world) {
     std::vector<types::FollowUp> known;
     for (const Event& event : world.trace()) {
@@ -58,7 +58,7 @@ class Clerks {
         submit("card-authorise", std::move(asked));
     }
 
-    // One follow-up of some payment; sometimes a colleague makes another one at once, who knows no more.
+    // Submits a follow-up of some payment, and sometimes a concurrent second one that is based on the same information.
     void go_on() {
         const auto known = known_payments(*m_world);
         std::vector<const types::FollowUp*> paid;
@@ -87,7 +87,7 @@ class Clerks {
     static types::Account account_of(const events::Party& party) {
         return {NodeId::of(party.account.substr(0, party.account.find('-'))), party, ""};
     }
-    // Nobody asks again with what was made before: what is left may be another sum by then.
+    // A follow-up is never resubmitted, because the remaining amount may have changed by then.
     void submit(std::string_view type, types::Asked asked) {
         auto payment = types::fill(*m_types.find(type), std::move(asked));
         if (!payment) return;

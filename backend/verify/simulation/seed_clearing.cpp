@@ -14,7 +14,7 @@ namespace indoubt::simulation {
 namespace {
 
 constexpr base::Currency euro = base::Currency::of("EUR");
-constexpr std::int64_t money_minor = 10'000'000;  // at the agent: enough, mostly
+constexpr std::int64_t money_minor = 10'000'000;  // at the agent; usually enough
 constexpr std::int64_t tight_money_minor = 1'000, tight_cap_minor = 10'000;
 
 std::string own_name(NodeId node, std::string_view purpose) { return view::own_line(node, purpose, euro, false).account; }
@@ -28,8 +28,8 @@ view::View seen_by(const World& world) {
     return view;
 }
 
-// A node that starts tells nothing until its new life is on disk, and may have found a decision meanwhile. The hub of a live cluster holds
-// back all later events for so long; a trace does not.
+// A starting node emits no events until its new incarnation is on disk, and may have found a decision meanwhile. The hub of a live cluster
+// holds back all later events during that time; a trace does not.
 bool has_heard_of_all_starts(const view::View& view, const World& world) {
     return std::all_of(world.nodes().begin(), world.nodes().end(), [&](NodeId node) {
         return !world.up(node) || (view.node(node) && view.node(node)->incarnation == world.core(node)->incarnation());

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Banks that count what they owe each other. In some lives windows are closed and settled while things go wrong, and once more when all is
-// healed.
+// Interbank clearing in a seeded run. In some runs, windows are closed and settled during the faults, and once more after all are repaired.
 #pragma once
 #include "verify/simulation/operators.h"
 
@@ -10,7 +9,8 @@ struct Standing;
 
 namespace indoubt::simulation {
 
-bool clears(std::uint64_t seed);  // in the life of this seed; drawn from a sequence of its own, so that all other lives stay as they are
+// Whether the run of this seed has clearing. It uses its own random sequence, so that other runs are unaffected.
+bool clears(std::uint64_t seed);
 
 class Treasurer {
   public:
@@ -20,7 +20,7 @@ class Treasurer {
     static Means means_in(std::uint64_t seed);
     void open_accounts(Means means);
     events::PaymentPtr counted(events::PaymentPtr payment) const;
-    // Closes the window that is open, settles what is due, or has the guarantee fund pay for who is short, whichever there is.
+    // Closes the open window, settles what is due, or has the guarantee fund cover a bank's shortfall, whichever applies.
     void plan(std::int64_t at_ns);
 
   private:
@@ -29,7 +29,7 @@ class Treasurer {
     World* m_world;
     Coverage* m_coverage;
     int m_windows = 0, m_covers = 0;
-    bool m_was_short = false;  // the agent has refused a settlement for lack of money
+    bool m_was_short = false;  // the agent has rejected a settlement for insufficient funds
     std::string m_last;        // the number of the last window
 };
 

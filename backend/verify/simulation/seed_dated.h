@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Customers who name a day. In some lives the next day begins while things go wrong.
+// Scheduled payments in a seeded run. In some runs, the next day begins during the faults.
 #pragma once
 #include <optional>
 
@@ -11,8 +11,8 @@ struct Trouble {
     std::int64_t from_ns, until_ns;
 };
 
-// When the next day begins in the life of this seed; null: nobody names a day. Both draw from sequences of their own, so that all other
-// lives stay as they are.
+// When the next day begins in the run of this seed; empty if it has no scheduled payments. Both functions use their own random sequences,
+// so that other runs are unaffected.
 std::optional<std::int64_t> midnight_of(std::uint64_t seed, Trouble trouble);
 void plan_dated(World& world, Clients& clients, Coverage& coverage, std::uint64_t seed, Trouble trouble, std::int64_t midnight_ns);
 

@@ -15,7 +15,7 @@ namespace indoubt::simulation {
 
 namespace {
 
-// Non-triviality speaks of runs without a fault. A false failure report is a fault, but it leaves no event for the checker to see.
+// Non-triviality applies to runs without a fault. A false failure report is a fault, but it leaves no event for the checker to see.
 std::vector<checks::CheckResult> given_reports(std::vector<checks::CheckResult> results, const std::vector<MoveRecord>& history) {
     if (std::ranges::none_of(history, [](const MoveRecord& record) { return record.offered.mistaken; })) return results;
     for (checks::CheckResult& result : results) {

@@ -24,7 +24,7 @@ Text table_text(const events::AtServer::Table& table) {
     return *table.rows == 1 ? msg("%1, 1 row", table.name) : msg("%1, %2 rows", table.name, *table.rows);
 }
 
-// As it was when the server was asked: nobody knows whether the session still waits.
+// Describes the time when the server was queried; the session may no longer be waiting.
 Text waiter_text(const events::AtServer::Waiter& waiter) {
     if (!waiter.waits_ms) return msg("session %1 (%2), wait time unknown: %3", waiter.session, waiter.user, waiter.query);
     return msg("session %1 (%2), waiting for %3: %4", waiter.session, waiter.user, for_so_long(*waiter.waits_ms, 0), waiter.query);

@@ -18,7 +18,7 @@ namespace {
 
 using Sentences = std::vector<Text>;
 
-// The payer's bank. Where no leg names the payer's account, every bank that takes something is one.
+// Whether the node is the payer's bank. If no leg names the payer's account, every bank that debits an account counts.
 bool takes_from_payer(const events::Payment& payment, base::NodeId node) {
     const auto debit = [](const events::Leg& leg) { return leg.kind == events::LegKind::debit && leg.moves_money(); };
     const auto of_payer = [&](const events::Leg& leg) { return debit(leg) && leg.account == payment.debtor.account; };
@@ -27,7 +27,7 @@ bool takes_from_payer(const events::Payment& payment, base::NodeId node) {
                                [&](const events::Leg& leg) { return leg.node == node && (named ? of_payer(leg) : debit(leg)); });
 }
 
-// What was forced at the payer's bank has already released the amount, or taken it; nothing there, and it is still reserved.
+// An outcome forced at the payer's bank has already released or debited the amount. Without one, the amount is still reserved.
 events::Heuristic forced_at_payer(const view::Transaction& t) {
     if (t.payment)
         for (const auto& branch : t.branches)
@@ -109,14 +109,14 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
     return {};
 }
 
-// What the payments that continue one have made of it.
+// The combined effect of a payment's follow-ups.
 struct Later {
-    std::int64_t taken = 0, back = 0;  // of an authorisation; what went the other way, and stayed there
-    bool released = false;             // an authorisation reserves nothing any more
+    std::int64_t taken = 0, back = 0;  // captured from an authorisation; paid back and not reversed
+    bool released = false;             // the authorisation no longer reserves anything
     bool expired = false;              // it was released after its expiry
 };
 
-// A follow-up begins after what it continues is decided, so one walk finds the whole chain.
+// A follow-up begins after the payment that it follows is decided, so one pass finds the whole chain.
 Later later_of(const view::View& view, const view::Transaction& t) {
     Later later;
     const events::Payment& first = *t.payment;
@@ -213,7 +213,7 @@ Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view
                     hold_at_payer(view, t) == Hold::on ? msg("The amount is reserved: please do not pay again.")
                                                        : msg("Please do not pay again.")};
         case commit::Verdict::safe_to_roll_back:
-            // Safe is not done: until its bank has heard of it the amount is on hold.
+            // A safe outcome is not yet applied: the amount stays on hold until the payer's bank receives it.
             if (hold_at_payer(view, t) == Hold::on)
                 return {
                     msg("Your payment will not be carried out. The amount is still reserved and is being released; please do not pay again "
@@ -239,17 +239,17 @@ Sentences customer_words(const view::View& view, const view::Transaction& t, con
     const auto not_on_record = [&](base::NodeId node) { return !t.branch(node)->damage; };
     const bool wrong = t.damage_open() || std::ranges::any_of(against.branches, not_on_record);
     if (t.damage && !wrong) {
-        // Forgotten: whether somebody made it good elsewhere no record here can tell.
+        // The branch was forgotten, and no record here shows whether the damage was corrected elsewhere.
         if (!view::compensated(t))
             return {msg("We posted part of this payment incorrectly. Please do not pay again until we confirm that it is corrected.")};
-        // One booking put right is not the end of the payment: other branches may still have to hear of it.
+        // Correcting one booking does not end the payment: other branches may still need the outcome.
         Sentences words = by_verdict(verdict, view, t, attempts);
         words.insert(words.begin(), msg("We posted part of this payment incorrectly and have corrected it."));
         return words;
     }
     if (!wrong || verdict == commit::Verdict::undetermined || verdict == commit::Verdict::safe_once_fenced)
         return by_verdict(verdict, view, t, attempts);
-    // Evidence may prove the outcome while whoever decides it has not said so.
+    // Evidence may prove the outcome before the deciding node has announced it.
     const auto outcome = t.decision != events::Outcome::none ? t.decision : against.proved;
     return {msg("We posted part of this payment incorrectly and are correcting it."),
             outcome == events::Outcome::abort

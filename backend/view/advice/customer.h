@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What to tell the customer of a payment, by the evidence there is. One place: the Desk, the story of the first run, a report and a ticket
-// say the same. Any thread.
+// What to tell the customer about a payment, based on the available evidence. The Desk, the first-run tour, reports and tickets all use
+// this text. Any thread.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -19,7 +19,7 @@ struct OtherAttempts {
     bool unknown = false;    // the search for other attempts was incomplete
 };
 
-// Whole sentences in their order.
+// Complete sentences, in display order.
 std::vector<Text> customer_words(const view::View& view, const view::Transaction& transaction, const OtherAttempts& attempts = {});
 
 // The most recent information that the customer was given about a payment.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is wrong with the money if an outcome is forced and the decision is the other one. Whoever asks for it, whoever approves it, the
-// preview and the command line read the same amount here, with its sign. Any thread.
+// The discrepancy that results if an outcome is forced and the decision is the opposite. The requester, the approver, the preview and the
+// command line all take the same signed amount from here. Any thread.
 #pragma once
 #include <vector>
 
@@ -9,18 +9,18 @@
 
 namespace indoubt::advice {
 
-// An outcome that somebody would force at these branches. Without one only what was forced already counts.
+// An outcome that an operator would force at these branches. Without one, only outcomes that were already forced count.
 struct Forcing {
     events::Outcome outcome = events::Outcome::none;
     std::vector<base::NodeId> at;
 };
 
-// What the branch does whatever is decided; none: it follows the decision.
+// The outcome of the branch regardless of the decision; none: it follows the decision.
 events::Outcome fixed_outcome(const view::Transaction& payment, const view::Branch& branch, const Forcing& forcing);
 
 struct Wrong {
-    std::vector<base::NodeId> branches;  // they do the opposite of the decision
-    events::Sums differs;                // the legs that are booked then, together: above 0 is too much; without currencies that agree
+    std::vector<base::NodeId> branches;  // their outcome contradicts the decision
+    events::Sums differs;                // the sum of the legs booked in that case; positive: a surplus; balanced currencies are omitted
     events::Sums stake;                  // what these branches would have moved, or should not have
     bool none() const { return branches.empty() && differs.empty(); }
 };

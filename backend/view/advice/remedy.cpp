@@ -95,7 +95,7 @@ Text settled_by(const commit::Advice& advice) {
     if (nodes.size() == 1) return answer;
     if (advice.ground != Ground::only_coordinator_knows && advice.ground != Ground::only_store_knows)
         return msg("a response from any of %1", together(nodes));
-    // The YES of a branch that is away would leave it as open as it is.
+    // A YES vote from an unavailable branch would leave the outcome undetermined.
     const Text others = together({nodes.begin() + 1, nodes.end()});
     return nodes.size() == 2 ? msg("%1, or a NO vote from %2", answer, others) : msg("%1, or a NO vote from any of %2", answer, others);
 }
@@ -170,7 +170,7 @@ base::NodeId start_first(const view::View& view, const commit::Advice& advice) {
 }
 
 std::string next_command(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice) {
-    const std::string payment = transaction.xid.text();  // short ones may be alike
+    const std::string payment = transaction.xid.text();  // short XIDs may be ambiguous
     const auto [compensate, correct] = view::damage_repair(view.shape(), transaction);
     if (!compensate.empty())
         return "indoubtctl tx compensate " + payment + (correct.empty() ? "" : " --branch " + compensate.front().name()) + " --reason TEXT";

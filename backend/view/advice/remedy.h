@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What an advice comes to: its reason in words, and the order that takes the next step without forcing anything. Any thread.
+// Turns advice into its reason as text, and the operator action that takes the next step without forcing an outcome. Any thread.
 #pragma once
 #include <optional>
 #include <string>
@@ -15,20 +15,20 @@ namespace indoubt::advice {
 
 struct ForcedAgainst;
 
-// "T has decided COMMIT (record 14)". Of many payments the records differ and are left out.
+// "T has decided COMMIT (record 14)". For several payments the records differ and are omitted.
 Text reason_of(const commit::Advice& advice, bool with_record = true);
 
-// "safe to roll back"; "rolls back with damage" where the other way was forced somewhere.
+// "safe to roll back"; "rolls back with heuristic damage" if the opposite outcome was forced at some branch.
 Text verdict_text(const commit::Advice& advice, const ForcedAgainst& against);
 
-// What was forced at these is damage if the payment ends the other way, and it still may: behind the next step (Advice::against), or
-// because nobody in reach knows how it was decided, and whoever comes back may bring either. Empty: nothing was forced, or the outcome is
-// known.
+// The branches whose forced outcome becomes heuristic damage if the payment ends the opposite way. That can still happen after the next
+// step (Advice::against), or because no reachable node knows the decision and a returning node may bring either outcome. Empty if nothing
+// was forced or the outcome is known.
 std::vector<base::NodeId> forced_at_risk(const view::Transaction& transaction, const commit::Advice& advice);
-// What would be wrong there; empty: nothing.
+// The amounts that would be wrong at those branches; empty if none.
 events::Sums at_stake(const view::Transaction& transaction, const commit::Advice& advice);
 
-// Whose answer would end the doubt: "an answer from T, or a refusal at C". Empty: nobody's.
+// The response that would resolve the payment: "a response from T, or a NO vote from C". Empty if there is none.
 Text settled_by(const commit::Advice& advice);
 
 struct Remedy {
@@ -36,17 +36,17 @@ struct Remedy {
     base::NodeId branch = {};  // refuse: whom to ask
     friend bool operator==(const Remedy&, const Remedy&) = default;
 };
-// Nothing: it is over, only a person can say how it is to end, or the step can make wrong what was forced.
+// Empty if the payment has ended, if only an operator can choose its outcome, or if the step could contradict a forced outcome.
 std::optional<Remedy> remedy_of(const commit::Advice& advice);
 
-// The node that has to be started or resumed first: it is down or suspended, and without it no order changes anything, for nobody who is up
-// knows the decision, or nobody who is up misses it. Empty: none.
+// The node that must be started or resumed first; empty if there is none. It is down or suspended, and no operator action has any effect
+// without it, because no running node knows the decision or no running node lacks it.
 base::NodeId start_first(const view::View& view, const commit::Advice& advice);
-// That one, and behind it all others that are away and might do as well.
+// That node, followed by all other unavailable nodes that might help as well.
 std::vector<base::NodeId> all_to_start(const view::View& view, const commit::Advice& advice);
 
-// The next step as it is typed, "indoubtctl node restart B": the command line and a report say the same. Empty: there is none that forces
-// nothing, and can make nothing wrong that was forced.
+// The next step as a command, such as "indoubtctl node restart B", for the command line and reports. Empty if every possible step would
+// force an outcome or could contradict a forced one.
 std::string next_command(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice);
 
 }  // namespace indoubt::advice

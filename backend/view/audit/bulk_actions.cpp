@@ -16,7 +16,7 @@ namespace {
 
 std::string counted(std::size_t count) { return base::decimal_text(static_cast<std::int64_t>(count), 0, true); }
 
-// How many payments of its bulk action had been rejected by then; 0: it does not say.
+// How many payments of its bulk action had been rejected by then; 0: not recorded.
 std::size_t refused_until(const GivenOrder& order) { return order.facts.rejection.bulk ? order.facts.rejection.number : 0; }
 
 void count_in(BulkAction& press, const std::vector<GivenOrder>& orders) {
@@ -41,7 +41,7 @@ void count_in(BulkAction& press, const std::vector<GivenOrder>& orders) {
 
 std::vector<BulkAction> bulk_actions_in(const std::vector<GivenOrder>& orders) {
     std::map<std::pair<std::string, std::string>, std::set<base::Xid>> payments;
-    std::set<std::pair<std::string, std::string>> counted;  // they were for many, of which perhaps one is listed
+    std::set<std::pair<std::string, std::string>> counted;  // bulk actions of which perhaps only one payment is listed
     for (const GivenOrder& order : orders) {
         if (order.press.empty()) continue;
         payments[{order.press, order.action.english()}].insert(order.xid);

@@ -40,14 +40,14 @@ Text payment_result(Outcome outcome) {
     return base::term(outcome == Outcome::none ? became::pending : outcome == Outcome::commit ? became::paid : became::not_paid);
 }
 
-// Whether what was to be forced there was; empty: anywhere.
+// Whether the requested outcome was forced at that node; an empty node means any.
 bool was_forced(const Transaction& payment, OrderKind kind, base::NodeId node) {
     const auto wanted = kind == OrderKind::force_commit ? Heuristic::commit : Heuristic::rollback;
     return std::ranges::any_of(payment.branches,
                                [&](const Branch& branch) { return (node.empty() || branch.node == node) && branch.heuristic == wanted; });
 }
 
-// The later request rests on what had been forced by then.
+// The evidence of the later request includes what had been forced by then.
 bool was_forced_before(const ForceRequest& request, const ForceRequest& next) {
     using Kind = events::EvidenceFact::Kind;
     const Kind forced = request.commit ? Kind::forced_commit : Kind::forced_rollback;
@@ -95,7 +95,7 @@ Became machine_result(const GivenOrder& order, const Transaction& payment) {
     return became::done;
 }
 
-// What has become of it only its payment says.
+// Whether only the payment shows the result of the action.
 bool needs_payment(const GivenOrder& order) {
     constexpr OrderKind reported_by_payment[] = {OrderKind::abort, OrderKind::force_commit, OrderKind::force_rollback, OrderKind::refuse,
                                                  OrderKind::approve_request};
@@ -114,7 +114,7 @@ Text shown_result(const GivenOrder& order) {
 
 Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events) {
     if (is_refused(order)) return base::term(became::refused);
-    // Of a payment that is long over the view may know one remark: that says nothing of how it ended.
+    // For a payment that ended long ago, the view may know only a remark, which does not show the outcome.
     if (!order.xid.empty() && needs_payment(order) && (!payment || !payment->payment)) return base::term(became::not_known);
     if (!payment) return order.outcome.empty() ? base::term(became::done) : order.outcome;  // what was set, or until when it is kept
     if (order.facts.action_kind == events::ActionKind::pay)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What became of an order itself, which says another thing than how its payment ended: a refused order may be of one that was paid.
+// The result of an operator action, as distinct from the outcome of its payment: a rejected action may concern a committed payment.
 #pragma once
 #include <functional>
 #include <vector>
@@ -10,9 +10,9 @@
 
 namespace indoubt::view {
 
-// "done", "refused" (its reason says why), "waits for a second person", "without effect", "not known". `payment`: that of the order, as it
-// stands; null: there is none, or nobody knows it. `events`: what is known of it one by one, asked for only where the payment itself does
-// not say enough.
+// "done", "refused" (its reason says why), "waits for a second person", "without effect", "not known". `payment` is the current state of
+// the action's payment; null if there is none or it is unknown. `events` supplies the payment's events, and is called only if the state is
+// not enough.
 Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events);
 
 // The displayed result of a submission whose payment has this outcome; none: it is open.

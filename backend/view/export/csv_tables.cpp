@@ -23,7 +23,7 @@ bool is_plain_number(std::string_view text) {  // "-120.00 EUR", "+5.2 ms"
     return unit == "\u00b5s" || (unit.size() <= 3 && std::all_of(unit.begin(), unit.end(), is_of_unit));
 }
 
-// Behind any number of apostrophes; also signs as wide as a Chinese character. One sign alone is none.
+// Looks for a formula sign, including the full-width forms, after any number of apostrophes. A sign alone is not a formula.
 bool may_be_formula(std::string_view text) {
     const auto begin = text.find_first_not_of('\'');
     if (begin == text.npos) return false;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments, accounts and events as rows for spreadsheets: what the console saves and what the command line prints with --csv are the same.
-// A day, an amount and a currency have cells of their own, ids and references are whole, and heads are the same in every language. Any
-// thread.
+// Payments, accounts and events as CSV rows, shared by the console's export and the command line's --csv. Dates, amounts and currencies
+// have their own columns, ids and references are not shortened, and headers are the same in every language. Any thread.
 #pragma once
 #include <string>
 #include <vector>
@@ -14,14 +13,14 @@ namespace indoubt::view {
 
 using CsvCells = std::vector<std::string>;
 
-// A text that a spreadsheet would take for a formula gets an apostrophe before it, as in app/console/ui/widgets/typed_text.h, and quotes
-// where they are needed. Without a line break at its end.
+// Cells are quoted where needed, and text that a spreadsheet would read as a formula is prefixed with an apostrophe, as in
+// app/console/ui/widgets/typed_text.h. The row has no trailing line break.
 std::string csv_row(const CsvCells& cells);
 
 struct CsvLook {
     Zone zone = nullptr;                             // of its times; null: UTC
     bool masked = false;                             // account numbers
-    std::string (*say)(const Text& text) = nullptr;  // sentences in another language; null: English
+    std::string (*say)(const Text& text) = nullptr;  // translates sentences; null: English
 };
 
 // "2026-11-20T09:15:30.123+01:00"; empty for 0.

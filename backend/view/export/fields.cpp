@@ -5,7 +5,8 @@
 
 namespace indoubt::view {
 
-// Whoever adds a member adds it to fields.h, too, and to proto/indoubt/v1/operator_rows.proto: clients show what the service sends.
+// A new member must also be added to fields.h and to proto/indoubt/v1/operator_rows.proto, because clients show only what the service
+// sends.
 static_assert(events::whole<Branch>);
 static_assert(events::whole<Accepted> && events::whole<ForceRequest>);
 static_assert(events::whole<Person> && events::whole<Users>);

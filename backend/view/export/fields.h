@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the service knows of payments, accounts, orders, nodes and faults, as events/fields.h has the schema: each member once, with its
-// field number in proto/indoubt/v1/operator_rows.proto. So whatever it learns reaches clients. For .cpp files only.
+// Field lists, in the style of events/fields.h, for the service's payments, accounts, operator actions, nodes and faults. Each member is
+// listed once, with its field number in proto/indoubt/v1/operator_rows.proto, so that all of them reach clients. For .cpp files only.
 #pragma once
 #include <algorithm>
 
@@ -17,7 +17,7 @@ using base::In;
 
 inline constexpr int any_value = 255;  // a newer service may know kinds that this program does not; it shows them as unknown
 
-// In protobuf three fields, for older clients know only the first XID.
+// This is three protobuf fields, because older clients know only the first XID.
 template <class V>
 constexpr void visit_waits(V& v, In<V, events::LockBlockers>& x) {
     if constexpr (std::is_base_of_v<events::ByType<V>, V>) {
@@ -341,7 +341,7 @@ inline void after_decoding(GivenOrder& x) {
     x.facts = std::move(note.facts);
 }
 
-// As in events/fields.h: an absent field is zero, however the struct is born.
+// As in events/fields.h, an absent field is zero, regardless of the member's default value.
 inline void blank(Branch& x) { x.updater = false; }
 inline void blank(AccountRow& x) { x.limit_minor = 0; }
 inline void blank(ClusterFacts& x) { x.faults_allowed = false; }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a chart draws of the view's seconds: buckets of one width, the worst value of each kept. Watch's charts and those of a report are
-// drawn from it. Pure; any thread.
+// Aggregates the view's per-second figures into buckets of equal width, keeping the worst value of each. The charts of Watch and of reports
+// are drawn from them. Pure; any thread.
 #pragma once
 #include <cstdint>
 #include <vector>
@@ -12,12 +12,13 @@ namespace indoubt::view {
 struct FlowPoint {
     std::int64_t second = 0;  // where it begins
     std::uint32_t committed = 0, aborted = 0;
-    double p50_ms = 0, p99_ms = 0, abort_p50_ms = 0;  // what payments took that were over in it; below 0: none was
+    double p50_ms = 0, p99_ms = 0, abort_p50_ms = 0;  // latency of the payments that ended in it; negative: none did
     std::int64_t oldest_in_doubt_ns = 0;
 };
 
-// From the bucket with the second `first` to the one with `last`, also those in which nothing happened. They stand on multiples of `width`.
+// The buckets from the one that contains the second `first` to the one that contains `last`, including empty ones. They are aligned to
+// multiples of `width`.
 std::vector<FlowPoint> flow_points(const std::vector<FlowBucket>& flow, std::int64_t first, std::int64_t last, std::int64_t width);
-double percentile_ms(std::vector<std::uint32_t>& us, double share);  // below 0: of nothing. Orders them anew
+double percentile_ms(std::vector<std::uint32_t>& us, double share);  // negative if `us` is empty; reorders `us`
 
 }  // namespace indoubt::view

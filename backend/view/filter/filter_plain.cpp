@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What was typed on any keyboard, or copied from anywhere, with the signs that the filter language knows.
+// Normalises text that was typed on any keyboard, or pasted, to the punctuation of the filter language.
 #include <algorithm>
 #include <utility>
 
@@ -38,7 +38,7 @@ std::size_t length_at(std::string_view text, std::size_t at) {
     return std::min(length, text.size() - at);
 }
 
-// The wide forms of ASCII: U+FF01 to U+FF5E. 0: it is none.
+// Maps the full-width forms U+FF01 to U+FF5E to ASCII; 0 for any other character.
 char narrow(std::string_view character) {
     if (character.size() != 3 || character[0] != '\xef') return 0;
     const int second = static_cast<unsigned char>(character[1]), third = static_cast<unsigned char>(character[2]);
@@ -120,7 +120,7 @@ class PlainReader {
             if (sign == character) plain = means;
         if ((character == "\u2013" || character == "\u2014") && fresh()) plain = "-";
         const char wide = narrow(character);
-        // Names have wide parentheses in them; those belong to the word.
+        // Names can contain full-width parentheses, which belong to the word.
         const bool inner = (wide == '(' && !fresh()) || (wide == ')' && m_inner > 0);
         if (inner)
             m_inner += wide == '(' ? 1 : -1;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// at:, ended: and since:, for readers in any zone.
+// Evaluates at:, ended: and since: in any time zone.
 #include <algorithm>
 
 #include "base/text.h"
@@ -9,9 +9,9 @@ namespace indoubt::view {
 namespace {
 
 constexpr std::int64_t day_ns = 86'400'000'000'000;
-constexpr std::int64_t last_ns = 9'214'646'400'000'000'000;  // 2262; further nanoseconds do not count
+constexpr std::int64_t last_ns = 9'214'646'400'000'000'000;  // in the year 2262; later times are ignored
 
-// As a clock of that zone shows it. Without a date, of the last day on which its begin has come: at 00:10, 23:50 was yesterday.
+// The range in the local time of that zone. Without a date, it is the latest one that has begun: at 00:10, 23:50 means yesterday.
 Stretch meant(const FilterValue& value, Zone zone, std::int64_t now_ns) {
     Stretch stretch{value.low.value_or(0), value.high.value_or(last_ns)};
     if (!value.of_day && !value.of_year) return stretch;
@@ -38,14 +38,14 @@ std::vector<Stretch> instants_of(Stretch shown, Zone zone) {
     return parts;
 }
 
-// The value as a reader of any zone understands it.
+// The value in UTC, so that it means the same in every time zone.
 std::string in_utc(const FilterValue& value, Zone zone, std::int64_t now_ns) {
     const Stretch shown = meant(value, zone, now_ns);
     if (value.clock) return utc_text(first_shown(shown.from, zone));
     std::string text;
     for (const Stretch& one : utc_of(shown, zone))
         text += (text.empty() ? "" : ",") + utc_text(std::max<std::int64_t>(one.from, 0)) + ".." + utc_text(one.to);
-    if (text.empty()) return utc_text(0);  // in an hour that clocks have skipped nothing can have happened
+    if (text.empty()) return utc_text(0);  // the range lies in an hour that the clocks skipped
     return text;
 }
 
@@ -78,7 +78,7 @@ std::vector<Stretch> times_of(const FilterNode& term, const FilterContext& conte
             times.insert(times.end(), parts.begin(), parts.end());
         } else if (value.clock) {
             times.push_back({first_shown(meant(value, zone, context.now_hlc).from, zone), last_ns});
-        } else if (value.high.value_or(0) >= 0) {  // what is later than now began just now
+        } else if (value.high.value_or(0) >= 0) {  // an event in the future has age 0
             times.push_back(
                 {value.high ? context.now_hlc - *value.high : 0, value.low && *value.low > 0 ? context.now_hlc - *value.low : last_ns});
         }
@@ -99,7 +99,7 @@ std::string filter_in_utc(std::string_view written, Zone zone, std::int64_t now_
             FilterValue value;
             Text error;
             good = good && read_filter_value(*token.field, token.compare, piece, value, error);
-            if (!good) break;  // whoever is asked says what is wrong
+            if (!good) break;  // the service reports the error
             const bool here = !value.utc && (value.clock || token.field->type == FilterType::time);
             if (!here && token.compare != Compare::has) good = false;
             const std::string sent = here ? in_utc(value, zone, now_ns) : "\"" + value.text + "\"";

@@ -31,7 +31,7 @@ bool is_mine(const FilterNode& term, const GivenOrder& order, const FilterContex
     return !context.actor.empty() && order.actor == context.actor && names_choice(term, FilterIs::mine);
 }
 
-// Of a payment it would ask something else: whether that was refused.
+// Applied to a payment, this term would instead test whether the payment was rejected.
 bool asks_refused(const FilterNode& term) { return term.field == FilterField::is && names_choice(term, FilterIs::refused); }
 FilterNode without_refused(FilterNode term) {
     for (FilterValue& value : term.values) value.bits &= ~(std::uint64_t{1} << static_cast<std::size_t>(FilterIs::refused));
@@ -39,7 +39,7 @@ FilterNode without_refused(FilterNode term) {
     return term;
 }
 
-// One that a person made by hand: the record that holds it names them.
+// A manually submitted payment. Its record names the user.
 GivenOrder given_payment(const events::Event& event, const events::Record& record) {
     GivenOrder order{event.node, event.lsn, event.hlc, msg("pay"), record.payment->by, {}, {}, event.xid, {}, {}, {}};
     order.facts = {.kind = events::NoteKind::action, .action_kind = events::ActionKind::pay};
@@ -50,7 +50,7 @@ GivenOrder given_payment(const events::Event& event, const events::Record& recor
     return order;
 }
 
-// Who orders the same for many payments gives each a key that ends with its XID.
+// In a bulk action, the key of each payment's action ends with its XID.
 std::string press_of(const events::OperatorNote& note, const base::Xid& xid) {
     const std::string end = "/" + xid.text(), &key = note.idempotency_key;
     return !xid.empty() && key.ends_with(end) ? key.substr(0, key.size() - end.size()) : std::string();

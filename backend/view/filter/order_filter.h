@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The language of all lists for what people have ordered: `by:`, `at:`, `since:`, `reason:` and `is:refused` ask of the order itself,
-// `node:` of whose log has it or which node it was done to, free text of everything that it says; everything else asks of its payment.
+// The filter language applied to operator actions. `by:`, `at:`, `since:`, `reason:` and `is:refused` test the action itself, `node:` tests
+// the node that logged it or that it targeted, and free text searches all of its text. Every other term tests its payment.
 #pragma once
 #include <functional>
 #include <optional>
@@ -12,17 +12,17 @@
 
 namespace indoubt::view {
 
-// What a record says of an order; nothing: it tells none (events/order_record.h). Its payment is known by name where the record knows it.
+// The operator action in a record; empty if there is none (events/order_record.h). The payment's name is set if the record has it.
 std::optional<GivenOrder> given_order(const events::Event& event);
-// Which node it concerns. What is done to a node stands in another's log, and its words name the node; an order for a payment or an
-// account is of the node that wrote it down. Empty: of none, or of several.
+// The node that the action concerns; empty if there is none, or several. An action on a node is logged by another node, and its text names
+// the target. An action on a payment or an account concerns the node that logged it.
 base::NodeId node_of(const GivenOrder& order);
-// Somebody wanted it, and was not allowed to, or it was not possible; the reason says why.
+// The action was rejected because it was not permitted or not possible; its reason says why.
 bool is_refused(const GivenOrder& order);
 
 class OrderFilter {
   public:
-    // How its payment stands; null: it has none, or nobody knows it. Asked only if a term needs it.
+    // Returns the current state of its payment; null if it has none or it is unknown. Called only if a term needs it.
     using Payment = std::function<TransactionPtr()>;
     static base::Result<OrderFilter> parse(std::string_view text);
     bool empty() const { return m_filter.empty(); }

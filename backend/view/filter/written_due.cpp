@@ -25,7 +25,7 @@ bool takes_tomorrow(std::string& text) {
     return false;
 }
 
-// "in 10 min", "10m", "2 hours later"; in Chinese the word stands behind it.
+// "in 10 min", "10m", "2 hours later"; in Chinese the word follows the duration.
 std::optional<std::int64_t> written_from_now(std::string_view text) {
     if (text.starts_with("in ")) text.remove_prefix(3);
     for (const std::string_view after : {" later", "\u4e4b\u540e", "\u4ee5\u540e", "\u540e"})

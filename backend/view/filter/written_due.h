@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// When somebody wants to look at a payment again, as people write it: "14:00", "in 10 min", "tomorrow 9:00", "22 Dec, 09:00",
-// "2026-12-22T09:00Z", or "none".
+// Parses the time of a payment's reminder: "14:00", "in 10 min", "tomorrow 9:00", "22 Dec, 09:00", "2026-12-22T09:00Z", or "none".
 #pragma once
 #include <cstdint>
 #include <string_view>
@@ -10,8 +9,8 @@
 
 namespace indoubt::view {
 
-// UTC ns, ahead of `now_ns`; events::OperatorNote::look_no_more for "none". A time without a date is one of today: whoever means another
-// day says so. `zone`: of whoever writes it.
+// Returns UTC nanoseconds after `now_ns`, or events::OperatorNote::look_no_more for "none". A time without a date always means today.
+// `zone` is the user's time zone.
 base::Result<std::int64_t> read_due(std::string_view text, std::int64_t now_ns, Zone zone);
 
 }  // namespace indoubt::view

@@ -12,7 +12,7 @@ namespace indoubt::view {
 
 namespace {
 
-// For how long an answer about a payment, or about one of its events, is right.
+// How long the result of a term stays valid for a payment or for one of its events.
 enum class Holds { always, until_it_gets_on, briefly };
 
 constexpr FilterIs brief[] = {FilterIs::stuck,   FilterIs::overdue, FilterIs::undelivered, FilterIs::unheard,     FilterIs::drill,
@@ -74,7 +74,7 @@ Holds holds(const FilterNode& term) {
     return Holds::always;
 }
 
-// As people write it.
+// The term's name as users write it.
 std::string name_of(const FilterNode& term) {
     for (const FilterFieldInfo& field : filter_fields()) {
         if (field.field != term.field) continue;

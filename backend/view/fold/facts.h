@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the host of a cluster knows of it beside its events, and what people order there: the words that service and clients share.
+// Types shared by the service and its clients: what a cluster's host knows about it besides its events, and the operator actions on nodes.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -19,7 +19,7 @@ struct NodeFacts {
     std::uint64_t last_lsn = 0, synced_lsn = 0, forced_writes = 0, syncs = 0, checkpoint_syncs = 0, messages = 0;
     std::uint64_t in_doubt = 0, instances = 0;
     std::uint64_t leads_term = 0;  // Raft: the term in which it leads; 0: it does not
-    Text problem;                  // why it is down, if not by order: "disk full", "database damaged at record 812"
+    Text problem;                  // why it is down, unless an operator caused it: "disk full", "database damaged at record 812"
 
     std::string host = {};                  // empty if the cluster runs in one process
     std::int64_t unreachable_since_ns = 0;  // if not 0, the other members are as of this time, and the node may still be running
@@ -62,20 +62,20 @@ struct FaultFacts {
     std::uint32_t hits = 0, held = 0;  // held: messages that it holds back now
 };
 
-// One that waits for its day, or has waited; its idempotency key names it.
+// A payment that is or was scheduled, identified by its idempotency key.
 struct ParkedPayment {
     events::PaymentPtr payment;
-    std::string why, due;        // "dated"; not before this day, "2027-01-03"
-    std::int64_t parked_ns = 0;  // since when, UTC
+    std::string why, due;        // "dated"; the execution date, "2027-01-03"
+    std::int64_t parked_ns = 0;  // when it was scheduled, UTC
     std::string state;           // waiting, started, refused, withdrawn, expired
-    base::Xid xid;               // started, or refused by a bank: the transaction that it was
+    base::Xid xid;               // started, or refused by a bank: its transaction
     std::string actor;           // withdrawn: by whom
     Text reason;                 // withdrawn, refused, expired: why
-    std::int64_t over_ns = 0;    // since when it waits no more; 0: it waits
+    std::int64_t over_ns = 0;    // when it stopped waiting; 0: it is still waiting
 };
 
-// What a person orders for a node, numbered as v1::NodeAction. accept_loss: a restart, although records are gone.
-// kill_host: a fault, in which the process that hosts the node kills itself.
+// An operator action on a node, numbered as v1::NodeAction. accept_loss: a restart despite lost records. kill_host: a fault in which the
+// process that hosts the node kills itself.
 enum class NodeAction : std::uint8_t { start = 1, stop, crash, restart, pause, resume, accept_loss, kill_host };
 
 }  // namespace indoubt::view

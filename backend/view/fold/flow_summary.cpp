@@ -13,7 +13,8 @@ constexpr std::string_view marker = "payments before: ";
 constexpr std::int64_t second_ns = 1'000'000'000;
 constexpr std::size_t samples_kept = 24, samples_most = 256;
 
-// A chart of a minute has a point for each second, and so on; what is shown may be up to a chart's first second further on.
+// The bucket width by age. A chart of one minute has a point for each second, and so on. Each width reaches back further than its chart,
+// because the displayed range may be shifted.
 struct Grain {
     std::int64_t back, width;  // seconds
 };
@@ -33,7 +34,7 @@ void add(FlowBucket::Latency& to, const FlowBucket::Latency& more) {
     to.us.insert(to.us.end(), more.us.begin(), more.us.end());
 }
 
-// Evenly from the shortest to the longest, so that every percentile stays where it is.
+// Keeps evenly spaced samples from the shortest to the longest, which preserves the percentiles.
 void put(std::ostringstream& out, FlowBucket::Latency latency) {
     std::sort(latency.us.begin(), latency.us.end());
     const std::size_t all = latency.us.size(), kept = std::min(all, samples_kept);
@@ -71,7 +72,7 @@ std::vector<events::Event> flow_summary(const View& view, std::int64_t since, st
     const NodeId node = view.nodes().front().node;
     const auto flow = view.flow(since);
     const std::int64_t newest = flow.empty() ? since : flow.back().second, committed = view.last_commit_hlc() / second_ns;
-    // The first one says since when all is known, whatever happened then.
+    // The first event marks the time from which the figures are complete, even if its bucket is empty.
     FlowSummary sum{.bucket = {}, .begun_before = begun, .last_commit_hlc = committed < since ? view.last_commit_hlc() : 0};
     sum.bucket.second = since;
     for (const FlowBucket& second : flow) {

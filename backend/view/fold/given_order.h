@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who did what, when and why: one order of a person as a node's log keeps it. Of a payment, of an account, of a node or of faults; or a
-// payment that a person made by hand ("pay").
+// One operator action as a node's log records it: who did what, when and why. It concerns a payment, an account, a node or faults, or it is
+// a manually submitted payment ("pay").
 #pragma once
 #include <cstdint>
 #include <string>
@@ -13,21 +13,21 @@
 namespace indoubt::view {
 
 struct GivenOrder {
-    base::NodeId node;      // in whose log it stands
-    std::uint64_t lsn = 0;  // as which record
-    std::int64_t hlc = 0;   // when; orders of several nodes stand in this order
+    base::NodeId node;      // the node that logged it
+    std::uint64_t lsn = 0;  // its record
+    std::int64_t hlc = 0;   // also orders the actions of different nodes
     Text action;            // "abort", "note", "restart node T", "add fault: cut A and T"
     std::string actor;
     Text reason;
     std::string ticket;
-    base::Xid xid;                   // of which payment; empty: of none, or of one that had not begun
-    std::string payment;             // what people call it: its reference, else another name
-    std::string account;             // whose settings it changed, or which it opened
-    Text outcome;                    // what has become of the payment since, or what was set; empty: the order says it all
-    std::int64_t look_again_ns = 0;  // a remark: when somebody should look at the payment again; 0: it says nothing of that, -1: never
-    Text result = {};                // what became of the order itself (view/audit/order_result.h); empty: an older service has not said
-    std::string press = {};    // the same for all payments that one press was for (view/audit/bulk_actions.h); empty: it was for this alone
-    base::Amount amount = {};  // of the payment, where it is known
+    base::Xid xid;                   // empty: no payment, or one that had not begun
+    std::string payment;             // its display name: the reference, or else another name
+    std::string account;             // the account that it changed or opened
+    Text outcome;                    // the payment's later outcome, or what was set; empty: nothing to add
+    std::int64_t look_again_ns = 0;  // the reminder that a remark sets; 0: unchanged, -1: cleared
+    Text result = {};                // the result of the action itself (view/audit/order_result.h); empty from an older service
+    std::string press = {};          // the key of its bulk action (view/audit/bulk_actions.h); empty for a single action
+    base::Amount amount = {};        // of the payment, where it is known
     events::NoteFacts facts = {};
     friend bool operator==(const GivenOrder&, const GivenOrder&) = default;
 };

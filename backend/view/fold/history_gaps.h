@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Nobody wrote down how a node stood: whether it was up, and which faults there were. Such a time begins with an event that says so, and
-// ends with the node's next recorded start. Only a past that was read from disks has such events.
+// Periods in which it was not recorded whether a node was up or which faults were active. Such a period begins with an event that marks it,
+// and ends with the node's next recorded start. Only history that was read from disk has such events.
 #pragma once
 #include <optional>
 

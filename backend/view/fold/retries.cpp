@@ -23,13 +23,13 @@ using events::RecordKind;
 
 constexpr std::size_t alone = std::numeric_limits<std::size_t>::max();
 
-// What becomes of a message, and that a record is on disk: it stays or goes with what it follows.
+// The fate of a message, or the sync of a record. Such an event is kept or dropped together with the event that it follows.
 bool follows(EventKind kind) {
     return kind == EventKind::receive || kind == EventKind::drop || kind == EventKind::hold || kind == EventKind::release ||
            kind == EventKind::durable;
 }
 
-// What each new attempt of an election, a termination or a takeover writes down: the last ones count.
+// The records that each new attempt of an election, a termination or a takeover writes. Only the last ones matter.
 bool of_an_attempt(const events::Record& record) {
     return record.kind == RecordKind::promised || record.kind == RecordKind::accepted || record.kind == RecordKind::elected ||
            record.kind == RecordKind::pre_committed || record.kind == RecordKind::pre_aborted;
@@ -37,7 +37,7 @@ bool of_an_attempt(const events::Record& record) {
 
 using Key = std::tuple<EventKind, NodeId, NodeId, std::uint64_t, EventKind>;
 
-// Equal for two events that are the same try; the last part is what became of it. 0 as the fourth: it is no try.
+// Equal for two events that repeat the same attempt. The last element is its result; the fourth is 0 if the event is not an attempt.
 Key key_of(const Event& event, EventKind fate) {
     std::uint64_t what = 0;
     if (const events::Message* message = event.message()) {
@@ -58,7 +58,7 @@ Key key_of(const Event& event, EventKind fate) {
     return {event.kind, event.node, event.peer, what, fate};
 }
 
-// What a gap says of it; empty: it needs none.
+// What a gap calls this event; empty if it needs no gap.
 std::string tried(const Event& event) {
     if (event.kind == EventKind::send) return std::string(events::word(event.message()->kind));
     if (event.kind == EventKind::ask) return std::string(events::word(event.kind));
@@ -134,7 +134,7 @@ void leave_out_tries(std::vector<Event>& events) {
     for (const auto& [key, places] : tries)
         for (std::size_t n = first_tries; n + last_tries < places.size(); ++n) goes[places[n]] = true;
 
-    std::map<std::tuple<NodeId, NodeId, std::string>, std::size_t> gaps;  // their places in `kept`
+    std::map<std::tuple<NodeId, NodeId, std::string>, std::size_t> gaps;  // their indexes in `kept`
     std::vector<Event> kept;
     for (std::size_t i = 0; i < events.size(); ++i) {
         Event& event = events[i];

@@ -16,7 +16,7 @@ constexpr auto one_by_one = [] {
 }();
 bool same(char hay, char wanted) { return one_by_one[static_cast<unsigned char>(hay)] == wanted; }
 
-// Every payment is asked with each letter that is typed.
+// This runs for every payment on each keystroke.
 bool holds(std::string_view hay, std::string_view text) {
     for (std::size_t i = 0; i + text.size() <= hay.size(); ++i) {
         if (!same(hay[i], text.front())) continue;
@@ -27,7 +27,7 @@ bool holds(std::string_view hay, std::string_view text) {
     return false;
 }
 
-// The one spelling has the same letters in the same places: nothing is found in it that is not found here.
+// Whether normalising the text would leave every letter in place, so that the normalised form cannot have further matches.
 bool is_plain(std::string_view hay) {
     char before = ' ';
     for (const char c : hay) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// People who have a token of their own at a cluster, and what they may do; everybody may look. What the service and its clients share.
+// The users of a cluster, each with a token and permissions. Every user may read. Shared by the service and its clients.
 #pragma once
 #include <string>
 #include <vector>
@@ -26,18 +26,18 @@ inline bool allows(const Person& person, Permission permission) { return person.
 
 struct Users {
     std::vector<Person> people;                // by name
-    std::vector<events::Amount> second_above;  // a forced outcome of a payment of more needs a second person; one a currency
-    Person you;                                // whose token the caller has; the cluster's own has no name, and all rights
-    bool owner = false;                        // it is the cluster's own: an order's actor is whom it names
-    bool practises = false;                    // ...and each name counts as a person of its own: in a sandbox or a drill
+    std::vector<events::Amount> second_above;  // forcing an outcome above this amount needs four-eyes approval; one per currency
+    Person you;                                // the caller; the cluster's own token has no name and all permissions
+    bool owner = false;                        // the caller has the cluster's own token, so an action may name any actor
+    bool practises = false;                    // ...and each name counts as a separate user, as in a sandbox or a drill
     friend bool operator==(const Users&, const Users&) = default;
 };
 
-// As the service is asked to change them.
+// A request to change the users or an approval threshold.
 struct UserChange {
     enum class Change : std::uint8_t { add = 1, set, remove, token, second } change = Change::add;
     Person person;
-    events::Amount second_above;  // of `second`; below 0: none is needed in this currency
+    events::Amount second_above;  // for `second`; negative: this currency needs no approval
     std::string actor, reason, idempotency_key;
 };
 

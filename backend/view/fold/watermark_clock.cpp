@@ -11,7 +11,7 @@ void WatermarkClock::reach(std::int64_t hlc, std::int64_t at) {
     m_watermark_at = at;
 }
 
-// A view with the newest event is complete up to the watermark. Else more is on its way, and time stands: it never goes back.
+// A view that has the newest event is complete up to the watermark. Otherwise events are in transit and time stops; it never goes back.
 void WatermarkClock::compare(std::int64_t at) {
     const bool waits = m_heard < m_clock.newest_hlc;
     if (waits && !m_waits && m_watermark != 0) reach(hlc(at), at);
@@ -26,7 +26,7 @@ void WatermarkClock::heard(std::int64_t newest_hlc, std::int64_t at) {
     if (m_waits) compare(at);
 }
 
-// The clock was read between question and answer. What is known of it better than that stays.
+// The remote clock was read between request and reply. An earlier estimate of the offset is kept if it lies within those bounds.
 void WatermarkClock::answered(const Clock& clock, std::int64_t asked_at, std::int64_t came_at) {
     const std::int64_t least = clock.now_hlc - came_at, most = clock.now_hlc - asked_at;
     m_ahead = m_answered ? std::clamp(m_ahead, least, std::max(least, most)) : least;
@@ -38,7 +38,7 @@ void WatermarkClock::answered(const Clock& clock, std::int64_t asked_at, std::in
 std::int64_t WatermarkClock::now(std::int64_t at) const { return std::max(at + m_ahead, m_watermark); }
 
 std::int64_t WatermarkClock::hlc(std::int64_t at) const {
-    if (m_watermark == 0) return now(at);  // nothing is shown that could be judged
+    if (m_watermark == 0) return now(at);  // the view has no events yet
     if (m_waits) return m_watermark;
     return std::min(m_watermark + std::clamp<std::int64_t>(at - m_watermark_at, 0, runs_on_ns), now(at));
 }

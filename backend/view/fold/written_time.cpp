@@ -35,7 +35,7 @@ bool skip(std::string_view& text, std::string_view what) {
     return true;
 }
 
-// 1 to 12; 0: none. `size`: so many characters of it.
+// Returns 1 to 12, or 0 if there is no month. `size` receives the number of characters read.
 std::int64_t read_month(std::string_view text, std::size_t& size) {
     static constexpr std::string_view names[] = {"january", "february", "march",     "april",   "may",      "june",
                                                  "july",    "august",   "september", "october", "november", "december"};
@@ -71,7 +71,7 @@ bool read_spoken_date(std::string_view& text, std::int64_t& y, std::int64_t& m, 
     return skip(text, "日");
 }
 
-// "2026-11-20" or as above, of the years that nanoseconds in 64 bits reach.
+// "2026-11-20" or a form above, within the range of 64-bit nanoseconds.
 std::optional<std::int64_t> read_date(std::string_view& text, bool& of_year) {
     std::int64_t y = 0, m = 0, d = 0;
     if (text.size() > 4 && text[4] == '-') {
@@ -99,7 +99,7 @@ std::optional<Stretch> read_clock(std::string_view& text) {
     if (!skip(text, ":")) return Stretch{minute, minute + 60 * one_second - 1};
     if (!read_digits(text, 2, 59, seconds)) return std::nullopt;
     std::int64_t from = minute + seconds * one_second, unit = one_second;
-    // Some lists part the thousandths from the millionths: "30.221.507".
+    // Some lists separate milliseconds from microseconds: "30.221.507".
     while (text.size() > 1 && text[0] == '.' && is_digit(text[1]) && unit > 1) {
         text.remove_prefix(1);
         for (; !text.empty() && is_digit(text[0]) && unit > 1; text.remove_prefix(1)) from += (text[0] - '0') * (unit /= 10);
@@ -107,7 +107,7 @@ std::optional<Stretch> read_clock(std::string_view& text) {
     return Stretch{from, from + unit - 1};
 }
 
-// "Z", "UTC", "+01:00", "+0100", "+01", a blank before it or not. False: something else stands there.
+// "Z", "UTC", "+01:00", "+0100" or "+01", optionally after a space. Returns false for any other text.
 bool read_zone(std::string_view text, std::optional<std::int64_t>& offset_s) {
     if (text.empty()) return true;
     skip(text, " ");
@@ -153,7 +153,7 @@ std::vector<Stretch> utc_of(Stretch shown, Zone zone) {
     std::int64_t from = seconds_of(shown.from) - day_s, to = seconds_of(shown.to) + day_s;
     const std::int64_t before = zone(from), after = zone(to);
     if (before == after) return {{shown.from - before * one_second, shown.to - before * one_second}};
-    while (to - from > 1) {  // to the second in which the clocks are changed
+    while (to - from > 1) {  // bisects to the second at which the offset changes
         const std::int64_t middle = from + (to - from) / 2;
         (zone(middle) == before ? from : to) = middle;
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Times as people write them, and as this program prints them: "09:15", "12:04:31.221 +01:00", "2026-11-20T09:15:30Z", "2026-11-20",
-// "21 Nov, 12:04" of the console, in Chinese too, and the nanoseconds since 1970 of JSON. What a clock shows depends on its zone, and the
-// zone on the season.
+// Parses and formats times: "09:15", "12:04:31.221 +01:00", "2026-11-20T09:15:30Z", "2026-11-20", the console's "21 Nov, 12:04" (also in
+// Chinese), and JSON's nanoseconds since 1970. Local time depends on the zone, whose offset changes with daylight saving time.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -11,21 +10,21 @@
 
 namespace indoubt::view {
 
-// How many seconds clocks are ahead of UTC at that second. Null: they show UTC.
+// Returns the offset from UTC, in seconds, at that time. A null Zone is UTC.
 using Zone = std::int64_t (*)(std::int64_t utc_s);
 std::int64_t local_zone(std::int64_t utc_s);  // of this process
 
-// What a clock of that zone shows then, as if it were nanoseconds since 1970.
+// The local time in that zone, expressed as nanoseconds since 1970.
 std::int64_t shown_ns(std::int64_t utc_ns, Zone zone);
-// When it first shows this, or more: clocks skip an hour in spring, and show one twice in autumn.
+// The first UTC time at which the local time is `shown` or later. Clocks skip an hour in spring and repeat one in autumn.
 std::int64_t first_shown(std::int64_t shown, Zone zone);
 
-// Both ends belong to it.
+// Both ends are inclusive.
 struct Stretch {
     std::int64_t from = 0, to = 0;
     friend bool operator==(const Stretch&, const Stretch&) = default;
 };
-// When a clock of that zone shows something of this stretch. An hour that comes twice is meant twice.
+// The UTC ranges in which the local time of that zone is within `shown`. A repeated hour matches both times.
 std::vector<Stretch> utc_of(Stretch shown, Zone zone);
 std::string utc_text(std::int64_t utc_ns);              // "2026-11-20T08:15:30.000000000Z"
 std::string time_text(std::int64_t utc_ns, Zone zone);  // "2026-11-20 09:15:30.221 +01:00"; 0: empty
@@ -33,13 +32,13 @@ std::string time_text(std::int64_t utc_ns, Zone zone);  // "2026-11-20 09:15:30.
 struct WrittenTime {
     Stretch covers;                        // ns since 1970 or, without a date, since midnight: 09:15 covers a minute
     bool of_day = false;                   // without a date
-    bool of_year = false;                  // "21 Nov": the last one; `covers` has the one of 2000
+    bool of_year = false;                  // "21 Nov" means the latest one; `covers` is in the year 2000
     std::optional<std::int64_t> offset_s;  // the zone it names
-    // In UTC, if it was written in a zone of that offset.
+    // Converts it to UTC from a zone with that offset.
     WrittenTime at_offset(std::int64_t seconds) const;
 };
 std::optional<WrittenTime> read_time(std::string_view text);
-// The same day of the latest year in which it has begun: `ns` of 2000, `now` as clocks show it.
+// Moves `ns`, a time in the year 2000, to the latest year in which that day has begun. `now` is local time.
 std::int64_t in_last_year(std::int64_t ns, std::int64_t now);
 bool is_month(std::string_view word);  // "Nov", "November"; a comma may follow
 

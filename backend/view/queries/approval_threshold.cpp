@@ -8,10 +8,10 @@
 
 namespace indoubt::view {
 
-// By every currency that moves: whoever pays in euros may be paid for in dollars.
+// Checks every currency that moves, because a payment in euros may be funded in dollars.
 std::optional<events::Amount> second_above(const std::vector<events::Amount>& limits, const Transaction& payment) {
     if (limits.empty()) return std::nullopt;
-    if (!payment.payment) return limits.front();  // nobody knows how much it is
+    if (!payment.payment) return limits.front();  // the amount is unknown
     events::Stake stake;
     std::set<base::NodeId> nodes;
     for (const events::Leg& leg : payment.payment->legs)

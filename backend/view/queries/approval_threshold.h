@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// From which amount on a forced outcome needs a second person. The service decides by it; a screen says so before somebody asks.
+// The amount above which a forced outcome needs four-eyes approval. The service enforces it, and screens show it before a request is made.
 #pragma once
 #include <optional>
 #include <vector>
@@ -8,7 +8,7 @@
 
 namespace indoubt::view {
 
-// The limit that this payment is above, if any. `limits`: one a currency (People::second_above).
+// The threshold that this payment exceeds, if any. `limits` has one per currency (Users::second_above).
 std::optional<events::Amount> second_above(const std::vector<events::Amount>& limits, const Transaction& payment);
 
 }  // namespace indoubt::view

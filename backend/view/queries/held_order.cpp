@@ -10,7 +10,7 @@ namespace indoubt::view {
 
 namespace {
 
-// Only their count says which of these comes first.
+// Whether the cause is ranked only by its number of payments.
 bool goes_by_count(const Cause& cause) {
     return !cause.payments.empty() && cause.kind != Cause::Kind::damage && cause.kind != Cause::Kind::heuristic &&
            cause.kind != Cause::Kind::rule;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Causes as somebody watches them. Two that hold up about as many payments would change places each second, and nobody could read or aim.
+// Keeps the order of causes stable on screen. Two causes with similar payment counts would otherwise swap every second, and be hard to read
+// or click.
 #pragma once
 #include <vector>
 
@@ -7,7 +8,7 @@
 
 namespace indoubt::view {
 
-// As View::causes() has them, but two keep the places that they had before, until one of them clearly holds up more.
+// Keeps the order of View::causes(), except that two causes stay in their previous order until one clearly delays more payments.
 void hold_order(std::vector<Cause>& causes, const std::vector<Cause>& before);
 
 }  // namespace indoubt::view

@@ -40,8 +40,8 @@ class Queues {
         }
     }
 
-    // Those who came after a lock was passed on have named its holder, those before another one: so whoever has the money on hold counts,
-    // named or not. A vote that is not on disk yet holds nothing that is seen, and then it is the name that tells.
+    // Waiters that arrived before and after a lock changed hands name different holders. So any payment that has the money on hold counts
+    // as a holder, named or not. A vote that is not on disk yet has no visible hold, and then only being named counts.
     void hold(const Transaction& payment) {
         if (!payment.open()) return;
         if (payment.payment)
@@ -54,7 +54,7 @@ class Queues {
         if (named == m_named.end()) return;
         for (LockQueue* queue : named->second) {
             const Branch* branch = payment.branch(queue->node);
-            if (!branch || branch->waiting) continue;  // it stands in the same queue, further ahead
+            if (!branch || branch->waiting) continue;  // it is further ahead in the same queue
             if (branch->locked || branch->phase == BranchPhase::none || branch->phase == BranchPhase::active) add(*queue, payment, *branch);
         }
     }
@@ -78,7 +78,7 @@ class Queues {
 
   private:
     void add(LockQueue& queue, const Transaction& payment, const Branch& branch) {
-        if (!queue.holders.empty() && queue.holders.back().xid == payment.xid) return;  // by another leg, or named as well
+        if (!queue.holders.empty() && queue.holders.back().xid == payment.xid) return;  // already added for another leg, or also named
         queue.holders.push_back({payment.xid, why_kept(payment, branch, m_now), branch.prepared_hlc});
     }
 

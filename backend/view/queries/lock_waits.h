@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who waits behind whose lock: a queue for each account that somebody waits for, with those who have it and why they keep it. It looks at
-// every open payment: for a worker, not for each frame. Waits are reported as they begin and end; no log keeps them.
+// Lock queues: one for each account that has waiters, with the lock's holders and why they keep it. This scans every open payment, so run
+// it on a worker and not for each frame. Waits are reported as they begin and end, and are not logged.
 #pragma once
 #include <cstdint>
 #include <span>
@@ -13,7 +13,7 @@
 namespace indoubt::view {
 
 struct LockHolder {
-    // The gravest last: its vote is on its way; it has voted and knows no outcome; it waits itself, for another lock; it is in doubt for
+    // In ascending severity: its vote is pending; it has voted and knows no outcome; it waits for another lock; it has been in doubt for
     // too long.
     enum class Why : std::uint8_t { slow, in_doubt, waits, stuck };
     Xid xid;
@@ -30,14 +30,13 @@ struct LockWaiter {
 struct LockQueue {
     NodeId node;
     std::string account;
-    std::vector<LockHolder> holders;  // the gravest first, then who has it longest. Empty: it was let go this moment
-    std::vector<LockWaiter> waiters;  // first come first; never empty
+    std::vector<LockHolder> holders;  // by severity, then longest held first; empty: just released
+    std::vector<LockWaiter> waiters;  // in order of arrival; never empty
     Text external = {};               // what external accounts report about the lock; its holder need not be a payment
     const LockHolder* head() const { return holders.empty() ? nullptr : &holders.front(); }
 };
 
-// Queues whose head is gravest first, then where somebody waits longest. `payments`: those that wait, and those that keep them waiting;
-// others do not matter.
+// Sorted by the severity of the first holder, then by the longest wait. `payments` need include only the waiters and the holders.
 std::vector<LockQueue> lock_queues(std::span<const TransactionPtr> payments, std::int64_t now_hlc);
 std::vector<LockQueue> lock_queues(const View& view, std::int64_t now_hlc);
 

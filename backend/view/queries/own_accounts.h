@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A bank's own accounts, by what they are for. At bank A: A/fees, A/interest, A/reserved, A/unapplied; A/outside, where money enters and
-// leaves the cluster; A/at-D, its own picture of its account at agent D. There that account is D/for-A. They are ordinary accounts with a
-// kind. An account has one currency: the first one of a name keeps it bare, one in another currency is called A/fees-USD.
-// Whoever needs one that may be missing asks service/accounts/own_accounts.h. Tests and simulated clusters open own_line() by themselves.
+// A bank's own accounts, by purpose. Bank A has A/fees, A/interest, A/reserved and A/unapplied; A/outside, where money enters and leaves
+// the cluster; and A/at-D, which mirrors its account at agent D. At D, that account is D/for-A. They are ordinary accounts with a kind. An
+// account has one currency: the first account of a purpose has the plain name, and one in another currency is named like A/fees-USD. For an
+// account that may not exist yet, use service/accounts/own_accounts.h. Tests and simulated clusters open own_line() directly.
 #pragma once
 #include <string>
 #include <string_view>
@@ -12,9 +12,9 @@
 namespace indoubt::view {
 
 events::AccountKind own_kind(std::string_view purpose);  // "fees", "at-D"...
-// To be opened with nothing on it. `further`: the bare name is kept in another currency.
+// The line that opens the account with a zero balance. `further`: the plain name is already used for another currency.
 events::AccountLine own_line(NodeId node, std::string_view purpose, Currency currency, bool further = false);
-// The name of the one that there is; empty: none yet.
+// The name of the existing account; empty if there is none yet.
 std::string own_account(const View& view, NodeId node, std::string_view purpose, Currency currency);
 
 }  // namespace indoubt::view

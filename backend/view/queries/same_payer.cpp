@@ -14,7 +14,7 @@ bool has_leg(const Transaction& tx, const events::Leg& wanted) {
                                [&](const events::Leg& leg) { return leg.kind == wanted.kind && identity_of(leg) == identity_of(wanted); });
 }
 
-// A leg of that kind takes from, or gives to, the same account in both.
+// Whether both payments have a leg of that kind on the same account.
 bool shares(const Transaction& tx, const Transaction& other, events::LegKind kind) {
     return std::ranges::any_of(tx.payment->legs, [&](const events::Leg& leg) { return leg.kind == kind && has_leg(other, leg); });
 }

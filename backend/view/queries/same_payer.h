@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What else waits for a customer who asks about one payment: who hears "you may pay again" may have done so already.
+// Finds a customer's other open payments. A customer who is told "you may pay again" may have done so already.
 #pragma once
 #include <vector>
 
@@ -7,9 +7,9 @@
 
 namespace indoubt::view {
 
-// Other payments that take from an account which `tx` takes from and are not settled, oldest first.
+// The other unresolved payments that debit an account which `tx` debits, oldest first.
 std::vector<TransactionPtr> open_of_same_payer(const View& view, const Transaction& tx);
-// The same amount to the same account: whoever pays both has paid twice.
+// Both pay the same amount to the same account, so committing both would be a duplicate payment.
 bool repeats(const Transaction& tx, const Transaction& other);
 
 }  // namespace indoubt::view

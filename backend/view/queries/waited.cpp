@@ -6,8 +6,8 @@
 
 namespace indoubt::view {
 
-// Whether the payment needed this node then. It did not where the branch had written down how it ended before that began, or had nothing
-// to hear of a decision that was made without it. Nor did it wait for a node that came back and voted in time.
+// Whether the payment needed this node during the outage. It did not if the branch had logged its outcome before the outage began, or did
+// not need a decision that was made without it. Nor did it wait for a node that returned and voted in time.
 static bool has_part(const Transaction& payment, NodeId node, std::int64_t since_hlc, std::int64_t until_hlc) {
     if (node.empty() || payment.xid.coordinator == node) return true;
     const Branch* branch = payment.branch(node);
@@ -25,7 +25,7 @@ bool had_to_wait(const Transaction& payment, std::int64_t from_hlc, std::int64_t
 
 bool reported_afterwards(Cause::Kind kind) {
     using Kind = Cause::Kind;
-    // Who waits behind a lock, or was forced, is known from the view alone.
+    // Lock waits and forced outcomes are known only from the view.
     return kind == Kind::node_down || kind == Kind::node_suspended || kind == Kind::node_unreachable || kind == Kind::cut_link ||
            kind == Kind::external_accounts || root(kind) == Kind::no_answer;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Adds tallies up to the charts of a time range and to its longest pause. Pure; any thread.
+// Aggregates tallies into the charts of a time range and its longest pause. Pure; any thread.
 #pragma once
 #include <cstdint>
 #include <map>

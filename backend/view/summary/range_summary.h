@@ -143,7 +143,7 @@ struct RangeSummary {
     std::vector<Total> totals;       // the payments that began in the range
     std::vector<StateTotal> waited;  // the payments that had to wait or were forced, by their current state
     Forced forced;
-    std::vector<view::Transaction> first;  // of those: open damage, other forced ones, open ones, then by begin
+    std::vector<view::Transaction> first;  // of those: open damage, other forced ones, open ones, then by start time
     std::vector<CauseTotal> causes;        // see weightiest(); ordered by start time
     std::uint64_t cause_count = 0;
     std::uint64_t lasting = 0;      // causes at the end of the range

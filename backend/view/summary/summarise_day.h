@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Adds the tallies, the notable payments and the reviews of one day up to the figures of the daily report.
+// Aggregates the tallies, the notable payments and the reviews of one day into the figures of the daily report.
 #pragma once
 #include <cstdint>
 #include <vector>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What happened at one moment of a payment's diagram: a decision, a crash, an order, an answer.
+// The point events in a payment's diagram: decisions, crashes, operator actions and answers.
 #include <algorithm>
 
 #include "base/text.h"
@@ -17,7 +17,7 @@ using events::EventKind;
 
 namespace {
 
-// The diagram shows it behind its FAULT tag.
+// The diagram shows it after its FAULT tag.
 Text fault_label(const Event& event) {
     if (const auto* message = event.message()) {
         const std::string_view name = events::word(message->kind);
@@ -29,8 +29,8 @@ Text fault_label(const Event& event) {
     return msg("FAULT");
 }
 
-// What became of a decision to commit that a crash overtook. Only in two-phase commit is it nowhere but in the coordinator's own record;
-// in the other protocols another node holds on disk what it rests on.
+// The label of a decision to commit that a crash interrupted. Only in two-phase commit does the decision exist solely in the coordinator's
+// record; in the other protocols, another node has its basis on disk.
 Text commit_label(const TimelineModel& model, int decide) {
     if (is_stored_in_etcd(model)) return msg("COMMIT stored in etcd");
     Text stands = msg("decides %1", "COMMIT");
@@ -45,7 +45,7 @@ Text commit_label(const TimelineModel& model, int decide) {
     };
     const auto crash = next(decided, EventKind::crash);
     if (crash == model.events.end()) return stands;
-    // A node tells of every record before it tells of its crash.
+    // A node reports every record before it reports its crash.
     const auto written = std::ranges::find_if(model.writes, [&](const TimelineWrite& write) {
         if (write.append < decide) return false;
         const Event& append = model.events[static_cast<std::size_t>(write.append)];

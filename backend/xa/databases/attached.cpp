@@ -99,7 +99,7 @@ Result<Attached> Attached::read(const files::path& file) {
         const auto word = [&](const char* key, const std::string& otherwise) {
             return entry.is_object() && entry.contains(key) && entry[key].is_string() ? entry[key].get<std::string>() : otherwise;
         };
-        // What is not named counts as production, where most care is taken.
+        // The default is production, which has the strictest safeguards.
         const AttachedServer server{word("name", ""), word("uri", ""), word("environment", "production")};
         if (DrillDirectory::is_over(server.uri)) continue;
         if (const auto added = attached.add(server); !added) return damaged(added.error().message);

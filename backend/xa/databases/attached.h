@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The database servers that a person has attached: names and addresses in a file of theirs, without a password.
+// The database servers that a user has attached. Their names and addresses are kept in a per-user file, without passwords.
 #pragma once
 #include <cstdint>
 #include <filesystem>
@@ -23,14 +23,14 @@ class Attached {
   public:
     // $INDOUBT_DATABASES, else indoubt/databases.json in the user's directory for settings.
     static std::filesystem::path file();
-    // No file: none are attached. What a drill has entered counts as long as that drill runs; what a person has entered stays.
+    // A missing file means that none are attached. A drill's entries are valid only while that drill runs; a user's entries are permanent.
     static Result<Attached> read(const std::filesystem::path& file);
 
     const std::vector<AttachedServer>& servers() const { return m_servers; }
     // ALREADY_EXISTS: the name is taken; INVALID_ARGUMENT: name, URI or environment.
     Result<> add(const AttachedServer& server);
     Result<> remove(const std::string& name);  // NOT_FOUND
-    // Where transaction managers write their decisions (decisions.h), for whoever looks at these servers.
+    // The directories where transaction managers log their decisions (decisions.h) for these servers.
     const std::vector<std::string>& decisions() const { return m_decisions; }
     // `copied_ms`: when the directory was copied from its manager's machine, in milliseconds since 1970; 0: no such time is known.
     // Adding a directory again replaces its time.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a person should know of a server before it is attached. Blocks until it and the attached ones have answered, or will not.
+// Checks a server before it is attached. Blocks until it and the attached servers have responded or failed.
 #pragma once
 #include <string>
 #include <vector>
@@ -11,10 +11,10 @@ namespace indoubt::databases {
 
 struct Candidate {
     Surveyed asked;
-    std::string same_as;        // this very server is attached already, by that name; empty: it is a new one
-    std::vector<Text> remarks;  // in words: it is a replica, rights or settings are missing
+    std::string same_as;        // the name under which this server is already attached; empty: it is new
+    std::vector<Text> remarks;  // for example, it is a replica, or privileges or settings are missing
 };
-// `password` is asked for the new server alone.
+// `password` is called only for the new server.
 Candidate try_out(const AttachedServer& server, const std::vector<AttachedServer>& attached, const Password& password = {});
 
 }  // namespace indoubt::databases

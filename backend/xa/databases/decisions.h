@@ -27,8 +27,8 @@ enum class Decided : std::uint8_t {
 // All logs of one kind of manager below one directory.
 class Decisions {
   public:
-    // Finds logs at any depth by their content, and empty ones by their usual names. NOT_FOUND: there is none.
-    // `copied_ms`: when the directory was copied from its manager's machine; 0: it is the log itself, or nobody has said.
+    // Finds logs at any depth by their content, and empty ones by their usual names. NOT_FOUND: there is none. `copied_ms`: when the
+    // directory was copied from its manager's machine; 0: it is the original log, or the time was not given.
     static base::Result<std::vector<Decisions>> read(const std::filesystem::path& directory, std::int64_t copied_ms = 0);
     // Stands for a directory that could not be read, and so may hold a decision of any manager.
     static Decisions unreadable(const std::string& directory);

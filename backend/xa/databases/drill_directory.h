@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A directory of a drill (xa/drill/stuck.h). It goes with the program that made it; where that was killed, a lock that the kernel has
-// dropped tells that the directory is left over. So what a drill has entered in the list of servers needs nobody to take it out, and what a
-// person has entered is never mistaken for it.
+// The directory of a drill (xa/drill/stuck.h). It is removed when its program exits. If that program was killed, the lock that the kernel
+// has released shows that the directory is stale. A drill's entries in the server list therefore need no cleanup, and a user's entries are
+// never mistaken for them.
 #pragma once
 #include <filesystem>
 #include <string>
@@ -19,7 +19,7 @@ class DrillDirectory {
     ~DrillDirectory();
     const std::filesystem::path& path() const { return m_path; }
 
-    // `place`, a path or the address of a server, lies in such a directory, and its drill is over.
+    // Whether `place`, a path or the address of a server, is in the directory of a drill that has ended.
     static bool is_over(const std::string& place);
     static void remove_left_over();  // of drills that were killed
 

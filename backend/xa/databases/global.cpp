@@ -38,7 +38,7 @@ std::vector<Global> together(std::vector<Place> places) {
     std::vector<Global> all;
     all.reserve(groups.size());
     for (auto& [group, global] : groups) {
-        if (global.since_ms == 0) global.since_ms = global.maker().made_ms;  // no server tells when it was prepared: then when it began
+        if (global.since_ms == 0) global.since_ms = global.maker().made_ms;  // no server reports a prepare time, so use the start time
         std::sort(global.places.begin(), global.places.end(), [](const Place& a, const Place& b) {
             return std::tie(a.server, a.branch.database, a.branch.listed) < std::tie(b.server, b.branch.database, b.branch.listed);
         });

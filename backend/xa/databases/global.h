@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Prepared branches of all servers, put together into the global transactions that they belong to. Pure functions; any thread.
+// Groups the prepared branches of all servers into global transactions. Pure functions; any thread.
 #pragma once
 #include <string>
 #include <vector>
@@ -15,16 +15,16 @@ struct Place {
 };
 
 struct Global {
-    std::string id;             // ten hexadecimal digits of what its branches have in common; the same at every look
+    std::string id;             // ten hexadecimal digits derived from its group; stable across polls
     std::vector<Place> places;  // by server; never empty
-    std::int64_t since_ms = 0;  // when the first of them was prepared; MariaDB alone: when it began, as its id tells; 0: nobody tells
+    std::int64_t since_ms = 0;  // When the first branch was prepared. With only MariaDB branches, the start time in its id. 0: unknown.
     const Maker& maker() const { return places.front().branch.maker; }
 };
 
-// What the branches of one transaction have in common, and no others. An id that says nothing of others is one server's own: the same plain
-// name elsewhere is another transaction.
+// A key that only the branches of one transaction share. An id that does not identify other branches is local to its server: the same plain
+// name on another server is a different transaction.
 std::string group_of(const std::string& server, const Branch& branch);
 
-std::vector<Global> together(std::vector<Place> places);  // the longest prepared first, then those whose age nobody tells
+std::vector<Global> together(std::vector<Place> places);  // oldest first, then those of unknown age
 
 }  // namespace indoubt::databases

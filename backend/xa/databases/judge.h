@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is to be done with a global transaction whose branches are prepared, and how sure that is. Pure functions; any thread.
+// Recommends how to resolve a global transaction with prepared branches, and says how certain that is. Pure functions; any thread.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -12,22 +12,22 @@
 
 namespace indoubt::databases {
 
-// Where a manager writes its decision down, in words.
+// Describes where a transaction manager logs its decision.
 struct Keeping {
     Text where;           // "in its object store, as the file ..."
-    Text absent;          // what it means that nothing stands there
+    Text absent;          // what a missing record means
     Text by_itself = {};  // when the manager resolves the branch by itself; empty: it does not
 };
 Keeping keeping(const Maker& maker);
-// "ana with payroll from 10.0.0.7". Nobody here knows whether a manager still runs, but a session that is connected is a sign of it.
+// "ana with payroll from 10.0.0.7". Indoubt cannot know whether a manager is still running, but a connected session suggests it.
 std::string session_text(const Held::Session& session);
 
 struct Judgement {
     enum class Sure : std::uint8_t {
         certain,     // the decision is on disk
-        likely,      // no decision was found, and that means ROLLBACK unless the manager is still at it
-        unknown,     // whoever made the transaction has to be asked
-        leave_alone  // a machinery settles it by itself
+        likely,      // no decision was found, which means ROLLBACK unless the manager is still working on it
+        unknown,     // the owner of the transaction must be asked
+        leave_alone  // another system resolves it automatically
     } sure = Sure::unknown;
     std::optional<Resolution> resolution = {};
     Text why;

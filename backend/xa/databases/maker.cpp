@@ -182,7 +182,7 @@ bool from_sqlalchemy(std::string_view id) {
            id.find_first_not_of("0123456789abcdef", begins.size()) == std::string_view::npos;
 }
 
-// A plain gid: whoever does not write XA ids has a pattern of its own.
+// Programs that write a plain gid instead of an XA id each have their own pattern.
 struct Pattern {
     Manager manager;
     std::regex text;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who made a prepared branch: each transaction manager writes its ids in a way of its own. Pure functions; any thread.
+// Identifies the transaction manager of a prepared branch from the format of its id. Pure functions; any thread.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -31,21 +31,20 @@ enum class Manager : std::uint8_t {
 };
 std::string_view name(Manager manager);  // "Narayana (WildFly, Quarkus)"; unknown: empty
 std::string_view word(Manager manager);  // "narayana", for filters and JSON
-// Where a manager stands in a list of nodes.
+// The name of a manager in a list of nodes.
 std::string_view node_name(Manager manager);
 Manager manager_of_node(std::string_view name);  // the inverse; unknown for any other name
 
 struct Maker {
     Manager manager = Manager::unknown;
-    std::string instance = {};  // which of them, as it calls itself: a node's name, an address; empty: the id does not say
-    // The branches of one global transaction have the same, on whatever server. Where their ids have nothing in common, or do not tell,
-    // it is the branch's own.
+    std::string instance = {};  // as the manager names itself: a node name or an address; empty: not in the id
+    // Equal for all branches of one global transaction, on any server. If their ids do not link them, it is unique to the branch.
     std::string group = {};
-    bool alone = false;           // the latter: other branches of the transaction cannot be found by their ids
+    bool alone = false;           // other branches of the transaction cannot be found by their ids
     std::int64_t made_ms = 0;     // when the global transaction began, by its manager's clock, ms since 1970; 0: the id does not say
-    std::string global = {};      // the global transaction's id, for people
+    std::string global = {};      // the global transaction's id, for display
     std::string record = {};      // Narayana: the name of the file that holds its decision
-    bool leave_alone = false;     // a machinery settles it by itself, and breaks if somebody else does
+    bool leave_alone = false;     // another system resolves it automatically, and fails if it is resolved externally
     std::string branch_uid = {};  // Narayana: this branch's Uid, like `record`; Flink, SeaTunnel: its id as their logs print it
 };
 

@@ -42,7 +42,7 @@ ErrorCode code_of(unsigned number) {
         case ER_CONNECTION_KILLED:
         case mysql_idle_timeout:
             return ErrorCode::unavailable;
-        // From 2000 on the client library speaks: there is no connection, or it is lost.
+        // Errors from 2000 on come from the client library: there is no connection, or it was lost.
         default:
             return number >= 2000 && number < 3000 ? ErrorCode::unavailable : ErrorCode::failed_precondition;
     }
@@ -59,7 +59,7 @@ Text connect_failure(std::string_view message) {
     return msg("%1: %2", head, std::generic_category().message(number));
 }
 
-// What the address leaves out stands in an option file.
+// Parts that the address omits come from an option file.
 std::string whose(const MariadbAddress& address) {
     std::string place = address.host.empty() ? address.option_file : address.host;
     if (place.empty()) place = "localhost";
@@ -126,7 +126,8 @@ Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::s
             mysql_options(raw, MYSQL_OPT_PROTOCOL, &tcp);
         if (mysql_real_connect(raw, or_null(address->host), or_null(address->user), or_null(known), or_null(address->database),
                                address->port, or_null(address->socket), 0)) {
-            if (tls.effective_mode() >= TlsMode::required && connection.tls().empty())  // in case another version of the library goes on
+            // in case another library version continues without TLS
+            if (tls.effective_mode() >= TlsMode::required && connection.tls().empty())
                 return base::failed_precondition(msg("TLS is required, but the server does not offer it"));
             const my_bool reconnect = 0;  // An option file can turn it on, and statements would then run outside their transaction.
             mysql_options(raw, MYSQL_OPT_RECONNECT, &reconnect);

@@ -18,7 +18,7 @@ class MariadbConnection {
     // `password` is filled in if the server wants one that no file holds.
     static Result<MariadbConnection> open(const Opening& opening, std::string& password);
 
-    // UNAVAILABLE: the connection is lost, or no answer came in time; nobody knows whether it was done.
+    // UNAVAILABLE: the connection was lost or timed out, so it is unknown whether the statement ran.
     Result<Rows> ask(const std::string& query);
     // Binds the values to a prepared statement, which is kept for the next time. Returns the number of rows that it selected.
     Result<std::uint64_t> execute(const std::string& statement, std::vector<std::string> values);

@@ -108,7 +108,7 @@ Result<> MariadbServer::add_mariadb_locks(const Candidates& own, Held& held, std
         " LEFT JOIN information_schema.innodb_locks l ON l.lock_id = w.requested_lock_id"
         " LEFT JOIN information_schema.processlist p ON p.id = r.trx_mysql_thread_id ORDER BY r.trx_wait_started");
     if (!rows) return rows.error();
-    std::set<std::string> tables;  // MariaDB shows only the locks that somebody waits for
+    std::set<std::string> tables;  // MariaDB shows only the locks that have a waiter
     for (const Row& row : *rows)
         if (waits.emplace_back(innodb_wait(row, own.transactions)).for_branch && !text(row, 6).empty()) tables.insert(text(row, 6));
     for (const std::string& table : tables) held.tables.push_back({table, {}, {}});
@@ -123,7 +123,7 @@ Result<> MariadbServer::add_mariadb_locks(const Candidates& own, Held& held, std
 Result<> MariadbServer::add_mysql_locks(const Candidates& own, Held& held, std::vector<Wait>& waits) {
     // Adding 0 avoids the table's index, which visits all locks again for each id.
     const std::string locks = "performance_schema.data_locks WHERE engine_transaction_id + 0 IN " + sql_list(own.transactions);
-    // A new row has no lock entry until somebody waits for it, so a count of zero says nothing.
+    // A new row has no lock entry until a session waits for it, so a count of zero proves nothing.
     const auto tables =
         ask("SELECT concat('`', object_schema, '`.`', object_name, '`'), group_concat(DISTINCT if(lock_type = 'TABLE', lock_mode, NULL)"
             " SEPARATOR ', '), nullif(count(DISTINCT if(index_name IN ('PRIMARY', 'GEN_CLUST_INDEX') AND lock_mode NOT LIKE '%,GAP%'"

@@ -19,7 +19,7 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr auto between_phases = std::chrono::milliseconds(500);    // a working application has sent its decision by then
-constexpr auto log_is_written = std::chrono::milliseconds(1'300);  // each second, as long as nobody has changed that
+constexpr auto log_is_written = std::chrono::milliseconds(1'300);  // by default, the log is written every second
 
 bool lists(const std::vector<std::string>& listed, const Branch& branch) {
     return std::find(listed.begin(), listed.end(), branch.listed) != listed.end();
@@ -219,8 +219,8 @@ std::vector<Settled> MariadbServer::settle_each(const std::vector<Order>& orders
     return results;
 }
 
-// OK means nothing only for a transaction that was attached to a connection. If one of those is still there, as many transactions must
-// have ended as branches have left the list, including those that somebody else has resolved meanwhile.
+// An OK can be false only for a transaction that was attached to a connection. If one of those still exists, the number of ended
+// transactions must equal the number of branches that left the list, including those that another session has resolved meanwhile.
 void MariadbServer::verify(const std::vector<Order>& orders, const std::vector<std::size_t>& accepted,
                            const std::set<std::string>& discarded, const Before& before, std::vector<Settled>& results) {
     using End = Settled::End;
@@ -280,7 +280,7 @@ std::optional<Text> MariadbServer::not_durable() {
     }
     bool sure = m_may_flush;
     const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(5);
-    while (*made) {  // MariaDB before 10.6 and MySQL before 8.0.30 do not tell
+    while (*made) {  // MariaDB before 10.6 and MySQL before 8.0.30 do not report this
         const auto written = place(is_mysql() ? "Innodb_redo_log_flushed_to_disk_lsn" : "Innodb_lsn_flushed");
         if (!written) return lost;
         sure = sure || *written;

@@ -108,7 +108,7 @@ Result<std::string> MariadbServer::ask_value(const std::string& query, std::size
     return rows->empty() ? std::string() : text(rows->front(), column);
 }
 
-// These tables are a copy, which the server renews only if nobody has read it for a tenth of a second.
+// These tables are a cached copy, which the server refreshes only if it has not been read for a tenth of a second.
 Result<Rows> MariadbServer::ask_innodb(const std::string& query) {
     std::this_thread::sleep_until(m_innodb_read + std::chrono::milliseconds(120));
     auto rows = ask(query);
@@ -245,7 +245,7 @@ Result<Look> MariadbServer::read_look() {
 Result<Look> MariadbServer::look() {
     const bool connected = m_connection.has_value();
     auto result = read_look();
-    if (!result && connected && !m_connection) result = read_look();  // the server was restarted since the last look
+    if (!result && connected && !m_connection) result = read_look();  // the server was restarted since the last poll
     return result;
 }
 

@@ -103,7 +103,7 @@ class MariadbServer : public Server {
 
     Opening m_opening;
     std::string m_password;
-    std::string m_account;  // as a GRANT names whoever is connected
+    std::string m_account;  // the connected account, as a GRANT names it
     About m_about;
     std::optional<MariadbConnection> m_connection;
     bool m_may_monitor = true;  // replication

@@ -34,7 +34,7 @@ ErrorCode code_of(const std::string& state) {
     return ErrorCode::failed_precondition;
 }
 
-// The library does not tell the SQLSTATE of a connection that failed, and a server in another language says the same in other words.
+// libpq does not report the SQLSTATE of a failed connection, and the message depends on the server's language.
 bool is_about_who_connects(const std::string& said) {
     return said.find("authentication failed") != std::string::npos ||
            std::any_of(said.begin(), said.end(), [](char letter) { return static_cast<unsigned char>(letter) >= 0x80; });
@@ -66,8 +66,8 @@ std::string PostgresConnection::tls() const {
 
 PostgresConnection PostgresConnection::connect(const Opening& opening, const std::string& database, const std::string& password) {
     const std::string seconds = std::to_string(std::max(2, (opening.timeout_ms + 999) / 1000));
-    // What stands before the URI is a default, and what stands behind it overrides it. Texts come as the server has them: a gid may hold
-    // any bytes, and the same ones have to go back.
+    // Parameters before the URI are defaults, and those after it override it. Text is not re-encoded, because a gid may hold any bytes and
+    // must be sent back unchanged.
     std::vector<const char*> names{"connect_timeout", "fallback_application_name", "dbname", "client_encoding"};
     std::vector<const char*> values{seconds.c_str(), "indoubt", opening.uri.c_str(), "SQL_ASCII"};
     if (!database.empty()) names.push_back("dbname"), values.push_back(database.c_str());
@@ -174,7 +174,7 @@ Result<PostgresConnection::Answer> PostgresConnection::collect() {
 }
 
 Result<Rows> PostgresConnection::read(const std::string& query) {
-    // The server gives up before this side does, so that the connection stays of use.
+    // The server times out before the client does, so that the connection remains usable.
     const std::string limit = std::to_string(std::max(100, m_timeout_ms * 4 / 5));
     auto answer = ask("BEGIN READ ONLY; SET LOCAL statement_timeout = " + limit + "; " + query + "; COMMIT");
     if (!answer) {

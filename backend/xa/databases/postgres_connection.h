@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One connection to a PostgreSQL server. Questions are asked in transactions that can only read, and leave no setting behind: behind a
-// pool such as PgBouncer the next client gets the same session.
+// One connection to a PostgreSQL server. Queries run in read-only transactions and leave no settings behind, because a pool such as
+// PgBouncer gives the same session to the next client.
 #pragma once
 #include <memory>
 #include <optional>
@@ -18,12 +18,12 @@ class PostgresConnection {
   public:
     // `database` empty: the one that the URI names. `password` is filled in if the server wants one that no file holds.
     static Result<PostgresConnection> open(const Opening& opening, const std::string& database, std::string& password);
-    // Connects to another database with this connection's password. Nobody is asked for another one, and a refusal is not remembered.
+    // Connects to another database with this connection's password. It never prompts for another one, and does not remember a rejection.
     std::optional<PostgresConnection> sibling(const Opening& opening, const std::string& database) const;
 
-    // UNAVAILABLE: the connection is lost, or no answer came in time. Whatever else is wrong, the server has said so and goes on.
+    // UNAVAILABLE: the connection was lost or timed out. Any other error comes from the server, and the connection remains usable.
     Result<Rows> read(const std::string& query);
-    // Outside a transaction, with its answer's tag ("COMMIT PREPARED"). UNAVAILABLE: nobody knows whether it was done.
+    // Runs outside a transaction and returns the command tag ("COMMIT PREPARED"). UNAVAILABLE: it is unknown whether the command ran.
     Result<std::string> command(const std::string& command);
 
     struct Statement {
@@ -41,7 +41,7 @@ class PostgresConnection {
     int version() const;                                // 150018
     std::string version_text() const;
     std::string tls() const;                       // "TLSv1.3"; empty: the connection is not encrypted
-    int session() const;                           // the server's process behind it
+    int session() const;                           // the process id of its backend
     std::string state() const { return m_state; }  // the SQLSTATE of the last error
 
   private:

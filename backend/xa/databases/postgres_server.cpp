@@ -39,7 +39,7 @@ Result<ServerIdentity> identify(PostgresConnection& server) {
     return ServerIdentity{text(row, 3), text(row, 0), text(row, 1), text(row, 2)};
 }
 
-// As psql takes it, whatever bytes it holds.
+// A literal that psql accepts, whatever bytes the text holds.
 std::string as_literal(const std::string& text) {
     std::string literal;
     bool escaped = false;
@@ -92,8 +92,8 @@ constexpr const char* lock_modes =
 
 std::string low_bits(const Branch& branch) { return std::to_string(static_cast<std::uint32_t>(branch.transaction)); }
 
-// The branch's locks. Until the server restarts they stand under the virtual id of the session that prepared it, so the manual's join by
-// '-1/' finds them only then; its lock on its own number leads to them always.
+// The branch's locks. Until the server restarts, they are listed under the virtual id of the session that prepared it, so the manual's join
+// on '-1/' finds them only after a restart. The lock on its own transaction id always leads to them.
 std::string locks_of(const Branch& branch) {
     return "(SELECT l.* FROM pg_locks x JOIN pg_locks l ON l.virtualtransaction = x.virtualtransaction AND l.pid IS NULL"
            " WHERE x.locktype = 'transactionid' AND x.mode = 'ExclusiveLock' AND x.granted AND x.pid IS NULL AND x.transactionid = '" +
@@ -188,7 +188,7 @@ Result<Look> PostgresServer::look() {
     };
     const bool connected = m_watched.has_value();
     auto rows = ask();
-    if (!rows && connected && !m_watched) rows = ask();  // the server was restarted since the last look
+    if (!rows && connected && !m_watched) rows = ask();  // the server was restarted since the last poll
     if (!rows) return rows.error();
     Look look;
     look.branches.reserve(rows->size());
@@ -215,9 +215,9 @@ Result<> PostgresServer::add_tables(PostgresConnection& server, const Branch& br
                     " WHERE l.database IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))"
                     " AND c.relkind IN ('r', 'm') GROUP BY c.oid ORDER BY 1");
     if (!tables) return tables.error();
-    // Finding the rows reads the whole table: only where that is 80 MB at most, and while there is time.
+    // Counting the rows scans the whole table, so it is done only for tables of at most 80 MB, and while time remains.
     constexpr std::int64_t bytes_max = 80'000'000;
-    // Both questions read the table, and would queue up behind whoever waits to have it alone.
+    // Both queries read the table, and would queue behind a session that waits for an exclusive lock.
     const std::string at_once = "SET LOCAL lock_timeout = 100; SELECT ";
     const auto counts_until = std::chrono::steady_clock::now() + std::chrono::seconds(2);
     bool uncounted = false;
@@ -394,7 +394,7 @@ std::vector<PostgresServer::Attempt> PostgresServer::send(const std::vector<Atte
         attempt.session = server.session();
         const auto answer = server.command(std::string(word(attempt.resolution)) + " PREPARED " + server.quoted(attempt.branch->listed));
         const bool lost = !answer && answer.error().code == ErrorCode::unavailable;
-        const bool unknown_id = !answer && server.state() == "42704";  // somebody else was quicker
+        const bool unknown_id = !answer && server.state() == "42704";  // another session resolved it first
         if (lost) attempt.lost = answer.error().message;
         if (unknown_id) attempt.session = 0;
         if (answer || lost || unknown_id)

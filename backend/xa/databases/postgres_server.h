@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// PostgreSQL: pg_prepared_xacts lists the branches of all its databases. Each is settled from its own database, by its owner or a
+// PostgreSQL: pg_prepared_xacts lists the branches of all its databases. Each is resolved from its own database, by its owner or a
 // superuser.
 //
 // A session blocks DROP DATABASE of its database. So between calls, at most one connection stays open, to the maintenance database
-// "postgres". An account that may not use that database connects anew for each call.
+// "postgres". An account that may not use that database reconnects for each call.
 #pragma once
 #include <optional>
 #include <string>
@@ -46,7 +46,7 @@ class PostgresServer : public Server {
     Result<> add_tables(PostgresConnection& server, const Branch& branch, Held& held);
 
     struct Privileges {
-        bool gone = false, takes_role = false;  // no longer prepared; the owner's role settles it
+        bool gone = false, takes_role = false;  // no longer prepared; resolving it needs the owner's role
         std::optional<Text> refusal = {};
     };
     std::vector<Privileges> rights(const std::vector<const Branch*>& branches);  // all of one database; it stays connected to that
@@ -68,9 +68,10 @@ class PostgresServer : public Server {
     Opening m_opening;
     std::string m_password;
     About m_about;
-    std::string m_started, m_database;           // the start time of the server, and the real name of the URI's database
-    bool m_may_move = true;                      // the maintenance database has not refused this account
-    std::optional<Open> m_watched, m_looked_at;  // the maintenance database or the URI's; that of the branch that is looked at or settled
+    std::string m_started, m_database;  // the start time of the server, and the real name of the URI's database
+    bool m_may_move = true;             // the maintenance database has not refused this account
+    // The connection to the maintenance database or the URI's, and the one to the database of the branch being inspected or resolved.
+    std::optional<Open> m_watched, m_looked_at;
 };
 
 }  // namespace indoubt::databases

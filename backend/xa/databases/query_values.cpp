@@ -8,11 +8,11 @@ namespace indoubt::databases {
 
 namespace {
 
-constexpr std::size_t shown_digits_max = 11;  // a card's number has 12 at least
+constexpr std::size_t shown_digits_max = 11;  // a card number has at least 12
 
 bool is_in_word(char letter) { return std::isalnum(static_cast<unsigned char>(letter)) != 0 || letter == '_' || (letter & 0x80) != 0; }
 
-// These say how long the first piece of `rest` is. What has no end takes all.
+// These return the length of the first token of `rest`. An unterminated token extends to the end.
 std::size_t length_of_word(std::string_view rest) {
     return static_cast<std::size_t>(std::find_if_not(rest.begin(), rest.end(), is_in_word) - rest.begin());
 }
@@ -31,7 +31,7 @@ std::size_t length_in_quotes(std::string_view rest, bool backslash_escapes) {
     return rest.size();
 }
 
-// PostgreSQL's $tag$text$tag$; 0: it is none, as $1 is.
+// PostgreSQL's $tag$text$tag$; 0 for anything else, such as $1.
 std::size_t length_in_dollars(std::string_view rest) {
     const std::size_t tag = length_of_word(rest.substr(1)) + 2;
     return tag <= rest.size() && rest[tag - 1] == '$' ? length_up_to(rest, rest.substr(0, tag), tag) : 0;
@@ -42,7 +42,7 @@ std::size_t length_in_dollars(std::string_view rest) {
 std::string without_values(std::string_view query, Engine engine) {
     const bool mariadb = engine != Engine::postgresql;
     std::string shown;
-    std::string_view before;  // the last piece
+    std::string_view before;  // the previous token
     while (!query.empty()) {
         const char first = query.front();
         std::size_t length = 1;
@@ -55,7 +55,7 @@ std::string without_values(std::string_view query, Engine engine) {
         } else if (!mariadb && first == '$' && length_in_dollars(query) > 0) {
             length = length_in_dollars(query);
             instead = "'?'";
-        } else if (query.starts_with("/*")) {  // a quote in a comment begins no text
+        } else if (query.starts_with("/*")) {  // a quote in a comment starts no string
             length = length_up_to(query, "*/", 2);
         } else if (query.starts_with(mariadb ? "-- " : "--") || (mariadb && first == '#')) {
             length = length_up_to(query, "\n", 1);

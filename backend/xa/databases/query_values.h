@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The query of somebody else's session, without the values in it. It goes into reports and tickets, and a value may be a password, a
-// name or a card's number.
+// Redacts the values in another session's query. The query appears in reports and tickets, and a value may be a password, a name or a card
+// number.
 #pragma once
 #include <string>
 #include <string_view>
@@ -9,8 +9,8 @@
 
 namespace indoubt::databases {
 
-// Each text in quotes becomes '?', and each number of more than 11 digits ?. Shorter numbers stay: they tell which row is waited for.
-// The query may be cut off anywhere. Quotes are read as this kind of server reads them by default.
+// Each quoted string becomes '?', and each number of more than 11 digits becomes ?. Shorter numbers are kept, because they identify the
+// awaited row. The query may be truncated anywhere. Quotes are parsed as this kind of server does by default.
 std::string without_values(std::string_view query, Engine engine);
 
 }  // namespace indoubt::databases

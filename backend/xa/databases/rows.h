@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a server answers to a question: rows of texts, as both databases send them.
+// The result of a query: rows of strings, as both databases send them.
 #pragma once
 #include <charconv>
 #include <cstdint>
@@ -9,7 +9,7 @@
 
 namespace indoubt::databases {
 
-using Row = std::vector<std::optional<std::string>>;  // nothing: NULL
+using Row = std::vector<std::optional<std::string>>;  // nullopt: NULL
 using Rows = std::vector<Row>;
 
 inline const std::string& text(const Row& row, std::size_t column) {

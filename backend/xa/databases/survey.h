@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One look at all attached servers at once: the slowest one takes as long as all.
+// Polls all attached servers in parallel, so the total time is that of the slowest.
 #pragma once
 #include <memory>
 #include <vector>
@@ -14,7 +14,7 @@ struct Surveyed {
     std::unique_ptr<Server> server;  // null: it could not be opened
     Result<Look> look;
 };
-// `password` is asked for one server after the other.
+// `password` is called for one server at a time.
 std::vector<Surveyed> survey(const std::vector<AttachedServer>& servers, const Password& password = {});
 
 }  // namespace indoubt::databases

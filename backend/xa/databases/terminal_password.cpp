@@ -25,9 +25,9 @@ std::optional<std::string> terminal_password(const std::string& whose) {
     if (terminal < 0) return std::nullopt;
     termios usual{};
     std::string typed;
-    // The kernel stops a program that reads from its background.
+    // The kernel stops a background process that reads from its terminal.
     if (::tcgetpgrp(terminal) == ::getpgrp() && ::tcgetattr(terminal, &usual) == 0) {
-        // A signal could end the program while the terminal shows nothing, so Ctrl+C comes as a letter that ends the line.
+        // A signal could end the program while echo is off, so Ctrl+C is read as a character that ends the line.
         termios quiet = usual;
         quiet.c_lflag &= ~static_cast<tcflag_t>(ECHO | ISIG);
         quiet.c_lflag |= ICANON;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Passwords that people type for servers whose own stands in no file. They live in the memory of this program and nowhere else.
+// Passwords that users type for servers whose password is in no file. They are kept only in the memory of this process.
 //
-// A program looks at its servers once a second: it finds the password here, and whoever can ask a person learns here which one is wanted.
-// A server that refuses is left alone until somebody types another password, or for a minute: wrong ones lock accounts. Any thread.
+// The code that polls the servers once a second finds the passwords here, and the user interface learns here which one to prompt for. After
+// a server rejects a password, it is not retried for a minute or until another password is typed, because failed logins lock accounts. Any
+// thread.
 #pragma once
 #include <chrono>
 #include <map>
@@ -25,10 +26,10 @@ class TypedPasswords {
     };
     std::vector<Wanted> wanted() const;
     void give(const std::string& uri, const std::string& password);
-    void try_again(const std::string& uri);  // at once, with what is known
+    void try_again(const std::string& uri);  // immediately, with the known password
     void forget(const std::string& uri);     // the server is no longer attached
 
-    // One try to connect.
+    // One connection attempt.
     struct Try {
         std::string whose;
         bool sent = false;  // a password, typed or from a file
@@ -56,7 +57,7 @@ class TypedPasswords {
   private:
     struct Server {
         std::string password;
-        Wanted wanted;  // no uri: nothing is
+        Wanted wanted;  // empty uri: no password is wanted
         base::Error why;
         std::chrono::steady_clock::time_point again;
     };

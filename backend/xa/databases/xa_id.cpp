@@ -23,7 +23,7 @@ std::optional<std::int64_t> number(std::string_view text) {
 
 std::optional<std::string> from_base64(std::string_view text) {
     if (text.size() % 4 != 0) return std::nullopt;
-    // OpenSSL also takes blanks around the text and counts what stands for "=" as bytes.
+    // OpenSSL also accepts surrounding whitespace, and counts the "=" padding as decoded bytes.
     const std::size_t signs = std::min(text.find('='), text.size());
     const auto is_sign = [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '+' || letter == '/'; };
     if (text.size() - signs > 2 || !std::all_of(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(signs), is_sign) ||
@@ -38,7 +38,7 @@ std::optional<std::string> from_base64(std::string_view text) {
 }
 
 std::string base64(std::string_view bytes) {
-    std::string text((bytes.size() + 2) / 3 * 4 + 1, '\0');  // and OpenSSL's closing zero
+    std::string text((bytes.size() + 2) / 3 * 4 + 1, '\0');  // plus OpenSSL's terminating zero
     const int size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()), reinterpret_cast<const unsigned char*>(bytes.data()),
                                      static_cast<int>(bytes.size()));
     text.resize(static_cast<std::size_t>(size));
@@ -56,7 +56,7 @@ std::optional<std::string> from_hex(std::string_view text) {
     return bytes;
 }
 
-// 'text' or X'digits' at the beginning, which goes from `rest`.
+// Reads 'text' or X'digits' from the start of `rest`, and removes it.
 std::optional<std::string> quoted(std::string_view& rest) {
     const bool digits = rest.starts_with('X');
     if (digits) rest.remove_prefix(1);
@@ -88,7 +88,7 @@ std::optional<XaId> xa_of_gid(std::string_view gid) {
 std::string gid_of(const XaId& id) { return std::to_string(id.format) + "_" + base64(id.global) + "_" + base64(id.branch); }
 
 std::optional<XaId> xa_of_sql(std::string_view data) {
-    XaId id{1, {}, {}};  // what MariaDB leaves out: no branch id, and format 1
+    XaId id{1, {}, {}};  // the defaults that MariaDB omits: no branch id, and format 1
     const auto global = quoted(data);
     if (!global) return std::nullopt;
     id.global = *global;

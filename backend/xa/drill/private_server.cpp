@@ -24,7 +24,7 @@ namespace {
 using databases::Engine;
 namespace files = std::filesystem;
 
-// One that is free now; 0: none.
+// A port that is currently free; 0: none.
 int free_port() {
     const int probe = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     sockaddr_in address{};
@@ -37,7 +37,7 @@ int free_port() {
     return bound ? ntohs(address.sin_port) : 0;
 }
 
-// Debian keeps PostgreSQL's programs beside each other, by version; elsewhere they are in the PATH.
+// Debian installs PostgreSQL's programs in one directory per version; elsewhere they are in the PATH.
 files::path postgres_programs() {
     std::vector<files::path> versions;
     std::error_code error;
@@ -52,7 +52,7 @@ void write(const files::path& file, const std::string& text) {
     files::permissions(file, files::perms::owner_read | files::perms::owner_write);
 }
 
-// A MariaDB that starts removes all temporary tables in this directory. In the system's own, it would take those of other servers.
+// At startup, MariaDB removes all temporary tables in this directory. In the system's directory, it would remove those of other servers.
 std::string own_temporary_tables(const files::path& directory) { return "--tmpdir=" + directory.string(); }
 
 Result<> accepts_connections(Engine engine, const std::string& uri) {
@@ -110,7 +110,7 @@ Result<> PrivateServer::prepare_mariadb() {
     // mariadb-install-db calls the second program, and Debian has that in the client's package.
     if (!files::exists("/usr/sbin/mariadbd") || !files::exists("/usr/bin/my_print_defaults"))
         return base::failed_precondition(msg("the MariaDB server is not installed: apt install mariadb-server-core mariadb-client-core"));
-    // A new server lets root in without a password, from this computer by several names.
+    // A new server lets root log in without a password, under several local host names.
     write_account("mariadb", "DELETE FROM mysql.global_priv WHERE User NOT IN ('drill', 'mariadb.sys');\nFLUSH PRIVILEGES;\n");
     return Process::run({"mariadb-install-db", "--no-defaults", "--datadir=" + (m_directory / "data").string(), "--skip-test-db",
                          "--auth-root-authentication-method=normal", own_temporary_tables(m_directory)},

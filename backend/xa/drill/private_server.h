@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A database server of one's own, to practise on and for tests. Its files lie in a directory of its own that goes with it. It listens on
-// loopback, and only whoever can read that directory knows its password. Installed servers are not touched.
+// A private database server for drills and tests. Its files are in its own directory, which is removed with it. It listens on loopback, and
+// its password is known only to users who can read that directory. Installed servers are not touched.
 #pragma once
 #include <filesystem>
 #include <memory>
@@ -30,13 +30,13 @@ class PrivateServer {
     int port() const { return m_port; }
     const std::string& password() const { return m_password; }  // of the administrator, whose name is "drill"
     const std::filesystem::path& directory() const { return m_directory; }
-    void kill();  // as a power cut would; what it holds comes back with restart()
+    void kill();  // like a power failure; restart() recovers its data
     Result<> restart();
     Result<> restart(std::vector<std::string> options);  // they replace ServerSetup::options
 
   private:
     PrivateServer(databases::Engine engine, ServerSetup setup) : m_engine(engine), m_setup(std::move(setup)) {}
-    Result<> prepare();  // its files
+    Result<> prepare();  // creates its files
     Result<> prepare_postgres();
     Result<> prepare_mariadb();
     Result<> prepare_mysql();
@@ -49,7 +49,7 @@ class PrivateServer {
     std::filesystem::path m_directory;
     int m_port = 0;
     std::string m_uri, m_password;
-    std::unique_ptr<Process> m_process;  // last: it ends before its directory goes
+    std::unique_ptr<Process> m_process;  // last, so that it ends before its directory is removed
 };
 
 }  // namespace indoubt::drill

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A program that this one starts and ends. If this one is killed, the kernel ends the other.
+// A child process. If the parent is killed, the kernel ends the child.
 #pragma once
 #include <sys/types.h>
 
@@ -15,18 +15,19 @@ namespace indoubt::drill {
 
 class Process {
   public:
-    // As root and with `user`: as that user. What it prints goes to the end of `output`. `stop` ends it, also when this program is killed.
+    // If this process is root and `user` is given, the child runs as that user. Its output is appended to `output`. The signal `stop` ends
+    // it, also when this process is killed.
     static base::Result<Process> start(std::vector<std::string> command, const std::filesystem::path& output, const std::string& user,
                                        int stop);
-    // Starts it and waits; an error holds what it printed.
+    // Runs the command to completion. An error includes its output.
     static base::Result<> run(std::vector<std::string> command, const std::filesystem::path& output, const std::string& user);
 
     Process(Process&& other) noexcept : m_id(std::exchange(other.m_id, 0)), m_stop(other.m_stop), m_status(other.m_status) {}
     Process& operator=(Process&&) = delete;
-    ~Process();  // end()
+    ~Process();  // calls end()
 
     bool running();
-    void end();  // by its signal; after ten seconds it is killed
+    void end();  // sends its stop signal, and kills it after ten seconds
 
   private:
     Process(pid_t id, int stop) : m_id(id), m_stop(stop) {}

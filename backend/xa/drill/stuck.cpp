@@ -19,7 +19,7 @@ using databases::Engine;
 using databases::XaId;
 namespace files = std::filesystem;
 
-// A step at one of the servers, on a connection of its own: an application that ends between the two phases.
+// Runs a step at one server on its own connection, like an application that exits between the two phases.
 Result<> at_postgres(const PrivateServer& server, const std::string& commands) {
     std::string password;
     auto connection = databases::PostgresConnection::open({.uri = server.uri()}, {}, password);
@@ -144,7 +144,7 @@ Result<> Stuck::leave_behind() {
     files::create_directories(m_logs / "atomikos");
     const std::int64_t began_ms = databases::maker_of(decided).made_ms;
     std::ofstream(m_logs / "atomikos/tmlog0.log") << atomikos_line(decided.global, "COMMITTING", began_ms + 10'000, "shop-1");
-    // Not decided: it ended before.
+    // Not decided: the manager ended before its decision.
     const NarayanaProcess payroll{"payroll", 0xa4ab, began_ms / 1000 - 3600};
     if (const auto done = both([&](int branch) { return narayana_branch(payroll, 20, 20 + 3 * static_cast<std::uint32_t>(branch)); });
         !done)
@@ -155,9 +155,9 @@ Result<> Stuck::leave_behind() {
     files::create_directories(records);
     std::ofstream(records / databases::maker_of(kept(1)).record)
         << narayana_record({kept(1), kept(2)}, databases::Resolution::commit, began_ms);
-    // Nobody here has the log of this one.
+    // The log of this manager is not available.
     if (const auto done = both([](int branch) { return bitronix(3, static_cast<std::uint64_t>(branch)); }); !done) return done;
-    // A script that died, and a subscription that will go on by itself.
+    // A script that died, and a subscription that will resume by itself.
     ++row;
     if (const auto done = here("_sa_0b7d3f5a1c9e4d62a8f0375c6e1b94d2"); !done) return done;
     ++row;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two private servers with transactions that nobody finishes, as several managers leave them behind, and two of the managers' logs. To
-// practise on, and for tests.
+// Two private servers with orphaned prepared transactions of several transaction managers, and the logs of two of those managers. For
+// drills and tests.
 #pragma once
 #include <filesystem>
 #include <memory>
@@ -18,9 +18,9 @@ class Stuck {
 
     databases::AttachedServer postgres() const;
     databases::AttachedServer mariadb() const;
-    const std::filesystem::path& logs() const { return m_logs; }  // what Atomikos and Narayana have written down
+    const std::filesystem::path& logs() const { return m_logs; }  // the logs of Atomikos and Narayana
 
-    // Among the user's attached servers for as long as this program runs.
+    // Adds the servers to the user's attached servers for as long as this program runs.
     Result<> list();
 
   private:

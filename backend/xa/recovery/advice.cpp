@@ -43,7 +43,7 @@ databases::Judgement advice_for(const Tracked& tracked, const databases::Judgeme
                     decided_by_text(decision), databases::word(tracked.disputed->resolution), decided_by_text(*tracked.disputed)),
                 true};
     const Text why = msg("%1 is the recorded decision (%2)", databases::word(decision.resolution), decided_by_text(decision));
-    // No server has received a person's decision, so somebody else has ended the vanished branch, possibly the other way.
+    // No server has received an operator's decision, so the vanished branch was ended externally, possibly with the opposite outcome.
     const auto vanished = std::ranges::find(tracked.branches, BranchState::vanished, &TrackedBranch::state);
     if (logged.sure != Sure::certain && decision.source == Decision::Source::person && vanished != tracked.branches.end() &&
         !tracked.carried_out(decision.resolution) && std::ranges::none_of(tracked.branches, &TrackedBranch::sent))

@@ -109,7 +109,7 @@ class Checks {
         }
     }
 
-    // Advice is no statement about the data. A request for many transactions may confirm a recorded decision, or state an
+    // Advice does not establish what happened to the data. A request for many transactions may confirm a recorded decision, or state an
     // outcome that binds no prepared branch.
     void check_vanished(std::size_t at, const std::string& server) {
         const TrackedBranch& branch = m_tracked.branches[at];

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A thread that helps its owner with pieces of work. The owner never waits for it to wake up: on a busy machine the owner does all pieces
-// itself. Each piece writes to a place of its own, so the result does not depend on who did which.
+// A thread that shares pieces of work with its owner. The owner never waits for it to wake up: on a busy machine the owner does all pieces
+// itself. Each piece writes to its own output, so the result does not depend on which thread ran it.
 #pragma once
 #include <condition_variable>
 #include <functional>
@@ -23,7 +23,7 @@ class SecondCore {
     std::mutex m_mutex;
     std::condition_variable m_offered, m_done;
     const std::function<void(std::size_t)>* m_work = nullptr;
-    std::size_t m_first = 0, m_end = 0;  // pieces that nobody has taken
+    std::size_t m_first = 0, m_end = 0;  // pieces that neither thread has taken
     bool m_helping = false, m_closed = false;
     std::thread m_thread;  // starts with the first work that can be shared
 };

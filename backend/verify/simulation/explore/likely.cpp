@@ -31,19 +31,19 @@ class LikelySearch {
 
   private:
     struct Waiting {
-        std::uint32_t met;   // how often the node that moved has come to its state in this situation before
-        std::uint32_t cost;  // of the way here
+        std::uint32_t met;   // how often the node that moved has already reached its state in this situation
+        std::uint32_t cost;  // of the trace to this state
         std::uint32_t id;
         friend auto operator<=>(const Waiting&, const Waiting&) = default;
     };
 
-    // What the invariants read of a state, whichever branch did what.
+    // The part of a state that the invariants read, regardless of which branch did what.
     struct Situation {
         std::uint32_t deeds = 0, ready = 0, committed = 0, aborted = 0, crashes = 0, down = 0;
         friend auto operator<=>(const Situation&, const Situation&) = default;
     };
     struct Share {
-        std::uint64_t price = 1, paid = 0;                     // of a turn; for all its turns. Whoever has paid least is next
+        std::uint64_t price = 1, paid = 0;                     // the cost of one turn and of all so far; the lowest total goes next
         std::unordered_map<std::uint32_t, std::uint32_t> met;  // by local state
         std::priority_queue<Waiting, std::vector<Waiting>, std::greater<>> waiting;
     };
@@ -70,7 +70,7 @@ class LikelySearch {
         return (aborted && !committed ? 8 : committed ? 1 : 2) * unlikely * unlikely;
     }
 
-    // A step is cheap where the node of the step before takes it.
+    // A step is cheap if it is taken by the same node as the previous step.
     std::uint32_t cost_of(std::uint32_t from, std::uint32_t action) const {
         if (from == StateSet::none) return 0;
         return ClusterModel::unpack(action).node == ClusterModel::unpack(m_seen.action(from)).node ? 1 : 3;
@@ -108,7 +108,7 @@ class LikelySearch {
     StateSet m_seen;
     Successors m_next;
     std::map<Situation, Share> m_shares;
-    std::set<std::pair<std::uint64_t, Situation>> m_turns;  // situations in which states wait, by what they have paid
+    std::set<std::pair<std::uint64_t, Situation>> m_turns;  // situations with queued states, ordered by `paid`
     LikelyTrace m_found;
 };
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A search for a violation along likely traces. Breadth first, a search meets every order of all early steps before it reaches the first
-// decision. This one sorts states by what the invariants read: how many branches have said YES, committed and aborted, what the managers
-// have decided, and how many crashes it took. Each such situation gets its share of the search, however deep it lies: the largest where
-// somebody has committed, since it takes a commit to break consistency or validity, and less with every crash. Within a situation it
-// takes first the states in which a node does something new, so it tries few of the orders of steps that it knows. Of those it prefers
-// traces on which one node goes on alone, so that what the others send it is late.
+// A search for a violation along likely traces. A breadth-first search visits every ordering of the early steps before it reaches the first
+// decision. This search instead groups states into situations by what the invariants read: how many branches have voted YES, committed and
+// aborted, what the managers have decided, and how many crashes have occurred. Each situation gets a share of the search, regardless of its
+// depth. The share is largest where a node has committed, because violating consistency or validity requires a commit, and it shrinks with
+// every crash. Within a situation, states in which a node does something new come first, so few reorderings of known steps are tried. Among
+// those, it prefers traces in which one node runs alone, so that messages from the others arrive late.
 //
-// It knows no protocol and draws no random number. It proves nothing, and its counterexample need not be a shortest one.
+// The search is independent of the protocol and uses no random numbers. It proves nothing, and its counterexample need not be the shortest.
 #pragma once
 #include <functional>
 #include <string>
@@ -17,9 +17,9 @@
 namespace indoubt::simulation::explore {
 
 struct LikelyTrace {
-    std::string invariant;                   // broken; empty: none was found
-    std::vector<std::uint32_t> trace_steps;  // to it, shortened
-    std::uint64_t states = 0;                // looked at
+    std::string invariant;                   // the violated one; empty: none was found
+    std::vector<std::uint32_t> trace_steps;  // the counterexample, shortened
+    std::uint64_t states = 0;                // visited
 };
 
 // Ends at the first violation, at the bounds of states and memory, or when `goes_on` returns false.

@@ -15,15 +15,15 @@ class Scout {
   public:
     struct Finding {
         Violation violation;
-        std::uint64_t states = 0;  // looked at
+        std::uint64_t states = 0;  // visited
     };
 
-    // With `options.shortest` it looks for nothing.
+    // With `options.shortest` it does not search.
     explicit Scout(const ExploreOptions& options);
     ~Scout() { m_called_off = true; }
 
-    bool has_found() const { return m_has_found; }  // by now
-    // Waits for its end. None: it found nothing.
+    bool has_found() const { return m_has_found; }  // does not wait
+    // Waits for the search to end. Empty if it found nothing.
     const std::optional<Finding>& finding() const { return m_finding.get(); }
 
   private:

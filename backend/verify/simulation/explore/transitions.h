@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The transitions between the states that a search has seen. The search keeps none of them, so the model makes them again: on both cores
-// where it allows that.
+// The transitions between the states that a search has seen. The search does not store them, so the model recomputes them, on two threads
+// if the model allows that.
 #pragma once
 #include <span>
 #include <vector>
@@ -16,7 +16,7 @@ struct Transition {
 
 class Transitions {
   public:
-    static constexpr std::size_t batch = 2048;  // so many states at once are worth sharing
+    static constexpr std::size_t batch = 2048;  // enough states to be worth splitting between threads
 
     Transitions(Model& model, const StateSet& seen) : m_model(model), m_seen(seen) {}
 
@@ -26,7 +26,7 @@ class Transitions {
   private:
     Model& m_model;
     const StateSet& m_seen;
-    std::vector<std::vector<Transition>> m_found;  // by place in `ids`
+    std::vector<std::vector<Transition>> m_found;  // by index in `ids`
     SecondCore m_second;
 };
 

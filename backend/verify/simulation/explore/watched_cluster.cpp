@@ -77,7 +77,8 @@ std::vector<std::uint32_t> WatchedCluster::trace_to(const StateSet& seen, std::u
     return trace_steps;
 }
 
-// One step of the reduced search is one of the cluster, after steps that the reduced search does not see: nodes say what it took as said.
+// One step of the reduced search corresponds to one step of the cluster, preceded by steps that the reduced search does not see. In those,
+// nodes send the messages that the reduction treated as already sent.
 void WatchedCluster::go_on_to(const std::uint32_t* target, std::vector<std::uint32_t>& state, std::vector<std::uint32_t>& trace_steps) {
     const auto image = [this](const std::uint32_t* exact) {
         return m_reduced->image(exact, [this](std::uint32_t local) { return m_class[local]; });

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which account a number means. An IBAN is one account's. Any other number can be an account at each bank, and the books name those
-// NUMBER@BANK. An account that was opened without a bank has the number alone for its name; it belongs to the bank that was set for it,
-// and as long as none was, to the first that a payment names.
-// Pure functions; a view is read as it stands.
+// Resolves an account number to an account. An IBAN identifies one account. Any other number can exist at every bank, and the ledger names
+// such accounts NUMBER@BANK. An account that was opened without a bank is named by its number alone. It belongs to the bank that was set
+// for it or, until one is set, to the first bank that a payment names. Pure functions that read the view's current state.
 #pragma once
 #include <optional>
 #include <string>
@@ -14,24 +13,24 @@
 
 namespace indoubt::view {
 
-// Every account with that number, whatever its bank, at one participant (`node` empty: at all of them). If there is none: the account that
-// has it for another name, such as a phone number.
+// Every account with that number, whatever its bank, at one participant (`node` empty: at all of them). If there is none, the account that
+// has it as an alias, such as a phone number.
 std::vector<AccountRow> accounts_of(const View& view, NodeId node, std::string_view number);
 
-// An IBAN that is written in another way than books name it, and no account there was opened with that spelling.
+// Whether this is an IBAN that is spelt differently from the ledger's form, and no account there was opened with that spelling.
 bool is_other_spelling(const View& view, NodeId node, const std::string& number);
 
-// The banks that an account may belong to. One: it is that one's. Several: payments to it have named all of these.
+// The banks that an account may belong to. There are several if payments to it have named different banks.
 std::vector<std::string> banks_of(const AccountRow& row);
 
-// With its bank, as far as that is known: it names the account to people and to commands, whatever others have its number.
+// The name with its bank, if known. It identifies the account in output and in commands, even if other accounts have the same number.
 std::string full_name(const AccountRow& row);
 
 struct ChosenAccount {
     std::optional<AccountRow> row;  // none: the account does not exist, or `unclear` says why it is ambiguous
     Text unclear;
 };
-// Of accounts with one number, the one at `bank`; without a bank the only one there is.
+// Among accounts with the same number, chooses the one at `bank` or, without a bank, the only one.
 ChosenAccount choose_account(const std::vector<AccountRow>& of_number, std::string_view bank);
 
 }  // namespace indoubt::view

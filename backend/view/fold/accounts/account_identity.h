@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The identity of an account is its participant and the name that this participant knows it by. This file leads from what a person
-// writes to that identity, and back to every name that reaches it. Pure functions; a view is read as it stands.
+// The identity of an account is its participant and the name that this participant knows it by. These functions map user input to that
+// identity, and an identity to every name that resolves to it. Pure functions that read the view's current state.
 #pragma once
 #include <compare>
 #include <functional>

@@ -26,7 +26,7 @@ bool is_forgotten(const FoldedTransaction& tx, const NodeTable& nodes, std::int6
     return restarted && !tx.seen.begin;
 }
 
-// An operator can also ask a node to refuse whose vote is not needed.
+// An operator can also request a refusal from a node whose vote is not needed.
 bool prevents_commit(const Branch& branch) {
     return branch.vote == Vote::no && branch.decided_lsn != 0 &&
            (branch.refusal != Refusal::asked_to_refuse || (branch.enrolled && branch.updater));

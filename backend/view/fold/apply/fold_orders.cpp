@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people have ordered and said about one payment. Each order is in the log of one node, and a node that was away tells its own late.
-// So one that is older than others is put in its place, and what follows from all of them is worked out anew: the last word counts, not
-// the last that was heard.
+// Applies the operator actions and notes of one payment. Each action is in the log of one node, and a node that was unavailable reports its
+// actions late. An older action is therefore inserted in time order and the derived state is recomputed: the latest action wins, not the
+// last one received.
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -16,7 +16,7 @@ namespace indoubt::view {
 
 namespace {
 
-// Of several such notes in a row the last one says it all: a program may write thousands.
+// Only the last of several consecutive notes of this kind matters, and a program may write thousands.
 bool is_plain_note(const events::OperatorNote& order) {
     return order.facts.kind == events::NoteKind::remark && order.look_again_ns == 0 && order.facts.informed.empty();
 }
@@ -28,14 +28,14 @@ bool follow(Transaction& tx, const std::vector<Said>& all) {
     tx.claimed_by.clear();
     tx.look_again_ns = tx.informed_hlc = 0;
     tx.label = events::FraudLabel::none;
-    const auto end = [&] {  // between two people: its customer may wait for a call
+    const auto end = [&] {  // it ended during a hand-over, and its customer may expect a call
         if (handed_over && tx.look_again_ns == 0) tx.look_again_ns = tx.ended_hlc;
         handed_over = false;
     };
     for (const Said& said : all) {
         const events::OperatorNote& order = *said.order;
         const events::NoteKind kind = order.facts.kind;
-        if (kind == events::NoteKind::expiry) continue;  // nobody has ordered it
+        if (kind == events::NoteKind::expiry) continue;  // not an operator's action
         const bool in_time = tx.open() || said.hlc < tx.ended_hlc;
         if (!in_time) end();
         const bool releases = kind == events::NoteKind::release;
@@ -47,7 +47,7 @@ bool follow(Transaction& tx, const std::vector<Said>& all) {
         if (order.look_again_ns != 0)
             tx.look_again_ns = order.look_again_ns == events::OperatorNote::look_no_more ? 0 : order.look_again_ns;
         else if (said.hlc >= tx.look_again_ns && (releases || kind == events::NoteKind::remark))
-            tx.look_again_ns = 0;  // the time had come, and somebody has looked
+            tx.look_again_ns = 0;  // the reminder was due, and an operator has acted on it
         if (!order.facts.informed.empty()) tx.informed_hlc = said.hlc;
         if (kind == events::NoteKind::label && std::exchange(tx.label, order.facts.label) != order.facts.label) tx.labelled_hlc = said.hlc;
     }
@@ -64,7 +64,7 @@ void order_given(Transaction& tx, std::shared_ptr<const events::OperatorNote> or
 }
 
 void take_order(PaymentTable& payments, Slot slot, const std::shared_ptr<const events::OperatorNote>& written, std::int64_t hlc) {
-    if (events::is_refused(*written)) return;  // nothing came of it
+    if (events::is_refused(*written)) return;  // it had no effect
     FoldedTransaction& tx = payments.edit(slot);
     std::vector<Said> said = tx.said ? *tx.said : std::vector<Said>();
     const auto place = std::upper_bound(said.begin(), said.end(), hlc, [](std::int64_t when, const Said& one) { return when < one.hlc; });
@@ -75,7 +75,7 @@ void take_order(PaymentTable& payments, Slot slot, const std::shared_ptr<const e
         said.back() = {hlc, written};
     else
         said.insert(place, {hlc, written});
-    // A request is judged by all that happens, so it is left as it is while no older action about it arrives.
+    // Every change re-evaluates a request, so it is kept unless an older action about it arrives.
     if (take_request(tx, *written, hlc) && late) {
         tx.request = nullptr;
         for (const Said& one : said) take_request(tx, *one.order, one.hlc);

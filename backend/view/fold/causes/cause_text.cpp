@@ -35,7 +35,7 @@ Incarnation coordinator_life(const View& view, const Xid& xid) {
     return coordinator ? coordinator->incarnation : 0;
 }
 
-// A coordinator that is back aborts what it had not decided: then only who has said YES has to hear of it.
+// A restarted coordinator aborts the payments that it had not decided. Only branches that voted YES then need the outcome.
 bool waits_for_node(const Transaction& tx, NodeId node, bool votes_count) {
     if (node == answer_at(tx)) return true;
     const Branch* branch = tx.branch(node);
@@ -45,7 +45,7 @@ bool waits_for_node(const Transaction& tx, NodeId node, bool votes_count) {
     return branch->in_doubt() || to_commit || (votes_count && vote_missing(tx, *branch));
 }
 
-// What is still listed, though nothing waits for it.
+// The text of a cause that is still listed although no payment waits for it.
 Text over_text(const Text& name, const Cause& cause) {
     switch (cause.kind) {
         case Cause::Kind::lock_wait:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is wrong, in one sentence without its end, for the command line and for screens, which add for how long.
+// Describes a cause in one sentence without a full stop. The command line and the screens append its duration.
 #pragma once
 #include <string>
 #include <string_view>
@@ -12,9 +12,10 @@ namespace indoubt::view {
 
 // "Coordinator T does not answer", "what T sends does not reach B: the link is cut in that direction".
 Text text(const View& view, const Cause& cause);
-// A payment is listed under one cause. Of one that lists none: others wait for its node, too, and are listed under what else keeps them.
+// Each payment is listed under one cause. For a cause that lists none, returns whether payments that are listed under other causes also
+// wait for its node.
 bool waited_for_besides(const View& view, const Cause& cause, std::int64_t now_hlc);
-// not_delivered: what is missing is no decision but votes, of a node that answers other payments.
+// For not_delivered: the missing messages are votes, not decisions, from a node that responds for other payments.
 bool lacks_votes(const View& view, const Cause& cause);
 // The payments of a cause that also wait for another cause, so that repairing this one alone does not free them.
 struct WaitsBesides {
@@ -22,18 +23,18 @@ struct WaitsBesides {
     std::vector<std::string> names = {};  // "C", "T -> B"
 };
 WaitsBesides waits_besides(const View& view, const Cause& cause);
-// Payments that wait for this broken link or node, too, and are listed under what else keeps them: "cut-link.T.C", as a filter names it.
+// Payments that also wait for this broken link or node, but are listed under another cause, such as "cut-link.T.C" in filter syntax.
 struct AlsoWait {
     std::size_t payments = 0;
-    std::vector<std::string> listed = {};  // the places of those causes: "cut-link.T.B"
+    std::vector<std::string> listed = {};  // the locations of those causes: "cut-link.T.B"
 };
 AlsoWait also_wait(const View& view, std::string_view cause, std::int64_t now_hlc);
-// Of the payments that a link has left behind, which is whole again, those whose votes are still collected. PREPARE and votes are sent
-// once, so what was lost does not come: they end with the coordinator's time for votes. What is decided is delivered again.
+// Counts the payments of a repaired link whose votes are still being collected. PREPARE and votes are sent only once, so these payments end
+// at the coordinator's vote timeout. Decisions, in contrast, are resent.
 std::size_t still_collected(const View& view, const Cause& cause);
 // The canonical form of a cause id. A branch that lacks the decision counts as not answering: "not-delivered.A" is "no-answer.A".
 std::string cause_id(std::string_view written);
-// "the link from T to B is cut: B does not hear T"
+// "the link from T to B is cut: B receives no messages from T"
 Text cut_text(const CutLink& cut);
 // "T -> B", "T - B": a cut link by its ends, and by its direction if it is cut in one only.
 std::string text(const CutLink& cut);

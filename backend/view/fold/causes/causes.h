@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How long a cause is a cause; include from backend/view/*.cpp only.
+// The time limits that determine how long a cause lasts. Include it from backend/view/*.cpp only.
 #pragma once
 #include <cstdint>
 
@@ -9,12 +9,12 @@
 namespace indoubt::view {
 
 inline constexpr std::int64_t stuck_after_ns = base::limits::stuck_after_ms * 1'000'000;
-// After a node is back or a link is whole, what waited is tried again by the nodes' own timers, and has to come through.
+// The time after a node or link recovers in which the nodes' timers retry the waiting payments and the retries complete.
 inline constexpr std::int64_t catch_up_ns = base::limits::backoff_most_ms * 1'000'000 + 2 * stuck_after_ns;
-// A slow node keeps one payment waiting, then the next. With less than this between them that is one cause, and it has not ended yet.
+// A slow node delays one payment after another. Delays that are less than this apart belong to the same ongoing cause.
 inline constexpr std::int64_t quiet_ns = 15'000'000'000;
 
-// Nobody calls a payment slow that takes no longer. From stuck_after_ns on it has a cause of its own.
+// A payment is slow only if it takes longer than this. From stuck_after_ns on, it has a cause of its own.
 inline constexpr std::int64_t slow_ns = 400'000'000;
 
 // Snapshot records that the log cannot date are numbered from 1 (cluster/history/history_replay.cpp).
@@ -24,7 +24,7 @@ inline bool is_a_time(std::int64_t hlc) { return hlc >= 1'000'000'000; }
 std::optional<Cause::Kind> cause_kind(std::string_view word);  // in any case
 std::int64_t cause_time(std::string_view digits);              // 0: not a time
 
-// A node that is slow is late with its votes and with applying decisions: that is one cause.
+// A slow node is late both with its votes and with applying decisions, so both are one cause.
 inline Cause::Kind root(Cause::Kind kind) { return kind == Cause::Kind::not_delivered ? Cause::Kind::no_answer : kind; }
 
 }  // namespace indoubt::view

@@ -11,16 +11,16 @@ namespace indoubt::view {
 
 namespace {
 
-// What the other end sends would be needed by this branch, or by the other end from it. `collects`: a coordinator that has this branch's
-// vote waits for others, and will tell it by itself.
+// Whether this branch needs a message from the other end (`to_branch`), or the other end needs one from it. `collects`: the coordinator has
+// this branch's vote and waits for others, so it will send the decision without being asked.
 bool needs(const Transaction& tx, const Branch& branch, bool to_branch, bool collects) {
     if (branch.phase == BranchPhase::read_only) return false;
     if (to_branch) return branch.in_doubt() || (tx.decision == Outcome::none && branch.vote == Vote::none);
-    // A COMMIT is sent until it is confirmed, an ABORT once: whoever missed that has to ask.
+    // A COMMIT is resent until it is acknowledged. An ABORT is sent once, so a branch that missed it has to ask.
     return tx.decision != Outcome::commit && (vote_missing(tx, branch) || (branch.in_doubt() && !(collects && branch.vote_received)));
 }
 
-// The votes are sent before the decision, and what tells of that comes after it.
+// PREPARE and votes matter only before the decision; COMMIT, ABORT and ACK only after it.
 bool still_matters(const std::string& message, const Transaction& tx) {
     const bool before = message == "PREPARE" || message == "YES" || message == "NO" || message == "READ-ONLY";
     const bool after = message == "COMMIT" || message == "ABORT" || message == "ACK";
@@ -34,7 +34,7 @@ std::optional<LinkFault> lost_by(const std::string& rule) {
     return loses ? fault : std::nullopt;
 }
 
-// "not-delivered.B": B. "cut-link.T.B": T and B. Of a rule nothing: it counts payments anywhere.
+// "not-delivered.B": B. "cut-link.T.B": T and B. An alert rule has no nodes, because it counts payments anywhere.
 std::vector<NodeId> nodes_in(const View& view, std::string_view cause) {
     const auto parts = split_at(cause, '.');
     std::vector<NodeId> nodes;
@@ -45,8 +45,8 @@ std::vector<NodeId> nodes_in(const View& view, std::string_view cause) {
     return nodes;
 }
 
-// "crash before send YES at B", "drop COMMIT from T to B always", "cut T and B". An end that it does not name is any node; but branches
-// send each other nothing that a payment needs.
+// "crash before send YES at B", "drop COMMIT from T to B always", "cut T and B". An end that the rule omits matches any node, but a payment
+// needs no messages between branches.
 bool strikes_at(const View& view, const std::string& rule, const std::vector<NodeId>& place) {
     std::istringstream words(rule);
     std::string one, name;
@@ -104,7 +104,7 @@ std::vector<CutLink> cuts_of(const std::vector<FaultFacts>& faults) {
 std::optional<FaultRow> fault_behind(const View& view, const Cause& cause) {
     using Kind = Cause::Kind;
     const bool silent = cause.kind == Kind::not_delivered || cause.kind == Kind::no_answer;
-    const bool away = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;  // or it was, and is tried again now
+    const bool away = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;  // or it was, and is now being retried
     const bool whole = cause.kind == Kind::cut_link && cause.repaired_hlc != 0;
     if ((!silent && !away && !whole) || cause.over()) return std::nullopt;
     const auto ended = [](const Branch& branch) {

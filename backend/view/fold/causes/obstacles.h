@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What may stand between a payment and its end: who still has to vote or to hear the outcome, and from where it comes. Causes and the words
-// about one payment both ask here, so that they blame the same.
+// What may keep a payment from ending: which nodes still have to vote or receive the outcome, and which node sends it. Causes and the
+// description of a single payment both use this, so that they blame the same node or link.
 #pragma once
 #include <optional>
 #include <string>
@@ -12,20 +12,21 @@
 
 namespace indoubt::view {
 
-// Who has the outcome, or will decide it: another manager that decided in the coordinator's place, else the coordinator.
+// The node that has the outcome or will decide it: another manager that decided in the coordinator's place, or else the coordinator.
 NodeId answer_at(const Transaction& tx);
-// Its vote has not come: not cast, or lost on its way. Which messages arrived only a payment that was traced tells.
+// The branch's vote has not arrived: it was not cast, or it was lost. Message arrivals are known only for traced payments.
 bool vote_missing(const Transaction& tx, const Branch& branch);
-// What the link loses would be needed by a branch from where the answer is, or the other way round. `life`: the coordinator's now; 0: not
-// known.
+// Whether the cut drops messages that are needed between a branch and answer_at(), in either direction. `life` is the coordinator's current
+// incarnation; 0: unknown.
 bool keeps_apart(const CutLink& link, const Transaction& tx, Incarnation life);
-// "cut T and B", "cut T to B for XID": of the runtime's rules those that cut a link; nothing: another one.
+// Parses a fault rule that cuts a link, such as "cut T and B" or "cut T to B for XID". Empty for any other rule.
 std::optional<CutLink> cut_of(const std::string& rule);
 std::vector<CutLink> cuts_of(const std::vector<FaultFacts>& faults);  // those that are cut now
-// The fault that loses or delays what the payments of this cause wait for: "drop COMMIT to B always". It may strike also what waits for a
-// node that is down, or for one that is back. Nothing: the node is slow by itself, or the fault has struck as often as it was to.
+// The fault that drops or delays the messages that the payments of this cause wait for: "drop COMMIT to B always". It may also affect
+// payments that wait for a node that is down or has just returned. Empty if the node itself is slow, or if the fault has reached its
+// trigger count.
 std::optional<FaultRow> fault_behind(const View& view, const Cause& cause);
-// Faults that are set at the node or on the link that a cause names ("not-delivered.B", "cut-link.T.B"): they may bring it back.
+// The faults at the node or link that a cause names ("not-delivered.B", "cut-link.T.B"). They may make the cause recur.
 std::vector<FaultRow> faults_at(const View& view, std::string_view cause);
 
 }  // namespace indoubt::view

@@ -69,7 +69,7 @@ void join_rejected(std::vector<events::Event>& marks, std::size_t most) {
         auto sum = std::make_shared<events::Note>(*run.last->note());
         sum->count += mark->note()->count;
         run.last->payload = std::shared_ptr<const events::Note>(std::move(sum));
-        mark->payload = {};  // to be left out
+        mark->payload = {};  // marks it for removal
     }
     std::erase_if(marks, [](const events::Event& mark) {
         return mark.kind == events::EventKind::refuse && std::holds_alternative<std::monostate>(mark.payload);

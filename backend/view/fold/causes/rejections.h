@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that nobody takes. No node is there to write them down, so the cluster's process counts them: an event tells of all since the
-// one before it.
+// Payments that are rejected because no node is available to accept them. No node can log them, so the cluster's process counts them. Each
+// event reports all rejections since the previous one.
 #pragma once
 #include <cstdint>
 #include <vector>
@@ -10,17 +10,18 @@
 
 namespace indoubt::view {
 
-// The cause keeps a manager away, and no other manager is up: new payments are rejected and have to be submitted again.
+// The cause makes a manager unavailable, and no other manager is up, so new payments are rejected and must be resubmitted.
 bool turns_payments_away(const View& view, const Cause& cause);
-// What text() says, and that it turns payments away.
+// text(), followed by the fact that new payments are rejected.
 Text text_at_the_door(const View& view, const Cause& cause);
 
-// `node` should have taken them, and was away: `why`.
+// `node` should have accepted the payments, but was unavailable for the reason `why`.
 events::Event rejected_at(NodeId node, std::uint64_t payments, const Text& why, std::int64_t hlc);
-std::uint64_t turned_away(const events::Event& event);  // payments; 0: it tells of something else
-// One of them, for filters: aborted before it began. `node` would have numbered it, its legs name who would have voted, and nobody has.
+std::uint64_t turned_away(const events::Event& event);  // the number of rejected payments; 0 for any other event
+// A rejected payment in the form that filters test: aborted before it began. `node` would have assigned its XID, and its legs name the
+// participants, none of which has voted.
 TransactionPtr rejected_payment(PaymentPtr payment, const events::ProtocolChoice& protocol, NodeId node, const Text& why, std::int64_t hlc);
-// Of a long time there are many such events: neighbours become one until there are at most so many. No payment is left out.
+// Merges adjacent rejection events until at most `most` remain, because a long time range has many. The payment counts are preserved.
 void join_rejected(std::vector<events::Event>& marks, std::size_t most);
 
 }  // namespace indoubt::view

@@ -12,7 +12,7 @@ namespace indoubt::view {
 
 namespace {
 
-// "cut-link.T.B", "cut-link.T", "cut-link.T.B.1700000000000000000": an id, or how one begins.
+// "cut-link.T.B", "cut-link.T", "cut-link.T.B.1700000000000000000": an id, or a prefix of one.
 bool names(std::string_view written, const std::string& id) {
     return same_but_for_case(written, id.substr(0, written.size())) && (written.size() == id.size() || id[written.size()] == '.');
 }
@@ -75,7 +75,7 @@ CauseBegin View::begin_of(const Cause& cause) const {
         case Kind::not_delivered:
         case Kind::held_message:
         case Kind::lock_wait:
-        case Kind::not_known:  // only payments tell of these, and those that were over when the summary was made may have waited, too
+        case Kind::not_known:  // only payments reveal these, and those that ended before the summary may have waited too
             if (state.watermark_hlc == 0) return CauseBegin::known;
             return cause.since_hlc <= state.watermark_hlc + quiet_ns ? CauseBegin::or_earlier : CauseBegin::known;
         case Kind::node_suspended:

@@ -50,7 +50,7 @@ Evidence payment_facts(const Transaction& tx) {
     return facts;
 }
 
-// The nodes that could answer, but cannot be asked. A node that is down comes back with its next incarnation.
+// The nodes that could supply an answer but are unavailable. A node that is down comes back with its next incarnation.
 Evidence reach_facts(const Transaction& tx, const std::vector<NodeRow>& nodes) {
     Evidence facts;
     for (const NodeRow& row : nodes) {
@@ -140,8 +140,8 @@ bool take_request(Transaction& tx, const events::OperatorNote& order, std::int64
 
 void judge_request(Transaction& tx, const std::vector<NodeRow>& nodes, std::int64_t hlc) {
     if (!tx.request || tx.request->end != ForceRequest::End::none || tx.request->ended_hlc != 0) return;
-    // The requester has been notified that the request is off. So it stays off, also when all nodes answer again. News of an earlier moment
-    // than the request itself may arrive late, and takes nothing back.
+    // The requester has been notified that the request is invalid, so it stays invalid even when all nodes respond again. Events from
+    // before the request may arrive late, and do not change that.
     if (tx.request->changed_in == ForceRequest::Change::reach && hlc > tx.request->asked_hlc) return;
     auto [changed, changed_in] = changed_since(tx.request->facts.evidence, tx, nodes);
     if (changed == tx.request->changed) return;

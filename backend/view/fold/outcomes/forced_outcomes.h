@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people forced at the branches of a payment, and what its other branches did: two facts. Transaction::heuristic sums both up in the
-// words of XA, where "mixed" may come of a single forced COMMIT. Any thread.
+// Distinguishes the outcomes that operators forced at a payment's branches from the outcomes of its other branches. Transaction::heuristic
+// combines both in XA terms, where a single forced COMMIT can give "mixed". Any thread.
 #pragma once
 #include <vector>
 
@@ -11,12 +11,12 @@ namespace indoubt::view {
 
 // One decision that was forced, and where.
 struct ForcedOutcome {
-    Outcome outcome = Outcome::none;  // ABORT: what people call ROLLBACK
+    Outcome outcome = Outcome::none;  // ABORT is displayed as ROLLBACK
     std::vector<NodeId> at;
     friend bool operator==(const ForcedOutcome&, const ForcedOutcome&) = default;
 };
 std::vector<ForcedOutcome> forced_outcomes(const Transaction& transaction);  // COMMIT first; empty: nothing was forced
-std::int64_t forced_since(const Transaction& transaction);                   // the first outcome of those that stands; 0: none does
+std::int64_t forced_since(const Transaction& transaction);  // the time of the first forced outcome still in effect; 0: none
 
 // "COMMIT was forced at B; A and C rolled back"; empty: nothing was forced.
 Text forced_text(const Transaction& transaction);

@@ -40,13 +40,13 @@ bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int
     const bool same = known && known->scheduled->low_water == record->low_water;
     if (record->kind == RecordKind::scheduled) {
         if (same || !record->payment) return false;
-        // A replica that comes late tells of a waiting that others have seen end.
+        // A lagging replica can report a scheduled payment that has already ended at the others.
         if (known && record->proof_lsn != 0 && known->scheduled->proof_lsn > record->proof_lsn) return false;
         const bool queued = record->parking->reason == events::ParkingReason::queued;
         if (queued && !record->order && record->proof_lsn != 0 && record->proof_lsn < m_dropped_index) return false;
         if (!known || known->over) ++m_waiting;
         Shard& shard = edit(record->idempotency_key);
-        if (std::has_single_bit(shard.size()))  // now and then: what ended long ago
+        if (std::has_single_bit(shard.size()))  // occasionally drops rows that ended long ago
             std::erase_if(shard, [&](const auto& entry) { return is_listed_no_more(entry.second, record->at_ns); });
         shard.insert_or_assign(record->idempotency_key, ScheduledRow{node, record, nullptr, hlc, 0});
         ++m_version;

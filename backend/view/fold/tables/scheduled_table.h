@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that wait for their day, as their records tell, and how the waiting of the others ended. Inside of the fold. Copies are cheap.
+// The scheduled payments according to their records, and the results of those that no longer wait. Internal to the fold. Copies are cheap.
 #pragma once
 #include <algorithm>
 #include <map>
