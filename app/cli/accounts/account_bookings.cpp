@@ -9,7 +9,7 @@
 
 namespace indoubt::cli {
 
-static_assert(std::is_trivially_copyable_v<view::Posting>);  // they are written as they are, and nobody else reads them
+static_assert(std::is_trivially_copyable_v<view::Posting>);  // postings are written as raw bytes, and only this process reads them
 
 void AccountBookings::read(client::OperatorClient& client, const view::AccountRow& row, std::int64_t before_hlc, std::int64_t balance_minor,
                            std::size_t most, const std::function<void()>& takes_long) {
@@ -25,7 +25,7 @@ void AccountBookings::read(client::OperatorClient& client, const view::AccountRo
             return;
         }
         auto& postings = page->postings;
-        std::erase_if(postings, [&](const auto& posting) { return posting.hlc >= before_hlc; });  // an older service tells them again
+        std::erase_if(postings, [&](const auto& posting) { return posting.hlc >= before_hlc; });  // an older service returns them again
         std::reverse(postings.begin(), postings.end());
         m_more = postings.size() > most - m_size;
         if (m_more) postings.resize(most - m_size);

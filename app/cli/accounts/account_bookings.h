@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The bookings of an account, as far back as its first one. There may be millions: memory holds a page of them, a file without a name the
-// others.
+// The postings of an account, back to its first one. There may be millions, so one page is kept in memory and the rest in an anonymous
+// file.
 #pragma once
 #include <cstdio>
 #include <functional>
@@ -14,17 +14,17 @@ namespace indoubt::cli {
 
 class AccountBookings {
   public:
-    // The last `most` that were booked before that time, from the cluster, page by page, and a look whether there is another one;
-    // `balance_minor`: what the account held then. Where it ends too early, `trouble` says why. `takes_long` is called once, if there are
-    // very many.
+    // Reads the last `most` postings before the given time from the cluster, page by page, and checks whether older ones exist.
+    // `balance_minor` is the balance at that time. If reading ends early, `trouble` says why. `takes_long` is called once if there are very
+    // many postings.
     void read(client::OperatorClient& client, const view::AccountRow& row, std::int64_t before_hlc, std::int64_t balance_minor,
               std::size_t most = everything, const std::function<void()>& takes_long = {});
     static constexpr std::size_t everything = std::numeric_limits<std::size_t>::max();
 
-    bool whole() const { return m_whole; }                        // back to the first one
-    bool more() const { return m_more; }                          // there are others before these: they were not wanted
-    std::int64_t before_minor() const { return m_before_minor; }  // what the account held before the first of them
-    std::int64_t first_hlc() const { return m_first_hlc; }        // of the first of them; 0: there is none
+    bool whole() const { return m_whole; }                        // includes the account's first posting
+    bool more() const { return m_more; }                          // older postings exist but were not requested
+    std::int64_t before_minor() const { return m_before_minor; }  // the balance before the first posting read
+    std::int64_t first_hlc() const { return m_first_hlc; }        // of the first posting read; 0: there is none
     std::size_t size() const { return m_size; }
     const std::string& trouble() const { return m_trouble; }
     // Oldest first, each with the balance after it. False: the file cannot be read.

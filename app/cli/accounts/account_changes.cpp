@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// account set|freeze|unfreeze|close: what may happen to an account, with a reason that its history keeps.
+// account set|freeze|unfreeze|close: changes an account and records the reason in its history.
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "cli/accounts/accounts.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// account locks: who waits behind whose lock.
+// account locks: lists the lock holders and the payments that wait for them.
 #include <array>
 #include <limits>
 #include <unordered_map>
@@ -67,7 +67,7 @@ void print_queues(const std::vector<view::LockQueue>& queues, const References& 
 }
 
 void show_locks(Context& context, client::OperatorClient& client) {
-    // Those that wait, and those that keep them waiting, as of one moment.
+    // A single query returns the waiters and their blockers as of the same point in time.
     auto found = client.list("is:open (is:waiting or waiting>0)", std::numeric_limits<std::size_t>::max());
     if (!context.take(found)) return;
     const auto queues = view::lock_queues(found->transactions, found->now_hlc);

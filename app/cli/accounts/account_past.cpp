@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How an account was changed, and by whom: between its bookings.
+// The changes to an account and who made them, for display between its postings.
 #include <algorithm>
 #include <limits>
 

@@ -38,7 +38,7 @@ bool take_life(Context& context, const OpenOptions& options, events::AccountLine
     return true;
 }
 
-// What the cluster knows of the account whose opening was lost; nothing: none was.
+// The cluster's row for an account whose opening record was lost, or nothing if there is no such account.
 std::optional<view::AccountRow> known_row(client::OperatorClient& client, const OpenOptions& options, const std::string& number) {
     const auto found = client.accounts_of({number});
     if (!found) return std::nullopt;
@@ -72,7 +72,7 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
     if (!fault.empty() && !lost && others && others->accounts.empty())
         return context.fail(base::invalid_argument("account " + line.account + " cannot be opened: " + fault));
     if (others)
-        for (const auto& row : others->accounts)  // a second one would get money that is meant for the first
+        for (const auto& row : others->accounts)  // a duplicate would receive money meant for the existing account
             if (row.node != *node && row.account == line.name())
                 return context.fail(base::failed_precondition(
                     "account " + line.name() + " already exists at " + row.node.name() +

@@ -27,7 +27,7 @@ constexpr std::size_t audit_default = 200;
 
 struct AuditOptions {
     std::string filter;
-    std::size_t limit = 0;  // 0: not said
+    std::size_t limit = 0;  // 0: not specified
     bool csv = false;
     bool each = false;
 };
@@ -90,7 +90,7 @@ std::string reason_text(const view::GivenOrder& order) {
     return reason;
 }
 
-// What it was about: the payment as people and as the program call it, or an account.
+// The subject of the action: a payment, by reference and XID, or an account.
 std::string order_subject(const view::GivenOrder& order) {
     if (order.xid.empty()) return order.payment.empty() ? order.account : order.payment;
     return order.payment.empty() ? order.xid.short_text() : order.payment + " " + order.xid.short_text();

@@ -10,10 +10,11 @@ namespace indoubt::cli {
 
 namespace {
 
-constexpr std::size_t step_least = 200;  // orders of one question
-constexpr std::size_t in_turn = 100;     // orders of two presses at once take turns, so that one alone proves no end
+constexpr std::size_t step_least = 200;  // minimum number of actions per query
+// concurrent bulk actions interleave, so one unrelated action does not prove that a bulk action has ended
+constexpr std::size_t in_turn = 100;
 
-// Whether older orders add nothing to the first `rows`: none of the last ones that are known is of a press that is among them.
+// Whether the first `rows` rows are complete: none of the oldest actions read belongs to a bulk action among them.
 bool are_whole(const std::vector<view::BulkAction>& bulk_actions, std::size_t rows, const std::vector<view::GivenOrder>& orders) {
     if (bulk_actions.size() < rows) return false;
     std::set<std::pair<std::string, std::string>> shown;
@@ -34,7 +35,7 @@ base::Result<std::vector<view::BulkAction>> enough_rows(const AskOrders& ask, cl
     for (;;) {
         auto bulk_actions = view::bulk_actions_in(found.orders);
         if (!found.more || found.orders.empty() || are_whole(bulk_actions, rows, found.orders)) return bulk_actions;
-        // All are looked through again after each step: as many as there are keep that short, however long a press is.
+        // Each step regroups all actions, so doubling the number read keeps the total cost low for a bulk action of any size.
         question.limit = std::max(step_least, found.orders.size());
         question.until_hlc = found.orders.back().hlc + 1;
         auto older = ask(question);

@@ -60,7 +60,7 @@ void make_backup(Context& context, const std::string& directory) {
     auto manifest = context.cluster_file.empty() ? copy_running(context, directory) : download_backup(context, directory);
     if (!context.take(manifest)) return;
 
-    // What was written is read again, and judged as any log.
+    // Read the files back and verify them like any other log.
     backup::VerifyOptions options;
     options.progress = tell_progress(context, "verified");
     const backup::Verdict verdict = backup::verify(backup::logs_of(*manifest, directory), options);

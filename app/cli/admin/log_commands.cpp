@@ -139,7 +139,7 @@ void verify_logs(Context& context, const std::string& data) {
     std::error_code ignored;
     std::string directory = std::filesystem::absolute(data, ignored).lexically_normal().string();
     auto looked = backup::AtRest::look(data);
-    // Where a cluster runs on it that is not announced, only --connect finds that.
+    // If an unannounced cluster is running on the directory, only --connect can reach it.
     const bool named = !context.connect.empty() && !looked && looked.error().code == base::ErrorCode::failed_precondition;
     if (data.empty() || running || named) {
         auto logs = cut_running(context, running);

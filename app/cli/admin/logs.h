@@ -14,7 +14,7 @@ struct RunningLogs {
     client::LogCut cut;
     std::vector<backup::LogFile> files;
 };
-// Of `cluster`, else of the one that --connect names, else of the only one there is.
+// Uses `cluster`, or else the one that --connect names, or else the only running one.
 base::Result<RunningLogs> cut_running(const Context& context, const std::optional<client::Connection>& cluster);
 
 // Every few seconds on stderr: "2,400,000 records verified".

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// report: what a colleague, a ticket or a file gets of one payment, an incident, a shift or a day.
+// report: writes the report of a payment, an incident, a shift or a day.
 #include "base/duration_text.h"
 #include "cli/admin/day_list.h"
 #include "cli/common/render.h"
@@ -121,7 +121,7 @@ void add_form(CLI::App* command, const std::shared_ptr<ReportOptions>& options) 
     command->add_option("--output", options->output, "the file to write; a name ending in .html selects HTML")->type_name("FILE");
 }
 
-// `until`: not said, or of now.
+// Without --until, the report extends to the current time.
 void report_incident(Context& context, const ReportOptions& options) {
     auto from = time_given("--since", options.since, Meant::begin), until = time_given("--until", options.until);
     if (!context.take(from) || !context.take(until)) return;

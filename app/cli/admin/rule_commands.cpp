@@ -64,7 +64,7 @@ Json channels_json(const rules::ChannelSettings& channels) {
             {"smtp", channels.smtp},       {"mail_from", channels.mail_from}};
 }
 
-// The options as a rule; the service judges what they say.
+// Builds a rule from the options. The service validates it.
 base::Result<rules::Rule> rule_given(const RuleOptions& options, const std::string& default_name = {}) {
     rules::Rule rule = options.rule;
     if (rule.name.empty()) rule.name = default_name;
@@ -131,7 +131,7 @@ void list_rules(Context& context, client::OperatorClient& client) {
     print_built_in_rules(*list);
 }
 
-// A rule may name a way that leads nowhere yet.
+// A rule may name a notification channel that is not configured yet.
 void warn_of_channels(Context& context, client::OperatorClient& client, const rules::Rule& rule) {
     const auto list = client.rules().list();
     if (!list) return;
@@ -167,7 +167,7 @@ Json past_json(const client::PastAlert& alert) {
     return {{"since", alert.from_hlc}, {"until", nullable(alert.until_hlc)}, {"text", alert.text}};
 }
 
-// One of those that are kept, by its name; or what the options say.
+// The stored rule with the given name, or else the rule that the options describe.
 base::Result<rules::Rule> rule_to_try(client::OperatorClient& client, const RuleOptions& options) {
     if (!options.rule.when.empty()) return rule_given(options, "trial");
     if (options.rule.name.empty()) return base::invalid_argument("name an existing rule, or give a condition with --when");
@@ -179,7 +179,7 @@ base::Result<rules::Rule> rule_to_try(client::OperatorClient& client, const Rule
                            "\"; see `indoubtctl alert-rule list`, or try a new condition with --when");
 }
 
-// Whoever sits there sees how far it is.
+// Tests the rule on past payments, and shows the progress at a terminal.
 base::Result<client::RuleTrial> on_the_past(const Context& context, client::OperatorClient& client, const rules::Rule& rule,
                                             std::int64_t since) {
     const bool shows = is_terminal(stderr) && !context.json;
@@ -223,7 +223,7 @@ void try_rule(Context& context, const RuleOptions& options) {
         say("The last alert is still firing. It resolves once its condition has been false for one minute.\n");
 }
 
-// Each on the past first, as `alert-rule try` does. None is kept by that.
+// Tests each suggestion on past payments, as `alert-rule try` does. No rule is stored.
 void suggest_rules(Context& context, client::OperatorClient& client) {
     auto list = client.rules().list();
     if (!context.take(list)) return;
@@ -267,7 +267,7 @@ void print_channels(Context& context, const rules::ChannelSettings& channels) {
     if (!channels.smtp.empty()) say("smtp     {}\n", channels.smtp);
 }
 
-// "-": a line of standard input, for every user of this machine can read a command line. The next "-" takes the next line.
+// "-" reads a line from standard input, because every user of this machine can see a command line. Each further "-" reads the next line.
 base::Result<std::string> line_of(const std::string& option, const std::string& given) {
     if (given != "-") return given;
     if (::isatty(STDIN_FILENO) != 0) tell("{}: ", option);

@@ -156,7 +156,7 @@ void add_person_commands(CLI::App& app, Context& context) {
                             "look means read-only")
                 ->delimiter(',')
                 ->type_name("LIST")
-                ->required(what == PeopleChange::set);  // left out, it would take every right away
+                ->required(what == PeopleChange::set);  // omitting it would revoke every permission
         if (what == PeopleChange::add || what == PeopleChange::token)
             one->add_option("--token-file", options->token_file, "a new file to write the token to; the token cannot be retrieved later")
                 ->required()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What commands that act on many things share: they ask once, and Ctrl+C stops them between two actions.
+// Shared by bulk commands: they ask for confirmation once, and Ctrl+C stops them between two actions.
 #pragma once
 #include <string>
 
@@ -8,7 +8,8 @@
 namespace indoubt::cli {
 
 bool can_answer(const Context& context);  // a person is at a terminal, and the output is not JSON
-// `intention` is a sentence without its end. Without `yes`, it asks for confirmation. False: the message and the exit code are set.
+// `intention` is a sentence without final punctuation. Unless `yes` is set, asks for confirmation. On false, the message and the exit code
+// are set.
 bool confirmed(Context& context, bool yes, const std::string& intention);
 
 // From now on, the first SIGINT or SIGTERM only sets stop_signal(), and the second one ends the program.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is known of a payment's decision, and what forcing an outcome at one branch means by it.
+// What is known about a payment's decision, and the consequence of forcing an outcome at one branch.
 #pragma once
 #include <string>
 
@@ -8,14 +8,14 @@
 
 namespace indoubt::cli {
 
-// How the decision is known, in words. What proves one: view/fold/outcomes/decision_record.h.
+// The evidence for the decision, as text. See view/fold/outcomes/decision_record.h for what proves a decision.
 struct Proof {
     events::Outcome outcome = events::Outcome::none;
     std::string text;
 };
 Proof proof_of(const view::Transaction& tx);
 
-// What forcing this outcome at this branch means by what is known just before it. Read before: afterwards it is too late to know.
+// The consequence of forcing this outcome at this branch. It must be read before forcing, because it cannot be determined afterwards.
 struct Consequence {
     Proof proof;
     events::Sums stake;

@@ -45,7 +45,7 @@ void print_accounts_csv(const std::vector<view::AccountRow>& accounts) {
 }
 
 void print_events_csv(client::OperatorClient& client, const std::vector<events::Event>& events) {
-    std::unordered_map<base::Xid, view::PaymentPtr, base::IdHash> payments;  // each is asked for once
+    std::unordered_map<base::Xid, view::PaymentPtr, base::IdHash> payments;  // each payment is fetched once
     say("{}\n", view::csv_row(view::event_heads()));
     for (const auto& event : events) {
         const auto [known, is_new] = payments.try_emplace(event.xid);
@@ -62,7 +62,7 @@ void print_all_events_csv(Context& context, client::OperatorClient& client, cons
     question.filter = std::move(*read);
     question.actor = context.actor;
     question.zone = view::local_zone;
-    // Messages are in no log: what the cluster still has of them comes from its memory.
+    // Messages are not logged, so only those still in the cluster's memory are available.
     auto listed = client::recent_events(client, 0, [](const events::Event& event) { return event.kind != events::EventKind::balance; });
     std::sort(listed.begin(), listed.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
     std::size_t next = 0;

@@ -11,7 +11,7 @@ namespace indoubt::cli {
 // The newest `most` matches, in bounded memory; 0: all of them.
 void print_payments_csv(Context& context, client::OperatorClient& client, const std::string& filter, std::size_t most);
 void print_accounts_csv(const std::vector<view::AccountRow>& accounts);
-// Those that were found already, and all that match over the whole history.
+// Prints the events already found, and all matches in the whole history.
 void print_events_csv(client::OperatorClient& client, const std::vector<events::Event>& events);
 void print_all_events_csv(Context& context, client::OperatorClient& client, const std::string& filter);
 

@@ -14,7 +14,7 @@
 
 namespace indoubt::cli {
 
-// `all`: with those that are empty or zero. Otherwise they are left out.
+// With `all`, empty and zero fields are included. Otherwise they are omitted.
 template <class T>
 Json fields_of(const T& value, bool all = false);
 
@@ -48,7 +48,7 @@ struct JsonFields : events::ByType<JsonFields> {
     template <class T>
     void field(int, const char* name, const T& x) {
         if constexpr (std::is_enum_v<T>) {
-            if constexpr (requires { word(x); })  // by the enum's own namespace; the others have no words for people
+            if constexpr (requires { word(x); })  // found in the enum's namespace; other enums have no display names
                 if (x != T{}) json[name] = std::string(word(x));
         } else if constexpr (std::is_arithmetic_v<T>) {
             if (all || x != T{}) json[name] = x;
@@ -125,7 +125,7 @@ Json fields_of(const T& value, bool all) {
     return std::move(fields.json);
 }
 
-// Those of `value` that `json` does not have yet. `elsewhere`: those that it has under another name.
+// Adds the fields of `value` that `json` lacks. `elsewhere` lists those that it has under another name.
 template <class T>
 void add_fields(Json& json, const T& value, bool all = false, std::initializer_list<const char*> elsewhere = {}) {
     Json rest = fields_of(value, all);

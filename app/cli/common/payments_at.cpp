@@ -27,7 +27,7 @@ std::size_t dropped_payments(const client::PointInTime& moment, const view::View
     return dropped.size();
 }
 
-// What the branches wrote does not tell whether a payment was over, unless one of them was in doubt: only its manager's log does.
+// Branch records do not show whether a payment had finished, unless a branch was in doubt. Only the coordinator's log does.
 bool may_have_been_over(const view::Transaction& payment, const client::Coverages& coverage) {
     return is_unread(payment.xid.coordinator, coverage) && payment.open() &&
            std::none_of(payment.branches.begin(), payment.branches.end(), [](const auto& branch) { return branch.in_doubt(); });

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments as they stood at an earlier time: all that were open then, and those that had ended shortly before. And balances of then.
+// Payments and balances as of an earlier time. The payments are all that were open then, and those that had finished shortly before.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -10,12 +10,12 @@
 
 namespace indoubt::cli {
 
-// `broken`: the nodes that nobody could have asked then, and the links that were cut. `actor` is the user of is:mine.
+// `broken` lists the nodes that were unreachable then, and the links that were cut. `actor` is the user of is:mine.
 base::Result<client::TransactionList> payments_at(client::OperatorClient& client, const std::string& filter, std::size_t limit,
                                                   std::int64_t at, view::Broken& broken, std::string_view actor = {});
 
-// What the cluster has in memory may not reach back so far; its logs do. Where not all of them can be read nothing is filled in: an amount
-// could be wrong. Then it returns why, in words.
+// Uses the logs, because the cluster's memory may not reach back far enough. If a log cannot be read, an amount could be wrong, so no
+// balance is filled in and the reason is returned.
 std::string balances_at(client::OperatorClient& client, std::int64_t at, client::AccountList& accounts);
 
 }  // namespace indoubt::cli

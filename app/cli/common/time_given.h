@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A time of an option, such as --at.
+// Parses the time in an option such as --at.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -8,9 +8,9 @@
 
 namespace indoubt::cli {
 
-// What names thousandths was copied from a list, and means all of them.
+// A time with milliseconds, as copied from a list, covers that whole millisecond. This selects its end or its beginning.
 enum class Meant : std::uint8_t { end, begin };
-// UTC ns. As in filters; without a date it is of today. 0: none was given. `option` names it in errors.
+// Returns UTC ns, or 0 if no time was given. The syntax is that of filters, and the date defaults to today. `option` is named in errors.
 base::Result<std::int64_t> time_given(const std::string& option, const std::string& text, Meant meant = Meant::end);
 
 }  // namespace indoubt::cli

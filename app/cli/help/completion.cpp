@@ -9,7 +9,7 @@ namespace indoubt::cli {
 
 namespace {
 
-// One word of a shell. bash and zsh close the quotes for a quote, fish has a backslash for it.
+// Quotes one shell word. To embed a quote, bash and zsh close the quoting, and fish uses a backslash.
 std::string shell_word(const std::string& text, bool fish = false) {
     std::string out = "'";
     for (const char c : text) {
@@ -25,14 +25,15 @@ std::string shell_word(const std::string& text, bool fish = false) {
     return out + "'";
 }
 
-// "[--json]" and the like would be read as a pattern by nobody here; a colon parts a name from its explanation in zsh.
+// In zsh a colon separates a name from its description, so colons in the name are escaped. Brackets, as in "[--json]", need no escaping
+// here.
 std::string described(const std::string& name, const std::string& text) {
     std::string left;
     for (const char c : name) left += c == ':' ? std::string("\\:") : std::string(1, c);
     return shell_word(left + ":" + text);
 }
 
-// The program's own options may stand behind every command.
+// Global options are accepted after every command.
 std::vector<HelpOption> options_at(const std::vector<HelpText>& helps, const HelpText& at) {
     std::vector<HelpOption> options = at.options;
     if (&at == &helps.front()) return options;
@@ -44,7 +45,8 @@ std::vector<HelpOption> options_at(const std::vector<HelpText>& helps, const Hel
 
 std::string name_of(const std::string& program) { return "_" + program; }
 
-// `case "$at $before"`: after an option that takes a value. `offer` makes the line for its choices, `files` the one for any other.
+// The `case "$at $before"` branches for options that take a value. `offer` builds the line for an option with choices, and `files` is the
+// line for any other.
 template <class Offer>
 std::string value_cases(const std::vector<HelpText>& helps, const Offer& offer, const std::string& files) {
     std::string out;

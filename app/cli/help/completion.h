@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a shell offers at the Tab key: commands, options, and the values that an option lists; else file names.
+// Shell completion for commands, options and enumerated option values. Anything else completes to file names.
 #pragma once
 #include <string>
 #include <vector>

@@ -17,13 +17,13 @@ std::vector<std::string> lines_of(const std::string& text) {
 
 std::size_t indent_of(const std::string& line) { return std::min(line.find_first_not_of(' '), line.size()); }
 
-// Where the explanations begin. The first entry of a list is short, so that two spaces stand before its own.
+// The column where descriptions begin. The first entry of a list is short, so two spaces precede its description.
 std::size_t text_column(const std::string& line) {
     const auto gap = line.find("  ", indent_of(line));
     return gap == std::string::npos ? line.size() : line.find_first_not_of(' ', gap);
 }
 
-// "-h, --help" or "-h,--help", then the value, then what else the option asks for.
+// Parses "-h, --help" or "-h,--help", then the value, then the option's other requirements.
 HelpOption read_head(std::string head) {
     for (auto at = head.find(", -"); at != std::string::npos; at = head.find(", -")) head.erase(at + 1, 1);
     HelpOption option;
@@ -43,13 +43,13 @@ HelpOption read_head(std::string head) {
     return option;
 }
 
-// The list that begins at `at`; ends behind it.
+// Reads the list that begins at `at`, and advances `at` past it.
 std::vector<HelpOption> read_list(const std::vector<std::string>& lines, std::size_t& at) {
     std::vector<HelpOption> list;
     const std::size_t column = at < lines.size() ? text_column(lines[at]) : 0;
     for (; at < lines.size() && lines[at].starts_with("  "); ++at) {
         const std::string& line = lines[at];
-        if (indent_of(line) >= column) {  // goes on with the entry before it
+        if (indent_of(line) >= column) {  // continuation of the previous entry
             if (!list.empty()) list.back().text += (list.back().text.empty() ? "" : " ") + line.substr(indent_of(line));
             continue;
         }

@@ -10,7 +10,7 @@ namespace indoubt::cli {
 
 namespace {
 
-// As it is read, whatever it begins with or holds.
+// Escapes the text so that roff prints it literally.
 std::string roff(const std::string& text) {
     static const std::map<char, std::string> escapes{{'\\', "\\e"},  {'-', "\\-"},   {'\'', "\\(aq"},
                                                      {'`', "\\(ga"}, {'^', "\\(ha"}, {'~', "\\(ti"}};
@@ -44,7 +44,7 @@ std::string entries(const std::vector<HelpOption>& list) {
 
 std::string as_it_stands(const std::string& text) { return text.empty() ? "" : ".PP\n.nf\n" + roff(text) + "\n.fi\n"; }
 
-// What the program says at the end of each command's help is said once, at the end of the page.
+// The footer that all commands share is printed only once, at the end of the page.
 std::string own(const std::string& rest, const std::string& common) {
     return !common.empty() && rest.ends_with(common) ? rest.substr(0, rest.size() - common.size()) : rest;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// manual, completion: what man(1) and the shells know of the programs.
+// manual, completion: generate manual pages and shell completions for the programs.
 #include <unistd.h>
 
 #include "base/bounded_read.h"
@@ -17,14 +17,14 @@ struct ManualOptions {
 };
 
 void collect(const CLI::App& app, const std::string& path, std::vector<HelpText>& helps) {
-    // App::help() would speak of the command that was chosen, which is this one.
+    // App::help() would describe the selected subcommand, which is this one.
     helps.push_back(read_help(app.get_formatter()->make_help(&app, "indoubtctl" + path, CLI::AppFormatMode::Normal)));
     helps.back().path = path;
     for (const CLI::App* one : app.get_subcommands([](const CLI::App*) { return true; }))
         collect(*one, path + " " + one->get_name(), helps);
 }
 
-// Our own from the commands there are, another program's from its help on stdin.
+// This program's help comes from its registered commands. Another program's help is read from stdin.
 base::Result<std::vector<HelpText>> helps_of(const CLI::App& program, const std::string& name) {
     constexpr std::size_t help_bytes_max = std::size_t{1} << 20;
     std::vector<HelpText> helps;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// import FILE --check: what the import would do with each payment. Where no cluster answers, what the file alone tells.
+// import FILE --check: previews the import of each payment. If no cluster answers, only the file is checked.
 #include <fmt/format.h>
 
 #include <unistd.h>
@@ -18,9 +18,9 @@ namespace {
 
 using workload::Fate;
 
-constexpr std::size_t ordinary_most = 20;  // payments without anything to say, on a terminal
+constexpr std::size_t ordinary_most = 20;  // payments without remarks that are listed on a terminal
 
-// For scripts, which need a word that stays; people read workload::word().
+// A stable name for scripts. Users see workload::word().
 const char* name_of(Fate fate) {
     constexpr std::array words{"refused", "unknown", "suspected", "review", "paid_before", "ahead", "now"};
     return words.at(static_cast<std::size_t>(fate));
@@ -126,7 +126,7 @@ void check_file(Context& context, const ImportWords& words) {
     if (!file) return;
     const auto doubts = workload::doubtful_accounts(*file);
     const auto preview = ask(context, words, *file);
-    // What is wrong with the words given is no cluster's fault.
+    // Invalid arguments are not a failure of the cluster.
     if (!preview && preview.error().code == base::ErrorCode::invalid_argument) return context.fail(preview.error());
     if (context.json) {
         Json document{

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What `import` shares with its check: the words given, and how a file that is refused is reported.
+// Shared by `import` and `import --check`: the options, and the reporting of a rejected file.
 #pragma once
 #include "cli/common/context.h"
 #include "cli/common/report_file.h"
@@ -19,17 +19,17 @@ struct ImportWords {
     workload::ImportOptions options(const Context& context) const;
 };
 
-// The file, or null: the reason was printed, also in the report.
+// Returns nothing on failure, after printing the reason and writing it to the report.
 std::optional<workload::PaymentFile> read_file(Context& context, const ImportWords& words, ReportFile& report);
-// Where accounts are kept, with the rules of --mapping.
+// Maps accounts to their nodes, using the rules of --mapping.
 base::Result<workload::Mapping> mapping_for(client::OperatorClient& client, const ImportWords& words);
 
-// In a list for people: its end-to-end id, or what the payment is for where the file has no ids.
+// A payment's label in a list: its end-to-end id, or its purpose if the file has no ids.
 std::string known_as(const workload::PaymentOrder& order);
 Json earlier_json(const std::optional<client::EarlierPayment>& earlier);  // null: none
 std::string paid_then(const client::EarlierPayment& earlier);             // "paid on 2026-12-18, Invoice 17, first.csv"
 
-// --check: what would be done, without doing it.
+// --check: previews the import without changing anything.
 void check_file(Context& context, const ImportWords& words);
 
 }  // namespace indoubt::cli

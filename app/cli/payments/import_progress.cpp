@@ -77,7 +77,7 @@ void ImportProgress::one_more() {
 
 void ProgressLine::show(const std::string& text) {
     if (!m_wanted) return;
-    std::fflush(stdout);  // the same terminal, perhaps
+    std::fflush(stdout);  // both streams may go to the same terminal
     tell("\r\033[K{}", text);
     m_shown = true;
     m_renewed = Clock::now();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How far an import is: one line on the terminal that renews itself. It goes to stderr, so that it neither mixes with results that go to
-// a file nor with the document of --json. Where stderr is no terminal there is none. One thread.
+// The progress of an import, as one terminal line that is updated in place. It goes to stderr, so that it does not mix with redirected
+// results or --json output. It is omitted if stderr is not a terminal. One thread.
 #pragma once
 #include <chrono>
 #include <string>
@@ -18,7 +18,7 @@ class ProgressLine {
     ProgressLine();
     ~ProgressLine() { clear(); }
     void show(const std::string& text);
-    bool is_old() const;  // time for a newer one
+    bool is_old() const;  // an update is due
     void clear();         // before anything else is printed
 
   private:
@@ -40,8 +40,8 @@ class ImportProgress {
     ProgressLine::Clock::time_point m_began;
 };
 
-// Ctrl+C, or a polite end by others. Before the first payment it ends the program as ever; then it is said at once, the import is to begin
-// nothing more, and only the second one ends the program.
+// Handles Ctrl+C and termination requests. Before the first payment, a signal ends the program as usual. Afterwards, the first signal is
+// reported at once and keeps the import from starting further payments, and the second ends the program.
 void end_politely();
 int ended_by();  // the signal; 0: none came
 

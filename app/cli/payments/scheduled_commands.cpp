@@ -71,7 +71,7 @@ void list_scheduled(Context& context, client::OperatorClient& client, const Sche
         say("{} of {}; --limit shows more\n", count_text(found->payments.size()), count_text(found->matched));
 }
 
-// One that waits goes before others of that name.
+// A pending payment takes precedence over others with the same name.
 base::Result<client::ParkedPayment> find_scheduled(client::OperatorClient& client, const std::string& name) {
     auto found = client.scheduled("", std::numeric_limits<std::size_t>::max());
     if (!found) return found.error();

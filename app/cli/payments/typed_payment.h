@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// `submit --type`: the service makes the legs. And what `tx show` says of payments that continue each other.
+// `submit --type`, for which the service builds the legs, and the follow-up chain that `tx show` prints.
 #pragma once
 #include <optional>
 #include <string>
@@ -14,8 +14,8 @@ struct TypedOptions {
     std::string amount, currency;  // empty: not given
 };
 
-// `payment` has its type, and what else was given. Returns the payment that it continues, if any. A follow-up keeps an empty key if none
-// was given, and an empty amount for all that is left.
+// `payment` holds its type and the other given fields. Returns the payment that it continues, if any. A follow-up keeps an empty key if
+// none was given, and an empty amount means the whole remainder.
 base::Result<std::optional<client::ChainedPayment>> complete_typed(const Context& context, client::OperatorClient& client,
                                                                    const TypedOptions& options, events::Payment& payment);
 
@@ -24,10 +24,9 @@ base::Result<client::SubmitReply> submit_numbered(client::OperatorClient& client
                                                   events::Payment& payment, const std::optional<events::ProtocolChoice>& protocol,
                                                   client::Wait wait);
 
-// "authorised 120.00 EUR, captured 80.00 EUR, refunded 30.00 EUR, net paid 50.00 EUR"; empty: it continues nothing, and nothing continues
-// it.
+// "authorised 120.00 EUR, captured 80.00 EUR, refunded 30.00 EUR, net paid 50.00 EUR"; empty if the payment is not part of a chain.
 std::string chain_text(client::OperatorClient& client, const base::Xid& xid);
-// Adds "continues", "continued_by", "left_minor", "next_key" and "next_types". An older service does not know.
+// Adds "continues", "continued_by", "left_minor", "next_key" and "next_types". An older service does not provide them.
 void add_chain(client::OperatorClient& client, const base::Xid& xid, Json& document);
 
 }  // namespace indoubt::cli

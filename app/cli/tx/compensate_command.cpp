@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// tx compensate: what would make good a branch that was forced against the decision, and the order to book it.
+// tx compensate: previews and books the compensation for a branch that was forced against the decision.
 #include <algorithm>
 #include <memory>
 
@@ -18,7 +18,7 @@ struct CompensateOptions {
     std::string reference, branch, reason, ticket, key;
 };
 
-// What `tx compensate` would book, before anybody orders it.
+// Shows what `tx compensate` would book.
 void preview(Context& context, client::OperatorClient& client, const CompensateOptions& options) {
     auto xid = find_payment(context, client, options.reference, For::advising);
     if (!context.take(xid)) return;
@@ -42,7 +42,7 @@ void preview(Context& context, client::OperatorClient& client, const CompensateO
         overdraft_hint);
 }
 
-// Every damaged branch, or the one named, books what was decided: an order each.
+// Books the decided outcome at every damaged branch, or at the named one, with one operator action for each.
 void compensate(Context& context, client::OperatorClient& client, const CompensateOptions& options) {
     auto xid = find_payment(context, client, options.reference, For::acting, options.key);
     if (!context.take(xid)) return;
@@ -69,7 +69,7 @@ void compensate(Context& context, client::OperatorClient& client, const Compensa
         const client::OrderRequest request{*xid, client::Action::compensate, node, context.actor, options.reason, options.ticket, key};
         auto reply = client.order(request);
         if (!reply && branches.size() == 1) return context.fail(reply.error());
-        // What one cannot do does not keep the others from it.
+        // A failure at one branch does not stop the others.
         const std::string text = reply ? reply->text : "failed at " + node.name() + ": " + reply.error().message;
         if (!reply) context.fail_expectation();
         booked = booked || reply.ok();

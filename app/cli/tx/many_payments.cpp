@@ -21,7 +21,7 @@ using batch::End;
 using client::Action;
 using commit::Verdict;
 
-constexpr std::size_t results_most = 100;  // on a terminal; of more payments only those are listed that need a look
+constexpr std::size_t results_most = 100;  // on a terminal; beyond this, only payments that need attention are listed
 
 std::string payments_text(std::size_t count) { return counted(count, "payment"); }
 
@@ -70,7 +70,7 @@ std::string what_becomes(const batch::Group& group) {
                : std::string(events::word(group.order->order));
 }
 
-// What to type next about those that this order leaves out; empty: nothing is left to do.
+// The suggested next command for the payments that this action skips; empty if nothing is left to do.
 std::string next_command(const batch::Group& group, const std::string& filter) {
     if (group.order || group.left == batch::Left::over) return {};
     if (group.instead) return fmt::format("indoubtctl tx {} --filter {}", events::word(group.instead->order), shell_quoted(filter));
@@ -127,7 +127,7 @@ Json summary_json(const batch::Summary& summary, const std::string& filter) {
 
 struct Results {
     std::array<std::size_t, 6> count{};
-    std::size_t aborted_by_then = 0, committed_by_then = 0, settled = 0;  // the first two: by nobody's order
+    std::size_t aborted_by_then = 0, committed_by_then = 0, settled = 0;  // the first two ended without an operator action
     Json json = Json::array();
     std::size_t of(End end) const { return count[static_cast<std::size_t>(end)]; }
 };
@@ -184,7 +184,7 @@ Results carry_out(Context& context, client::OperatorClient& client, view::View n
         const auto outcomes =
             batch::run(client, surroundings, summary.wanted(), group, intent, on_progress, [] { return stop_signal() == 0; });
         line.clear();
-        for (std::size_t i = 0; i < outcomes.size(); ++i)  // those that nobody came to
+        for (std::size_t i = 0; i < outcomes.size(); ++i)  // payments that were not attempted
             if (!heard[i]) add(results, context, group, i, outcomes[i], all_lines);
     }
     context.ended_by = stop_signal();
@@ -244,7 +244,7 @@ void order_many(Context& context, Action action, const ForMany& options) {
                   {"order", events::word(action)},
                   {"summary", summary_json(*summary, options.filter)},
                   {"ordered", false}};
-    if (!summary->rest_is_over()) context.fail_expectation();  // something is left that this does not settle
+    if (!summary->rest_is_over()) context.fail_expectation();  // some payments remain unresolved
     if (all == 0 || !confirmed(context, options.yes, intention(action, *summary))) {
         if (context.json) context.print(document);
         return;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// tx deliver|retry|abort|refuse|claim|release|note --filter: one order for many payments. First what would come of it, then the question,
-// then a result for each (backend/batch).
+// tx deliver|retry|abort|refuse|claim|release|note --filter: bulk actions. Prints a preview, asks for confirmation, and prints the result
+// for each payment (backend/batch).
 #pragma once
 #include <string>
 #include <vector>

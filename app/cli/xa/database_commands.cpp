@@ -51,7 +51,7 @@ void add_database(Context& context, DatabaseOptions options) {
     if (!context.take(attached)) return;
     const auto before = attached->servers();
     if (const auto added = attached->add(options.server); !added) return context.fail(added.error());
-    // It is kept though it does not answer now: it may be down, which is when it is needed.
+    // The server is stored even if it does not answer, because it may be down just when it has to be watched.
     const auto found = databases::try_out(options.server, before, databases::terminal_password);
     if (!found.same_as.empty())
         return context.fail({base::ErrorCode::already_exists,
@@ -135,7 +135,7 @@ void read_decisions(Context& context, const std::string& directory, const std::s
 }
 
 void run_drill(Context& context) {
-    // Taken by sigwait below, so that the servers end in order.
+    // sigwait below handles these, so that the servers shut down cleanly.
     sigset_t ends;
     sigemptyset(&ends);
     for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, signal);

@@ -9,7 +9,7 @@ namespace indoubt::console::shell {
 
 namespace {
 
-// By how an id begins; all that fit count.
+// Keywords by prefix of the command id. All matching entries apply.
 struct CalledSo {
     const char *id, *words;
 };
@@ -69,8 +69,8 @@ constexpr CalledSo calledSo[] = {
     {"log.audit", "history people orders 审计 历史"},
 };
 
-// Show, write or ask something, and change at most how the window looks. Whatever is not listed counts as acting: who forgets a new command
-// here makes it harder to run, never easier.
+// Commands that only show, write or ask something, and change at most the window's appearance. Any unlisted command counts as acting, so
+// omitting a new one makes it harder to run, never easier.
 constexpr const char* harmless[] = {"open.",           "view.",         "theme.",          "language.",    "zone.",
                                     "time.",           "help.",         "story.",          "window.",      "person.",
                                     "people.",         "timeline.",     "desk.",           "log.",         "money.",

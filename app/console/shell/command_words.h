@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people call a command, beside its name: Ctrl+K finds it by these words, too, in either language.
+// Alternative keywords by which the command palette finds a command, in either language.
 #pragma once
 #include <QString>
 
 namespace indoubt::console::shell {
 
-QString commandWords(const QString& id);  // of a command: "zone.utc"; may be empty
-// Whether it may do something to a node, a fault or money. Whoever types a word that people use for several things must not do that by
-// Enter: it takes the command's own name.
+QString commandWords(const QString& id);  // `id` is a command id such as "zone.utc"; the result may be empty
+// Whether the command may affect a node, a fault or money. Enter runs such a command only if it was found by its own name, because a
+// keyword may be ambiguous.
 bool commandActs(const QString& id);
 
 }  // namespace indoubt::console::shell

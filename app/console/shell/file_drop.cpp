@@ -46,7 +46,7 @@ class Hint : public QWidget {
     QString m_words;
 };
 
-// The windows of places, not dialogs: what is asked there is answered first. (A modal one blocks the others by itself.)
+// Only the windows of places accept drops, because a dialog should be answered first. A modal dialog blocks the other windows anyway.
 QWidget* placeWindow(QWindow* window) {
     for (auto* widget : QApplication::topLevelWidgets())
         if (widget->windowHandle() == window) return widget->windowType() == Qt::Window ? widget : nullptr;
@@ -79,7 +79,7 @@ bool FileDrop::eventFilter(QObject* watched, QEvent* event) {
     }
     auto* drop = static_cast<QDropEvent*>(event);
     const QStringList paths = filesOf(*drop);
-    if (paths.isEmpty()) return false;  // words, for whoever takes words
+    if (paths.isEmpty()) return false;  // leave dragged text to the widgets that accept it
     const QString why = m_whyNot();
     if (type == QEvent::DragEnter)
         hint(window, why.isEmpty() ? tr("Drop the file to preview it. Nothing is paid yet.") : tr("Not available: %1.").arg(why));
@@ -87,7 +87,7 @@ bool FileDrop::eventFilter(QObject* watched, QEvent* event) {
         drop->ignore();
         return true;
     }
-    // The file stays where it is, whatever the other program proposes.
+    // Never move the file, whichever action the source program proposes.
     drop->setDropAction(Qt::CopyAction);
     drop->accept();
     if (type == QEvent::Drop) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Files dropped anywhere on a window of the console, whatever lies under the hand: a text field would take their names as text. While
-// they are held over it the window says what will happen. GUI thread.
+// Handles files dropped anywhere on a console window, including on text fields, which would otherwise insert their names. During the drag,
+// the window shows what a drop will do. GUI thread.
 #pragma once
 #include <QObject>
 #include <QPointer>

@@ -15,15 +15,15 @@ namespace {
 
 struct PlacedStep {
     SafeStep step;
-    bool over = false;  // it only keeps the place of those behind it
+    bool over = false;  // a placeholder that keeps the later buttons in position
 };
 
-// It only shows something, and orders nothing yet.
+// Whether the step only navigates and performs no action.
 bool looks(const SafeStep& step) { return step.command.isEmpty() || step.command == QLatin1String(settle_at_desk); }
 
-// A click is aimed before the buttons change: each stays where it was, and a new one comes behind. Only a step that harms nobody, to look
-// or to try again, takes the place of what has been done. While somebody is aiming nothing new comes, for it might not fit beside the
-// others, and each keeps its words, which give it its width.
+// Keeps existing buttons in position and appends new ones, so that a click does not hit another button. Only a harmless step (navigation or
+// a retry) may replace a completed one. While `aimed`, no button is added, because it might not fit, and labels stay unchanged, because
+// they determine the widths.
 QList<PlacedStep> placed(const QStringList& before, QList<SafeStep> steps, bool aimed) {
     QList<PlacedStep> all;
     for (const QString& line : before) {
@@ -41,7 +41,7 @@ QList<PlacedStep> placed(const QStringList& before, QList<SafeStep> steps, bool 
             all << PlacedStep{step};
     }
     while (!all.isEmpty() && all.last().over) all.removeLast();
-    constexpr qsizetype room = 3;  // more would take another line of the card for nothing
+    constexpr qsizetype room = 3;  // beyond this, placeholders would waste another line of the card
     if (all.size() > room) all.removeIf([](const PlacedStep& one) { return one.over; });
     return all;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The buttons on a cause's card, on Watch and on the Desk: what may be done about it as it stands now, by who sits here. GUI thread.
+// The buttons on a cause's card in Watch and on the Desk: the actions that the current user may take now. GUI thread.
 #pragma once
 #include <functional>
 
@@ -11,11 +11,11 @@ namespace indoubt::console::feed {
 
 struct StepsShown {
     QString prefix;                      // of the buttons' object names, before the command
-    std::function<void()> openPayments;  // of the cause; empty: they stand beside the card, and need no button
-    bool primary = false;                // the first step is what this pane is for
+    std::function<void()> openPayments;  // lists the cause's payments; empty: they are beside the card, so no button is needed
+    bool primary = false;                // the first step is the pane's primary action
 };
 
-// As often as anything may have changed. A button keeps its place as long as the card lasts.
+// Call it whenever anything may have changed. A button keeps its position for the life of the card.
 void showSteps(const Context& context, widgets::CauseCard* card, const CauseWords& words, const StepsShown& shown);
 
 }  // namespace indoubt::console::feed

@@ -41,7 +41,7 @@ Saved writeCsv(const QString& path, const CsvTable& table, client::OperatorClien
         written = file.append(view::csv_row(cells) + "\r\n");
         if (!written) saving.stop.request_stop();
     };
-    file.append("\xEF\xBB\xBF");  // else Excel takes it for an older encoding
+    file.append("\xEF\xBB\xBF");  // without a byte order mark, Excel assumes a legacy encoding
     line(table.heads);
     const auto missing = table.rows(client, saving.stop.get_token(), [&](const view::CsvCells& cells) {
         line(cells);
@@ -61,7 +61,7 @@ QProgressDialog* showSaving(QWidget* parent, const std::shared_ptr<Saving>& savi
     window->setObjectName(QStringLiteral("savingCsv"));
     window->setWindowTitle(widgets::titleText(CsvFile::tr("Exporting")));
     QObject::connect(window, &QProgressDialog::canceled, window, [saving] { saving->stop.request_stop(); });
-    QObject::connect(window, &QObject::destroyed, [saving] { saving->stop.request_stop(); });  // the window it belongs to goes
+    QObject::connect(window, &QObject::destroyed, [saving] { saving->stop.request_stop(); });  // stop when the parent window is destroyed
     auto* again = new QTimer(window);
     QObject::connect(again, &QTimer::timeout, window, [window, words] { window->setLabelText(words()); });
     again->start(againMs);

@@ -104,14 +104,14 @@ void ManyOrders::start(const QString& what, const batch::Wanted& wanted, std::ve
     m_leftOut = {};
     for (const auto& group : groups)
         if (group.order) m_all += group.payments.size();
-    for (const bool claimed : {true, false})  // first those of which somebody can be asked
+    for (const bool claimed : {true, false})  // claimed payments first, because their claimant can be contacted
         for (const auto& group : groups)
             if (!group.order && group.left != batch::Left::over && (group.left == batch::Left::claimed) == claimed)
                 for (const auto& [reason, count] : group.reasons) m_leftOut.add(reason, count);
     m_look.start();
     m_context.executor->addOrders(m_all);
     const auto work = std::make_shared<const std::vector<batch::Group>>(std::move(groups));
-    // The nodes as the console knows them now; the run asks the cluster from then on.
+    // Starts with the console's current node states. The run then queries the cluster.
     auto call = [state = m_state, wanted, work, intent,
                  view = m_context.feed->newest()](client::OperatorClient& client) -> base::Result<Results> {
         Results results;

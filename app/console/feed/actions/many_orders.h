@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Carries out what a summary says of many payments (backend/batch), off the GUI thread: how far it is, a way to end it, and a result for
-// each payment. GUI thread.
+// Runs a bulk action (backend/batch) on a worker, with progress, cancellation and a result for each payment. GUI thread.
 #pragma once
 #include <QObject>
 #include <QPointer>
@@ -35,10 +34,11 @@ class ManyOrders : public QObject {
         batch::Outcome outcome;
     };
     using Results = std::vector<Result>;
-    // Of those that were asked for: nobody is to take them for done. What is over needs no order, and does not count.
+    // The selected payments that were skipped, so that they are not mistaken for done. Finished payments need no action and are not
+    // counted.
     struct LeftOut {
         std::size_t payments = 0;
-        std::vector<std::pair<Text, std::size_t>> reasons;  // and for how many each holds
+        std::vector<std::pair<Text, std::size_t>> reasons;  // each with its number of payments
         void add(const Text& reason, std::size_t count);
         QString why() const;  // "Ben has claimed it (2); T is down (1)"
     };
@@ -46,13 +46,13 @@ class ManyOrders : public QObject {
     explicit ManyOrders(const Context& context, QObject* parent = nullptr);
     ~ManyOrders() override;  // as cancel()
 
-    // Every payment of these groups that has an order. `what` names it where running calls are shown.
+    // Runs the action of each group that has one. `what` is its label in the list of running calls.
     void start(const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups, const batch::Intent& intent);
-    void cancel();  // orders under way are waited for, no other begins
+    void cancel();  // waits for the actions in progress and starts no more
     bool running() const { return m_state != nullptr; }
     std::size_t over() const { return m_state ? m_state->over.load() : m_results.size(); }
     std::size_t all() const { return m_all; }
-    const Results& results() const { return m_results; }  // of the last one that finished
+    const Results& results() const { return m_results; }  // of the last completed run
     const LeftOut& leftOut() const { return m_leftOut; }
 
   signals:
@@ -64,10 +64,10 @@ class ManyOrders : public QObject {
     struct State {
         std::atomic<bool> cancelled = false;
         std::atomic<std::size_t> over = 0;
-        std::size_t counted = 0;  // of them, as the executor knows
+        std::size_t counted = 0;  // how many of them have been reported to the executor
     };
     Context m_context;
-    QPointer<Executor> m_executor;  // it may go first
+    QPointer<Executor> m_executor;  // may be destroyed first
     QTimer m_look;
     std::shared_ptr<State> m_state;  // null: nothing runs
     std::size_t m_all = 0;

@@ -10,8 +10,8 @@
 
 namespace indoubt::console::feed {
 
-// A report leaves the program: accounts stand there in full only for whoever has had it recorded that they read them. In the sandbox the
-// console shows them in full without that.
+// A report leaves the program, so it has full account numbers only if the user's access to them was audited. This also applies in the
+// sandbox, where the console itself shows them without an audit record.
 report::Reader readerOf(const Context& context) {
     const Session& session = *context.session;
     const bool recorded = session.unmasked() && session.environment() != theme::Environment::Sandbox;

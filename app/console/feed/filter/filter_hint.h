@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// For "0 match": which term of a filter removes most. Counted on a worker; the words come a moment after they are asked for. GUI thread.
+// For a filter without matches, finds the term that excludes the most rows. A worker counts them, so the hint arrives asynchronously. GUI
+// thread.
 #pragma once
 #include <QObject>
 #include <QString>
@@ -19,7 +20,7 @@ class FilterHint : public QObject {
     FilterHint(const Context& context, Counted counted, QObject* parent = nullptr)
         : QObject(parent), m_context(context), m_counted(counted) {}
     ~FilterHint() override { m_scan.request_stop(); }
-    // "node:B removes most: without it 3,120 match." Empty: not known yet, or there is nothing to say; `changed` when that is another one.
+    // "node:B removes most: without it 3,120 match." Empty if there is no hint, or none yet. `changed` is emitted when the hint changes.
     QString of(const QString& filter);
 
   signals:

@@ -16,7 +16,7 @@ class RowLanguage : public widgets::FilterLanguage {
     widgets::FilterVerdict check(const QString& text) const override {
         const Text problem = m_problem(text.toStdString());
         if (problem.empty()) return {};
-        // The words before the first that brings this problem are not marked.
+        // Highlighting starts at the first word that causes this error.
         qsizetype from = 0;
         for (qsizetype to = text.indexOf(u' '); to >= 0 && m_problem(text.left(to).toStdString()) != problem; to = text.indexOf(u' ', from))
             from = to + 1;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// For the filter field of a list whose rows are no payments (view/filter/row_filter.h): it says what is wrong with a filter. It completes
-// nothing, for what completion offers is about payments.
+// Validates the filter of a list whose rows are not payments (view/filter/row_filter.h). It offers no completion, because completions are
+// specific to payments.
 #pragma once
 #include "ui/widgets/filter_field.h"
 

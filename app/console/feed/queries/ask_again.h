@@ -13,7 +13,7 @@ namespace indoubt::console::feed {
 class AskAgain : public QObject {
     Q_OBJECT
   public:
-    // `missing`: the last answer lacked something, and no other question is under way.
+    // `missing` returns true if the last answer was incomplete and no other query is in progress.
     AskAgain(const Feed* feed, std::function<bool()> missing, std::function<void()> ask, QObject* parent);
 
   private:
@@ -21,7 +21,7 @@ class AskAgain : public QObject {
     const Feed* m_feed;
     std::function<bool()> m_missing;
     std::function<void()> m_ask;
-    std::set<base::NodeId> m_away;   // at the last look
+    std::set<base::NodeId> m_away;   // at the last check
     int m_wait = 0, m_patience = 0;  // seconds
 };
 

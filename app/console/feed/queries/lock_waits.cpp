@@ -58,7 +58,7 @@ QString LockWaits::behind(const view::Transaction& payment) {
     const auto head = m_known->heads.find(payment.xid);
     if (head != m_known->heads.end())
         if (const auto holder = view.find(head->second); holder && holder->open()) return referenceText(*holder);
-    // It came after the last look, and knows whom it found there.
+    // The wait began after the last refresh, so use the holders that the payment itself recorded.
     for (const auto& branch : payment.branches)
         for (const auto& xid : branch.waits_for.xids)
             if (const auto holder = view.find(xid); holder && holder->open()) return referenceText(*holder);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who waits behind whose lock at the moment that is shown, for lists: worked out on a worker, and not more often than its size allows.
-// GUI thread.
+// The lock waits at the point in time shown, for lists. A worker computes them, less often the longer that takes. GUI thread.
 #pragma once
 #include <QElapsedTimer>
 #include <QObject>
@@ -19,19 +18,19 @@ class LockWaits : public QObject {
   public:
     struct Known {
         std::vector<view::LockQueue> queues;
-        std::unordered_map<base::Xid, base::Xid, base::IdHash> heads;  // of each that waits: who has the lock
-        std::size_t waiters = 0;                                       // in all of them
+        std::unordered_map<base::Xid, base::Xid, base::IdHash> heads;  // the lock holder for each waiter
+        std::size_t waiters = 0;                                       // in all queues
         std::int64_t atHlc = 0;
         qint64 tookMs = 0;
     };
     explicit LockWaits(const Context& context, QObject* parent = nullptr);
     ~LockWaits() override { m_scan.request_stop(); }
 
-    void refresh();  // looks again, unless it did so just now
+    void refresh();  // recomputes, unless it has just done so
     const std::shared_ptr<const Known>& known() const { return m_known; }
-    // No log tells of waits: of a moment that the cluster's logs were asked for nobody knows who waited.
+    // Lock waits are not logged, so they are unknown for a point in time that was rebuilt from the logs.
     bool canBeKnown() const { return !m_context.feed->isFar(); }
-    // For a cell: whom this payment waits behind. Empty: it does not wait. It looks again by itself.
+    // The cell text that names this payment's blocker; empty if it is not waiting. Calls refresh().
     QString behind(const view::Transaction& payment);
 
   signals:

@@ -8,7 +8,7 @@ namespace indoubt::console::feed {
 
 namespace {
 constexpr std::int64_t of_a_second = 1'000'000'000;
-// What was delivered is in the logs soon after; while these are read anew it takes longer.
+// Delivered events reach the logs shortly afterwards. It takes longer while the logs are being read again.
 constexpr int on_disk_s = 2, again_s = 10, again_most_s = 320;
 }  // namespace
 
@@ -49,7 +49,7 @@ std::optional<quint64> PaymentsBegun::count() const {
 
 void PaymentsBegun::look() {
     const Feed& feed = *m_context.feed;
-    if (!canBeRead()) {  // it is asked soon after that
+    if (!canBeRead()) {  // query soon after the logs become readable
         m_wait = on_disk_s;
         m_patience = again_s;
     }
@@ -82,7 +82,7 @@ void PaymentsBegun::ask() {
     };
     m_context.executor->run(this, {}, count, [this, of = m_counted](const auto& delivered) {
         m_busy = false;
-        m_wait = m_patience = std::min(std::max(2 * m_patience, again_s), again_most_s);  // what is behind is read meanwhile
+        m_wait = m_patience = std::min(std::max(2 * m_patience, again_s), again_most_s);  // back off while reading catches up
         if (of.atHlc != m_counted.atHlc || !delivered.ok()) return;
         m_before = static_cast<qint64>(delivered->first) - static_cast<qint64>(of.here);
         m_paid = delivered->second;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How many payments had begun by the moment that is shown, since the cluster was made. How many the console holds says nothing of that: it
-// depends on its memory, on when it came, and on the stretch that it asked for. Such a stretch arrives with the number; for the live window
-// it is asked for once, unless the console received every event, together with what was paid when. GUI thread.
+// The number of payments begun between the creation of the cluster and the point in time shown. The view cannot supply it, because its
+// contents depend on memory, on the time of connection and on the requested time range. A past time range arrives with the count. For the
+// live window, the count and the payment flow are queried once, unless the console has received every event. GUI thread.
 #pragma once
 #include <QObject>
 #include <memory>
@@ -12,7 +12,7 @@
 
 namespace indoubt::console::feed {
 
-// What was paid in the seconds before `until`. In the fold these have only what it received.
+// The payment flow in the seconds before `until`. For those seconds, the fold has only the events that it received.
 struct PaidBefore {
     std::vector<view::FlowBucket> flow;
     std::int64_t since = 0, until = 0;
@@ -22,20 +22,21 @@ class PaymentsBegun : public QObject {
     Q_OBJECT
   public:
     explicit PaymentsBegun(const Context& context, QObject* parent = nullptr);
-    std::optional<quint64> count() const;                                       // nothing: not known, or not yet
-    const std::shared_ptr<const PaidBefore>& before() const { return m_paid; }  // of the live window; null: it has everything, or not known
+    std::optional<quint64> count() const;  // nothing: not known, or not yet
+    // for the live window; null if the window is complete or this is unknown
+    const std::shared_ptr<const PaidBefore>& before() const { return m_paid; }
 
   signals:
     void changed();
 
   private:
-    // The live fold at one moment: what it had counted, and what the logs say.
+    // The count of the live fold and the count from the logs, at the same point in time.
     struct Counted {
         std::int64_t atHlc = 0;
         quint64 here = 0, gaps = 0;
     };
     bool deliveredAll() const;
-    bool canBeRead() const;  // the logs that say what has begun
+    bool canBeRead() const;  // the logs that record the start of payments
     void look();
     void ask();
     Context m_context;

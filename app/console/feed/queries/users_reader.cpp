@@ -23,7 +23,7 @@ void UsersReader::read() {
         this, {}, [](client::OperatorClient& c) { return c.people(); },
         [this](const base::Result<view::Users>& people) {
             m_underWay = false;
-            if (people.ok()) m_context.session->setUsers(*people);  // an older cluster knows nobody but its owner
+            if (people.ok()) m_context.session->setUsers(*people);  // an older cluster has no users except its owner
         });
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Rights and limits change while the console is open: reads them from the cluster every few seconds into the session, so that nobody keeps
-// a button, or lacks one, that was right when the window was opened. GUI thread.
+// Reads permissions and limits from the cluster into the session every few seconds, so that the available buttons follow changes made while
+// the console is open. GUI thread.
 #pragma once
 #include "feed/stream/place.h"
 
@@ -10,7 +10,7 @@ class UsersReader : public QObject {
     Q_OBJECT
   public:
     explicit UsersReader(const Context& context, QObject* parent = nullptr);
-    void read();  // now; nothing while an answer is still to come
+    void read();  // does nothing while a query is in progress
 
   private:
     Context m_context;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What time it is: for the cluster, and for the view, which may be late.
+// The current time of the cluster, and that of the view, which may lag.
 #include <algorithm>
 #include <utility>
 
@@ -12,20 +12,21 @@ namespace indoubt::console::feed {
 namespace {
 constexpr std::int64_t day_ns = 86'400'000'000'000;
 constexpr std::int64_t behind_from_ns = 3'000'000'000, behind_until_ns = 1'500'000'000;
-constexpr std::int64_t late_most_ns = 10'000'000'000, fresh_ns = 2'000'000'000;  // of a cluster that does not tell the time
+constexpr std::int64_t late_most_ns = 10'000'000'000, fresh_ns = 2'000'000'000;  // for a cluster that does not report its time
 }  // namespace
 
 std::int64_t Feed::runningHlc() const {
     if (m_attached && m_watermark.known()) return m_reading ? m_watermark.now(steadyNs()) : m_watermark.hlc(steadyNs());
     const std::int64_t wall = m_wallNs(), since = m_lastHlc ? m_lastHlc + (steadyNs() - m_lastHlcAtNs) : 0;
-    // Simulated and recorded time is far from ours: follow the events alone. A cluster lives now, however long it has been idle.
+    // Simulated and recorded time is far from the wall clock, so follow the events alone. An attached cluster is always in the present,
+    // however long it has been idle.
     if (!m_attached && m_lastHlc && wall - m_lastHlc > day_ns) return since;
     return std::max(wall, since);  // a clock behind the cluster's would give negative ages
 }
 
 std::int64_t Feed::lagNs() const {
     if (m_attached && m_watermark.known()) return m_reading ? 0 : m_watermark.late_ns(steadyNs());
-    // An older service does not say what time it is there. What came late after a gap says nothing of now: a stream that is read and silent
+    // An older service does not report its time. The lag of the last event soon becomes stale: an idle stream that has been read to its end
     // is not behind.
     return steadyNs() - m_lastHlcAtNs > fresh_ns ? 0 : m_lagNs;
 }
@@ -37,7 +38,8 @@ void Feed::heard(const Publication& news, bool past) {
     m_watermark.heard(news.heardHlc, now);
     m_lastHlc = news.lastHlc;
     m_lastHlcAtNs = now;
-    // From the event to here. Replayed events are old without being late, so only the console's share counts.
+    // The delay from the event to its arrival here. Replayed events are old but not late, so for them only the delay inside the console
+    // counts.
     m_lagNs = m_wallNs() - m_lastHlc;
     if (past || m_lagNs > late_most_ns) m_lagNs = now - news.arrivedAtNs;
     m_lagNs = std::max<std::int64_t>(m_lagNs, 0);
@@ -62,7 +64,7 @@ void Feed::askClock() {
     });
 }
 
-// Without an answer and without events the cluster is not there, although nothing has broken: its process may be suspended.
+// With neither an answer nor events, the cluster counts as unreachable even though no connection has failed. Its process may be suspended.
 void Feed::clockReceived(const base::Result<client::ClusterClock>& clock, std::int64_t askedAtNs, std::int64_t cameAtNs) {
     if (clock) {
         m_watermark.answered({clock->now_hlc, clock->watermark_hlc, clock->newest_hlc}, askedAtNs, cameAtNs);

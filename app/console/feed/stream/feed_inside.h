@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What Feed holds beside its values; include from feed*.cpp only.
+// The private state of Feed. Include from feed*.cpp only.
 #pragma once
 #include <QTimer>
 
@@ -36,16 +36,16 @@ struct Feed::Inside {
     std::unique_ptr<client::Subscription> subscription;  // touched on the pool's one thread only, and at the end
     SerialQueue pool{"feed calls"}, clock{"feed clock"};
     QTimer second, play, ask;
-    bool asks = false;        // what time it is there: one call at a time
+    bool asks = false;        // polls the cluster's clock, one call at a time
     bool pollsHosts = false;  // false while a call is in progress, and for a cluster in one process
     bool newStream = false;   // its start has not been dated by the gateway's clock yet
     base::Xid playing;
-    bool held = false;  // the replay of it stands still
+    bool held = false;  // its replay is paused
     void endReplay() {
         play.stop();
         held = false;
     }
-    int untilSpan = 0;  // seconds until the whole history is asked for again
+    int untilSpan = 0;  // seconds until the history span is queried again
 };
 
 }  // namespace indoubt::console::feed

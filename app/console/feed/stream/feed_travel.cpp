@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Moving in time: within the window that is shown, back to the live one, or to a stretch that the cluster is asked for.
+// Moving in time: within the window shown, back to the live window, or to a time range loaded from the cluster.
 #include <algorithm>
 
 #include "feed/stream/feed_inside.h"
@@ -11,7 +11,7 @@ namespace indoubt::console::feed {
 namespace {
 events::EventRef refOf(const events::Position& position) { return {position.node, position.incarnation, position.seq}; }
 constexpr int span_every_s = 30, indexing_every_s = 3;
-constexpr std::int64_t behind_ns = 120'000'000'000;  // the index follows the commits: so much is no matter
+constexpr std::int64_t behind_ns = 120'000'000'000;  // the index trails the commits, and this much lag is normal
 }  // namespace
 
 bool Feed::canAsk() const { return m_inside->client != nullptr && m_connection.isEmpty(); }
@@ -27,12 +27,12 @@ std::int64_t Feed::firstHlc() const {
     return m_activity.empty() ? liveHlc() : m_activity.front().second * 1'000'000'000;
 }
 
-// A paused view stands where it stood, under another number; or, if that is folded away, in a stretch around it. Where the cluster cannot
-// tell that, at the earliest state there is.
+// A paused view keeps its position under a new number. If that position has been folded away, a time range around it is loaded. If the
+// cluster cannot supply one, the view moves to the earliest available state.
 void Feed::takeFolded(quint64 cutPlace) {
     m_shown = std::clamp(cutPlace, m_firstCut, m_total);
     emit advanced({{}, 0, m_shown, false, true, true});
-    if (m_loading) return;  // where it goes is no place of this window
+    if (m_loading) return;  // the destination is outside this window
     if (cutPlace >= m_firstCut) return seek(m_shown);
     if (canAsk()) return travel({m_cut.hlc, refOf(m_cut)});
     seek(m_shown);
@@ -130,12 +130,12 @@ void Feed::arrive(PastShown&& past) {
     stand(past.events, renumbered);
 }
 
-// The view has come, and stands behind so many events of the window.
+// The view has arrived, and includes the first `events` events of the window.
 void Feed::stand(quint64 events, bool renumbered) {
     m_view.introduce(m_newest);
     m_shown = m_target = events;
     m_cut = lastPosition();
-    // What was asked for may be a quiet moment, long after this event; never one at which the next had happened.
+    // The requested time may be long after this event, but the cut must stay before the next event.
     const bool last = m_shown >= rows().size();
     const std::int64_t until = last ? m_aimHlc : rows().row(rows().at(static_cast<std::size_t>(m_shown))).hlc - 1;
     m_cutHlc = m_shown == 0 && m_aimHlc == 0 ? until : std::max(m_cut.hlc, std::min(m_aimHlc, until));
@@ -143,7 +143,7 @@ void Feed::stand(quint64 events, bool renumbered) {
     emit timeChanged();
 }
 
-// What is wanted: that moment, or (0) the one of an event.
+// Sets the target time. 0 means the time of an event.
 void Feed::aimAt(std::int64_t hlc, bool steps) {
     m_aimHlc = hlc;
     m_steps = steps;
@@ -210,7 +210,7 @@ void Feed::stepEvents(int by) {
     if (m_loading) return;
     const qint64 wanted = static_cast<qint64>(m_target) + by, most = static_cast<qint64>(totalEvents());
     bool older = wanted < static_cast<qint64>(firstCut()) && (m_far ? !m_stretch.first : firstCut() > 0);
-    if (!m_far && by < 0 && hasOlder())  // places before that hold a snapshot of the state, and not how it came about
+    if (!m_far && by < 0 && hasOlder())  // earlier positions hold a snapshot of the state, not the events that led to it
         older = older || wanted <= 0 || rows().row(rows().at(static_cast<std::size_t>(wanted - 1))).hlc < windowHlc();
     const bool newer = m_far && wanted > most;
     if (newer && m_stretch.untilHlc >= windowHlc()) {
@@ -230,8 +230,8 @@ std::vector<quint64> Feed::cutsOf(const base::Xid& xid) const {
     return cuts;
 }
 
-// An event of the payment that is in no state of the window which is shown: it was over before, or goes on behind the stretch. From `from`
-// on, or before it.
+// Finds an event of the payment outside the window shown, because the payment finished before it or continues after it. Searches from
+// `from` on, or before it.
 std::optional<events::Position> Feed::elsewhere(const base::Xid& xid, const events::Position& from, int direction) const {
     if (!canAsk()) return std::nullopt;
     std::optional<events::Position> found;
@@ -283,7 +283,7 @@ void Feed::stepPayment(const base::Xid& xid, int by) {
     if (m_shown == m_target)
         if (const auto away = elsewhere(xid, m_cut, by)) return standBehind(*away);
     const auto cuts = cutsOf(xid);
-    // Behind its last event: on with what else happened.
+    // After the payment's last event, continue with the other events.
     if (cuts.empty() || (by > 0 && m_target >= cuts.back())) {
         stepEvents(by);
         return;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What was wrong when somebody asked last. With thousands of stuck payments it takes milliseconds to derive, and all panes ask in the same
-// turn of the event loop. While time goes on, causes that hold up about as many payments keep their places. GUI thread.
+// Caches the causes. Deriving them takes milliseconds with thousands of stuck payments, and all panes ask in the same turn of the event
+// loop. While time advances, causes that block about as many payments keep their order. GUI thread.
 #pragma once
 #include <cstdint>
 #include <utility>
@@ -14,10 +14,10 @@ class LastCauses {
   public:
     // `events`: how many the view has folded.
     const std::vector<view::Cause>& of(const view::View& view, std::uint64_t events, std::int64_t nowHlc) {
-        constexpr std::int64_t soon = 50'000'000;  // nobody sees a cause begin so much later
+        constexpr std::int64_t soon = 50'000'000;  // too short a delay to be noticed
         const Key key{events, view.last_hlc(), nowHlc / soon};
         if (key != m_key) {
-            constexpr std::int64_t goes_on = 10'000'000'000;  // else another moment is looked at
+            constexpr std::int64_t goes_on = 10'000'000'000;  // a larger step is a jump to another point in time
             auto causes = view.causes(nowHlc);
             if (nowHlc >= m_nowHlc && nowHlc - m_nowHlc < goes_on) view::hold_order(causes, m_causes);
             m_causes = std::move(causes);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The nodes at the moment that is shown. GUI thread.
+// The nodes at the point in time shown. GUI thread.
 #pragma once
 #include <vector>
 
@@ -7,10 +7,10 @@
 
 namespace indoubt::console::feed {
 
-// Of the time before the cluster's last start the console may have the nodes' records only. These do not tell who was up: each node then
-// has its name and role of now, and its state is unknown.
+// For the time before the cluster's last start, the console may have only log records, which do not show which nodes were up. Each node
+// then has its current name and role, and its state is unknown.
 std::vector<view::NodeRow> nodesShown(const Feed& feed);
-// The nodes that do not answer, by the causes that the alerts are made of.
+// The unresponsive nodes, according to the causes behind the alerts.
 std::vector<base::NodeId> silentNodes(const Feed& feed);
 
 }  // namespace indoubt::console::feed

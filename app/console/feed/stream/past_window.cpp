@@ -69,7 +69,7 @@ void PastWindow::show(quint64 number, std::size_t cut, bool anew) {
     m_show(std::move(shown));
 }
 
-// What happened behind the stretch has not happened yet there.
+// Events after the end of the time range are left out.
 void PastWindow::tellHere(const base::Xid& xid, const std::vector<events::Event>& events) {
     std::vector<events::Event> until;
     for (const auto& event : events)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the time bar marks: crashes, returns and faults, in words.
+// The labelled marks on the time bar: crashes, restarts and faults.
 #pragma once
 #include <optional>
 #include <vector>
@@ -8,8 +8,8 @@
 
 namespace indoubt::console::feed {
 
-// Nothing: the event is none. `down`: nodes that were seen to go down, in the order in which events are asked for; the first start of a
-// node is not worth a mark, its return is.
+// Returns nothing if the event gets no mark. `down` tracks the nodes seen to go down, in the order of the calls, so that a restart is
+// marked but a node's first start is not.
 std::optional<TimeBarMark> markOf(const events::Event& event, std::vector<base::NodeId>& down);
 
 }  // namespace indoubt::console::feed

@@ -104,7 +104,7 @@ QString faultText(const QString& rule) {
     else if (found = message.match(rule); found.hasMatch())
         sentence = FaultWords::message(found);
     if (sentence.isEmpty()) return sentence;
-    // Chinese words have spaces towards Latin letters only, and either may fill a gap.
+    // Chinese text has spaces only next to Latin letters, and an argument may be in either script.
     static const QRegularExpression between(QStringLiteral("(?<=[\\x{4e00}-\\x{9fff}]) (?=[\\x{4e00}-\\x{9fff}])"));
     return FaultWords::ofPayment(sentence, found.captured(QStringLiteral("xid"))).remove(between);
 }

@@ -18,7 +18,7 @@ OtherLanguage::OtherLanguage(const QList<Translation>& texts) {
 QString OtherLanguage::of(const QString& text) const { return (m_there.of(text) + m_back.of(text)).join(u' '); }
 
 void OtherLanguage::Dictionary::add(const QString& text, const QString& other) {
-    constexpr qsizetype gap_size = 2, said_least = 2;  // what is hardly more than gaps fits everything
+    constexpr qsizetype gap_size = 2, said_least = 2;  // a pattern that is almost all placeholders would match anything
     Sentence sentence{{}, {}, other, text.size()};
     qsizetype from = 0, said = 0;
     const auto take = [&](qsizetype end) {
@@ -42,7 +42,7 @@ void OtherLanguage::Dictionary::add(const QString& text, const QString& other) {
 QStringList OtherLanguage::Dictionary::of(const QString& text) const {
     QStringList found = m_words.values(text);
     if (!found.isEmpty()) return found;
-    qsizetype most = 0;  // the more of it stands around the gaps, the surer it is meant
+    qsizetype most = 0;  // prefer the pattern with the most literal text
     for (const Sentence& sentence : m_sentences) {
         if (sentence.size < most || !text.startsWith(sentence.pieces.first()) || !text.endsWith(sentence.pieces.last())) continue;
         const QStringList whole = filled(sentence, text);
@@ -55,11 +55,11 @@ QStringList OtherLanguage::Dictionary::of(const QString& text) const {
     return found;
 }
 
-// From its end on, each piece as far back as it stands, and something in each gap. What fills one may have several translations itself:
-// "Open %1" with the name of a place.
+// Matches from the end, with each literal piece as late as possible and no placeholder empty. An argument may have several translations
+// itself, such as the name of a place in "Open %1".
 QStringList OtherLanguage::Dictionary::filled(const Sentence& sentence, const QString& text) const {
     QStringList whole{sentence.other};
-    qsizetype end = text.size() - sentence.pieces.last().size();  // of the gap
+    qsizetype end = text.size() - sentence.pieces.last().size();  // of the placeholder
     for (qsizetype i = sentence.gaps.size() - 1; i >= 0; --i) {
         const QString& piece = sentence.pieces[i];
         if (end < 1) return {};

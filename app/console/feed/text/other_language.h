@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a text of the console is called in the other language, so that whoever learned a command in one finds it in the other. Any thread.
+// Translates a console text into the other language, so that a command can be found by its name in either. Any thread.
 #pragma once
 #include <QList>
 #include <QMultiHash>
@@ -13,16 +13,16 @@ namespace indoubt::console::feed {
 
 class OtherLanguage {
   public:
-    // From all texts of the console. The first call reads them: not on the GUI thread.
+    // Covers all texts of the console. The first call loads them, so do not make it on the GUI thread.
     static std::shared_ptr<const OtherLanguage> ofConsole();
 
     explicit OtherLanguage(const QList<Translation>& texts);
-    // "Restart T" -> "重启 T", "重启 T" -> "Restart T", whatever the console speaks; several, with blanks between, where one text means
-    // several. Empty: it is not known.
+    // "Restart T" -> "重启 T" and "重启 T" -> "Restart T", whatever the console's language. Multiple translations are separated by spaces.
+    // Empty if the text is unknown.
     QString of(const QString& text) const;
 
   private:
-    // One direction: whole texts by themselves, and those with gaps, "Restart %1".
+    // One direction of translation: exact texts, and patterns with placeholders such as "Restart %1".
     class Dictionary {
       public:
         void add(const QString& text, const QString& other);
@@ -30,7 +30,7 @@ class OtherLanguage {
 
       private:
         struct Sentence {
-            QStringList pieces;  // what stands around its gaps; one more than those
+            QStringList pieces;  // the literal text around the placeholders; one more than `gaps`
             QStringList gaps;    // "%1"
             QString other;
             qsizetype size;

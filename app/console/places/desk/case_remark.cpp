@@ -17,7 +17,7 @@ namespace indoubt::console::desk {
 namespace {
 
 struct Remark {
-    QString words;  // empty: this order leaves none for the next one
+    QString words;  // empty: the action has no remark for the next operator
     bool note = false;
     std::int64_t hlc = 0;
 };
@@ -29,8 +29,8 @@ Remark remarkOf(const std::string& actor, const events::NoteFacts& facts, std::i
     return {CasePane::tr("%1: %2").arg(feed::qs(actor), feed::localized(facts.comment)), note, hlc};
 }
 
-// The last one, and the last note where that is another: who hands over says "my shift ends", and the note before it what matters. The
-// payment itself knows its last order only: a claim without words does not take away what was said before.
+// The latest remark, and also the latest note if that is a different one, because a hand-over remark ("my shift ends") often says less than
+// the note before it. The payment holds only its last action, and a claim without a remark must not hide earlier remarks.
 QString latestRemarks(const view::Transaction& payment, const std::vector<events::Event>& events) {
     Remark last, note;
     const auto take = [&](const Remark& remark) {
@@ -97,7 +97,7 @@ void CaseRemark::place() {
             room -= chip->sizeHint().width() + m_chips->spacing();
     const int wanted = static_cast<int>(std::ceil(fontMetrics().size(0, m_remark).width())) + 4;
     const bool beside = wanted <= room && !m_remark.contains(u'\n');
-    // Below, it may be higher than its size hint, which supposes another width.
+    // When placed below, it may be taller than its size hint, which assumes another width.
     const auto grows = beside ? QSizePolicy::Fixed : QSizePolicy::Minimum;
     if (sizePolicy().verticalPolicy() != grows) setSizePolicy(QSizePolicy::Preferred, grows);
     setWordWrap(!beside);

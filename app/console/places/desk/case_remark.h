@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What whoever had the payment before has left for the next one: the latest remark of a release, a take-over, a claim or a note,
-// in full, and the latest note where that came before it.
-// A short one stands behind the chips in the head of the payment and moves nothing; a longer one gets lines of its own. GUI thread.
+// Shows in full the latest remark of a release, take-over, claim or note, and the latest note if that is older. A short remark follows the
+// chips in the payment's header without moving anything. A longer one gets its own lines. GUI thread.
 #pragma once
 #include <vector>
 
@@ -16,7 +15,8 @@ namespace indoubt::console::desk {
 class CaseRemark : public widgets::WholeText {
     Q_OBJECT
   public:
-    // `head` has a fixed height without the remark; `chips` ends with a stretch. Chips that have no room there lead the line `below`.
+    // `head` has a fixed height without the remark, and `chips` ends with a stretch. Chips that do not fit there move to the start of
+    // `below`.
     CaseRemark(QWidget* head, QBoxLayout* lines, QBoxLayout* chips, QBoxLayout* below);
     void show(const view::Transaction& payment, const std::vector<events::Event>& events);
 
@@ -29,7 +29,7 @@ class CaseRemark : public widgets::WholeText {
 
     QWidget* m_head;
     QBoxLayout *m_lines, *m_chips, *m_below;
-    QList<QWidget*> m_all;  // chips, as they are read
+    QList<QWidget*> m_all;  // the chips in reading order
     int m_plainHeight;
     QString m_remark;
 };

@@ -17,7 +17,7 @@
 
 namespace indoubt::console::desk {
 
-static constexpr qint64 second_click_ms = 1000, pressed_for_ms = 10'000;  // later a hand aims anew
+static constexpr qint64 second_click_ms = 1000, pressed_for_ms = 10'000;  // a later click is a deliberate new one
 static constexpr int cause_row_height = theme::grid::row + 1, cause_card_least = 106, cause_rows_most = 6;
 
 std::vector<view::Cause> stuckCauses(const feed::Feed& feed) {
@@ -73,12 +73,12 @@ void CausesBox::refresh() {
     m_causes = stuckCauses(*m_context.feed);
     m_nothing->setVisible(m_causes.empty());
     if (m_causes.empty()) showNothing(now);
-    // Whoever aims at a button of the card means this cause, also when a weightier one comes, or when it is over.
+    // While the pointer is on the card, it keeps its cause, even if that is resolved or a more important one appears.
     const auto withKey = [this](const QString& key) {
         return std::ranges::find_if(m_causes, [&](const auto& cause) { return feed::keyOf(cause) == key; });
     };
     auto whole = withKey(m_whole);
-    // Who has pressed aims no more: once a second click can no longer come, the card tells what waits by then.
+    // After a button press, once a double click is no longer possible, the card may move on to a cause that still blocks payments.
     const bool over = whole == m_causes.end() || whole->over();
     const bool done = over && m_pressed.isValid() && m_pressed.hasExpired(second_click_ms) && !m_pressed.hasExpired(pressed_for_ms);
     const bool aimed = widgets::isHandOn(this) && !done;
@@ -100,13 +100,13 @@ void CausesBox::refresh() {
     if (whole == m_causes.end() || !aimed)
         whole = std::ranges::find_if(m_causes, [](const auto& cause) { return !cause.payments.empty(); });
     if (whole == m_causes.end()) whole = m_causes.begin();
-    const bool othersWait = feed::heldUp(m_causes) > 0;  // then what is over takes nobody's place
+    const bool othersWait = feed::heldUp(m_causes) > 0;  // if so, a resolved cause gives up the card
     if (const auto chosen = withKey(m_chosen); chosen != m_causes.end() && !(chosen->over() && othersWait)) whole = chosen;
     const QString key = m_causes.empty() ? QString() : feed::keyOf(*whole);
     if (key != m_whole) m_pressed.invalidate();
     if (m_card && key != m_whole) {
         widgets::restFocus(m_card);
-        m_card->hide();  // at once: it would stand beside what takes its place
+        m_card->hide();  // immediately, or it would appear beside its replacement
         m_card->deleteLater();
         m_card = nullptr;
     }
@@ -135,7 +135,7 @@ void CausesBox::showNothing(std::int64_t now) {
 
 void CausesBox::showWhole(const view::Cause& cause, std::int64_t now) {
     auto words = feed::wordsOf(m_context.feed->view(), cause, now, *m_context.session);
-    if (cause.over() && feed::heldUp(m_causes) > 0) {  // it keeps its place under the hand
+    if (cause.over() && feed::heldUp(m_causes) > 0) {  // the resolved cause is kept only because the pointer is on it
         words.allSize = tr("other payments are waiting");
         words.best = tr("See the cause below.");
     }
@@ -146,7 +146,7 @@ void CausesBox::showWhole(const view::Cause& cause, std::int64_t now) {
         m_card->show();
         connect(m_card, &widgets::CauseCard::chosen, this, [this, key = words.key] { emit chosen(key); });
     }
-    // What would be best next is asked of now; then, nothing can be done any more.
+    // The next step is advised only for the present, because no action is possible in the past.
     const bool past = !m_context.feed->actable();
     m_card->setText({words.glyph, words.title, words.age, words.allSize, words.due, words.detail, past ? QString() : words.best,
                      past ? QString() : words.remark, words.spare, words.longestAge});
@@ -154,7 +154,7 @@ void CausesBox::showWhole(const view::Cause& cause, std::int64_t now) {
     lines.removeAll(QString());
     m_card->setToolTip(lines.join(u'\n'));
     m_card->setSelected(words.key == m_chosen);
-    feed::showSteps(m_context, m_card, words, {QStringLiteral("deskStep."), {}});  // the single payments are right below
+    feed::showSteps(m_context, m_card, words, {QStringLiteral("deskStep."), {}});  // the individual payments are listed directly below
     for (auto* button : m_card->actions()) connect(button, &QPushButton::clicked, this, &CausesBox::notePress, Qt::UniqueConnection);
 }
 
@@ -204,7 +204,7 @@ void CausesBox::hideRows(qsizetype from) {
     }
 }
 
-// It shows them as they were when it opened; whoever chooses one gets its payments of now.
+// The list shows the causes as of when it opened. Choosing one shows its current payments.
 void CausesBox::list() {
     refresh();
     auto* menu = new QMenu(this);
@@ -231,8 +231,8 @@ void CausesBox::fit() {
     if (!m_card) return;
     const auto rows = std::ranges::count_if(m_rows, [](const QWidget* row) { return !row->isHidden(); });
     m_card->fitInto(height() - static_cast<int>(rows) * cause_row_height);
-    // To see whether they fit, all words are shown for a moment, and that stretches the card. Its buttons are back in place now, and not
-    // with a later turn of the event loop: somebody may be pressing one.
+    // Measuring the text briefly stretches the card. Lay out the buttons now instead of in a later turn of the event loop, because the user
+    // may be pressing one.
     layout()->activate();
 }
 

@@ -20,14 +20,14 @@ class CausesBox : public widgets::Surface {
     CausesBox(const feed::Context& context, QWidget* parent);
     void refresh();
     void list();                           // all causes, to choose one
-    void setChosen(const QString& cause);  // by its key: its payments are listed below, and its card stands here; empty: none
+    void setChosen(const QString& cause);  // by key: that cause gets the card, and its payments are listed below; empty: none
     void setRoom(int height);              // at least `least`, where the card omits its figures
     int wantedRoom() const;                // for the card and all rows; at least `usual`
     static constexpr int least = 156, usual = 180;
     const std::vector<view::Cause>& causes() const { return m_causes; }  // as of the last refresh
 
   signals:
-    void chosen(const QString& cause);  // by its key: its payments are wanted
+    void chosen(const QString& cause);  // by key; requests the cause's payments
 
   protected:
     void resizeEvent(QResizeEvent*) override;
@@ -35,7 +35,7 @@ class CausesBox : public widgets::Surface {
   private:
     void showNothing(std::int64_t now);
     void showWhole(const view::Cause& cause, std::int64_t now);
-    void showOthers(const view::Cause* whole, std::int64_t now);  // null: none of them stands in the card
+    void showOthers(const view::Cause* whole, std::int64_t now);  // null: no cause is in the card
     void hideRows(qsizetype from);
     void fit();
     void notePress() { m_pressed.start(); }
@@ -47,7 +47,7 @@ class CausesBox : public widgets::Surface {
     QString m_whole;  // the key of the cause in the card
     QList<widgets::CountRow*> m_rows;
     widgets::AimGuard* m_aim;
-    QElapsedTimer m_pressed;  // since a button of the card was pressed; not valid: none was
+    QElapsedTimer m_pressed;  // since a button of the card was pressed; invalid if none was
 };
 
 }  // namespace indoubt::console::desk

@@ -17,7 +17,7 @@ class DueField : public QObject {
     Q_OBJECT
   public:
     DueField(const feed::Context& context, widgets::DialogFrame* dialog);
-    // UTC ns; 0: it stays as it is, -1: nobody needs to. Nothing: what was typed is no time, and the field has the focus.
+    // Returns UTC ns, 0 to leave the reminder unchanged, or -1 to clear it. On invalid input, returns nothing and focuses the field.
     std::optional<std::int64_t> read() const;
     QString typed() const;
 

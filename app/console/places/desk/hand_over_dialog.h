@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A claim that is released or taken over, with a remark for the other one. GUI thread.
+// Releases or takes over a claim, with a remark for the other operator. GUI thread.
 #pragma once
 #include "places/desk/force_dialog.h"
 
@@ -8,7 +8,7 @@ namespace indoubt::console::desk {
 class HandOverDialog : public CaseDialog {
     Q_OBJECT
   public:
-    // `from`: whoever has the payment; the one who asks releases it, everybody else takes it over.
+    // `from` is the current claimant. If that is the current user, the dialog releases the claim. Otherwise it takes the claim over.
     HandOverDialog(const feed::Context& context, const base::Xid& xid, const std::string& from, QWidget* parent);
 
   signals:

@@ -24,8 +24,8 @@ InformedBox::InformedBox(const feed::Context& context, QWidget* parent)
       m_button(widgets::secondaryButton(tr("Mark customer informed"), this, true)),
       m_informed(widgets::wrappedLabel("customerInformed", theme::TextRole::Small, widgets::Ink::Muted, this)) {
     m_button->setObjectName(QStringLiteral("markCustomerInformed"));
-    widgets::letFocusRest(this);                   // when the button goes off: not in a list elsewhere
-    m_informed->setProperty("indoubtRing", true);  // the focus goes there from the button, and Tab goes on behind it
+    widgets::letFocusRest(this);                   // when the button is disabled, the focus stays here
+    m_informed->setProperty("indoubtRing", true);  // receives the focus from the button, and Tab continues after it
     auto* lines = theme::tight<QVBoxLayout>(this, 6);
     lines->addWidget(m_button, 0, Qt::AlignLeft);
     lines->addWidget(m_informed);
@@ -50,7 +50,7 @@ InformedBox::InformedBox(const feed::Context& context, QWidget* parent)
 }
 
 void InformedBox::say(const QString& words) {
-    if (words.isEmpty() && m_informed->hasFocus()) m_button->setFocus(Qt::OtherFocusReason);  // it was not written down
+    if (words.isEmpty() && m_informed->hasFocus()) m_button->setFocus(Qt::OtherFocusReason);  // recording failed
     m_informed->setVisible(!words.isEmpty());
     if (m_informed->text() != words) m_informed->setText(words);
 }
@@ -64,7 +64,7 @@ void InformedBox::show(const view::Transaction& payment) {
     for (const auto& event : m_context.feed->eventsOf(m_xid))
         if (auto order = view::given_order(event)) orders.push_back(std::move(*order));
     const auto informed = advice::last_informed(orders);
-    if (!informed && m_written == m_xid) return;  // the record is on its way: until then the words stay
+    if (!informed && m_written == m_xid) return;  // keep the text until the record arrives
     if (!informed) return say({});
     const QString when = feed::momentText(informed->hlc, m_context.feed->nowHlc(), m_context.session->zone());
     say(informed->sentences == m_words
@@ -85,7 +85,7 @@ void InformedBox::writeDown() {
     m_context.executor->run(
         this, tr("mark the customer as informed"), [request](client::OperatorClient& c) { return c.order(request); },
         [this, xid = m_xid](const base::Result<client::OrderReply>& reply) {
-            if (m_writing == xid) m_writing = {};  // another one may be on its way since
+            if (m_writing == xid) m_writing = {};  // another write may have started since
             if (reply.ok()) m_written = xid;
             if (const auto payment = m_context.feed->view().find(m_xid)) show(*payment);
             m_context.navigator->say(

@@ -20,12 +20,12 @@ class InformedBox : public QWidget {
 
   private:
     void writeDown();
-    void say(const QString& words);  // below the button; none: nothing stands there
+    void say(const QString& words);  // below the button; empty hides it
     feed::Context m_context;
     base::Xid m_xid;
-    std::vector<Text> m_words;  // as they stand above the button
-    base::Xid m_writing;        // of that payment; empty: of none
-    base::Xid m_written;        // and written down last
+    std::vector<Text> m_words;  // as shown above the button
+    base::Xid m_writing;        // the payment whose note is being recorded, if any
+    base::Xid m_written;        // the payment whose note was recorded last
     QPushButton* m_button;
     widgets::TextLabel* m_informed;
 };

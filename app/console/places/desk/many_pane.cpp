@@ -36,9 +36,10 @@ using widgets::Ink;
 
 namespace {
 
-constexpr int advice_beside = 259, beside_from = 740;  // as wide as the advice on one payment; below it stands under the rest
+// the width of the advice for one payment; in a narrower pane the advice goes below the rest
+constexpr int advice_beside = 259, beside_from = 740;
 constexpr int look_again_ms = 100;
-constexpr std::int64_t delivered_late_ns = 2'000'000'000;  // what an order has set off is over by then, or waits for something else
+constexpr std::int64_t delivered_late_ns = 2'000'000'000;  // by then an action has taken effect, or is waiting for something else
 
 int heightFor(qsizetype rows) { return theme::grid::tableHead + static_cast<int>(rows) * theme::grid::row + 1; }
 
@@ -101,7 +102,7 @@ QWidget* ManyPane::makeCase() {
     m_release->setObjectName(QStringLiteral("manyRelease"));
     m_release->setAccessibleName(tr("Release your claims on the selected payments"));
     m_release->hide();
-    head->addWidget(m_release);  // it comes and goes: here it moves no other button, and comes under no hand
+    head->addWidget(m_release);  // shown and hidden here without moving another button or appearing under the pointer
     head->addWidget(m_claim);
     head->addWidget(m_note);
     lines->addLayout(head);
@@ -116,7 +117,7 @@ QWidget* ManyPane::makeCase() {
                                           {"why", tr("reason"), -1}},
                                          this);
     m_verdictTable = new widgets::DataTable("manyVerdicts", tr("Payments by verdict"), m_verdicts, surface);
-    m_verdictTable->setFixedHeight(heightFor(1));  // until it is known: nothing is to jump
+    m_verdictTable->setFixedHeight(heightFor(1));  // until the rows are known, so that the layout does not jump
     connect(m_verdictTable, &QTableView::clicked, this, [this](const QModelIndex& index) { goToGroup(index.row(), false); });
     connect(m_verdictTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) { goToGroup(index.row(), true); });
     auto* evidence = new widgets::Pane(tr("Evidence"), m_verdictTable, surface);
@@ -140,7 +141,7 @@ QWidget* ManyPane::makeCase() {
     m_resultPane = new widgets::Pane(tr("Payments"), m_resultTable, surface);
     m_resultPane->head()->setRemark(tr("press Enter or double-click to open"));
     lines->addWidget(m_resultPane, 1000);
-    lines->addStretch(1);  // all the room while they are looked at
+    lines->addStretch(1);  // takes all the room while the payments are evaluated
     m_resultPane->hide();
     return surface;
 }
@@ -183,7 +184,7 @@ QWidget* ManyPane::makeAdvice() {
     m_more = widgets::secondaryButton({}, surface);
     m_more->setObjectName(QStringLiteral("manyMore"));
     connect(m_more, &QPushButton::clicked, this, &ManyPane::moreWanted);
-    lines->addWidget(m_more);  // last: it comes and goes, and moves no other button
+    lines->addWidget(m_more);  // last, so that showing or hiding it moves no other button
     lines->addStretch();
     outer->addLayout(lines, 1);
     surface->setFixedWidth(advice_beside);
@@ -217,7 +218,7 @@ void ManyPane::setPayments(std::vector<base::Xid> payments, const QString& searc
     m_search = search;
     std::exchange(m_reading, {}).request_stop();
     m_title->setText(feed::counted(m_payments->size(), tr("1 payment"), tr("%1 payments")));
-    // Nothing that was said of the others is to be read, or pressed, for these.
+    // Clear the texts and buttons of the previous selection.
     m_money->setText({});
     m_words->setText({});
     m_verdicts->setRows({});
@@ -231,7 +232,7 @@ void ManyPane::setPayments(std::vector<base::Xid> payments, const QString& searc
 
 void ManyPane::refresh() {
     if (m_looking || m_payments->empty() || (m_orders.running() && m_orderedFor == m_payments)) return;
-    if (m_context.feed->partly()) {  // half of what happened proves nothing
+    if (m_context.feed->partly()) {  // an incomplete history proves nothing
         m_words->setText(m_context.feed->notKnown());
         m_verdicts->setRows({});
         showActions({});
@@ -272,7 +273,7 @@ void ManyPane::refresh() {
         m_looking = false;
         if (looked && payments == m_payments) m_facts = looked->facts;
         if (!looked || payments != m_payments || came != m_came || ordered != m_not_delivered) return refresh();
-        if (m_orders.running() && m_orderedFor == m_payments) return;  // it was asked for before
+        if (m_orders.running() && m_orderedFor == m_payments) return;  // it was requested before the action started
         if (looked->unreported && mayBeDelivered()) return m_reminderField.start();
         if (std::exchange(m_not_delivered, nullptr)) showResults();
         m_evicted = looked->evicted;
@@ -309,13 +310,14 @@ void ManyPane::goOnWith(const Came& came) {
     refresh();
 }
 
-// Without contact nobody tells anything.
+// Without a connection, no event can arrive.
 bool ManyPane::mayBeDelivered() const { return !m_context.feed->outOfTouch() && m_context.feed->liveHlc() < m_deliveredBy; }
 
 void ManyPane::showSummary(const Looked& looked) {
     const batch::Summary& summary = looked.summary;
     const std::size_t older = m_payments->size() - summary.payments();
-    static const QRegularExpression beforeCurrency(QStringLiteral("(?<=\\d) (?=[A-Z]{3})"));  // a line may end between two sums, not in one
+    // a line may break between two sums, but not inside one
+    static const QRegularExpression beforeCurrency(QStringLiteral("(?<=\\d) (?=[A-Z]{3})"));
     const SelectionFacts none;
     const SelectionFacts& facts = looked.facts ? *looked.facts : none;
     const QString money =
@@ -374,9 +376,9 @@ void ManyPane::giveWordsRoom() {
         m_offered.isEmpty() && m_back->isHidden() ? 0 : m_words->fontMetrics().boundingRect(line, Qt::TextWordWrap, most).height());
 }
 
-// From a line of the evidence to the payments that it counts: where it is one, `open` shows it at once.
+// Goes from a row of the evidence to the payments that it counts. With `open`, a single payment is opened at once.
 void ManyPane::goToGroup(int row, bool open) {
-    while (row > 0 && m_verdicts->row(row).key.isEmpty()) --row;  // further currencies stand in lines of their own
+    while (row > 0 && m_verdicts->row(row).key.isEmpty()) --row;  // further currencies have their own rows
     if (row < 0 || row >= m_verdicts->rowCount()) return;
     const widgets::CellRow& group = m_verdicts->row(row);
     const int first = m_results->rowWith(group.key);
@@ -389,7 +391,8 @@ void ManyPane::goToGroup(int row, bool open) {
     m_resultTable->setFocus(Qt::OtherFocusReason);
 }
 
-// A button for which nothing is left goes. While somebody aims at one of them the others keep their places: no other comes under the hand.
+// A button with no payments left is removed. While the pointer is on the buttons, the others keep their positions, so that none moves under
+// it.
 void ManyPane::showActions(const QList<ManyAction>& actions, const QStringList& away) {
     m_offered = actions;
     // After a bulk action, its buttons leave a gap, so that a second click cannot restart a node.
@@ -432,7 +435,7 @@ void ManyPane::showActions(const QList<ManyAction>& actions, const QStringList& 
     }
 }
 
-// What is left to do for payments that the first of two steps was for. Null: nothing, and what is offered is for others.
+// The second step for the payments of a completed first step. Null if there is none and the offered actions are for other payments.
 const ManyAction* ManyPane::secondStep(const QList<ManyAction>& actions) const {
     if (!m_firstOfTwo || !m_came) return nullptr;
     Ordered ordered;
@@ -444,7 +447,7 @@ const ManyAction* ManyPane::secondStep(const QList<ManyAction>& actions) const {
     return step == actions.end() ? nullptr : &*step;
 }
 
-// Whoever pressed the main button for the first of two steps finds the second one there, and not below it.
+// After the first of two steps, the main button becomes the second step, instead of a new button appearing below it.
 void ManyPane::goOnInPlace(const QList<ManyAction>& actions) {
     const ManyAction* second = secondStep(actions);
     if (!second || m_secondInPlace || m_buttons.isEmpty()) return;
@@ -464,14 +467,14 @@ void ManyPane::goOnInPlace(const QList<ManyAction>& actions) {
     for (qsizetype i = 0; i < m_buttons.size(); ++i) m_buttons[i]->setObjectName(QStringLiteral("manyAct.%1").arg(i));
 }
 
-// All were asked, and "118 of 118 done" sounds as if they were over.
+// "118 of 118 done" would suggest that the payments have finished, although only the requests were sent.
 QString ManyPane::nextStepText(const QList<ManyAction>& actions) const {
     const ManyAction* second = secondStep(actions);
     if (!second || second->groups.front().order->order == client::Action::refuse) return {};
     return tr("Step 1 of 2 is complete.") + u' ';
 }
 
-// No focus proxy: Tab would follow it, past all that stands before the first step.
+// No focus proxy is used, because Tab would follow it and skip everything before the first step.
 QWidget* ManyPane::nextStep() const {
     const auto step = std::ranges::find_if(m_buttons, [](const auto* button) { return button->isEnabled(); });
     return step == m_buttons.end() ? firstBack() : *step;
@@ -508,10 +511,10 @@ void ManyPane::showRun() {
     m_result->show();
 }
 
-// It stands below buttons for something else, or other payments are shown by now: it says what was done.
+// Prefixes the action's name, because other buttons or other payments may be shown by now.
 QString ManyPane::named(const QString& text) const { return tr("%1: %2").arg(m_ordered, text); }
 
-// All is done, and what the view knows is older: it would offer the same once more, for a moment.
+// The actions have completed but the view lags behind, and would briefly offer them again.
 void ManyPane::awaitNotification() {
     auto ordered = std::make_shared<Ordered>();
     feed::ManyOrders::Results came = m_orders.results();
@@ -520,7 +523,8 @@ void ManyPane::awaitNotification() {
     m_not_delivered = std::move(ordered);
     m_deliveredBy = m_context.feed->liveHlc() + m_context.feed->lagNs() + delivered_late_ns;
     if (m_orderedFor == m_payments) {
-        if (m_remarked) std::erase_if(came, [](const auto& one) { return one.outcome.end == batch::End::done; });  // each stands as it did
+        // a remark does not change a payment's state
+        if (m_remarked) std::erase_if(came, [](const auto& one) { return one.outcome.end == batch::End::done; });
         m_came = came.empty() ? nullptr : std::make_shared<const feed::ManyOrders::Results>(std::move(came));
         m_order.clear();
     }
@@ -541,7 +545,7 @@ void ManyPane::showResults() {
     const bool here = m_orderedFor == m_payments;
     m_result->setText(text);
     m_result->setVisible(here);
-    // Who ordered it is somewhere else by now, and finds the results when they return.
+    // The operator has moved elsewhere, and finds the results on returning.
     if (!here || !isVisible()) m_context.navigator->say(text);
 }
 
@@ -558,7 +562,7 @@ void ManyPane::act(const QString& words) {
                                                                               : feed::reason::passed_on);
 }
 
-// While somebody aims at one of them, one that is no longer needed keeps its place.
+// While the pointer is on these buttons, one that is no longer needed keeps its position.
 void ManyPane::offerBack(const QStringList& nodes) {
     const QStringList offered = m_context.session->faultsAllowed() ? nodes : QStringList();
     const bool aimed = m_back->isVisible() && widgets::isAimedAt(m_back);
@@ -622,7 +626,7 @@ void ManyPane::orderAnew(const Payments& payments, const QString& words, const s
 
 void ManyPane::askForAbort(const Payments& payments, const QString& words) {
     judgeAnew(payments, words, [this, payments, words](const ManyAction& asked) {
-        // Some end while the reason is written. They are in the results, too, and so these are the payments of now.
+        // Some payments finish while the reason is typed. They belong in the results too, so the current payments are used.
         const auto order = [this, payments, asked](const std::string& reason, std::int64_t) {
             start(payments, bulkActionName(asked), {std::nullopt, m_context.session->actor()}, asked.groups, reason);
         };
@@ -637,7 +641,7 @@ void ManyPane::askForAbort(const Payments& payments, const QString& words) {
 
 void ManyPane::remark(client::Action action) {
     emit ordering();
-    // The list goes on while somebody writes a reason: meant are those of when it was asked for.
+    // The list keeps changing while the reason is typed. The action applies to the payments shown when it was requested.
     const auto send = [this, action, payments = m_payments](const std::string& reason, std::int64_t reminderNs) {
         const batch::Wanted wanted{action, m_context.session->actor()};
         const QString what = action == client::Action::claim              ? tr("Claim")
@@ -658,7 +662,7 @@ void ManyPane::remark(client::Action action) {
     if (action == client::Action::claim) return send({}, 0);
     if (action == events::OrderKind::release_claim) {
         const auto& view = m_context.feed->view();
-        bool toTell = false, promised = false;  // word of how it ends: then a release alone does not end that
+        bool toTell = false, promised = false;  // promised: the customer expects to hear the outcome, which a release alone does not clear
         for (const auto& xid : *m_payments)
             if (const auto payment = feed::findPayment(view, *m_evicted, xid); payment && payment->to_tell())
                 (payment->informed_hlc != 0 ? promised : toTell) = true;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Many payments shown as one: the head counts them and their money, the evidence groups them by verdict and names who is left out and why,
-// and below it each stands by itself and can be opened. The advice has one button for each group that can safely be ended. Then progress, a
-// way to stop, and a result for each. Orders are carried out before this console hears of it: until then nothing is offered anew.
+// Shows a selection of payments. The header has their count and sum. The evidence groups them by verdict and says which are skipped and
+// why, above a list in which each can be opened. The advice has one button for each group that can safely be resolved. A running action
+// shows its progress, can be cancelled, and gives a result for each payment. Actions complete before their events reach the console, so
+// nothing is offered again until then.
 #pragma once
 #include <QPointer>
 #include <QTimer>
@@ -36,19 +37,19 @@ class ManyPane : public QWidget {
     QWidget* nextStep() const;             // null: there is none
     QList<QWidget*> regions() const;       // where F6 goes
     void refresh();                        // from the view, on a worker
-    void offerMore(std::size_t payments);  // so many wait for the same cause by now and are not among these
-    // What became of the last order, for a pane in another language that goes on with these payments.
+    void offerMore(std::size_t payments);  // the number of payments outside the selection that now wait for the same cause
+    // The results of the last action, carried over to the pane that is rebuilt for another language.
     struct Came {
-        std::shared_ptr<const feed::ManyOrders::Results> results;  // of those that are listed
+        std::shared_ptr<const feed::ManyOrders::Results> results;  // for the listed payments
         std::shared_ptr<const feed::ManyOrders::Results> ordered;  // what the line above the list counts; null: there is none
         feed::ManyOrders::LeftOut leftOut;
     };
     Came came() const;
     void goOnWith(const Came& came);
-    const std::vector<base::Xid>& payments() const { return *m_payments; }  // those that were shown last
+    const std::vector<base::Xid>& payments() const { return *m_payments; }  // the payments last shown
 
   signals:
-    void ordering();  // for the payments that are shown, from the first click on
+    void ordering();  // emitted at the first click of an action on the payments shown
     void moreWanted();
 
   protected:
@@ -58,26 +59,26 @@ class ManyPane : public QWidget {
     using Payments = std::shared_ptr<const std::vector<base::Xid>>;
     struct Looked {
         batch::Summary summary;
-        bool claimed = false;  // one of them, by who looks
-        bool awaited = false;  // one of them is over, nobody has it, and somebody is to look at it again
+        bool claimed = false;  // the current user has claimed one of them
+        bool awaited = false;  // one of them is finished and unclaimed, and has a reminder
         QList<widgets::CellRow> rows = {};
         std::vector<base::Xid> order = {};
         std::shared_ptr<const feed::Awaited> evicted = {};
         std::shared_ptr<const SelectionFacts> facts = {};
         QString problem = {};     // why `evicted` could not be read
-        bool unreported = false;  // some that were just ordered look as they did before
+        bool unreported = false;  // the view does not yet reflect some of the actions just performed
     };
     using Ordered = std::unordered_set<base::Xid, base::IdHash>;
     bool busy() const { return m_orders.running() || m_not_delivered; }
     bool mayBeDelivered() const;
-    void addCommands();  // of the buttons in the head, by name: together.cpp
+    void addCommands();  // palette commands for the header's buttons; see together.cpp
     QWidget* makeCase();
     QWidget* makeAdvice();
     QString whyOff() const;
     void showSummary(const Looked& looked);
     void goToGroup(int row, bool open);
     void showActions(const QList<ManyAction>& actions, const QStringList& away = {});
-    void offerBack(const QStringList& nodes);  // a button for each that has to come back
+    void offerBack(const QStringList& nodes);  // a button for each node that must be restarted
     QWidget* firstBack() const;
     const ManyAction* secondStep(const QList<ManyAction>& actions) const;
     void goOnInPlace(const QList<ManyAction>& actions);
@@ -90,15 +91,15 @@ class ManyPane : public QWidget {
     QString named(const QString& text) const;
     void act(const QString& words);
     void askForAbort(const Payments& payments, const QString& words);
-    // Looks how these payments stand now, and what this button would do. Where nothing is left for it, it says so, and `then` is not
-    // called.
+    // Evaluates the payments again and determines what this button would do. If nothing is left for it, reports that and does not call
+    // `then`.
     void judgeAnew(const Payments& payments, const QString& words, const std::function<void(const ManyAction&)>& then);
     void orderAnew(const Payments& payments, const QString& words, const std::string& reason);
     void remark(client::Action action);
     // `payments`: those that were shown when the button was pressed.
     void start(const Payments& payments, const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups,
                const std::string& reason, std::int64_t reminderNs = 0);
-    // Asks why first: it goes into the log. A remark may say when to look at them again, as DueField reads it; else that is 0.
+    // The dialog first asks for a reason, which is logged. A remark may set a reminder time, as DueField reads it. Otherwise the time is 0.
     enum class Why { Order, Note, Release };
     widgets::DialogFrame* askWhy(Why why, const QString& title, const QString& words, const QString& act,
                                  const std::function<void(const std::string&, std::int64_t)>& then);
@@ -111,20 +112,20 @@ class ManyPane : public QWidget {
     QString m_search;
     std::stop_source m_reading;
     feed::ManyOrders::LeftOut m_unaffected;  // of m_orderedFor: those that the action does not apply to
-    QString m_ordered;                       // what is done for m_orderedFor: "Commit 12"
-    bool m_remarked = false;                 // and it was a note, a claim or a release
-    bool m_firstOfTwo = false;               // or what has to come before they can be ended
-    bool m_secondInPlace = false;            // the main button has become the second step already, and changes no more
+    QString m_ordered;                       // the action on m_orderedFor: "Commit 12"
+    bool m_remarked = false;                 // that action was a note, a claim or a release
+    bool m_firstOfTwo = false;               // that action was the first of two steps
+    bool m_secondInPlace = false;            // the main button has already become the second step, and stays so
     QList<ManyAction> m_offered;             // empty: nothing, or not known yet
-    QList<QPushButton*> m_buttons;           // one for each that was offered since these payments were chosen
+    QList<QPushButton*> m_buttons;           // one for each action offered since these payments were selected
     bool m_looking = false;
-    std::shared_ptr<const Ordered> m_not_delivered;  // the orders are over, and nothing is shown of that yet; null: none are
-    std::int64_t m_deliveredBy = 0;                  // by then the view has heard of them
+    std::shared_ptr<const Ordered> m_not_delivered;  // completed actions whose results are not shown yet; null if there are none
+    std::int64_t m_deliveredBy = 0;                  // the time by which the view should reflect them
     QTimer m_reminderField;
-    std::shared_ptr<const feed::ManyOrders::Results> m_came;  // of the last order for these payments
-    Came m_before;                                            // in another language
-    std::vector<base::Xid> m_order;                           // of the rows: it stays as long as they say of the same
-    QPointer<widgets::DialogFrame> m_asking;                  // whether to do what the button of these words does
+    std::shared_ptr<const feed::ManyOrders::Results> m_came;  // the results of the last action on these payments
+    Came m_before;                                            // from the pane before a change of language
+    std::vector<base::Xid> m_order;                           // the row order, kept while the rows describe the same payments
+    QPointer<widgets::DialogFrame> m_asking;                  // the confirmation dialog for a button's action
     QString m_askingWords;
     QBoxLayout* m_halves;
     widgets::TextLabel *m_title, *m_money, *m_words, *m_result, *m_off;

@@ -65,7 +65,7 @@ widgets::Cell amountCell(const widgets::Amount& amount) {
     return {widgets::amountText(amount), widgets::Tone::Text, theme::Glyph::None, {}, {}, amount};
 }
 
-// The same button ends both: their verdict is the same, or else their order.
+// Whether one button resolves both groups: they have the same verdict, or else the same action.
 bool alike(const batch::Group& one, const batch::Group& other) {
     const bool certain = one.verdict == Verdict::safe_to_commit || one.verdict == Verdict::safe_to_roll_back;
     return one.verdict == other.verdict && (certain || one.order == other.order);
@@ -128,7 +128,8 @@ QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t o
                           {merged > 0 ? tr("No action is needed.") : reasonsOf(group), widgets::Tone::Muted}},
                          widgets::RowTint::None,
                          feed::qs(group.payments.front().xid.text())});
-            for (const auto& sum : sums.mid(1)) rows.append({{{}, {}, amountCell(sum), {}}});  // a line for each currency: none is cut
+            // one row per currency, so that none is truncated
+            for (const auto& sum : sums.mid(1)) rows.append({{{}, {}, amountCell(sum), {}}});
         }
     if (older == 0) return rows;
     const auto sums = feed::amountsOf(money.value_or(events::Sums()));

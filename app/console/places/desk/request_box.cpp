@@ -30,7 +30,7 @@ using widgets::Markup;
 
 namespace {
 
-// What is wrong if the decision was the other one: as the preview says it.
+// The damage if the decision was the opposite one, worded as in the preview.
 QString riskText(const view::Transaction& payment, const view::ForceRequest& request) {
     if (!payment.payment) return {};
     advice::Forcing forcing{request.commit ? events::Outcome::commit : events::Outcome::abort, {}};
@@ -42,8 +42,8 @@ QString riskText(const view::Transaction& payment, const view::ForceRequest& req
         .arg(qs(payment.xid.coordinator.name()), wrong);
 }
 
-// A step that forces nothing may settle it. Reading a log and waiting for a notification do not, and neither does asking when no reachable
-// node knows the decision.
+// Whether a step that forces nothing may resolve the payment. Reading a log and waiting for a notification do not, and neither does asking
+// when no reachable node knows the decision.
 bool canSettleSafely(const view::View& view, const view::Transaction& payment, bool faultsAllowed) {
     const commit::Advice advice = advice::advise(view, payment);
     const bool asking = advice.verdict != commit::Verdict::undetermined || advice::reached(view, payment.xid.coordinator);
@@ -81,7 +81,7 @@ QString approversText(const view::Users& people, const std::string& asker, bool 
     for (const auto& person : people.people)
         if (person.approve && qs(person.name).compare(qs(asker), Qt::CaseInsensitive) != 0) names << qs(person.name);
     if (!by_owner) names << RequestBox::tr("the cluster owner");
-    if (by_owner && people.practises)  // only the cluster's own token can be somebody else
+    if (by_owner && people.practises)  // only the cluster's own token can act as another user
         names << (people.owner ? RequestBox::tr("you, after switching user in the top bar")
                                : RequestBox::tr("the cluster owner, acting as another user"));
     return names.isEmpty() ? RequestBox::tr("none (no user has the approve permission)") : anyOneOf(names);
@@ -100,7 +100,8 @@ RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : FramedBo
     m_title = label(TextRole::Body, Ink::Text, "requestTitle");
     m_words = label(TextRole::Small, Ink::Text, "requestWords");
     m_words->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_approve = widgets::secondaryButton(tr("Approve..."), this);  // it forces an outcome: a dialog asks first, and it is no main button
+    // it forces an outcome, so it asks for confirmation and is not the primary button
+    m_approve = widgets::secondaryButton(tr("Approve..."), this);
     m_approve->setObjectName(QStringLiteral("approve"));
     m_decline = widgets::secondaryButton(tr("Decline..."), this);
     m_decline->setObjectName(QStringLiteral("decline"));
@@ -137,7 +138,7 @@ QString RequestBox::words(const view::Transaction& payment) const {
 void RequestBox::show(const view::Transaction& payment, const QString& off) {
     m_xid = payment.xid;
     const auto& request = payment.request;
-    // One that has lapsed says so also when the payment is over: mostly that is why.
+    // An invalidated request is also shown for a finished payment, because finishing is the usual reason.
     setVisible(request && (request->end == RequestEnd::none || (payment.open() && request->end != RequestEnd::approved)));
     if (!isVisibleTo(parentWidget())) return;
     const QString wanted = wantedText(m_context.feed->view(), *request), who = qs(request->asked_by);
@@ -167,7 +168,7 @@ void RequestBox::show(const view::Transaction& payment, const QString& off) {
     m_note->setText(note);
     m_note->setVisible(!note.isEmpty());
     m_approve->setToolTip(may);
-    layout()->activate();  // words shown just now count at once: the last line says what is at risk
+    layout()->activate();  // lay out the new text at once, because its last line states the risk
     updateGeometry();
 }
 

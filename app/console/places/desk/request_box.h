@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A forced outcome that needs a second person, above the advice: who asks, why, on what evidence, and what is at risk. Whoever may approves
-// or declines it here; the requester sees who else may, and can withdraw it. One that has lapsed says what has changed. GUI thread.
+// Shown above the advice for a forced outcome that needs four-eyes approval: the requester, the reason, the evidence and the risk. An
+// approver approves or declines it here. The requester sees who can approve, and can withdraw it. An invalidated request says what has
+// changed. GUI thread.
 #pragma once
 #include <QWidget>
 
@@ -25,16 +26,17 @@ class RequestBox : public FramedBox {
     Q_OBJECT
   public:
     RequestBox(const feed::Context& context, QWidget* parent);
-    // `off`: why nothing can be acted on; empty: it can.
+    // `off` is the reason why actions are disabled, or empty.
     void show(const view::Transaction& payment, const QString& off);
-    QPushButton* nextStep() const;                     // null: nobody waits for whoever sits here
-    bool hasSaferStep() const { return m_saferStep; }  // the advice has one that may settle it without forcing: that is the main button
-    // For the commands: what stands in the way, for the selected payment; and what the button does.
+    QPushButton* nextStep() const;  // null: no request awaits the current user
+    // the advice has a step that may resolve it without forcing, and that is the primary button
+    bool hasSaferStep() const { return m_saferStep; }
+    // For the commands: why the selected payment's request cannot be answered, and the action of the button.
     QString whyNotAnswer(bool approves) const;
     void answer(bool approves);
 
   signals:
-    // `askedHlc`: the request that was read, as ForceRequest has it.
+    // `askedHlc` identifies the request that the user saw, as in ForceRequest.
     void answered(const indoubt::base::Xid& xid, std::int64_t askedHlc, indoubt::events::OrderKind action, const QString& reason);
 
   private:
@@ -49,7 +51,7 @@ class RequestBox : public FramedBox {
     QPushButton *m_approve, *m_decline;
 };
 
-// Bound to one request: when it no longer stands, or another one has taken its place, nothing can be confirmed, and it says why.
+// Bound to one request. If that is no longer pending or has been replaced, the dialog disables confirmation and says why.
 class AnswerDialog : public CaseDialog {
     Q_OBJECT
   public:
@@ -57,7 +59,7 @@ class AnswerDialog : public CaseDialog {
         base::Xid xid;
         std::int64_t askedHlc;
         QString about;  // who asks for what, and why
-        bool own;       // whoever has asked withdraws it
+        bool own;       // the requester is withdrawing it
     };
     AnswerDialog(const feed::Context& context, const Request& request, bool approves, QWidget* parent);
 
@@ -70,10 +72,11 @@ class AnswerDialog : public CaseDialog {
 
 // "force ROLLBACK at Hafenbank".
 QString wantedText(const view::View& view, const view::ForceRequest& request);
-// Whether who sits here has asked for it, and so cannot approve it: as the service judges it, which has the last word.
+// Whether the current user made the request and so cannot approve it. This mirrors the service's check, which is authoritative.
 bool askedMyself(const feed::Session& session, const view::ForceRequest& request);
 
-// Who may approve what `asker` asks for: "Ben Roth or the owner of the cluster". `by_owner`: with the cluster's own token.
+// The users who may approve a request by `asker`: "Ben Roth or the owner of the cluster". `by_owner`: it was made with the cluster's own
+// token.
 QString approversText(const view::Users& people, const std::string& asker, bool by_owner);
 
 }  // namespace indoubt::console::desk

@@ -55,7 +55,7 @@ SelectionFacts readSelectionFacts(client::OperatorClient& client, const view::Vi
         }
         return found < evicted.size();
     };
-    if (search && evicted.size() > evicted_rows_listed) (void)search->all(&client, take, stop);  // `found` tells whether it sufficed
+    if (search && evicted.size() > evicted_rows_listed) (void)search->all(&client, take, stop);  // `found` shows whether that was enough
     if (evicted.size() - found > evicted_rows_listed) return facts;
     for (std::size_t i = 0; i < evicted.size() && !stop.stop_requested(); ++i) {
         if (read[i]) continue;

@@ -16,7 +16,7 @@ namespace indoubt::console::desk {
 namespace {
 
 constexpr QLatin1String ticketsOfAll("many.ticket");
-constexpr std::size_t tickets_most = 100;  // each is judged anew
+constexpr std::size_t tickets_most = 100;  // each payment is evaluated again
 
 bool isInFront(const QWidget* pane) {
     const QWidget* front = QApplication::activeWindow();

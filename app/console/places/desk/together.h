@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// While the Desk shows several payments together, a key or a command for "the payment" would reach one that nobody pointed at. So those for
-// one are off, and ManyPane has its own. GUI thread.
+// While the Desk shows a selection of several payments, a shortcut or command for "the payment" would act on one that the user did not
+// choose. Single-payment commands are therefore disabled, and ManyPane has its own. GUI thread.
 #pragma once
 #include "feed/stream/place.h"
 
 namespace indoubt::console::desk {
 
 bool areTogether(const feed::Context& context);   // in the window in front
-QString whyNotOne(const feed::Context& context);  // empty: one payment is meant
+QString whyNotOne(const feed::Context& context);  // empty: a single payment is selected
 
 }  // namespace indoubt::console::desk

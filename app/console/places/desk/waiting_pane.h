@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The payments that wait behind one, because it holds what they need. It hides where nobody waits.
+// The payments that wait for locks held by one payment. Hidden if there are none.
 #pragma once
 #include <vector>
 
@@ -19,7 +19,7 @@ class WaitingPane : public widgets::Pane {
     feed::Context m_context;
     widgets::DataTable* m_table;
     widgets::CellsModel* m_model;
-    std::vector<base::Xid> m_xids;  // by their rows
+    std::vector<base::Xid> m_xids;  // in row order
 };
 
 }  // namespace indoubt::console::desk

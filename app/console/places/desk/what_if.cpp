@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What would happen to the money if an outcome was forced, and what the order does: the part of case_facts.h that looks ahead.
+// The predictive part of case_facts.h: the effect of a forced outcome on the balances, and what the action does.
 #include <algorithm>
 
 #include "base/reason_code.h"
@@ -50,9 +50,9 @@ WhatIf whatIf(const view::View& view, const view::Transaction& t, const std::opt
             what.known = false;
             continue;
         }
-        // What this branch does under each decision: what was forced, or would be, does not follow the decision.
+        // This branch's outcome under each decision. A forced outcome, actual or proposed, does not follow the decision.
         const Outcome fixed = advice::fixed_outcome(t, *branch, forcing);
-        // The account's own money is what is shown; a leg in another currency never touches it.
+        // Only the account's currency is shown. A leg in another currency does not affect it.
         const bool same = account->currency == leg.amount.currency;
         what.committable = what.committable && same;
         const std::int64_t moves = same ? leg.signed_minor() : 0;
@@ -83,7 +83,7 @@ WhatIf whatIf(const view::View& view, const view::Transaction& t, const std::opt
 
 QString differenceText(std::int64_t sum, base::Currency currency) {
     if (sum == 0) return tr("balanced, %1").arg(widgets::amountNumber(feed::amountOf({0, currency})));
-    // Of the accounts together: legs that sum above zero are credits without their debit.
+    // Over all accounts, a positive sum means credits without their debit.
     return feed::offByText(sum, currency);
 }
 
@@ -92,7 +92,7 @@ static QString againstBranches(std::size_t count) { return feed::counted(count, 
 QString againstText(const std::vector<base::NodeId>& against) { return tr("damage at %1").arg(againstBranches(against.size())); }
 
 QString wrongText(const advice::Wrong& wrong, base::Currency currency) {
-    // Sums that agree are no comfort where branches have done what was not decided.
+    // Matching sums do not rule out damage if branches have contradicted the decision.
     if (wrong.differs.empty()) return wrong.branches.empty() ? differenceText(0, currency) : againstText(wrong.branches);
     QStringList parts;
     for (const auto& [of, sum] : wrong.differs) {
@@ -164,7 +164,7 @@ QString consequenceText(const view::View& view, const view::Transaction& t, cons
                                                  "heuristic damage under your name"))
             .arg(titlesOf(view, against).join(tr(" and ")), againstBranches(against.size()));
     }
-    // Who is credited or debited, and who is not: each with the one verb it takes.
+    // Groups the parties by whether they are credited or debited, so that each group takes one verb.
     enum { Credited, NotCredited, Debited, NotDebited };
     QStringList who[4];
     for (const auto& line : what.lines) {

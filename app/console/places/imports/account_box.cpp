@@ -20,7 +20,7 @@ namespace {
 
 QString spelled(const QString& text) { return QString::fromStdString(base::spelled(text.toStdString())); }
 
-// The items' words as search and filters compare them.
+// The item texts, normalised as search and filters compare them.
 class Spellings : public QIdentityProxyModel {
   public:
     static constexpr int role = Qt::UserRole + 1;
@@ -74,13 +74,13 @@ void AccountBox::addAccounts(const feed::Context& context, const std::vector<vie
                 i++);
 }
 
-// The item the field's words stand for: itself, or the only one that holds what was typed. -1: none or several.
+// The item that equals the field's text, or the only one that contains it. -1 if there are none or several.
 int AccountBox::meant() const {
     const QString typed = spelled(currentText());
     int found = -1;
     for (int i = 0; i < count(); ++i) {
         const QString text = itemText(i);
-        // Accounts of the same words would differ by the chosen one alone.
+        // Among items with identical text, prefer the selected one.
         if (text == currentText()) return itemText(currentIndex()) == text ? currentIndex() : i;
         if (typed.isEmpty() || !spelled(text).contains(typed)) continue;
         if (found >= 0) return -1;
@@ -89,7 +89,8 @@ int AccountBox::meant() const {
     return found;
 }
 
-// An account is chosen before anything is paid: Enter ends the choice and goes on, and a click into a finished choice shows the others.
+// Enter completes the choice and moves on, so that an account is chosen before anything is paid. A click on a completed choice shows the
+// other accounts.
 void AccountBox::keyPressEvent(QKeyEvent* event) {
     QComboBox::keyPressEvent(event);
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) return;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Chooses an account by typing a part of it: its holder, its number, its bank. What is meant is what the field says: words that are no
-// item choose nothing.
+// Chooses an account by a part of its holder, number or bank. The field's text determines the choice, so text that matches no item chooses
+// nothing.
 #pragma once
 #include <QComboBox>
 #include <vector>
@@ -13,7 +13,7 @@ class AccountBox : public QComboBox {
     Q_OBJECT
   public:
     AccountBox(const QString& name, QWidget* parent);
-    // In their order, with their places among `accounts` as data. What was there stays in front.
+    // Appends the accounts in order, each with its index in `accounts` as item data.
     void addAccounts(const feed::Context& context, const std::vector<view::AccountRow>& accounts);
     bool unfinished() const { return currentText() != itemText(currentIndex()); }
 

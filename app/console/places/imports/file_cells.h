@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two cells that a person acts on: a tick where a row can be chosen, and a payment that one can go to.
+// Two interactive cells: a check box for a selectable row, and a link to a payment.
 #pragma once
 #include "ui/widgets/delegates.h"
 

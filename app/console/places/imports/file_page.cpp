@@ -168,7 +168,7 @@ QWidget* FilePage::makeFoot() {
     return foot;
 }
 
-// Each under its own name in Ctrl+K, also from another place.
+// Registers each action in the command palette, so that it is also available from other places.
 void FilePage::addCommands() {
     const auto add = [this](const char* id, const QString& text, const QString& detail, theme::Glyph glyph, std::function<void()> run,
                             std::function<QString()> whyNot) {
@@ -219,7 +219,7 @@ void FilePage::setMapping(bool mapping) {
     arrange();
     showFoot();
     if (mapping && isVisible()) m_editor->setFocus();
-    // Whoever waits for the rows here goes on in them.
+    // If the user was waiting here, the focus moves to the rows.
     if (rows && isVisible() && m_run.stage() == Stage::Ready && (!focusWidget() || !focusWidget()->isVisible() || focusWidget() == m_pay))
         m_table->setFocus();
 }
@@ -278,7 +278,7 @@ void FilePage::showMessage() {
     m_body->setCurrentWidget(m_message);
 }
 
-// What whoever pays should know first: money that is missing, and what the reader of the file decided or left out.
+// The warnings to read before paying: insufficient funds, and what the file parser assumed or omitted.
 void FilePage::showWarning() {
     constexpr qsizetype lines_most = 4;
     QStringList lines;
@@ -296,7 +296,7 @@ void FilePage::showWarning() {
                                                      tr("The same applies to %1 more accounts."));
         }
     }
-    // These stay while it is paid and after: the rows below do not jump.
+    // These stay visible during and after the import, so that the rows below do not jump.
     if (m_run.file() && (ready || m_run.busy() || m_run.stage() == Stage::Done)) {
         for (const auto& remark : m_run.file()->remarks) {
             QString line = feed::localized(remark);
@@ -315,7 +315,7 @@ void FilePage::showWarning() {
 
 void FilePage::showFoot() {
     const bool ready = m_run.stage() == Stage::Ready, busy = m_run.busy();
-    // Whoever pressed a button goes on at the one that takes its place.
+    // The focus moves from a pressed button to the one that replaces it.
     const bool acting = m_pay->hasFocus() || m_stop->hasFocus();
     const auto suspected = in(m_run.totals(), Standing::Suspected).payments;
     m_all->setVisible(ready && suspected > 0);
@@ -392,7 +392,7 @@ void FilePage::tick(int row) {
     if (now.isValid()) m_rows->setData(index, now.toInt() == int(Qt::Checked) ? int(Qt::Unchecked) : int(Qt::Checked), Qt::CheckStateRole);
 }
 
-// What it became, else what it repeats.
+// Opens the row's payment, or else the earlier payment that it duplicates.
 void FilePage::open(int row) {
     const auto order = m_rows->orderAt(row);
     if (!order) return;
@@ -402,7 +402,7 @@ void FilePage::open(int row) {
         openEarlier(*order);
 }
 
-// One that waits for its day, or was withdrawn before, stands in the list of those.
+// A payment that is still scheduled, or was cancelled before its date, opens in the list of scheduled payments.
 void FilePage::openEarlier(std::size_t order) {
     const auto& earlier = m_run.earlier(order);
     if (earlier && earlier->xid.empty())
@@ -419,7 +419,7 @@ void FilePage::saveReport() {
     dialog->open();
 }
 
-// Space ticks, whatever cell is the current one.
+// Space toggles the check box, whichever cell is current.
 bool FilePage::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_table && event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Space) {
         tick(m_table->currentIndex().row());
@@ -428,7 +428,7 @@ bool FilePage::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-// Who is paid how much, and why not, are read first; the rest gives way.
+// The payee, the amount and the rejection reason have priority over the other columns.
 void FilePage::arrange() {
     const bool narrow = width() < 1300, small = width() < 1060, repeats = m_rows->repeats(), dated = m_rows->dated();
     m_table->setColumnHidden(FileRows::Earlier, !repeats);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The open payment file: counts and sums, what is wrong first, one button that pays, and then what became of each row.
+// The page for the open payment file: counts and sums, the rows with problems first, the Pay button, and then the result of each row.
 #pragma once
 
 #include "feed/stream/place.h"

@@ -46,7 +46,7 @@ FileQuestion::FileQuestion(const feed::Context& context, QWidget* parent)
     outer->addSpacing(4);
     outer->addLayout(row);
     outer->addStretch(1);
-    setTabOrder(m_payer, m_take);  // Enter in the field goes on to it
+    setTabOrder(m_payer, m_take);  // Enter in the field moves to this button
     connect(m_first, &QPushButton::clicked, this, [this] { read(true); });
     connect(m_second, &QPushButton::clicked, this, [this] { read(false); });
     connect(m_take, &QPushButton::clicked, this, &FileQuestion::choosePayer);
@@ -63,7 +63,7 @@ void FileQuestion::ask(const Question& question, const Readings& said) {
     m_payer->setVisible(payer);
     m_take->setVisible(payer);
     if (payer) {
-        constexpr std::size_t most = 500;  // more than a person scrolls; any other can be typed
+        constexpr std::size_t most = 500;  // enough for scrolling; any other account can be typed
         m_accounts = m_context.feed->newest().accounts(most);
         m_payer->clear();
         m_payer->addAccounts(m_context, m_accounts);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a payment file leaves open, asked with both readings in full: two buttons for a date or an amount, an account for who pays.
+// Asks the user to resolve an ambiguity in a payment file: two buttons with both readings of a date or an amount, or a field for the
+// payer's account.
 #pragma once
 #include <QWidget>
 
@@ -18,7 +19,7 @@ class FileQuestion : public QWidget {
     Q_OBJECT
   public:
     FileQuestion(const feed::Context& context, QWidget* parent);
-    // `said`: what was answered before; it goes into the next answer.
+    // `said` holds the earlier answers, which are included in the next one.
     void ask(const workload::Question& question, const workload::Readings& said);
 
   signals:

@@ -39,7 +39,7 @@ void FileRows::setSort(const widgets::ChosenSort& sort) {
     putInOrder();
 }
 
-// On a worker: 100,000 rows take longer than a window may stand still. Until then they stand as before.
+// Sorts on a worker, because 100,000 rows would freeze the window. The old order is shown until then.
 void FileRows::putInOrder() {
     m_sorting.request_stop();
     auto look = [rows = m_rows, content = m_run.content(), sort = m_sort](const std::stop_token& stop, const auto& tell) {
@@ -50,13 +50,13 @@ void FileRows::putInOrder() {
                                                                     [this](std::vector<std::int32_t> rows) { take(std::move(rows)); });
 }
 
-// The same rows in another order: what is selected stays selected.
+// Reorders the same rows and keeps the selection.
 void FileRows::take(std::vector<std::int32_t> rows) {
     emit layoutAboutToBeChanged({}, VerticalSortHint);
     m_rows.swap(rows);
     const auto slot = [](std::int32_t row) {
         return static_cast<std::size_t>(row + static_cast<std::ptrdiff_t>(standings));
-    };  // heads, too
+    };  // includes group headings
     std::vector<int> now(standings + m_run.file()->orders.size());
     for (std::size_t i = 0; i < m_rows.size(); ++i) now[slot(m_rows[i])] = static_cast<int>(i);
     const QModelIndexList before = persistentIndexList();

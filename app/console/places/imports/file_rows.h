@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The rows of a payment file, exceptions first, each kind of them under a head that counts and sums it. While the file is paid the order
-// holds and only the words change; when it is done the rows are put in order anew. Texts are made for the rows that are seen. The order of
-// a column holds under each head: exceptions stay first.
+// The rows of a payment file, exceptions first, grouped by status under headings with a count and a sum. During the import the order is
+// fixed and only the texts change. Afterwards the rows are sorted again. Texts are built only for visible rows. Sorting by a column applies
+// within each group, so exceptions stay first.
 #pragma once
 #include <optional>
 #include <stop_token>
@@ -12,7 +12,7 @@
 
 namespace indoubt::console::imports {
 
-class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> {  // of the place in the file
+class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> {  // the columns take the row's position in the file
     Q_OBJECT
   public:
     enum Column { State, Where, Reference, Parties, Account, Amount, Day, Why, Earlier };
@@ -22,13 +22,13 @@ class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> 
     std::optional<Standing> shownOnly() const { return m_only; }
     void setSort(const widgets::ChosenSort& sort);
     const widgets::ChosenSort& sort() const { return m_sort; }
-    // The row's place in the file; nothing: it is a head.
+    // The row's position in the file, or nothing for a heading.
     std::optional<std::size_t> orderAt(int row) const;
     std::optional<Standing> headAt(int row) const;
-    QString whyText(std::size_t order) const;      // in full: why it is refused or suspected, or what is to be said of it
+    QString whyText(std::size_t order) const;      // the full reason for rejection or suspicion, or another remark
     QString earlierText(std::size_t order) const;  // "INV-2042, 12 December"
-    bool repeats() const { return m_repeats; }     // a payment that was made before
-    bool dated() const { return m_dated; }         // a row names its day
+    bool repeats() const { return m_repeats; }     // a row duplicates an earlier payment
+    bool dated() const { return m_dated; }         // a row has an execution date
     bool namesYears() const { return m_years; }    // a day is so far away that its year is shown
 
     int rowCount(const QModelIndex& parent = {}) const override;
@@ -45,7 +45,7 @@ class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> 
     Columns describe() const;
     feed::Context m_context;
     FileRun& m_run;
-    std::vector<std::int32_t> m_rows;  // places in the file; a head is -1 minus its standing
+    std::vector<std::int32_t> m_rows;  // positions in the file; a heading is -1 minus its Standing
     std::optional<Standing> m_only;
     widgets::ChosenSort m_sort;
     std::stop_source m_sorting;

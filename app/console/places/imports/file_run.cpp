@@ -17,7 +17,7 @@ namespace indoubt::console::imports {
 
 namespace {
 
-constexpr int drain_every_ms = 100;  // results come by the thousand, and nobody reads faster
+constexpr int drain_every_ms = 100;  // results arrive by the thousand, and faster updates would be unreadable
 
 std::int64_t nowNs() {
     return std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
@@ -42,8 +42,8 @@ void complete(workload::OrderResult& result, const view::Transaction& transactio
     result.decided_ns = transaction.decided_hlc;
 }
 
-// What the console has not seen, or has not seen booked. Each is looked at once, and those that are still open again for a moment: a branch
-// that is down may stay so.
+// Looks up the payments that the console has not seen, or has not seen booked. Those still open are polled only briefly, because a branch
+// that is down may stay down.
 void completeAll(std::vector<workload::OrderResult>& results, client::OperatorClient& client) {
     using Clock = std::chrono::steady_clock;
     const auto until = Clock::now() + std::chrono::seconds(2);
@@ -62,7 +62,7 @@ void completeAll(std::vector<workload::OrderResult>& results, client::OperatorCl
     }
 }
 
-// Freed where nobody waits for it: the rows of a large file are millions of small pieces.
+// Frees them in the background, because the rows of a large file are millions of small allocations.
 template <class... Parts>
 void letGo(Parts... parts) {
     QThreadPool::globalInstance()->start([... gone = std::move(parts)] {});
@@ -70,7 +70,7 @@ void letGo(Parts... parts) {
 
 }  // namespace
 
-// Filled by the thread that pays.
+// Filled by the import thread.
 struct FileRun::Hand {
     std::mutex mutex;
     std::vector<std::pair<std::size_t, workload::OrderResult>> results;
@@ -248,7 +248,7 @@ std::uint64_t FileRun::left() const {
     return left;
 }
 
-// Counts and sums, by how it stands with the rows.
+// Computes the counts and sums for each row status.
 void FileRun::tally() {
     m_totals = {};
     for (std::size_t i = 0; i < m_standings.size(); ++i) {
@@ -293,7 +293,7 @@ void FileRun::pay() {
     m_context.executor->run(this, tr("pay %1").arg(name()), work, [this](const Answer& answer) {
         m_drain.stop();
         if (answer.ok()) return finish(*answer);
-        // Nothing was paid, says the importer. What is known of the rows is as old as the question.
+        // The importer reports that nothing was paid. The rows are known only as of the preview.
         m_error = answer.error();
         m_results.clear();
         m_stage = Stage::NoAnswer;
@@ -361,7 +361,7 @@ void FileRun::saveReport(const QString& path) {
             this, tr("save the status report"),
             [write, refusal = m_refusal, why = m_error.message.english()] { return write(workload::status_report(refusal, why, nowNs())); },
             done);
-    // Decided is not booked: that is looked up when the report is wanted, and waited for a moment.
+    // A decided payment may not be booked yet. The report looks that up, and waits briefly for it.
     auto work = [write, file = m_file, done = m_report, view = m_context.feed->newest()](client::OperatorClient& client) -> Answer {
         workload::ImportReport report = *done;
         for (auto& result : report.results)

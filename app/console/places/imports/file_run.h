@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The payment file that is open in the console: read, asked about, shown, paid. Nothing is paid before pay() is called, and nothing is
-// decided here: the importer's preview says what would become of each row, and the importer pays.
+// The payment file that is open in the console, from reading through preview to import. Nothing is paid before pay() is called. This class
+// decides nothing: the importer previews each row and makes the payments.
 //
-// It outlives the widgets that show it, so a file that is being paid stays so when the window is built anew. GUI thread; reading, asking
-// and paying run beside it.
+// It outlives the widgets that show it, so an import continues when the window is rebuilt. Used on the GUI thread; reading, previewing and
+// paying run on workers.
 #pragma once
 #include <QObject>
 #include <QStringList>
@@ -21,9 +21,9 @@ namespace indoubt::console::imports {
 enum class Stage {
     None,  // no file is open
     Reading,
-    Refused,   // it cannot be read, or leaves something open: error(), refusal()
-    Asking,    // what the cluster knows of its rows
-    NoAnswer,  // nobody could be asked: error()
+    Refused,   // unreadable or ambiguous: error(), refusal()
+    Asking,    // the cluster is previewing the rows
+    NoAnswer,  // the cluster could not be queried: error()
     Ready,     // preview()
     Paying,
     Done,
@@ -33,18 +33,18 @@ class FileRun : public QObject {
     Q_OBJECT
   public:
     explicit FileRun(const feed::Context& context, QObject* parent = nullptr);
-    ~FileRun() override;  // what has begun ends, the rest is not begun
+    ~FileRun() override;  // finishes the payments in progress and starts no more
 
-    // The first is read, the others wait until it is closed. What is being paid is not disturbed: then all of them wait.
+    // Reads the first file and queues the others until it is closed. During an import, all of them are queued.
     void open(const QStringList& paths);
-    void answer(const workload::Readings& readings);  // to a question, or a new mapping: the file is read again
-    void ask();                                       // again, as of now; also when it was paid, for what is left
-    void allow(std::size_t order, bool pay);          // one that is suspected to be a duplicate is paid all the same
+    void answer(const workload::Readings& readings);  // rereads the file with an answer or a new mapping
+    void ask();                                       // previews again; after an import, for the remaining rows
+    void allow(std::size_t order, bool pay);          // pays a suspected duplicate anyway
     void allowAll(bool pay);
-    void openPayees(bool open);  // accounts of payees that nobody has are opened when it is paid, with nothing on them: asks anew
+    void openPayees(bool open);  // Whether the import opens empty accounts for payees that have none. Previews again.
     void pay();
-    void stop();   // what has begun ends, the rest is not begun
-    void close();  // goes on with the next one that waits; not while one is being paid
+    void stop();   // finishes the payments in progress and starts no more
+    void close();  // opens the next queued file; not during an import
 
     Stage stage() const { return m_stage; }
     bool busy() const { return m_stage == Stage::Paying; }
@@ -65,7 +65,7 @@ class FileRun : public QObject {
     }
     FileContent content() const { return {m_file, m_preview, m_report}; }
 
-    // A row by its place in the file. Its result, if there is one, takes the place of what was foreseen.
+    // The status of a row, by its position in the file. Its result, if there is one, replaces the preview.
     Standing standing(std::size_t order) const { return m_standings[order]; }
     const workload::OrderResult* result(std::size_t order) const;
     const workload::PreviewRow* foreseen(std::size_t order) const { return m_preview ? &m_preview->rows[order] : nullptr; }
@@ -76,14 +76,14 @@ class FileRun : public QObject {
 
     const Totals& totals() const { return m_totals; }
     Doing doing() const;         // what pay() would do
-    std::uint64_t toDo() const;  // so many rows are to be paid or kept
+    std::uint64_t toDo() const;  // the number of rows to pay or schedule
     std::uint64_t done() const { return m_done; }
     std::uint64_t left() const;  // rows for which nothing was done
     bool stopping() const { return m_stop.stop_requested(); }
-    bool comparing() const { return m_comparing; }  // once more, with what was paid meanwhile: nothing has begun yet
+    bool comparing() const { return m_comparing; }  // rechecking against payments made since the preview; none has started yet
 
-    // The answer to the file as the bank of a payer gives it (pain.002), also to one that was refused, if it names itself. A file that
-    // leaves something open is not refused: whoever opened it is asked.
+    // Whether a status report (pain.002) can be written. A rejected file gets one too, if it identifies itself. An ambiguous file is not
+    // rejected, because the user is asked instead.
     bool canReport() const {
         return m_stage == Stage::Done || (m_stage == Stage::Refused && !m_refusal.question && !m_refusal.message_id.empty());
     }
@@ -91,7 +91,7 @@ class FileRun : public QObject {
 
   signals:
     void opened();       // a file was chosen: show it
-    void changed();      // another stage, and with it other rows
+    void changed();      // the stage and the rows have changed
     void rowsChanged();  // results have come
     void allowedChanged();
     void finished();  // every row has its result
@@ -116,17 +116,17 @@ class FileRun : public QObject {
     std::shared_ptr<const workload::PaymentFile> m_file;
     std::shared_ptr<const workload::Preview> m_preview;
     std::vector<Standing> m_standings;
-    std::vector<workload::OrderResult> m_results;            // while it is paid; position 0: none yet
+    std::vector<workload::OrderResult> m_results;            // during the import; position 0: no result yet
     std::shared_ptr<const workload::ImportReport> m_report;  // when all is done
     Totals m_totals;
     std::set<std::size_t> m_allowed;
-    std::shared_ptr<Hand> m_hand;  // results on their way here
+    std::shared_ptr<Hand> m_hand;  // results from the import thread
     std::stop_source m_stop;
     QTimer m_drain;
     std::uint64_t m_toDo = 0, m_done = 0;
     std::uint64_t m_uncertain = 0;  // rows that are submitted although their result cannot be predicted
     bool m_comparing = false, m_opensPayees = false;
-    int m_round = 0;  // answers of an earlier one are late
+    int m_round = 0;  // answers from an earlier round are stale
 };
 
 }  // namespace indoubt::console::imports

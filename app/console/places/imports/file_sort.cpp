@@ -14,7 +14,7 @@ namespace {
 widgets::SortKey sortKeyOf(const FileContent& content, std::size_t order, int column) {
     const workload::PaymentOrder& one = content.file->orders[order];
     const auto letters = [](const std::string& text) { return widgets::SortKey{view::lower(text), 0, text.empty()}; };
-    // What came of a row takes the place of what was foreseen.
+    // A row's result replaces its preview.
     const auto known = [&](const auto& of) {
         return content.report ? of(content.report->results[order]) : of(content.preview->rows[order]);
     };
@@ -47,7 +47,7 @@ std::vector<std::int32_t> inOrder(std::vector<std::int32_t> rows, const FileCont
     for (auto begin = rows.begin(); begin != rows.end();) {
         begin = std::find_if_not(begin, rows.end(), isHead);
         const auto end = std::find_if(begin, rows.end(), isHead);
-        std::sort(begin, end);  // what is equal stands as in the file
+        std::sort(begin, end);  // equal rows keep their order in the file
         if (sort) {
             widgets::Sorting<std::int32_t> sorting;
             sorting.reserve(static_cast<std::size_t>(end - begin));

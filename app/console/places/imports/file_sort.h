@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What each column of a payment file puts a row in order by. Any thread.
+// Sorts the rows of a payment file by a column. Any thread.
 #pragma once
 #include <memory>
 #include <stop_token>
@@ -11,14 +11,14 @@
 
 namespace indoubt::console::imports {
 
-// A file that is not being paid: none of it changes.
+// The contents of a file while no import is running, so they do not change.
 struct FileContent {
     std::shared_ptr<const workload::PaymentFile> file;
     std::shared_ptr<const workload::Preview> preview;
     std::shared_ptr<const workload::ImportReport> report;  // null: it was not paid yet
 };
 
-// `rows` as FileRows keeps them: each head stays where it is, and what stands under it is put in order. Empty: it was asked to stop.
+// `rows` is as in FileRows. Each heading keeps its position, and the rows under it are sorted. Returns an empty list if stopped.
 std::vector<std::int32_t> inOrder(std::vector<std::int32_t> rows, const FileContent& content, const widgets::ChosenSort& sort,
                                   const std::stop_token& stop);
 

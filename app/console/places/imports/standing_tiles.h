@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Counts and sums of a payment file above its rows, a tile for each kind: pressed, it shows these rows alone.
+// The counts and sums of a payment file, as one tile per status above the rows. Pressing a tile shows only its rows.
 #pragma once
 #include <QAbstractButton>
 #include <optional>
@@ -29,7 +29,7 @@ class StandingTiles : public QWidget {
     Q_OBJECT
   public:
     explicit StandingTiles(QWidget* parent);
-    // `day`: of the payments that are kept, if it is one.
+    // `day` is the execution date, if all scheduled payments share it.
     void setTotals(const Totals& totals, const std::string& day);
     void setChosen(std::optional<Standing> standing);
     void setPressable(bool pressable);

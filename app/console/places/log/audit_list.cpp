@@ -51,7 +51,7 @@ std::string auditKey(const view::GivenOrder& order, AuditColumn column) {
     }
 }
 
-// The first order says who, when, what and why.
+// The first action supplies the user, the time, the kind and the reason.
 view::GivenOrder headOf(const view::BulkAction& press, const view::GivenOrder& first) {
     view::GivenOrder head = first;
     head.node = {};
@@ -79,7 +79,7 @@ view::GivenOrder headAgain(const view::GivenOrder& head, const std::vector<view:
 void putAuditInOrder(AuditList& list, AuditSort sort) {
     struct Row {
         std::uint32_t place;
-        const std::vector<std::uint32_t>* orders;  // null: it is one itself
+        const std::vector<std::uint32_t>* orders;  // null: the row is a single action
     };
     const std::vector<view::BulkAction> bulk_actions = view::bulk_actions_in(list.orders);
     std::vector<Row> rows;
@@ -115,7 +115,7 @@ void putAuditInOrder(AuditList& list, AuditSort sort) {
 
 AuditListPtr auditJoined(const AuditList& before, const client::OrderList& answer, bool older, AuditSort sort) {
     auto list = std::make_shared<AuditList>();
-    // Others lie between the two: the list begins anew, and goes on from there.
+    // If there is a gap between the answer and the previous list, the list restarts from the answer.
     const bool gap = !older && answer.more && !answer.orders.empty() && !before.orders.empty() &&
                      newerOrder(answer.orders.back(), before.orders.front());
     const bool anew = gap || before.orders.empty();
@@ -138,9 +138,9 @@ AuditListPtr auditJoined(const AuditList& before, const client::OrderList& answe
 }
 
 AuditListPtr auditRefreshed(const AuditList& shown, const AuditList& next) {
-    constexpr std::size_t newest = 200;  // what is older has ended long since
+    constexpr std::size_t newest = 200;  // older ones finished long ago
     std::shared_ptr<AuditList> now;
-    std::set<std::string> changed;  // heads, which say how all of theirs stand
+    std::set<std::string> changed;  // group rows, which summarise the states of their payments
     for (std::size_t i = 0; i < std::min(newest, next.orders.size()); ++i) {
         const view::GivenOrder& reported = next.orders[i];
         const auto at = std::lower_bound(shown.orders.begin(), shown.orders.end(), reported, newerOrder);
@@ -217,7 +217,7 @@ view::CsvCells auditHeads() {
 }
 
 view::CsvCells auditCells(const AuditColumns& columns, const view::GivenOrder& order, const AuditLook& look) {
-    view::CsvCells cells{view::utc_text(order.hlc)};  // a file is read on another day, and elsewhere
+    view::CsvCells cells{view::utc_text(order.hlc)};  // UTC, because a file is read on another day and in another zone
     for (qsizetype i = 1; i < columns.size(); ++i) cells.push_back(widgets::withoutIsolates(columns[i].text(order, look)).toStdString());
     cells.push_back(order.xid.empty() ? std::string() : order.xid.text());
     return cells;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the page Audit lists: orders of the whole history, in the order that a person has chosen. Made on a worker, and never changed after.
+// The rows of the Audit page: operator actions from the whole history, in the chosen sort order. Built on a worker and immutable
+// afterwards.
 #pragma once
 #include <QString>
 #include <memory>
@@ -17,7 +18,7 @@ enum class AuditColumn { Time, Person, Action, Payment, Reason, Ticket, Node, Ou
 
 struct AuditSort {
     AuditColumn column = AuditColumn::Time;
-    bool down = true;  // the newest, or the last of the alphabet, first
+    bool down = true;  // descending
     friend bool operator==(const AuditSort&, const AuditSort&) = default;
 };
 
@@ -26,9 +27,9 @@ inline constexpr std::size_t auditPageSize = 50'000;
 
 struct AuditList {
     std::vector<view::GivenOrder> orders;  // the newest first
-    std::vector<view::GivenOrder> heads;   // what one press ordered for many payments, as one: their count and money stand for a payment
-    std::vector<std::uint32_t> shown;      // places in `orders`, and behind its end in `heads`
-    std::set<std::string> opened;          // of these heads the orders are shown, too: auditHeadKey()
+    std::vector<view::GivenOrder> heads;   // one group row per bulk action; its count and sum replace the payment
+    std::vector<std::uint32_t> shown;      // indices into `orders`, continuing past its end into `heads`
+    std::set<std::string> opened;          // the expanded group rows, by auditHeadKey()
     bool more = false;                     // there are older ones
     view::CompleteUntil completeUntil;
 };
@@ -40,23 +41,24 @@ inline const view::GivenOrder& auditOrderAt(const AuditList& list, std::uint32_t
 }
 inline std::string auditHeadKey(const view::GivenOrder& head) { return head.press + '\n' + head.action.english(); }
 
-// With an answer of the cluster: it may repeat what `before` has, and then it knows better. `older`: it goes on where that ended.
+// Merges an answer of the cluster into `before`. An action in both is taken from the answer. `older`: the answer continues where `before`
+// ends.
 AuditListPtr auditJoined(const AuditList& before, const client::OrderList& answer, bool older, AuditSort sort);
-// The rows that are shown with what `next` says of them now; null: the same.
+// The rows shown, updated from `next`. Null if nothing has changed.
 AuditListPtr auditRefreshed(const AuditList& shown, const AuditList& next);
-// How many rows there are of what was ordered after that moment; an open one counts once.
+// The number of rows for actions after that time. An expanded group counts once.
 int auditRowsAfter(const AuditList& list, std::int64_t hlc);
-AuditListPtr auditOpened(const AuditList& list, const std::set<std::string>& heads, AuditSort sort);  // with these heads open, no other
+AuditListPtr auditOpened(const AuditList& list, const std::set<std::string>& heads, AuditSort sort);  // with exactly these groups expanded
 
 struct AuditLook {
     feed::Zone zone{};
     bool unmasked = true;
-    std::int64_t now_ns = 0;  // of another year than this one a time names its own
+    std::int64_t now_ns = 0;  // a time in another year is shown with its year
 };
 // Any thread.
 using AuditColumns = QList<widgets::TextColumn<view::GivenOrder, AuditLook>>;
 AuditColumns auditColumns();
-// As a table for spreadsheets has them.
+// The column headers for CSV.
 view::CsvCells auditHeads();
 view::CsvCells auditCells(const AuditColumns& columns, const view::GivenOrder& order, const AuditLook& look);
 

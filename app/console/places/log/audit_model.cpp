@@ -15,8 +15,8 @@ using widgets::Tone;
 
 namespace {
 
-constexpr std::size_t auditFirst = 200, auditFurther = 5000;  // orders of one question
-constexpr int writtenAfterMs = 500;                           // by then the logs have what nobody forced to disk
+constexpr std::size_t auditFirst = 200, auditFurther = 5000;  // actions per query
+constexpr int writtenAfterMs = 500;                           // by then unforced records have reached the logs
 
 bool isRecord(const view::EventRow& row) { return row.kind == events::EventKind::append && row.is(view::EventRow::is_record); }
 
@@ -26,7 +26,7 @@ bool mayTellOrder(const view::EventRow& row) {
     return isRecord(row) && kind != events::RecordKind::begin && events::may_record_action(kind);
 }
 
-// Traffic begins payments all the time: only those count that a person made, and how they end is shown beside them.
+// Generated traffic starts payments all the time. Only manual payments are audited, and their outcome is shown beside them.
 bool tellsOfPaymentByHand(const view::EventRow& row, const view::EventRows& rows, const view::View& view) {
     using events::RecordKind;
     const auto kind = static_cast<RecordKind>(row.what);
@@ -88,7 +88,7 @@ void AuditModel::setSort(AuditSort sort) {
             if (m_list == list && m_sort == sort)
                 takeChanged(now);
             else if (m_sort == sort)
-                ask(Part::Newest);  // others have come meanwhile
+                ask(Part::Newest);  // more have arrived meanwhile
         });
 }
 
@@ -97,7 +97,7 @@ void AuditModel::setHeld(bool held) {
     if (!held && m_next) take(std::exchange(m_next, nullptr));
 }
 
-// New orders are events like any other; what they say of their payments the cluster knows.
+// New actions arrive as ordinary events, but the details of their payments come from the cluster.
 void AuditModel::watchFor(const feed::FeedDelta& delta) {
     if (!m_active || !m_context.feed->isLive()) return;
     bool any = false, byHand = m_written.isActive();
@@ -111,7 +111,7 @@ void AuditModel::watchFor(const feed::FeedDelta& delta) {
     if (byHand && !m_written.isActive()) m_written.start();
 }
 
-// One question at a time; what is asked meanwhile is asked next.
+// One query runs at a time. A request made meanwhile runs next.
 void AuditModel::ask(Part part) {
     if (part == Part::Anew) {
         ++m_generation;
@@ -164,7 +164,7 @@ void AuditModel::goOn() {
         });
 }
 
-// Under the hand rows keep their places: new ones are only counted. The outcomes of their payments are still updated.
+// While the list is held, rows keep their positions and new ones are only counted. The outcomes of their payments are still updated.
 void AuditModel::hold(const AuditListPtr& list) {
     m_next = list;
     if (const AuditListPtr now = auditRefreshed(*m_list, *list)) {
@@ -181,10 +181,10 @@ void AuditModel::take(AuditListPtr list) {
     endResetModel();
     emit waiting(0);
     emit listed();
-    if (m_list->opened != m_opened) showOpened();  // somebody opened or closed a row while this list was made
+    if (m_list->opened != m_opened) showOpened();  // a group was expanded or collapsed while this list was built
 }
 
-// The same orders as before, shown otherwise: those that wait are not among them, and are asked for again.
+// Takes a rearranged list of the same actions. It lacks the pending ones, so they are queried again.
 void AuditModel::takeChanged(const AuditListPtr& list) {
     const bool waited = m_next != nullptr;
     take(list);

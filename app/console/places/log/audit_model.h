@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Orders of the whole history, asked of the cluster: the newest at once, older ones behind them, and new ones as they are given. GUI
-// thread; the asking, joining and sorting is done on workers.
+// Operator actions from the whole history, queried from the cluster: first the newest, then older ones, and new ones as they occur. GUI
+// thread; querying, merging and sorting run on workers.
 #pragma once
 #include <QTimer>
 
@@ -13,10 +13,10 @@ class AuditModel : public widgets::ColumnsModel<widgets::TextColumn<view::GivenO
     Q_OBJECT
   public:
     AuditModel(const feed::Context& context, QObject* parent);
-    void setActive(bool active);  // only what is looked at asks
+    void setActive(bool active);  // only a visible list queries
     void setFilter(const QString& filter);
     void setSort(AuditSort sort);
-    void setHeld(bool held);  // rows keep their places; new ones wait
+    void setHeld(bool held);  // rows keep their positions, and new ones are deferred
     bool isNewestPage() const { return m_pageEndHlc == 0; }
     bool hasOlderPage() const { return m_list->more && m_list->orders.size() >= auditPageSize; }
     void showOlderPage();
@@ -24,11 +24,11 @@ class AuditModel : public widgets::ColumnsModel<widgets::TextColumn<view::GivenO
     const AuditSort& sort() const { return m_sort; }
     const QString& filter() const { return m_filter; }
     const AuditList& list() const { return *m_list; }
-    const QString& problem() const { return m_problem; }  // why the last question had no answer; empty: it had one
-    bool asked() const { return m_asked; }                // it had, or had none
+    const QString& problem() const { return m_problem; }  // why the last query failed; empty if it succeeded
+    bool asked() const { return m_asked; }                // a query has succeeded or failed
     const view::GivenOrder* orderAt(int row) const;
-    bool isHead(int row) const;  // of what one press ordered for many payments
-    bool isOpen(int row) const;  // their orders stand below it
+    bool isHead(int row) const;  // the group row of a bulk action
+    bool isOpen(int row) const;  // its actions are shown below it
     void toggle(int row);        // shows or hides them
     AuditLook look() const;
 
@@ -52,10 +52,10 @@ class AuditModel : public widgets::ColumnsModel<widgets::TextColumn<view::GivenO
     feed::Context m_context;
     QString m_filter, m_problem;
     AuditSort m_sort;
-    AuditListPtr m_list = std::make_shared<const AuditList>(), m_next;  // next: waits for the hand to leave
-    QTimer m_written;                                                   // since a payment by hand was heard of
-    std::set<std::string> m_opened;                                     // heads that somebody has opened: auditHeadKey()
-    quint64 m_generation = 0;                                           // of the question: filter and moment
+    AuditListPtr m_list = std::make_shared<const AuditList>(), m_next;  // next: deferred while the list is held
+    QTimer m_written;                                                   // started by the event of a manual payment
+    std::set<std::string> m_opened;                                     // the expanded group rows, by auditHeadKey()
+    quint64 m_generation = 0;                                           // of the query's filter and point in time
     std::int64_t m_pageEndHlc = 0;                                      // the page has actions before this time; 0: the newest
     bool m_active = false, m_held = false, m_asking = false, m_asked = false, m_anew = true, m_newest = false;
 };

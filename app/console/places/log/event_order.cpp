@@ -15,14 +15,14 @@ namespace indoubt::console::log {
 
 namespace {
 
-constexpr std::size_t askedEvery = 1024;  // rows, whether anybody still waits
-constexpr qsizetype lettersMost = 40;     // that count: a million details are kept at once
+constexpr std::size_t askedEvery = 1024;  // rows between checks for cancellation
+constexpr qsizetype lettersMost = 40;     // compared per text, because a million details are held at once
 
 class EventKeys {
   public:
     explicit EventKeys(const EventsToSort& events) : m_events(events) {}
 
-    // For each event a number; a larger one stands later. Equal texts have equal numbers.
+    // Assigns each event a rank, in ascending order. Equal texts have equal ranks.
     std::vector<std::uint32_t> all(const std::vector<view::RowId>& ids, const std::stop_token& stop) {
         std::vector<std::uint32_t> keys(ids.size());
         for (std::size_t i = 0; i < ids.size(); ++i) {
@@ -36,7 +36,7 @@ class EventKeys {
         std::sort(order.begin(), order.end(), [this](std::uint32_t a, std::uint32_t b) {
             const auto& [number, one] = m_cells[a];
             const auto& [otherNumber, other] = m_cells[b];
-            // What is empty stands last either way, and before it what has no number where others have one.
+            // In both directions, empty cells come last, preceded by the cells that lack a number in a numeric column.
             if (one.isEmpty() != other.isEmpty()) return m_events.by.down == one.isEmpty();
             if ((number == none) != (otherNumber == none)) return m_events.by.down == (number == none);
             if (number != otherNumber) return number < otherNumber;
@@ -50,7 +50,7 @@ class EventKeys {
 
   private:
     static constexpr std::int64_t none = -1;
-    using Cell = std::pair<std::int64_t, QString>;  // the number that people compare, or none; and what it says
+    using Cell = std::pair<std::int64_t, QString>;  // the numeric value, if any, and the text
 
     const view::EventRows& rowsOf(view::RowId id) const { return LogModel::isOlder(id) ? m_events.older : m_events.rows; }
     events::Event event(view::RowId id) const { return rowsOf(id).event(LogModel::plain(id)); }

@@ -33,7 +33,7 @@ LogPlace::LogPlace(const feed::Context& context, QWidget* parent) : Place(contex
     addPages(head);
     theme::tight<QVBoxLayout>(this)->addWidget(m_stack);
 
-    // Whoever sends somebody to the log means its events; whoever comes by the rail finds the page that was left.
+    // Navigation from another place opens the Events page. The rail returns to the page that was last open.
     connect(context.navigator, &feed::Navigator::openRequested, this, [this](const QString& place) {
         if (place == id()) openPage(Events);
     });

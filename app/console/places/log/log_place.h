@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Log, two pages: Events, of every node, and Audit, who did what, when and why.
+// The Log and its two pages: Events, from every node, and Audit, the operator actions.
 #pragma once
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
@@ -28,7 +28,7 @@ class LogPlace : public feed::Place {
     AuditPage* audit() const { return m_audit; }
 
   private:
-    void addPages(widgets::PaneHead* head);  // the same choice in the head of each
+    void addPages(widgets::PaneHead* head);  // adds the same page selector to each page's header
     QStackedWidget* m_stack;
     QList<widgets::SegmentedControl*> m_pages;
     LogPane* m_events;

@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t range_events = 20'000;
 constexpr std::size_t found_most = 100'000;  // some 20 MB
-constexpr int again_ms = 3000;               // after trouble
+constexpr int again_ms = 3000;               // retry delay after an error
 constexpr qint64 rest_most_ms = 500;
 
 }  // namespace
@@ -66,7 +66,8 @@ void OlderEvents::follow() {
     next();
 }
 
-// What one log lacked lies between those that were found: from the top to where the search stands. What is known is passed over.
+// Events missing from one log lie between those already found, so search again from the top to the current position. Known events are
+// skipped.
 void OlderEvents::askAll() {
     m_again.stop();
     m_gap = std::max<std::int64_t>(m_before, 1);
@@ -110,7 +111,8 @@ void OlderEvents::next() {
     emit changed();
 }
 
-// On a worker. The stretch tells also what became of its payments a moment later: they are judged by that, as in an export.
+// Runs on a worker. The time range also includes the state of its payments shortly afterwards, and the filter is applied to that, as in an
+// export.
 base::Result<OlderEvents::Stretch> OlderEvents::look(client::OperatorClient& client, const client::EventQuestion& question) {
     auto moment = client.moment(question.until_hlc - 1, range_events);
     if (!moment) return moment.error();
@@ -150,7 +152,7 @@ void OlderEvents::take(const base::Result<Stretch>& stretch) {
     const std::size_t before = count();
     const view::EventRows& here = m_context.feed->rows();
     for (const auto& event : stretch->events)
-        if (here.find(event.ref()) == view::no_row) m_found.append(event);  // of payments that are open memory keeps all
+        if (here.find(event.ref()) == view::no_row) m_found.append(event);  // all events of open payments are still in memory
     if (m_payments.use_count() > 1) m_payments = std::make_shared<PaymentsByXid>(*m_payments);
     for (const auto& [xid, payment] : stretch->payments) m_payments->emplace(xid, payment);
     if (std::exchange(m_fromTop, false)) m_missing.clear();
@@ -163,7 +165,7 @@ void OlderEvents::take(const base::Result<Stretch>& stretch) {
     } else {
         m_whole = stretch->first;
     }
-    // A long look leaves the cluster a third of the time for everybody else.
+    // A long search pauses for a third of the time, to leave capacity for other clients.
     if (!m_whole) m_again.start(static_cast<int>(std::min(m_since.elapsed() / 2, rest_most_ms)));
     if (count() != before) emit grown();
     emit changed();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Events that match a filter and are no longer in memory: the cluster is asked for one stretch of its history after another, the newest
-// first, and no further than somebody looks. Another question gives up the one before. GUI thread.
+// Finds events that match a filter and are no longer in memory. It queries the cluster's history one time range at a time, newest first,
+// and only as far as the user scrolls. A new query cancels the previous one. GUI thread.
 #pragma once
 #include <QElapsedTimer>
 #include <QObject>
@@ -23,12 +23,12 @@ class OlderEvents : public QObject {
   public:
     OlderEvents(const feed::Context& context, QObject* parent);
 
-    void ask(const view::Filter& filter, const QString& written);  // anew; nothing is read before somebody wants events
+    void ask(const view::Filter& filter, const QString& written);  // starts a new query; nothing is read before want()
     const QString& filter() const { return m_written; }
-    void forget();                  // no question; what was found goes
-    void want(std::size_t events);  // looks on until so many are found, or the history ends
-    void rest() { m_wanted = 0; }   // nobody looks any more
-    void follow();                  // memory may begin later than it did: what has left it is looked through, too
+    void forget();                  // clears the query and its results
+    void want(std::size_t events);  // searches until that many are found or the history ends
+    void rest() { m_wanted = 0; }   // pauses the search
+    void follow();                  // also searches the events that have been evicted from memory since
 
     const view::EventRows& rows() const { return m_found.rows(); }  // those found
     std::size_t count() const { return m_found.rows().size(); }
@@ -36,7 +36,7 @@ class OlderEvents : public QObject {
     std::shared_ptr<const PaymentsByXid> payments() const { return m_payments; }  // as of now, for any thread
     bool asked() const { return m_asked; }
     bool searching() const { return m_asked && !m_whole && (m_busy || count() < m_wanted); }
-    bool whole() const { return m_whole; }  // the history was looked through to its beginning
+    bool whole() const { return m_whole; }  // the search has reached the start of the history
     QString words() const;                  // "looked back to 09:14; still searching"; empty: nothing is under way
 
   signals:
@@ -61,14 +61,14 @@ class OlderEvents : public QObject {
     view::Filter m_filter;
     QString m_written;
     view::EventStore m_found;
-    std::shared_ptr<PaymentsByXid> m_payments = std::make_shared<PaymentsByXid>();  // copied when it grows while somebody else has it
+    std::shared_ptr<PaymentsByXid> m_payments = std::make_shared<PaymentsByXid>();  // copy on write
     std::size_t m_wanted = 0;
-    std::int64_t m_top = 0;              // all before this is asked for here
-    std::int64_t m_before = 0;           // what happened before this comes next,
-    std::int64_t m_gap = 0, m_then = 0;  // down to there, if it is not 0: then what was before `then`
+    std::int64_t m_top = 0;              // the search covers the time before this
+    std::int64_t m_before = 0;           // the next query ends at this time
+    std::int64_t m_gap = 0, m_then = 0;  // if m_gap is not 0, the search goes down to it and then resumes at m_then
     quint64 m_question = 0;
     bool m_asked = false, m_busy = false, m_whole = false;
-    bool m_fromTop = false;  // asked again for what a log lacked
+    bool m_fromTop = false;  // searching again for events that a log lacked
     QString m_trouble, m_missing;
     QTimer m_again;
     QElapsedTimer m_since;

@@ -21,7 +21,7 @@ using feed::qs;
 
 QString settingsText(const view::AccountRow& row) {
     events::AccountLine line = view::line_of(row);
-    line.alone = false;  // a switch tells that
+    line.alone = false;  // shown by its own switch
     if (line == events::AccountLine{line.account, line.holder, line.currency, line.posted_minor, line.limit_minor}) return {};
     return feed::localized(view::settings_words(line), {{"%1; %2", translatable("%1, %2")}});
 }

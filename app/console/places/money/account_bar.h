@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is special about the chosen account, and the switches and buttons that change it. They show what is known: they move once the order
-// is on record.
+// The selected account's settings, and the switches and buttons that change them. A control changes only after the action has been logged.
 #pragma once
 #include <QWidget>
 #include <optional>
@@ -30,10 +29,10 @@ class AccountBar : public QWidget {
     QCheckBox* m_alone;
     widgets::ElidedLabel* m_words;
     QPushButton *m_change, *m_close;
-    bool m_setting = false;  // an order is on its way
+    bool m_setting = false;  // a change is in progress
 };
 
-// "frozen; credit line 500.00 EUR"; empty: nothing is special.
+// "frozen; credit line 500.00 EUR"; empty if all settings are the defaults.
 QString settingsText(const view::AccountRow& row);
 
 }  // namespace indoubt::console::money

@@ -21,7 +21,7 @@ void AccountChanges::show(const view::AccountRow& row) {
     question.limit = std::numeric_limits<std::size_t>::max();
     const auto ask = [question](client::OperatorClient& c) { return c.orders(question); };
     m_context.executor->run(this, {}, ask, [this, line, node = row.node](const base::Result<client::OrderList>& found) {
-        if (!found.ok() || m_line != line || m_node != node) return;  // the bookings are there all the same
+        if (!found.ok() || m_line != line || m_node != node) return;  // the postings are still shown
         m_all = found->orders;
         std::erase_if(m_all, [&](const view::GivenOrder& order) {
             return order.node != node || order.account != line.account || order.facts.action_kind == events::ActionKind::open_accounts ||

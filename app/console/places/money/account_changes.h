@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How the chosen account was changed, by whom and why, over its whole history. No event tells that to a console that began later, so the
-// cluster is asked: for another account, and when this one differs from what it was. GUI thread.
+// The full history of changes to the selected account, with user and reason. A console that connected later has no events for them, so it
+// queries the cluster when another account is selected or this one changes. GUI thread.
 #pragma once
 #include <QObject>
 
@@ -20,7 +20,7 @@ class AccountChanges : public QObject {
 
   private:
     feed::Context m_context;
-    std::optional<events::AccountLine> m_line;  // as it was when it was asked for
+    std::optional<events::AccountLine> m_line;  // as of the last query
     base::NodeId m_node;
     std::vector<view::GivenOrder> m_all;
 };

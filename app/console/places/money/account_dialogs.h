@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What may happen to an account: each dialog says first what its act brings about.
+// The dialogs that change or close an account. Each explains the effect of its action first.
 #pragma once
 #include "feed/stream/place.h"
 #include "ui/widgets/dialog_frame.h"
@@ -23,7 +23,7 @@ class ChangeAccountDialog : public widgets::DialogFrame {
     QLineEdit* addBound(const QString& label, const char* name, std::int64_t minor);
     void review();
     void carryOut();
-    base::Result<events::AccountSettings> wanted() const;  // what differs from how it is
+    base::Result<events::AccountSettings> wanted() const;  // only the changed settings
 
     feed::Context m_context;
     const view::AccountRow m_row;
@@ -38,7 +38,7 @@ class CloseAccountDialog : public widgets::DialogFrame {
     CloseAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent);
 
   private:
-    void foresee();  // what is under way, and what waits for its day
+    void foresee();  // shows the payments in progress and the scheduled ones
     void review();
     void carryOut();
 
@@ -46,7 +46,7 @@ class CloseAccountDialog : public widgets::DialogFrame {
     const view::AccountRow m_row;
     std::vector<view::AccountRow> m_others;
     widgets::TextLabel* m_underWay;
-    imports::AccountBox* m_to = nullptr;  // null: nothing is left
+    imports::AccountBox* m_to = nullptr;  // null: the balance is zero
     QLineEdit *m_reason, *m_ticket;
 };
 

@@ -10,7 +10,7 @@
 namespace indoubt::console::money {
 namespace {
 
-constexpr int again_ms = 3000;  // after trouble
+constexpr int again_ms = 3000;  // retry delay after an error
 
 bool sooner(const view::Posting& a, const view::Posting& b) { return a.hlc != b.hlc ? a.hlc < b.hlc : a.xid < b.xid; }
 
@@ -54,8 +54,8 @@ void Bookings::show(const view::AccountRow& row) {
     m_whole = row.opened && std::accumulate(m_seen.begin(), m_seen.end(), row.opening_minor, add) == row.posted_minor;
 }
 
-// A new subscriber receives open payments again, with their old bookings. Only the log has what other payments booked since then:
-// they count from where the view has all, and with what was read of the log.
+// A new subscriber receives open payments again with their old postings, but only the log has what other payments booked since then. The
+// view's postings are therefore used only from the time at which it is complete, or as far back as the log has been read.
 std::vector<view::Posting> Bookings::inView(const view::View& view) const {
     const std::int64_t from = m_before == 0 ? m_row.known_hlc : std::min(m_from, m_before);
     auto postings = view.postings(m_row.node, m_row.account);
@@ -64,7 +64,8 @@ std::vector<view::Posting> Bookings::inView(const view::View& view) const {
     return postings;
 }
 
-// Payments leave the view with what they have booked: here that stays. False: others may have come and left meanwhile, or were never seen.
+// Keeps the postings of payments that were evicted from the view. Returns false if others may have been missed, because they were added and
+// evicted meanwhile or never received.
 bool Bookings::keepWhatLeft(const std::vector<view::Posting>& seen, std::int64_t known_hlc) {
     std::vector<view::Posting> left;
     std::set_difference(m_seen.begin(), m_seen.end(), seen.begin(), seen.end(), std::back_inserter(left), sooner);
@@ -77,7 +78,7 @@ bool Bookings::keepWhatLeft(const std::vector<view::Posting>& seen, std::int64_t
     return true;
 }
 
-// Balances follow from the last one, backwards: a page knows none, and those of payments that were sent again are not of their time.
+// Balances are computed backwards from the current one. A page has no balances, and those of redelivered payments belong to another time.
 void Bookings::join(const view::View& view) {
     m_seen = inView(view);
     m_all = both(m_old, m_seen);
@@ -86,7 +87,7 @@ void Bookings::join(const view::View& view) {
         posting->balance_minor = balance;
         balance -= posting->amount_minor;
     }
-    m_then = m_before == 0 ? view::View() : view;  // it would keep all that has left since
+    m_then = m_before == 0 ? view::View() : view;  // a copy of the view would retain everything evicted since
 }
 
 view::TransactionPtr Bookings::payment(const base::Xid& xid) const {
@@ -133,7 +134,7 @@ void Bookings::take(const base::Result<client::AccountHistory>& page) {
         emit changed();
         return;
     }
-    // An older service tells all that it knows, also what was booked after the border: the view has that, or is about to.
+    // An older service returns everything, including postings after the boundary, which the view has or is about to receive.
     std::vector<view::Posting> older = page->postings;
     std::erase_if(older, [this](const view::Posting& posting) { return posting.hlc > m_from; });
     std::stable_sort(older.begin(), older.end(), sooner);
@@ -141,7 +142,7 @@ void Bookings::take(const base::Result<client::AccountHistory>& page) {
     for (const auto& payment : page->payments)
         if (payment) m_payments.emplace(payment->xid, payment);
     m_whole = page->complete;
-    m_end = page->older_hlc == 0;  // an older service tells all that it can at once, and that may not reach back to the opening
+    m_end = page->older_hlc == 0;  // an older service returns all it has at once, which may not reach back to the opening
     if (!m_end)
         m_before = page->older_hlc;
     else if (!m_old.empty())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What was booked on one account, back to the first booking: what the console's view has seen, and below that, as far as somebody looks,
-// what only the log of the account's participant knows. GUI thread.
+// The postings of one account, back to the first. Recent ones come from the console's view, and older ones are read from the participant's
+// log as the user scrolls. GUI thread.
 #pragma once
 #include <QObject>
 #include <QTimer>
@@ -16,14 +16,14 @@ class Bookings : public QObject {
   public:
     explicit Bookings(const feed::Context& context, QObject* parent);
 
-    // Takes in what the view has now. Another account, or another moment, begins anew.
+    // Updates from the view. Another account or point in time starts over.
     void show(const view::AccountRow& row);
-    void want(std::size_t bookings);  // somebody looks so far down
+    void want(std::size_t bookings);  // the number of postings to load
 
-    const std::vector<view::Posting>& all() const { return m_all; }  // that are known, oldest first, each with the balance after it
+    const std::vector<view::Posting>& all() const { return m_all; }  // the known postings, oldest first, each with the balance after it
     view::TransactionPtr payment(const base::Xid& xid) const;        // null: not known
-    bool whole() const { return m_whole; }                           // back to the first one
-    QString words() const;                                           // why there is not more yet; empty: nothing is under way
+    bool whole() const { return m_whole; }                           // includes the account's first posting
+    QString words() const;                                           // why older postings are still missing; empty if nothing is being read
 
   signals:
     void changed();
@@ -38,12 +38,12 @@ class Bookings : public QObject {
 
     feed::Context m_context;
     view::AccountRow m_row;
-    std::int64_t m_moment = 0;                                                     // of the past; 0: now
+    std::int64_t m_moment = 0;                                                     // the past point in time; 0: now
     std::vector<view::Posting> m_all, m_old;                                       // old: no longer in the view
-    std::vector<view::Posting> m_seen;                                             // in the view,
-    view::View m_then;                                                             // as it was then
+    std::vector<view::Posting> m_seen;                                             // the postings in the view at the last update
+    view::View m_then;                                                             // the view at that time
     std::unordered_map<base::Xid, view::TransactionPtr, base::IdHash> m_payments;  // of the old ones
-    std::int64_t m_from = 0;    // the view has all that was booked after this; what was before is asked for
+    std::int64_t m_from = 0;    // the view has every posting after this; earlier ones are queried
     std::int64_t m_before = 0;  // the next page ends before this; 0: it was not asked yet
     std::size_t m_wanted = 0;
     quint64 m_question = 0;

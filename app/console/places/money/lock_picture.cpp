@@ -51,7 +51,7 @@ QFont moreFont() {
 }  // namespace
 
 LockPicture::LockPicture(QWidget* parent) : QAbstractScrollArea(parent), m_rest(new QTimer(this)) {
-    constexpr int rest_ms = 8000;  // as long as a list stands still under a hand that does not move
+    constexpr int rest_ms = 8000;  // the same time for which a resting pointer holds a list still
     setObjectName(QStringLiteral("lockPicture"));
     setAccessibleName(tr("Lock queue"));
     setFrameShape(QFrame::NoFrame);
@@ -96,7 +96,7 @@ QString LockPicture::asText(int chain) const {
     return asked.title + QStringLiteral(": ") + links.join(QStringLiteral(" ← "));
 }
 
-// From left to right: the first in any case, and the selected one with those before it.
+// The links shown, from left to right. They always include the first one, and the selected one with its predecessors.
 QList<int> LockPicture::shown(const LockChain& chain) const {
     const int room = std::max(1, (viewport()->width() - 2 * theme::grid::pad + link_gap) / (link_width + link_gap));
     QList<int> links;
@@ -135,7 +135,7 @@ std::optional<LockPicture::Target> LockPicture::at(QPoint pos) const {
     for (qsizetype place = 0; place < links.size(); ++place)
         if (boxRect(chain, place).contains(pos)) return Target{chain, links[place], false};
     if (!moreRect(chain).contains(pos)) return {};
-    // On from the last that is seen, and from the end to those whom the selected one has pushed out.
+    // Continues after the last visible link. At the end, wraps around to those that the selection has pushed out of view.
     const int next = links.last() + 1 < m_chains(chain).links ? links.last() + 1 : 1;
     return Target{chain, next, true};
 }
@@ -160,7 +160,7 @@ void LockPicture::paintChain(QPainter& painter, int index) const {
         const QRectF box = boxRect(index, i);
         paintLink(painter, tokens, chain.link(links[i]), box, links[i] == chain.selected);
         if (i == 0) continue;
-        // Who waits points at whom it waits for; dotted where some between them have no room.
+        // An arrow points from a waiter to its blocker. It is dotted if links between them are hidden.
         const QPointF to(box.left() - link_gap + 4, box.center().y()), from(box.left() - 3, box.center().y());
         QPen pen(tokens.muted, 1.2);
         painter.setPen(pen);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who is behind whose lock, as a picture: a line for each account that somebody waits for, with who has the lock at the left and behind it
-// those who wait, in order. It scrolls through the accounts; in a long line it counts those who have no room. It asks only for what is
-// seen. The list beside it is its twin for keyboard and screen reader.
+// A diagram of lock waits, with one row for each contended account: the holder on the left, followed by the waiters in order. The rows
+// scroll, and waiters that do not fit are counted. Only the visible data is requested. The list beside it is the equivalent for keyboard
+// and screen reader.
 #pragma once
 #include <QAbstractScrollArea>
 #include <functional>
@@ -15,7 +15,7 @@ namespace indoubt::console::money {
 
 struct ChainLink {
     QString reference, words;  // "INV-2042", "stuck 41 s"
-    theme::Glyph glyph;        // None: it waits
+    theme::Glyph glyph;        // None for a waiter
 };
 struct LockChain {
     QString title;
@@ -31,15 +31,15 @@ class LockPicture : public QAbstractScrollArea {
     void setChains(int count, Chains chains);
     void showChain(int chain);  // scrolls there
     int count() const { return m_count; }
-    bool holds() const;  // the hand is on it: what it aims at must stay
+    bool holds() const;  // the pointer is on it, so the diagram must not change
     QString asText(int chain) const;
     QRect linkRect(int chain, int link) const;  // in the viewport; null: no room for it
-    QRect moreRect(int chain) const;            // "12 more wait"; null: nobody is left out
+    QRect moreRect(int chain) const;            // "12 more wait"; null if all are shown
     QSize minimumSizeHint() const override;
 
   signals:
     void chosen(int chain, int link);
-    void moreWanted(int chain, int link);  // the next one that has no room
+    void moreWanted(int chain, int link);  // the next hidden link
     void letGo();
 
   protected:

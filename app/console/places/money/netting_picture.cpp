@@ -55,7 +55,7 @@ void paintArrow(QPainter& painter, const theme::Tokens& tokens, QPointF from, QP
     painter.setFont(theme::font(theme::TextRole::AxisStrong));
     QPointF at = path.pointAtPercent(label);
     const qreal wide = theme::tabularWidth(painter.font(), amount) + 6;
-    if (bend != 0) {  // it keeps to its side: the way back lies on the other
+    if (bend != 0) {  // keep to this side, because the reverse arrow is on the other
         const qreal reach = wide / 2 * std::abs(side.x()) + 8 * std::abs(side.y());
         at += side * std::max(0.0, reach - QPointF::dotProduct(at - from, side) - 2);
     }
@@ -141,7 +141,7 @@ void NettingPicture::paintEvent(QPaintEvent*) {
     constexpr qreal caption = 18, largest_side = 360;
     const qreal top = all.top() + (m_scene.example ? 46 : 32), side = std::min(all.width() / 2, largest_side);
     const qreal half = m_scene.flows.empty() ? 0 : side, begin = all.center().x() - (half + side) / 2;
-    // Hardly higher than wide: each caption stands right below its picture.
+    // Keep each diagram roughly square, so that its caption is directly below it.
     const QRectF before(begin, top, half - 8, std::min(all.bottom() - top - caption, std::max(side, 240.0))),
         after(begin + half, top, side, before.height());
     std::int64_t largest = left;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Why netting helps, as a picture: at the left what customers sent from bank to bank, each arrow as wide as its sum; at the right what is
-// left to be paid, over the accounts at one of them. Above it "2,900.00 EUR become 400.00 EUR".
+// A diagram of the effect of netting. The left side shows the customer payments between banks, each arrow as wide as its sum. The right
+// side shows the net amounts, paid through the accounts at one bank. The title reads "2,900.00 EUR become 400.00 EUR".
 #pragma once
 #include <QWidget>
 

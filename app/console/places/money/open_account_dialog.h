@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Opens a customer's account, empty: money comes by payments alone.
+// Opens a customer account with a zero balance. Only payments can fund it.
 #pragma once
 #include "feed/stream/place.h"
 #include "ui/widgets/dialog_frame.h"

@@ -36,7 +36,7 @@ void PositionBarDelegate::paintCell(QPainter& painter, const QRect& cell, const 
     if (bar.cap != 0 && bar.cap <= m_longest) {
         const qreal tick = zero - width(bar.cap), taken = zero - width(std::max<std::int64_t>(bar.owes, 0) + bar.mayOwe);
         painter.fillRect(QRectF(tick - 1, line.top() - 3, 2, bar_height + 6), tokens.text);
-        // Its name stands on the side of it that is free; else beyond the zero line, where a bank that owes has no bar.
+        // The label goes on the free side of the tick, or else beyond the zero line, where a debtor bank has no bar.
         const QString name = tr("cap");
         painter.setFont(theme::font(theme::TextRole::Axis));
         painter.setPen(tokens.muted);

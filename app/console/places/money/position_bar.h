@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a bank owes the others as a bar from a zero line: to the left it owes, to the right it is owed. Hatched is what payments under way
-// may add, a tick is the most that it may owe; from 80 % of that on the bar is amber. All bars of a table have one scale.
+// A bank's net position as a bar from a zero line: left if it owes, right if it is owed. Hatching shows what payments in progress may add.
+// A tick marks the debit cap, and the bar is amber from 80 % of it. All bars of a table share one scale.
 #pragma once
 #include <functional>
 
@@ -15,7 +15,7 @@ struct PositionBar {
 class PositionBarDelegate : public widgets::RowDelegate {
     Q_OBJECT
   public:
-    // `bar`: of a row of the table.
+    // `bar` returns the values for a row of the table.
     PositionBarDelegate(QObject* parent, std::function<PositionBar(int row)> bar) : RowDelegate(parent), m_bar(std::move(bar)) {}
     void setLongest(std::int64_t minor) { m_longest = minor; }
 

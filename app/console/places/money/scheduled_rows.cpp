@@ -47,7 +47,7 @@ ScheduledLook lookOf(const view::ScheduledRow& row) {
     return {};
 }
 
-// What each column puts a payment in order by.
+// The sort key of a payment for each column.
 widgets::SortKey scheduledKey(const view::ScheduledRow& row, int column) {
     const events::Payment& payment = *row.payment();
     const auto letters = [](const std::string& text) { return widgets::SortKey{view::lower(text), 0, text.empty()}; };
@@ -150,7 +150,7 @@ void ScheduledRows::setSort(const widgets::ChosenSort& sort) {
 }
 
 void ScheduledRows::refresh() {
-    if (const std::int64_t moment = m_context.feed->pastHlc(); moment != m_moment) {  // another fold, which counts its versions by itself
+    if (const std::int64_t moment = m_context.feed->pastHlc(); moment != m_moment) {  // a different fold has its own version numbers
         m_moment = moment;
         m_asked = false;
         m_wanted = true;

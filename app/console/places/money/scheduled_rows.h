@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that wait for their day: each day under a head that counts and sums it, and last those that wait no more. Put in order on a
-// worker, from the same fold as everything else; a filter is the one of all lists. In the order of a column they stand without heads, and
-// each names its day.
+// Scheduled payments, grouped by execution date under headings with a count and a sum. Those no longer pending come last. A worker sorts
+// them, using the common fold and filter language. When sorted by a column, the list has no headings and each row shows its date.
 #pragma once
 #include <memory>
 
@@ -13,18 +12,18 @@
 namespace indoubt::console::money {
 
 struct ScheduledDay {
-    std::string due;  // empty: they wait no more
+    std::string due;  // empty: no longer pending
     std::size_t payments = 0;
     std::map<base::Currency, std::int64_t> sums;
 };
 struct ScheduledList {
     std::vector<view::ScheduledRow> rows;
     std::vector<ScheduledDay> days;
-    std::vector<std::int32_t> order;  // places in `rows`; a head is -1 minus its place in `days`
+    std::vector<std::int32_t> order;  // indices into `rows`; a heading is -1 minus its index in `days`
     std::size_t waiting = 0;          // of those that match
     bool filtered = false;
     QString problem;           // of the filter
-    std::int64_t lost_ns = 0;  // what was taken from then on may be missing
+    std::int64_t lost_ns = 0;  // payments accepted from this time on may be missing
 };
 ScheduledList listScheduled(const view::View& view, const std::string& filter, std::int64_t now_ns, view::Zone zone,
                             const widgets::ChosenSort& sort = {});
@@ -38,9 +37,9 @@ class ScheduledRows : public widgets::ColumnsModel<widgets::TextColumn<view::Sch
     void setSort(const widgets::ChosenSort& sort);
     const widgets::ChosenSort& sort() const { return m_sort; }
     void refresh();           // if something has changed
-    void setHeld(bool held);  // rows keep their places; a new list waits, unless somebody asks for another filter
+    void setHeld(bool held);  // rows keep their positions; a new list is deferred unless the filter changes
     const ScheduledList& list() const { return *m_list; }
-    const view::ScheduledRow* rowAt(int row) const;  // null: it is a head
+    const view::ScheduledRow* rowAt(int row) const;  // null for a heading
     int rowOf(const std::string& key) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The orders of the page *Positions*, each behind a dialog that says first what it does; and in words how things stand.
+// The actions of the Positions page, each with a dialog that explains its effect first, and the status texts.
 #pragma once
 #include <QObject>
 #include <functional>
@@ -21,10 +21,10 @@ class SettlementActs : public QObject {
     QString stateText(const clearing::Standing& standing) const;
     QString bankText(const clearing::Standing& standing, const clearing::BankStanding& bank, std::int64_t cap_minor) const;
 
-    void setUp();  // who keeps the accounts
+    void setUp();  // chooses the settlement agent
     void fund(const clearing::Standing& standing, base::NodeId bank);
     void credit(const clearing::Standing& standing, base::NodeId bank);
-    void guarantee(const clearing::Standing& standing);  // money for the fund
+    void guarantee(const clearing::Standing& standing);  // pays into the guarantee fund
     void repay(const clearing::Standing& standing, base::NodeId bank);
     void cap(const clearing::Standing& standing, base::NodeId bank, std::int64_t cap_minor);
     void closeWindow(const clearing::Standing& standing);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who waits behind whose lock, a row each: of every queue first who has the lock, then those who wait, in their order; or as a person has
-// sorted them. Under the hand rows keep their places, and what is over stays as it was last seen.
+// Lock waits as table rows. By default, each queue lists its holder and then its waiters in order, but the user can sort them. While the
+// pointer is on the list, rows keep their positions and finished waits stay as last seen.
 #pragma once
 #include <optional>
 
@@ -15,14 +15,14 @@ struct WaitRow {
     base::NodeId node;
     std::string account;
     base::Xid xid;
-    std::size_t place = 0;      // in line; 0: it has the lock
+    std::size_t place = 0;      // in the queue; 0: the holder
     std::int64_t sinceHlc = 0;  // 0: its vote is not on disk yet
-    std::int64_t seenHlc = 0;   // last
-    base::Xid behind;           // who has the lock; empty: this one, or it was let go this moment
+    std::int64_t seenHlc = 0;   // when it was last seen
+    base::Xid behind;           // the holder; empty if this is the holder or the lock was just released
     Text external;              // what external accounts report about the lock
-    // Of who has the lock:
+    // For a holder:
     view::LockHolder::Why why = view::LockHolder::Why::slow;
-    std::size_t waiters = 0, others = 0;  // that wait for it, and that have it as well
+    std::size_t waiters = 0, others = 0;  // its waiters, and the other holders of the lock
     bool sameAs(const WaitRow& other) const { return xid == other.xid && node == other.node && account == other.account; }
 };
 
@@ -60,7 +60,7 @@ class WaitsModel : public widgets::ColumnsModel<widgets::TextColumn<WaitRow>> {
     feed::Context m_context;
     feed::LockWaits m_waits;
     std::vector<WaitRow> m_rows;
-    std::optional<std::vector<WaitRow>> m_next;  // while the hand is on the list
+    std::optional<std::vector<WaitRow>> m_next;  // deferred while the pointer is on the list
     std::size_t m_waiters = 0;
     std::int64_t m_moment = 0;
     widgets::ChosenSort m_sort;

@@ -108,7 +108,7 @@ void WaitsPane::showPicture() {
     m_picture->setChains(static_cast<int>(m_chains.size()), [this](int chain) { return chainAt(chain); });
 }
 
-// The first link has the lock, unless it was let go this moment.
+// The first link is the holder, unless the lock was just released.
 WaitRow WaitsPane::rowIn(int chain, int link) const {
     const view::LockQueue& queue = *m_chains[static_cast<std::size_t>(chain)];
     const auto place = static_cast<std::size_t>(link);
@@ -144,7 +144,7 @@ ChainLink WaitsPane::linkIn(const view::LockQueue& queue, int link) const {
         const view::LockWaiter& waiter = queue.waiters[static_cast<std::size_t>(head ? link - 1 : link)];
         return {m_model->referenceOf(waiter.xid), tr("waiting for %1").arg(age(waiter.since_hlc)), theme::Glyph::None};
     }
-    // Who has this lock may wait for another one: there the chain goes on.
+    // The holder may itself wait for another lock, which continues the chain.
     const auto ahead = m_pictured->heads.find(head->xid);
     const bool waits = head->why == view::LockHolder::Why::waits && ahead != m_pictured->heads.end();
     const QString why = waits ? tr("behind %1").arg(m_model->referenceOf(ahead->second)) : whyKept(head->why);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Money, page *Accounts*: who waits behind whose lock, as a list that can be sorted, and as a picture: where most wait
-// first.
+// The lock waits on the Accounts page of Money, as a sortable list and as a diagram with the longest queues first.
 #pragma once
 #include <QWidget>
 #include <optional>
@@ -37,11 +36,11 @@ class WaitsPane : public QWidget {
     widgets::DataTable* m_table;
     widgets::EmptyState* m_empty;
     LockPicture* m_picture;
-    // In the picture: it stands still under the hand, while the list goes on.
+    // The data of the diagram, which is frozen under the pointer while the list keeps updating.
     std::shared_ptr<const feed::LockWaits::Known> m_pictured;
     std::vector<const view::LockQueue*> m_chains;
     std::int64_t m_moment = 0;
-    std::optional<WaitRow> m_chosen;  // its row moves, and may leave
+    std::optional<WaitRow> m_chosen;  // its row may move or disappear
     bool m_following = false;
 };
 

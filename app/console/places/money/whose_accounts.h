@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// "Customers 5 | Banks 38": which accounts Money lists. Settlement gives each bank many of its own, and customers would be lost among
-// them. Both numbers follow the filter, and a list that is empty says what the other one has. It is there once a bank has such an account.
+// "Customers 5 | Banks 38": selects the accounts that Money lists. Settlement creates many accounts for each bank, which would bury those
+// of customers. Both counts follow the filter, and an empty list mentions the matches in the other. Shown only once a bank has such an
+// account.
 #pragma once
 #include "ui/widgets/fwd.h"
 #include "ui/widgets/segmented_control.h"

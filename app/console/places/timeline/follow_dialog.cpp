@@ -30,13 +30,14 @@ QString reasonCodeText(const std::string& code) {
     return words.empty() ? qs(code) : feed::listed({qs(code), feed::localized(words)});
 }
 
-// The one code that has these words, else what was typed. Four letters that could be a code are one.
+// The only reason code whose description contains the text, or else the text itself. Four characters that form a valid code are taken as a
+// code.
 static QString codeMeant(const QString& typed) {
     if (types::is_reason_code(typed.toUpper().toStdString())) return typed.toUpper();
     QStringList found;
     for (const std::string_view code : types::usual_reason_codes())
         if (reasonCodeText(std::string(code)).contains(typed, Qt::CaseInsensitive)) found << qs(std::string(code));
-    const bool words = typed.size() > 4 || typed.toUtf8().size() > typed.size();  // and no half of a code; Chinese words are short
+    const bool words = typed.size() > 4 || typed.toUtf8().size() > typed.size();  // not a partial code; Chinese words are short
     return found.size() == 1 && words ? found.first() : typed;
 }
 
@@ -80,7 +81,7 @@ FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment 
     review();
 }
 
-// Nobody knows the codes by heart: they are found by their words, too.
+// Reason codes can also be found by their descriptions.
 void FollowDialog::addCode() {
     m_code = addField(tr("Reason code"), false);
     m_code->setObjectName(QStringLiteral("follow.code"));
@@ -97,7 +98,7 @@ base::Result<events::Payment> FollowDialog::wanted() const {
     events::Payment payment;
     payment.type = m_type.name;
     payment.follows = m_before.payment->idempotency_key;
-    payment.idempotency_key = m_before.next_key;  // two presses, or two clerks at once, are one payment
+    payment.idempotency_key = m_before.next_key;  // a double click or two concurrent operators create one payment
     payment.amount = {leftFor(m_type, m_before), m_before.payment->amount.currency};
     payment.by = m_context.session->actor();
     if (m_amount) {
@@ -119,7 +120,7 @@ std::optional<types::Account> FollowDialog::accountOf(const events::Party& party
 
 void FollowDialog::review() {
     m_legs->showLegs({});
-    m_words->setText(QStringLiteral(" "));  // its line stays
+    m_words->setText(QStringLiteral(" "));  // a space keeps the line's height
     const auto payment = wanted();
     if (!payment) return setBlockedWhy(feed::localized(payment.error().message), m_amount);
     const base::Currency currency = payment->amount.currency;

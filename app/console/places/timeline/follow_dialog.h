@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Continues a payment: asks how much, and why where money goes back, and shows the legs and fees that this comes to. GUI thread.
+// Creates a follow-up of a payment. It asks for the amount, and for a reason if money goes back, and shows the resulting legs and fees. GUI
+// thread.
 #pragma once
 #include "client/api/type_calls.h"
 #include "feed/stream/place.h"
@@ -19,7 +20,7 @@ class FollowDialog : public widgets::DialogFrame {
     FollowDialog(const feed::Context& context, client::ChainedPayment before, types::Type type, QWidget* parent);
 
   signals:
-    void answered();  // whatever the answer was: something else may be left now
+    void answered();  // after any answer, because the remaining amount may have changed
 
   private:
     void addCode();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a payment continues and what continues it, as one line: "authorised 120.00 → captured 80.00 → refunded 30.00, left 50.00 EUR". And a
-// button for each type that can follow now, also for those of a user's own. The cluster is asked, for it knows older ones than the view.
+// A payment's follow-up chain as one line: "authorised 120.00 → captured 80.00 → refunded 30.00, left 50.00 EUR". It has a button for each
+// type that can follow now, including user-defined types. The chain comes from the cluster, because the view may lack older payments.
 #pragma once
 #include <QTimer>
 #include <QWidget>
@@ -18,11 +18,11 @@ class FollowUps : public QWidget {
     Q_OBJECT
   public:
     FollowUps(const feed::Context& context, QWidget* parent);
-    // For the Desk: it follows the selection while `parent` is in sight, and has its buttons in its own line.
+    // For the Desk. It follows the selection while `parent` is visible, and keeps its buttons in its own line.
     static FollowUps* ofSelection(const feed::Context& context, QWidget* parent);
-    QWidget* buttons() const { return m_buttons; }  // for the payment's head; whoever shows them takes them over
+    QWidget* buttons() const { return m_buttons; }  // for the payment's header; the caller that shows them takes ownership
     void setPayment(const view::TransactionPtr& payment);
-    // By that type and no other, at whichever payment of its chain has paid something that is left; or it says that there is none.
+    // Starts a follow-up of exactly this type, on whichever payment of the chain has a remaining amount, or reports that there is none.
     void goOn(const base::Xid& xid, const std::string& type);
 
   signals:
@@ -35,7 +35,7 @@ class FollowUps : public QWidget {
   private:
     void followSelection();
     void ask();
-    void look();  // whether somebody else has continued it meanwhile
+    void look();  // checks for follow-ups made by others meanwhile
     void showChain();
     void fitChain();
     void showButtons();
@@ -46,16 +46,16 @@ class FollowUps : public QWidget {
     feed::Context m_context;
     base::Xid m_xid;
     bool m_paid = false;
-    bool m_alone = false;    // nobody has taken its buttons over
-    bool m_opening = false;  // the cluster is asked for the type of a dialog
+    bool m_alone = false;    // it still owns its buttons
+    bool m_opening = false;  // a dialog's payment type is being fetched
     std::vector<client::ChainedPayment> m_chain;
     std::vector<std::pair<base::Xid, std::string>> m_offered;  // which payment a button continues, and by which type
-    std::uint64_t m_begun = 0;                                 // payments of the view that were looked at
+    std::uint64_t m_begun = 0;                                 // the number of payments in the view already checked
     QTimer m_again;
     QHBoxLayout *m_line, *m_row;
     QWidget *m_words, *m_buttons;
-    QWidget* m_more = nullptr;             // stands for the links that have no room
-    std::vector<QList<QWidget*>> m_links;  // oldest first, each with the arrow behind it
+    QWidget* m_more = nullptr;             // replaces the links that do not fit
+    std::vector<QList<QWidget*>> m_links;  // oldest first, each with the arrow after it
     bool m_cut = false;                    // older ones than these are left out
 };
 

@@ -17,7 +17,7 @@ namespace indoubt::console::timeline {
 using widgets::Tone;
 
 base::Result<types::Type> readType(const client::PaymentType& type) {
-    types::Book before;  // the line only names them
+    types::Book before;  // stubs for the preceding types, which the line only names
     for (const std::string& name : type.after) before.types.push_back({name});
     const auto book = types::read_types(type.line, before);
     if (!book) return book.error();

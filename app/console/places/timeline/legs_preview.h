@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Before a payment is made: who pays what, who gets what, and each fee. The legs of a type are made by the code that the service makes them
-// with (payments/types/fill.h). GUI thread.
+// Previews the debits, credits and fees of a payment. The legs of a type are built by the same code as in the service
+// (payments/types/fill.h). GUI thread.
 #pragma once
 #include <QWidget>
 
@@ -17,7 +17,7 @@ class LegsPreview : public QWidget {
     Q_OBJECT
   public:
     LegsPreview(const feed::Context& context, QWidget* parent);
-    // It is as high as so many legs, whatever it shows: the buttons below stand still while somebody types.
+    // Reserves the height for this many legs, so that the buttons below do not move while the user types.
     void keepRoomFor(std::size_t legs);
     void showLegs(const events::Payment& payment);  // without legs: nothing yet
 

@@ -10,9 +10,9 @@ namespace indoubt::console::timeline {
 QString stateSpan(const view::Transaction& transaction, std::int64_t nowHlc) {
     constexpr std::int64_t second = 1'000'000'000;
     if (!transaction.open() || transaction.contradictory()) return feed::endText(transaction, nowHlc);
-    const std::int64_t forced = view::forced_since(transaction);  // then that is the state
+    const std::int64_t forced = view::forced_since(transaction);  // if set, the state shown is "forced"
     const std::int64_t span = nowHlc - (forced != 0 ? forced : view::stands_since(transaction));
-    return feed::ageText(span < second ? span : span / second * second);  // what goes on ticks in whole seconds
+    return feed::ageText(span < second ? span : span / second * second);  // a running duration advances in whole seconds
 }
 
 }  // namespace indoubt::console::timeline

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How long a payment has been in the state that a head calls it by: the length that its lanes carry, too. GUI thread (translations).
+// How long a payment has been in the state that its header shows. Its lanes show the same duration. GUI thread (translations).
 #pragma once
 #include <QString>
 

@@ -28,7 +28,7 @@ void Acknowledged::read(const view::View& view) {
     m_when = kept(key);
 }
 
-// By its place and not by its id: who folds less of the past may date the same cause a little later.
+// Matches by location instead of by id, because a view with less history may date the same cause slightly later.
 bool Acknowledged::has(const view::View& view, const view::Cause& cause) {
     read(view);
     const auto found = m_when.find(cause.place());

@@ -13,15 +13,15 @@ namespace indoubt::console::watch {
 
 class Acknowledged {
   public:
-    // `view`: whose cause it is.
+    // `view` is the view that the cause comes from.
     bool has(const view::View& view, const view::Cause& cause);
     void add(const view::View& view, const view::Cause& cause);
 
   private:
     void read(const view::View& view);
 
-    QString m_key;                               // where those of this cluster are kept; empty: it has not identified itself
-    std::map<std::string, std::int64_t> m_when;  // by the cause's place
+    QString m_key;                               // the settings key for this cluster; empty until it has identified itself
+    std::map<std::string, std::int64_t> m_when;  // by the cause's location
 };
 
 }  // namespace indoubt::console::watch

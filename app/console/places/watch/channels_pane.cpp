@@ -96,7 +96,7 @@ ChannelsPane::ChannelsPane(const feed::Context& context, QWidget* parent) : QWid
     showActions();
 }
 
-// `words`: what stands there of a way that needs no address.
+// `words` is the text shown for a channel that needs no address.
 void ChannelsPane::addLine(QGridLayout* lines, rules::ChannelKind channel, const QString& words) {
     const qsizetype place = m_lines.size();
     const int row = place == 0 ? 0 : lines->rowCount();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where alerts go, beside every window: each way with its address and a button that tries it. What came of that stands beside the button.
+// The notification channels for alerts, in addition to the console's windows. Each has its address, a test button and the result of the
+// test.
 #pragma once
 #include <QList>
 #include <QWidget>
@@ -19,7 +20,7 @@ class ChannelsPane : public QWidget {
     Q_OBJECT
   public:
     ChannelsPane(const feed::Context& context, QWidget* parent);
-    void setChannels(const rules::ChannelSettings& channels, const QString& trouble);  // as they are kept; what somebody types stays
+    void setChannels(const rules::ChannelSettings& channels, const QString& trouble);  // the stored settings; unsaved input is kept
     void showActions();
 
   signals:
@@ -48,7 +49,7 @@ class ChannelsPane : public QWidget {
     QComboBox* m_format = nullptr;
     QLineEdit *m_smtp = nullptr, *m_sender = nullptr;
     widgets::TextLabel* m_trouble;
-    QWidget* m_off;  // stands there while alerts of a restored copy stay in the windows
+    QWidget* m_off;  // visible while notifications are disabled for a restored copy
     widgets::TextLabel* m_whyOff;
     QPushButton* m_turnOn;
 };

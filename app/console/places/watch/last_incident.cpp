@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::size_t few_most = 12;
 
-// Forced outcomes and damage wait for a person and hold up nothing, maybe for days; a rule only counts.
+// Forced outcomes and damage block no payments and may await an operator for days. An alert rule only counts.
 bool keepsWaiting(view::Cause::Kind kind) {
     using Kind = view::Cause::Kind;
     return kind != Kind::heuristic && kind != Kind::damage && kind != Kind::rule;
@@ -70,7 +70,7 @@ void LastIncident::see(const view::View& view, const std::vector<view::Cause>& c
         past->cause.late = past->cause.late || cause.late;
         past->cause.bidirectional = past->cause.bidirectional || cause.bidirectional;
         past->votes = past->votes || view::lacks_votes(view, cause);
-        past->until_hlc = cause.repaired_hlc != 0 ? cause.repaired_hlc : nowHlc;  // its last payments end a while later
+        past->until_hlc = cause.repaired_hlc != 0 ? cause.repaired_hlc : nowHlc;  // its last payments finish somewhat later
         past->gone_hlc = cause.repaired_hlc;
         past->listed = true;
         list(cause);
@@ -98,7 +98,7 @@ void LastIncident::list(const view::Cause& cause) {
 }
 
 bool LastIncident::toCount() const {
-    constexpr std::int64_t settled = 2 * base::limits::stuck_after_ms * 1'000'000;  // by then the last of them is over
+    constexpr std::int64_t settled = 2 * base::limits::stuck_after_ms * 1'000'000;  // by then the last of them has finished
     return !m_causes.empty() && (m_countedHlc <= until() + settled || m_waited.open > 0);
 }
 
@@ -204,7 +204,7 @@ QString LastIncident::words(std::int64_t nowHlc, feed::Zone zone) const {
 }
 
 QString LastIncident::filter(std::int64_t nowHlc, feed::Zone zone) const {
-    constexpr std::size_t named_most = 500;  // a field takes no longer text
+    constexpr std::size_t named_most = 500;  // limited by the length of the filter field
     if (m_countedHlc == 0) {
         std::vector<base::Xid> seen;
         for (const auto& [xid, alone] : *m_listed) {

@@ -28,13 +28,13 @@ QString dueText(const Cell& cell) {
     const std::int64_t due = cell.payment.next_due_ns();
     const auto zone = cell.context.session->zone();
     if (due == 0) return {};
-    // How long is left matters where one works through the list, and only for what is still open.
+    // The remaining time matters only in a work list, and only for open payments.
     if (cell.byCause) return feed::dueText(due, cell.now, zone);
     const bool overdue = cell.payment.open() && due < cell.now;
     return overdue ? feed::dueText(due, cell.now, zone).section(QStringLiteral(", "), 0, 0) : feed::dueShort(due, cell.now, zone);
 }
 
-// Of what was ordered; empty for a payment of which only events are known.
+// A text from the submitted payment; empty if only its events are known.
 auto ordered(QString (*text)(const events::Payment&, const Cell&)) {
     return [text](const Cell& cell) { return cell.payment.payment ? text(*cell.payment.payment, cell) : QString(); };
 }
@@ -84,8 +84,7 @@ PaymentsModel::Columns PaymentsModel::describe() {
     });
     const auto waiting = [](const Cell& cell) {
         const auto waits = cell.context.feed->view().waiting_behind(cell.payment.xid).size();
-        // What is shown of a moment long ago comes from the logs, and they do not record who waits for a lock. A payment that was open
-        // then may have kept others waiting.
+        // The distant past is rebuilt from the logs, which do not record lock waits. A payment that was open then may have blocked others.
         if (waits > 0) return QString::number(waits);
         return cell.payment.open() && cell.context.feed->isFar() ? QStringLiteral("?") : QStringLiteral("–");
     };

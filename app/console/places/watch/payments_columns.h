@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The columns of the payments list, each described once. A new one is a row of the table and a place in PaymentsModel::Column.
+// The columns of the payments list, each described once. A new column needs a row in the table and a value in PaymentsModel::Column.
 #pragma once
 #include <QStringList>
 
@@ -8,7 +8,7 @@
 
 namespace indoubt::console::watch {
 
-// What a cell is made of.
+// The inputs for a cell's text.
 struct PaymentCell {
     const view::Transaction& payment;
     const feed::Context& context;
@@ -17,7 +17,7 @@ struct PaymentCell {
     feed::LockWaits& waits;
 };
 
-// As they stood when choices were kept by number. These numbers are in people's settings: the list never changes.
+// The column order used by settings that store columns by index. This list must never change.
 QStringList countedPaymentColumns();
 
 }  // namespace indoubt::console::watch

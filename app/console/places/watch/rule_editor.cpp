@@ -109,7 +109,7 @@ QWidget* RuleEditor::makeForm() {
         form->addRow(m_channels.isEmpty() ? tr("Notify by") : QString(), check);
         m_channels << check;
     }
-    // What was found is the answer to another question as soon as one of these changes.
+    // A change to any of these fields invalidates the trial's result.
     for (auto* field : std::initializer_list<QLineEdit*>{m_filter, m_limit})
         connect(field, &QLineEdit::textChanged, this, &RuleEditor::forgetTrial);
     for (auto* choice : {m_measure, m_within}) connect(choice, &QComboBox::currentIndexChanged, this, &RuleEditor::forgetTrial);
@@ -193,7 +193,7 @@ void RuleEditor::setKept(const client::RuleList& list) {
 
 base::Result<rules::Rule> RuleEditor::rule() const { return ruleNamed(m_name->text()); }
 
-// For a trial nobody has to think of a name first.
+// A trial does not require a name.
 base::Result<rules::Rule> RuleEditor::ruleToTry() const { return ruleNamed(named() ? m_name->text() : tr("Test")); }
 
 bool RuleEditor::named() const { return !m_name->text().trimmed().isEmpty(); }

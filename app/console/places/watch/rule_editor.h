@@ -23,8 +23,8 @@ class RuleEditor : public widgets::Surface {
   public:
     RuleEditor(const feed::Context& context, QWidget* parent);
     ~RuleEditor() override;
-    void begin(const rules::Rule& rule, bool isKept);  // one that is kept keeps its name
-    void attempt();                                    // what stands there, on the past
+    void begin(const rules::Rule& rule, bool isKept);  // a stored rule cannot be renamed
+    void attempt();                                    // tests the edited rule on past payments
     void setKept(const client::RuleList& list);
     void showActions();
     void focusFilter();
@@ -47,7 +47,7 @@ class RuleEditor : public widgets::Surface {
     feed::Context m_context;
     client::RuleList m_list;
     bool m_isKept = false, m_busy = false;
-    QString m_problem;  // of the last attempt to keep it
+    QString m_problem;  // of the last attempt to save
     std::unique_ptr<widgets::FilterLanguage> m_language;
     widgets::PaneHead* m_head;
     QLineEdit *m_name, *m_limit;

@@ -53,7 +53,7 @@ RuleTrial::RuleTrial(const feed::Context& context, QWidget* parent) : QWidget(pa
     outer->addWidget(head);
     outer->addWidget(m_answer);
     outer->addLayout(busy);
-    auto* room = new QWidget(this);  // stays where the table is not: the words keep their place
+    auto* room = new QWidget(this);  // fills the space of the hidden table, so that the text does not move
     theme::tight<QVBoxLayout>(room)->addWidget(m_table);
     outer->addWidget(room, 1);
 

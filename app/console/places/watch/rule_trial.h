@@ -22,12 +22,12 @@ class RuleTrial : public QWidget {
     RuleTrial(const feed::Context& context, QWidget* parent);
     ~RuleTrial() override;
     void begin(const rules::Rule& rule);
-    void forget();  // what was found is of another rule
+    void forget();  // discards the result after the rule has changed
     bool runs() const { return m_done != nullptr; }
     QWidget* table() const;
 
   signals:
-    void changed();  // it runs, or does no longer
+    void changed();  // a trial has started or ended
 
   private:
     void show(const base::Result<client::RuleTrial>& answer);
@@ -36,7 +36,7 @@ class RuleTrial : public QWidget {
     feed::Context m_context;
     rules::Rule m_rule;
     std::vector<client::PastAlert> m_alerts;
-    std::shared_ptr<std::atomic<double>> m_done;  // of the one that runs; null: none does
+    std::shared_ptr<std::atomic<double>> m_done;  // the progress of the running trial; null if there is none
     std::stop_source m_stopper;
     QTimer m_tick;
     widgets::TextLabel* m_answer;

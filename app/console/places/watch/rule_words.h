@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the parts of the page Rules share: a rule in words. GUI thread.
+// The descriptions of alert rules that the parts of the Rules page share. GUI thread.
 #pragma once
 #include <QString>
 
@@ -12,6 +12,7 @@ QString spanText(std::int64_t seconds);           // "5 min", "1 h"
 QString limitText(const rules::Rule& rule);       // "over 20% refused within 5 min"
 QString channelName(rules::ChannelKind channel);  // "Webhook"
 QString severityName(rules::Severity severity);
-QString whoWatches(const feed::Context& context);  // and for how long: the console's own cluster ends with its window
+// says what evaluates the rules and for how long; a bundled cluster stops with its window
+QString whoWatches(const feed::Context& context);
 
 }  // namespace indoubt::console::watch

@@ -23,14 +23,14 @@ class RulesPage : public QWidget {
     Q_OBJECT
   public:
     RulesPage(const feed::Context& context, QWidget* parent);
-    void refresh();                        // asks the cluster, if nobody does already
+    void refresh();                        // queries the cluster, unless a query is in progress
     void choose(const std::string& rule);  // by its name; also one that is not listed yet
     void write(const rules::Rule& rule, bool isKept = false);
     void writeNew();
     void showAlerts(bool shown);  // in place of the rules
     bool focusFilter();
     QList<QWidget*> regions() const;
-    // Its lists take what room there is. With wrapped words in it the window would ask for all that they would like, and scroll.
+    // The lists take the available space. Otherwise the wrapped labels would make the window request their preferred height, and scroll.
     bool hasHeightForWidth() const override { return false; }
 
   private:
@@ -45,7 +45,7 @@ class RulesPage : public QWidget {
     void remove(const std::string& name, const QString& reason);
     feed::Context m_context;
     std::optional<client::RuleList> m_list;  // nothing: not known yet
-    QString m_problem;                       // why it is not known, or no longer
+    QString m_problem;                       // why the list is missing or out of date
     std::string m_chosen;
     bool m_asks = false, m_again = false;
     QStackedWidget* m_stack;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Above the list of rules: a button for each suggested one. It opens the rule, and tries it on the past. GUI thread.
+// A button for each suggested rule, above the list of rules. It opens the rule and tests it on past payments. GUI thread.
 #pragma once
 #include <QWidget>
 #include <vector>

@@ -151,7 +151,7 @@ void AttachDialog::attach() {
     if (!attached) return say(feed::localized(attached.error().message), false);
     const auto others = attached->servers();
     if (const auto added = attached->add(wanted); !added) return say(feed::localized(added.error().message), false);
-    // Without one the server is asked again at once, too: a file may have it by now, or it was typed before.
+    // With an empty password the server is also retried at once, because a file may now hold the password, or it was typed earlier.
     if (const auto typed = m_password->text().toStdString(); typed.empty())
         TypedPasswords::here().try_again(wanted.uri);
     else

@@ -28,10 +28,10 @@ namespace indoubt::console::xa {
 class AttachDialog : public QDialog {
     Q_OBJECT
   public:
-    explicit AttachDialog(const QString& environment, QWidget* parent = nullptr);  // the one that is proposed
+    explicit AttachDialog(const QString& environment, QWidget* parent = nullptr);  // `environment` is the proposed one
     ~AttachDialog() override;
-    QString environment() const { return m_environment; }  // accepted: of the servers that were attached
-    // Of "Practise": they end when the last owner lets go.
+    QString environment() const { return m_environment; }  // after acceptance: that of the attached servers
+    // The servers started by "Practise". They stop when the last reference is released.
     std::shared_ptr<drill::Stuck> practice() const { return m_practice; }
 
   private:

@@ -42,8 +42,8 @@ void PaymentEntry::reportOutcome(const base::Xid& xid) {
     };
     const auto check = [this, xid, waiting, openIn, report] {
         const auto t = m_context.feed->newest().find(xid);
-        // A commit decision is not final news, because the coordinator may crash before it delivers it. Nor is a participant's inquiry,
-        // because another node may be about to answer it.
+        // A commit decision is not reported as final, because the coordinator may crash before it delivers it. Nor is a participant's
+        // inquiry, because another node may be about to answer it.
         const bool stuck = t && t->state == view::PaymentState::blocked && t->stuck(m_context.feed->liveHlc());
         if (!t || (t->open() && t->decision != events::Outcome::abort && !stuck)) return;
         disconnect(m_context.feed, nullptr, waiting, nullptr);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// "Go to a time": read as people write times, from anywhere in the window.
+// The "Go to a time" command. It accepts common time formats and is available anywhere in the window.
 #pragma once
 #include <QString>
 #include <cstdint>
@@ -9,11 +9,11 @@
 
 namespace indoubt::console::shell {
 
-// "09:15", "09:15:30", "18 Dec, 09:15", "2026-12-18 09:15", "2026-12-18", "20 min": the moment meant, as clocks of that zone show it.
-// Without a day the last one on which it has come. Nothing: it is no time.
+// Parses "09:15", "09:15:30", "18 Dec, 09:15", "2026-12-18 09:15", "2026-12-18" or "20 min" in the given zone. A time without a date means
+// its most recent occurrence. Returns nothing for invalid input.
 std::optional<std::int64_t> momentOf(const QString& text, std::int64_t nowHlc, feed::Zone zone);
 
-// Asks, and moves the whole console there.
+// Asks for a time, and moves the whole console to it.
 void askForTime(const feed::Context& context, QWidget* parent);
 
 }  // namespace indoubt::console::shell

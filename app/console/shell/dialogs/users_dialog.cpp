@@ -79,7 +79,7 @@ UsersDialog::UsersDialog(const feed::Context& context, QWidget* parent)
     connect(this, &DialogFrame::acted, this, &UsersDialog::carryOut);
 }
 
-// Somebody else may change them meanwhile; what is being typed stays.
+// Another user may change them meanwhile. Unsaved input is kept.
 void UsersDialog::showPeople() {
     const view::Users& people = m_context.session->people();
     QList<widgets::CellRow> rows{{{{tr("cluster owner")}, {tr("all")}}}};

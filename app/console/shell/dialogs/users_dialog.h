@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who may do what at this cluster, and above which amount a forced outcome takes two people. Everybody reads it here; who may administer
-// sets the amount, one for each currency. GUI thread.
+// Shows the cluster's users, their permissions and the four-eyes approval threshold for forced outcomes. Every user can read it, and an
+// administrator sets the threshold for each currency. GUI thread.
 #pragma once
 #include "feed/stream/place.h"
 #include "ui/widgets/dialog_frame.h"
@@ -21,7 +21,7 @@ class UsersDialog : public widgets::DialogFrame {
     void showPeople();
     void review();
     void carryOut();
-    // What is typed, as the cluster is asked for it: below 0 nobody is needed in that currency.
+    // The input as it is sent to the cluster. A negative amount disables approval for that currency.
     base::Result<events::Amount> typed() const;
 
     feed::Context m_context;

@@ -23,7 +23,7 @@ namespace {
 
 constexpr std::size_t asked_most = 1000;
 constexpr std::int64_t requestsBack = std::int64_t{7} * 24 * 3600 * 1'000'000'000;  // at the first start
-constexpr int requestsAgainLooks = 60;                                              // where a log could not be asked
+constexpr int requestsAgainLooks = 60;                                              // retry interval if a log could not be queried
 
 QString newestKey(const QString& asked) { return QStringLiteral("newest-") + asked; }
 QString metKey(const QString& asked) { return QStringLiteral("met-") + asked; }
@@ -45,7 +45,7 @@ Requests keptRequests(const QString& key) {
     return requests;
 }
 
-// The payment knows its last request only: somebody may have asked anew since.
+// The payment holds only its last request, and a new one may have been made since.
 std::optional<view::ForceRequest> answeredRequest(const feed::Feed& feed, const view::Transaction& payment, std::int64_t asked) {
     using End = view::ForceRequest::End;
     if (payment.request && payment.request->asked_hlc == asked)
@@ -67,7 +67,7 @@ ApprovalNotifier::ApprovalNotifier(const feed::Context& context, Notifications* 
 
 void ApprovalNotifier::showAwaited(const Payments& toApprove) {
     const view::View& now = m_context.feed->newest();
-    // Whoever opens the payment reads what is asked for there. Whoever has it open already may look elsewhere when a request comes.
+    // Opening a payment marks its request as read. If the payment was already open when the request arrived, the user may not have seen it.
     const auto* box = m_notifications->notice()->window()->findChild<desk::RequestBox*>();
     const base::Xid open = box && box->parentWidget()->isVisible() ? m_context.selection->xid() : base::Xid();
     const bool opened = std::exchange(m_open, open) != open && m_notifications->notice()->window()->isActiveWindow();
@@ -86,7 +86,7 @@ void ApprovalNotifier::showAwaited(const Payments& toApprove) {
     m_notifications->setAwaited(std::move(lines));
 }
 
-// What was open when this person was here last.
+// Restores the requests that were pending at the end of this user's last session.
 void ApprovalNotifier::recallMine() {
     const feed::Feed& feed = *m_context.feed;
     if (const QString key = personKey(QStringLiteral("asked"), feed.newest().shape()->tag(), m_context.session->actor()); key != m_key) {
@@ -116,21 +116,22 @@ void ApprovalNotifier::askForOlder() {
         });
 }
 
-// As if they had been seen to stand: the next look finds out which of them do, and tells what became of the others.
+// Treats older requests as pending. The next check finds out which still are, and reports the answers to the others.
 void ApprovalNotifier::takeOlder(const client::OrderList& answer) {
     const std::size_t before = m_met.size();
     for (const view::GivenOrder& order : answer.orders) {
         const bool mine = qs(order.actor).compare(m_context.session->person(), Qt::CaseInsensitive) == 0;
         if (!mine || order.xid.empty() || order.facts.kind != events::NoteKind::request || !m_met.emplace(order.xid, order.hlc).second)
             continue;
-        if (!m_asked.try_emplace(order.xid, order.hlc).second) tellAnswerOf(order.xid, order.hlc);  // another one for that payment
+        // the payment already has another request
+        if (!m_asked.try_emplace(order.xid, order.hlc).second) tellAnswerOf(order.xid, order.hlc);
     }
     if (m_met.size() != before) keepMine();
 }
 
 void ApprovalNotifier::keepMine() const {
     keepRequests(m_key, m_asked);
-    // Until each log has answered, an older request may still come: up to then each one is remembered for itself.
+    // An older request may still appear until every log has answered, so until then each request is stored individually.
     std::int64_t newest = QSettings().value(newestKey(m_key)).toLongLong();
     for (const auto& [xid, hlc] : m_met) newest = std::max(newest, hlc);
     if (m_heardAll) QSettings().setValue(newestKey(m_key), qlonglong(newest));
@@ -151,7 +152,7 @@ void ApprovalNotifier::followMine(const Payments& toApprove) {
         if (const auto same = m_asked.find(xid); same == m_asked.end() || same->second != hlc) tellAnswerOf(xid, hlc);
 }
 
-// It may be over and have left the console's memory since: the cluster knows it.
+// The payment may have finished and been evicted from the view, but the cluster still has it.
 void ApprovalNotifier::tellAnswerOf(const base::Xid& xid, std::int64_t asked) {
     if (const auto payment = m_context.feed->newest().find(xid)) return tellAnswer(*payment, asked);
     m_context.executor->run(

@@ -20,9 +20,9 @@ class ApprovalNotifier : public QObject {
     ApprovalNotifier(const feed::Context& context, Notifications* news);  // its parent
 
   private:
-    using Asked = std::map<base::Xid, std::int64_t>;  // when, as ForceRequest has it
+    using Asked = std::map<base::Xid, std::int64_t>;  // the time of each request, as in ForceRequest
     using Met = std::set<std::pair<base::Xid, std::int64_t>>;
-    using Payments = std::vector<view::TransactionPtr>;  // open, and somebody's request stands
+    using Payments = std::vector<view::TransactionPtr>;  // open payments with a pending request
     void showAwaited(const Payments& toApprove);
     void followMine(const Payments& toApprove);
     void recallMine();
@@ -34,13 +34,13 @@ class ApprovalNotifier : public QObject {
 
     feed::Context m_context;
     Notifications* m_notifications;
-    base::Xid m_open;         // the payment that the Desk showed at the last look
-    QString m_key;            // where it is remembered what this person has asked for on this cluster
-    Asked m_asked;            // and has no answer yet, as of the last look
+    base::Xid m_open;         // the payment that the Desk showed at the last check
+    QString m_key;            // the settings key for this user's requests on this cluster
+    Asked m_asked;            // this user's unanswered requests, as of the last check
     std::int64_t m_from = 0;  // requests up to this time have been notified
-    Met m_met;                // since the start, and before it while not every log had answered
-    int m_looksToAsk = 0;     // until the cluster is asked for others; 0: no more
-    bool m_heardAll = false;  // each log has answered that question
+    Met m_met;                // requests seen since the start, and earlier ones until every log has answered
+    int m_looksToAsk = 0;     // checks until the next query for other requests; 0: no more
+    bool m_heardAll = false;  // every log has answered that query
 };
 
 }  // namespace indoubt::console::shell

@@ -18,12 +18,14 @@ using feed::qs;
 
 namespace {
 
-constexpr int releasesEverySeconds = 3, releasesAgainSeconds = 60;                  // the second for all since a log could not be asked
+// the second value is the retry interval after a log could not be queried
+constexpr int releasesEverySeconds = 3, releasesAgainSeconds = 60;
 constexpr std::int64_t releasesBack = std::int64_t{7} * 24 * 3600 * 1'000'000'000;  // at the first start
 constexpr std::size_t releasesMost = 5000;
-constexpr std::int64_t releasesLate = std::int64_t{60} * 1'000'000'000;  // so much later a node may answer again that had one in its log
+// a node with a release in its log may become reachable this much later
+constexpr std::int64_t releasesLate = std::int64_t{60} * 1'000'000'000;
 
-// A Chinese name stands between other signs without a gap.
+// A Chinese name is not delimited by spaces.
 bool standsIn(const QString& remark, const QString& name, QRegularExpression::PatternOptions options) {
     const QRegularExpression word(QStringLiteral("(?<![^\\W\\p{Han}])%1(?![^\\W\\p{Han}])").arg(QRegularExpression::escape(name)),
                                   options | QRegularExpression::UseUnicodePropertiesOption);
@@ -32,7 +34,7 @@ bool standsIn(const QString& remark, const QString& name, QRegularExpression::Pa
 
 }  // namespace
 
-// A first name counts with a capital, for "will" is no person; with an @ before it also without one. A single letter is nobody.
+// A first name must be capitalised or preceded by @, so that "will" does not match. A single letter never matches.
 bool namesPerson(const QString& remark, const QString& person) {
     const QString first = person.section(u' ', 0, 0);
     const auto anyCase = QRegularExpression::CaseInsensitiveOption;
@@ -85,7 +87,7 @@ void HandedTo::ask() {
 
 void HandedTo::take(const client::OrderList& answer) {
     const std::string me = m_context.session->actor();
-    const Text* remark = nullptr;  // thousands that were released together have one
+    const Text* remark = nullptr;  // thousands of payments released together share one remark
     bool names = false;
     NotificationGroups news;
     std::int64_t newest = 0;
@@ -97,7 +99,7 @@ void HandedTo::take(const client::OrderList& answer) {
         if (order.hlc <= m_notified || !m_seen.emplace(order.node, order.lsn).second) continue;
         newest = std::max(newest, order.hlc);
         const auto payment = m_context.feed->newest().find(order.xid);
-        if (payment && !payment->claimed_by.empty()) continue;  // somebody has it by now
+        if (payment && !payment->claimed_by.empty()) continue;  // it has been claimed since
         news.add(order.actor, feed::localized(order.reason), order.xid, qs(order.payment.empty() ? order.xid.short_text() : order.payment),
                  order.hlc);
     }

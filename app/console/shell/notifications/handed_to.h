@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tells whoever sits here that a colleague released a payment and named them in the remark: "Ben takes these". It asks the cluster for
-// releases every few seconds. So it also finds those of payments that are over, and those from before this start, at most a week old.
-// Each is notified once. GUI thread.
+// Notifies the current user when a colleague releases a payment and names them in the remark: "Ben takes these". It polls the cluster for
+// releases every few seconds, so it also finds those of finished payments, and those from up to a week before this start. Each release is
+// notified once. GUI thread.
 #pragma once
 #include <QObject>
 #include <set>
@@ -11,7 +11,7 @@
 
 namespace indoubt::console::shell {
 
-// Whether a remark names this person, whole or by the first name.
+// Whether a remark contains this user's full name or first name.
 bool namesPerson(const QString& remark, const QString& person);
 
 class HandedTo : public QObject {
@@ -28,12 +28,12 @@ class HandedTo : public QObject {
 
     feed::Context m_context;
     QString m_key;                                            // the setting with this user's last notification time on this cluster
-    std::int64_t m_notified = 0;                              // that moment, as of the start
+    std::int64_t m_notified = 0;                              // that time, as of the start
     std::int64_t m_from = 0;                                  // every log has answered for the time before this
-    std::int64_t m_newFrom = 0;                               // the same of the logs that can be asked
+    std::int64_t m_newFrom = 0;                               // the same, for the reachable logs only
     std::set<std::pair<base::NodeId, std::uint64_t>> m_seen;  // notified since then, by log and record
     int m_secondsSince = 0;
-    int m_secondsToAll = 0;  // until all since m_from is asked for again: a log that could not be asked may be back
+    int m_secondsToAll = 0;  // until everything since m_from is queried again, in case an unreachable log is back
     bool m_underWay = false;
 };
 

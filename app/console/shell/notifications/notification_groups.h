@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that a colleague took over or handed over at once, with one remark, are one line of news that leads to all of them. GUI thread.
+// Combines the payments that a colleague took over or handed over together, with one remark, into one notification that opens all of them.
+// GUI thread.
 #pragma once
 #include <QString>
 #include <functional>
@@ -22,7 +23,7 @@ class NotificationGroups {
   private:
     struct Said {
         QString reference;             // of the first
-        std::set<base::Xid> payments;  // one order may stand in several logs
+        std::set<base::Xid> payments;  // one action may appear in several logs
         std::int64_t hlc = 0;
     };
     std::map<std::pair<QString, QString>, Said> m_said;  // by person and remark

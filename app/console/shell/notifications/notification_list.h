@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// All news of one person, read or not, each with its whole remark. Enter opens the payments that a line is about. GUI thread.
+// Lists all notifications of one user, read and unread, with their full remarks. Enter opens the payments of a row. GUI thread.
 #pragma once
 #include <QDialog>
 

@@ -17,7 +17,7 @@ namespace indoubt::console::shell {
 namespace {
 
 constexpr std::size_t lines_most = 2, kept_most = 1000, read_most = 100;
-constexpr int letters_most = 240;  // of a line: the payment has the whole remark
+constexpr int letters_most = 240;  // per line; the payment shows the full remark
 constexpr const char* openKey = "Ctrl+Shift+N";
 
 QString inOneLine(const QString& text) {
@@ -72,7 +72,7 @@ Notifications::Notifications(const feed::Context& context, QWidget* host)
     connect(context.feed, &feed::Feed::secondPassed, this, look);
     connect(context.session, &feed::Session::personChanged, this, [this, look] {
         look();
-        if (!m_key.isEmpty()) recall(m_cluster);  // the cluster may be away: nobody reads another one's news meanwhile
+        if (!m_key.isEmpty()) recall(m_cluster);  // even if the cluster is unreachable, another user's notifications must not stay visible
     });
     connect(m_notice, &widgets::Notice::actionTriggered, this, [this] { open(); });
     connect(m_notice, &widgets::Notice::dismissed, this, &Notifications::close);
@@ -124,7 +124,7 @@ void Notifications::read(const Line& line) {
 }
 
 void Notifications::tell(Line line) {
-    recall(line.payments.front().cluster);  // what was not read before it is kept with it
+    recall(line.payments.front().cluster);  // load the earlier unread lines, so that they are saved with this one
     if (line.hlc == 0) line.hlc = m_context.feed->liveHlc();
     line.text = line.text.simplified();
     if (std::find(m_lines.begin(), m_lines.end(), line) != m_lines.end()) return;  // shown in an earlier run and still unread
@@ -133,14 +133,14 @@ void Notifications::tell(Line line) {
     if (m_lines.size() > kept_most) m_lines.pop_back();
     keep();
     show();
-    QApplication::alert(m_notice->window());  // somebody may look at another one
+    QApplication::alert(m_notice->window());  // the user may be looking at another window
 }
 
-// What was not read before the last end. Its payment may have left the console's memory since.
+// Restores the unread notifications of the previous session. Their payments may have been evicted from the view since.
 void Notifications::recall(std::uint32_t cluster) {
     const QString key = personKey(QStringLiteral("unread"), cluster, m_context.session->actor());
     if (m_key == key) return;
-    if (!m_key.isEmpty()) {  // somebody else sits here now
+    if (!m_key.isEmpty()) {  // the user has changed
         m_awaited.clear();
         m_readOnce.clear();
         m_closed = false;
@@ -197,10 +197,11 @@ void Notifications::show() {
     m_notice->keep(words.join(u'\n'), theme::Glyph::Bell, QStringLiteral("%1 (%2)").arg(show, QLatin1String(openKey)));
 }
 
-// Whoever opens it has read it. The Desk shows what is in memory; the timeline asks the cluster for what is not.
+// Opening a notification marks it as read. The Desk shows payments that are in memory, and the timeline fetches the others from the
+// cluster.
 void Notifications::open() {
     std::vector<Line> lines = unread();
-    if (lines.empty()) lines = m_awaited;  // they have been read, and wait for an answer still
+    if (lines.empty()) lines = m_awaited;  // they have been read, but still await an answer
     if (lines.empty()) return;
     m_closed = false;
     open(lines.front());

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What somebody has to know about a payment, a few lines at the window's foot below every place, until they have read it: a colleague took
-// it over, or what they waited for has ended. It takes no focus, and it is there again after a new start: each person has their own of each
-// cluster, the latest thousand. What waits for their answer stands there for as long as it does so, or until they have read it. The last
-// hundred that they have read are kept, too, and a list shows them. GUI thread.
+// Notifications about payments, such as a take-over by a colleague or an awaited outcome. They appear at the bottom of the window, in every
+// place, until they are read, and do not take the focus. The latest 1,000 are saved across restarts for each user and cluster. A request
+// that awaits the user's answer is shown until it is no longer pending or has been read. The last 100 read notifications are kept too, and
+// can be listed. GUI thread.
 #pragma once
 #include <QObject>
 #include <set>
@@ -21,7 +21,7 @@ class Notifications : public QObject {
   public:
     Notifications(const feed::Context& context, QWidget* host);  // its parent
     widgets::Notice* notice() const { return m_notice; }
-    // Empty, at the foot of what people work on: as high as the news while that is there, so that it covers nothing.
+    // `room` is an empty widget below the work area. It takes the height of the visible notifications, so that they cover nothing.
     void standIn(QWidget* room);
 
     struct Line {
@@ -31,13 +31,13 @@ class Notifications : public QObject {
         friend bool operator==(const Line&, const Line&) = default;
     };
     void tell(Line line);
-    // All that waits for an answer now, in place of what did before. Nobody has to keep it: at a new start it is asked for again.
+    // Replaces the lines that await an answer. They are not saved, because they are queried again at each start.
     void setAwaited(std::vector<Line> lines);
-    void setRead(const base::Xid& xid, std::int64_t hlc);  // what is awaited stands before their eyes in another place, or will at once
+    void setRead(const base::Xid& xid, std::int64_t hlc);  // the awaited request is visible elsewhere, or is about to be
 
   signals:
     void togetherRequested(const std::vector<indoubt::base::Xid>& payments);
-    void anyChanged(bool any);  // whether the list has something
+    void anyChanged(bool any);  // whether the list has any entries
 
   protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -56,15 +56,15 @@ class Notifications : public QObject {
 
     feed::Context m_context;
     widgets::Notice* m_notice;
-    std::vector<Line> m_lines;                                // that have happened, the newest first
+    std::vector<Line> m_lines;                                // notifications of past events, newest first
     std::vector<Line> m_read;                                 // the same, once they are read
-    std::vector<Line> m_awaited;                              // that wait for an answer
-    std::set<std::pair<base::Xid, std::int64_t>> m_readOnce;  // of those, since the start
+    std::vector<Line> m_awaited;                              // requests that await an answer
+    std::set<std::pair<base::Xid, std::int64_t>> m_readOnce;  // those of them that were read since the start
     std::size_t m_shown = 0;
-    bool m_closed = false;  // what was not shown comes with the next news, or a new start
+    bool m_closed = false;  // hidden lines reappear with the next notification or start
     QShortcut* m_escape;
     QWidget* m_room = nullptr;
-    QString m_key;                // where the lines of this person on this cluster are kept; empty before the first
+    QString m_key;                // the settings key for this user and cluster; empty before the first line
     std::uint32_t m_cluster = 0;  // this cluster
 };
 

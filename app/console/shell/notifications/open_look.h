@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One look a second over all payments that are open, for whoever tells news of them: there may be many thousands, and the window waits for
-// it. GUI thread.
+// Scans all open payments once a second on behalf of all notifiers. The scan is shared because there may be many thousands of payments and
+// it blocks the window. GUI thread.
 #pragma once
 #include <QObject>
 #include <vector>
@@ -15,7 +15,7 @@ class OpenLook : public QObject {
     static OpenLook* of(feed::Feed* feed);  // each feed has one
 
   signals:
-    // While there is contact, and all of the state has been read. `toApprove`: whose request stands.
+    // Emitted while the feed is connected and has read the whole state. `toApprove`: the payments with a pending request.
     void looked(const std::vector<indoubt::view::TransactionPtr>& claimed, const std::vector<indoubt::view::TransactionPtr>& toApprove);
 
   private:

@@ -25,7 +25,7 @@ struct LastClaim {
     std::int64_t hlc = 0;  // 0: not known
 };
 
-// The payment knows its last order only: a note may have come behind the claim.
+// The payment holds only its last action, which may be a note made after the claim.
 LastClaim lastClaim(const feed::Feed& feed, const view::Transaction& payment) {
     constexpr auto claim = events::NoteKind::claim;
     LastClaim last;
@@ -96,7 +96,7 @@ void TakenOver::look(const std::vector<view::TransactionPtr>& claimed) {
         if (payment && payment->claimed_by == me && mine.size() < remembered_most) mine.insert(payment->xid);
     };
     for (const auto& payment : claimed) take(payment);
-    for (const auto& cause : m_context.feed->newestCauses())  // what is over by the protocol, and still needs a person
+    for (const auto& cause : m_context.feed->newestCauses())  // payments that the protocol has finished but that still need an operator
         if (cause.kind == view::Cause::Kind::damage || cause.kind == view::Cause::Kind::heuristic)
             for (const auto& xid : cause.payments) take(now.find(xid));
     m_asking = true;

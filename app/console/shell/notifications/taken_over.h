@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tells whoever sits here that a colleague took over a payment which they had claimed, with the remark. What was theirs when they left is
-// remembered for each cluster, so that the user is also notified after a restart. GUI thread.
+// Notifies the current user, with the remark, when a colleague takes over a payment that the user had claimed. The user's claims are saved
+// for each cluster, so that the notification also appears after a restart. GUI thread.
 #pragma once
 #include <QObject>
 #include <set>
@@ -9,7 +9,7 @@
 
 namespace indoubt::console::shell {
 
-// Where it is remembered what is one person's on one cluster.
+// The settings key for one user on one cluster.
 QString personKey(const QString& what, std::uint32_t cluster, const std::string& person);  // the cluster as its XIDs name it
 
 class TakenOver : public QObject {
@@ -21,13 +21,13 @@ class TakenOver : public QObject {
     void notified(const indoubt::console::shell::Notifications::Line& line);
 
   private:
-    void look(const std::vector<view::TransactionPtr>& claimed);  // of those that are open
+    void look(const std::vector<view::TransactionPtr>& claimed);  // the claimed payments that are open
     void remember(std::set<base::Xid> mine);
     void tell(const std::vector<view::TransactionPtr>& taken);
 
     feed::Context m_context;
-    QString m_key;               // where it is remembered what is this person's on this cluster
-    std::set<base::Xid> m_mine;  // as of the last look
+    QString m_key;               // the settings key for this user's claims on this cluster
+    std::set<base::Xid> m_mine;  // as of the last check
     bool m_asking = false;
 };
 

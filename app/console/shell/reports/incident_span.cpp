@@ -66,11 +66,11 @@ std::vector<Trouble> troublesOf(std::vector<Event> marks, const view::View& newe
 }
 
 std::vector<Trouble> longWaitsOf(const view::View& newest, std::int64_t nowHlc) {
-    const std::int64_t oldest = newest.oldest_in_doubt_ns(nowHlc);  // it lasts, and has a cause that says since when
+    const std::int64_t oldest = newest.oldest_in_doubt_ns(nowHlc);  // an ongoing wait, whose start is reported by its cause
     std::vector<Trouble> waits;
     for (const view::FlowBucket& bucket : newest.flow((nowHlc - an_hour) / second_ns)) {
         const std::int64_t end = (bucket.second + 1) * second_ns, begin = end - bucket.oldest_in_doubt_ns;
-        // While payments go on, some are in doubt at any moment: what waited since before them is over.
+        // Under load some payments are always in doubt, so a wait has ended if it began before the oldest current one.
         const bool lasts = oldest != 0 && begin >= nowHlc - oldest - 2 * second_ns;
         if (bucket.oldest_in_doubt_ns <= late || bucket.oldest_in_doubt_ns >= an_hour || lasts) continue;
         if (waits.empty() || begin - waits.back().until_hlc > between_late)
@@ -131,7 +131,7 @@ std::vector<Trouble> resolvedAlerts(const view::EventRows& rows, std::int64_t si
 
 report::Span untilSettled(report::Span incident, const view::View& newest, const std::vector<Trouble>& firing, std::int64_t nowHlc) {
     std::vector<Trouble> waits;
-    std::vector<std::pair<std::int64_t, std::int64_t>> ordered;  // of payments: when they began, and the last order
+    std::vector<std::pair<std::int64_t, std::int64_t>> ordered;  // for each payment: its start, and its last operator action
     for (std::size_t i = 0; i < newest.size(); ++i) {
         const view::Transaction& payment = newest.at(i);
         if (payment.open() || !view::had_to_wait(payment, incident.from_hlc, nowHlc, nowHlc)) continue;

@@ -14,17 +14,18 @@ namespace indoubt::console::shell {
 
 struct Trouble {
     std::int64_t from_hlc = 0, until_hlc = 0;
-    bool broke = true;  // false: a fault was prepared, which alone is no incident
+    bool broke = true;  // false: a fault was only armed, which is not an incident by itself
 };
 
-// Nodes that were away and links that were cut, by the events of their begin and end. What lasts ends now.
+// Node outages and cut links, from their start and end events. An ongoing one extends to the current time.
 std::vector<Trouble> troublesOf(std::vector<events::Event> marks, const view::View& newest, std::int64_t nowHlc);
-// Payments that were in doubt for long within the last hour, or many one after the other for too long, and are not any more: a lost message
-// or a slow node leaves no such event.
+// Finished periods within the last hour in which payments were in doubt for too long, singly or one after another. A lost message or a slow
+// node produces no outage event.
 std::vector<Trouble> longWaitsOf(const view::View& newest, std::int64_t nowHlc);
-// The last incident that had begun by then: from its first breakdown to the end of the last one that overlaps it. Nothing: there was none.
+// The last incident that had begun by then, from its first failure to the end of the last overlapping one. Returns nothing if there was
+// none.
 std::optional<report::Span> incidentAt(std::vector<Trouble> troubles, std::int64_t hlc);
-// The incident that `shown` is of: with what broke just before it, and all that came while it lasted.
+// The incident that contains `shown`, including the failures just before it and all that occurred during it.
 report::Span incidentWith(std::vector<Trouble> troubles, report::Span shown);
 
 // The incident for which a rule fires. Rules look back, so it may have ended or paused by then. With no outage, it is the firing time.

@@ -62,7 +62,8 @@ class IncidentDelegate : public QStyledItemDelegate {
 
 ReportWindow::~ReportWindow() {
     m_stop.request_stop();
-    for (auto* field : {m_from, m_until}) field->disconnect(this);  // the one with the focus loses it now, and would ask for another report
+    // the focused field is about to lose the focus, which would request another report
+    for (auto* field : {m_from, m_until}) field->disconnect(this);
 }
 
 ReportWindow::ReportWindow(const feed::Context& context, QWidget* parent) : QDialog(parent), m_context(context) {
@@ -81,7 +82,7 @@ ReportWindow::ReportWindow(const feed::Context& context, QWidget* parent) : QDia
     outer->addWidget(m_reading);
     outer->addWidget(m_page, 1);
     outer->addWidget(makeFoot());
-    // The time bar stays in sight, for its ends can be dragged there.
+    // Keep the time bar visible, because the range can be dragged there.
     const QSize room = parent ? parent->window()->size() : QSize(1440, 900);
     resize(std::min(820, room.width() - 40), std::max(360, room.height() - 2 * theme::grid::timeBar - 40));
     if (parent)
@@ -223,7 +224,7 @@ void ReportWindow::showIncidents(const base::Result<summary::RangeSummary>& foun
 }
 
 void ReportWindow::readSpan() {
-    if (!isVisible()) return;  // a field says so, too, when its window is closed
+    if (!isVisible()) return;  // a field also emits this when its window closes
     const std::int64_t now = m_context.feed->liveHlc();
     const auto shown = [&](std::int64_t hlc) { return feed::momentText(hlc, now, m_context.session->zone()); };
     const bool typed = m_from->text() != shown(m_span.from_hlc) || m_until->text() != shown(m_span.until_hlc);
@@ -238,7 +239,7 @@ void ReportWindow::readSpan() {
     make();
 }
 
-// Enter presses the button that has the focus. None is the dialog's own: Enter in a field reads the time, and must not save as well.
+// Enter presses the focused button. There is no default button, because Enter in a time field must not also save.
 void ReportWindow::keyPressEvent(QKeyEvent* event) {
     const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     auto* button = enter ? qobject_cast<QPushButton*>(focusWidget()) : nullptr;
@@ -290,7 +291,7 @@ void ReportWindow::stopOrGoOn() {
     showReading(tr("The report was cancelled."), tr("Retry"));
 }
 
-// Above the page. No words: nothing is read, and nothing was stopped.
+// Shows the status above the page. Empty `words` mean that no query is running and none was stopped.
 void ReportWindow::showReading(const QString& words, const QString& button) {
     if (words.isEmpty() && m_reading->isAncestorOf(focusWidget())) m_page->setFocus(Qt::OtherFocusReason);
     m_reading->setVisible(!words.isEmpty());
@@ -310,7 +311,7 @@ void ReportWindow::take(const base::Result<report::Report>& made) {
     if (made)
         m_report = *made;
     else if (m_of == ReportOf::Payment)
-        m_report = feed::reportNow(m_context, m_xid);  // what the console has heard before, and it says so
+        m_report = feed::reportNow(m_context, m_xid);  // falls back to the console's earlier data, which the report states
     if (!m_report) return m_page->setWords(tr("Cannot create the report. %1").arg(feed::errorText(made.error())));
     if (!made)
         m_report->summary.insert(m_report->summary.begin(),

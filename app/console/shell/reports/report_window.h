@@ -33,8 +33,8 @@ class ReportWindow : public QDialog {
     void showPayment(const base::Xid& xid);
     void showSpan(ReportOf of, report::Span span);
     void offerIncidents();                                                    // opens their list as soon as it is loaded
-    const std::optional<report::Report>& report() const { return m_report; }  // nothing: it is being made, or could not be
-    void saveAs(const QString& path);                                         // by its ending: pdf or html
+    const std::optional<report::Report>& report() const { return m_report; }  // empty while it is being built, or after a failure
+    void saveAs(const QString& path);                                         // as PDF or HTML, by its extension
 
   signals:
     void spanTyped(std::int64_t fromHlc, std::int64_t untilHlc);
@@ -63,7 +63,7 @@ class ReportWindow : public QDialog {
     base::Xid m_xid;
     report::Span m_span;
     std::optional<report::Report> m_report;
-    int m_asked = 0;  // questions; only the last answer counts
+    int m_asked = 0;  // counts the queries; only the last answer is used
     bool m_making = false;
     std::stop_source m_stop;
     QTimer m_slow;                               // a report that takes a while can be stopped

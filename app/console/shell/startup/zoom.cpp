@@ -21,7 +21,7 @@ const QString zoomKey = QStringLiteral("view/zoom");
 constexpr const char* scaleVariable = "QT_SCALE_FACTOR";
 
 struct Drawn {
-    double system = 1;  // what QT_SCALE_FACTOR asked for before us
+    double system = 1;  // the original value of QT_SCALE_FACTOR
     int percent = 100;
 };
 Drawn& drawn() {
@@ -29,13 +29,13 @@ Drawn& drawn() {
     return one;
 }
 
-// Qt has a factor over every window, and reads it once, at the start. The call that changes it later is exported, but in no header that
-// programs may use: where a Qt lacks it, a new factor holds from the next start on.
+// Qt reads its global scale factor once, at startup. The function that changes it later is exported but not declared in a public header. If
+// a Qt version lacks it, a new factor takes effect at the next start.
 bool drawAt(double factor) {
     using Set = void (*)(double);
     static const Set set = reinterpret_cast<Set>(dlsym(RTLD_DEFAULT, "_ZN15QHighDpiScaling15setGlobalFactorEd"));
     if (!set) return false;
-    // It warns that windows are open; they are given their new sizes below.
+    // Qt warns that windows are open. They are resized below.
     const QtMessageHandler usual = qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString&) {});
     set(factor);
     qInstallMessageHandler(usual);
@@ -49,7 +49,7 @@ void draw(int percent) {
     for (QWidget* window : QApplication::topLevelWidgets()) {
         if (!window->isVisible() || window->windowType() == Qt::ToolTip || window->windowType() == Qt::Popup) continue;
         if (window->isFullScreen() || window->isMaximized()) {
-            // resize() would end that state. The window only has to notice that its pixels now amount to another size.
+            // resize() would leave that window state, so only notify the window of its new logical size.
             QResizeEvent resized(window->windowHandle()->size(), window->size());
             QCoreApplication::sendEvent(window->windowHandle(), &resized);
         } else {

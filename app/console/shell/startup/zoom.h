@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How large the console is drawn: one factor for everything, over what the system and QT_SCALE_FACTOR already ask for. Chosen by
-// Ctrl++, Ctrl+- and Ctrl+0, and remembered for the person, not for one window. GUI thread.
+// The console's zoom: one factor for everything, applied on top of the system scale and QT_SCALE_FACTOR. It is set with Ctrl++, Ctrl+- and
+// Ctrl+0, and saved per user, not per window. GUI thread.
 #pragma once
 #include <QSizeF>
 
 namespace indoubt::console::shell {
 
-// Before there is a QApplication: as it was chosen last time.
+// Restores the saved zoom. Call it before the QApplication exists.
 void rememberZoom();
-// Before there is a window: on a screen that is too small for one, everything is drawn a little smaller, unless the person has chosen.
+// Reduces the zoom on a screen that is too small, unless the user has chosen one. Call it before a window exists.
 void fitZoom();
-int fittingPercent(const QSizeF& room);  // 100 where a place has room as it is drawn
+int fittingPercent(const QSizeF& room);  // 100 if a place fits without scaling
 
 int zoomPercent();
-// direction: 1 larger, -1 smaller, 0 as the system has it. All windows keep their size on the screen. False: there is nothing beyond.
+// `direction` is 1 to zoom in, -1 to zoom out, or 0 for the system scale. Windows keep their size on the screen. Returns false at the
+// limit.
 bool changeZoom(int direction);
 
 }  // namespace indoubt::console::shell

@@ -11,7 +11,7 @@ namespace indoubt::console::widgets {
 namespace {
 
 constexpr int hand_shakes_px = 8;
-constexpr qint64 eye_takes_ms = 500;  // until somebody has seen that a button is another one
+constexpr qint64 eye_takes_ms = 500;  // the time needed to notice that a button has changed
 
 QString aimName(const QWidget* button) { return button->parentWidget()->objectName() + u'/' + button->objectName(); }
 
@@ -60,12 +60,12 @@ bool AimGuard::isMeant(const QWidget* button, QPoint pointer) const {
 bool AimGuard::eventFilter(QObject* watched, QEvent* event) {
     const auto type = event->type();
     if (type == QEvent::ChildAdded) watch(static_cast<QChildEvent*>(event)->child());
-    if (type == QEvent::Hide && watched == m_part) m_looked = false;  // nobody aims at what they do not see
+    if (type == QEvent::Hide && watched == m_part) m_looked = false;  // the user cannot aim at a hidden widget
     if (type != QEvent::MouseButtonPress && type != QEvent::MouseButtonDblClick) return false;
     const auto* button = qobject_cast<QPushButton*>(watched);
     const auto* press = static_cast<QMouseEvent*>(event);
     if (!button || !button->isEnabled() || press->button() != Qt::LeftButton) return false;
-    if (type == QEvent::MouseButtonDblClick && m_refused) return true;  // nobody has read anything between the two
+    if (type == QEvent::MouseButtonDblClick && m_refused) return true;  // the user cannot have read the warning between the two clicks
     const QPoint pointer = press->globalPosition().toPoint();
     m_refused = !isMeant(button, pointer);
     m_aimed = m_last = seenNow(pointer);

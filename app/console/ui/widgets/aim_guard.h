@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Cards change their places under a pointer that has rested for a while (aimed.h). Whoever clicks then means the button that was there
-// before: the one that has come there does nothing on that click, and does its work on the next. A button is known by its name and its
-// parent's. GUI thread.
+// Guards against clicks on a button that has just moved under a resting pointer (aimed.h). Such a click was meant for the previous button,
+// so it is ignored, and the next click works. A button is identified by its object name and that of its parent. GUI thread.
 #pragma once
 #include <QElapsedTimer>
 #include <QObject>
@@ -16,9 +15,9 @@ namespace indoubt::console::widgets {
 class AimGuard : public QObject {
     Q_OBJECT
   public:
-    // Of all push buttons in `part`, its parent, also of those that come later. `say` tells why a click did nothing.
+    // Guards all current and future push buttons in `part`, which is its parent. `say` reports why a click was ignored.
     AimGuard(QWidget* part, std::function<void(const QString&)> say);
-    void beforeChange();  // whenever buttons may come, go or move
+    void beforeChange();  // call it before buttons are added, removed or moved
 
   protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -35,9 +34,9 @@ class AimGuard : public QObject {
     std::function<void(const QString&)> m_say;
     Seen m_aimed;             // when the pointer came to rest
     Seen m_last;              // before the last change
-    QElapsedTimer m_changed;  // since then; not valid: the pointer was somewhere else
+    QElapsedTimer m_changed;  // since that change; invalid if the pointer was elsewhere
     bool m_looked = false;
-    bool m_refused = false;  // the last press
+    bool m_refused = false;  // the last press was ignored
 };
 
 }  // namespace indoubt::console::widgets

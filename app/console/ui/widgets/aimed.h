@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What somebody is about to press holds still. GUI thread.
+// Helpers that keep a control from moving while the user is about to press it. GUI thread.
 #pragma once
 #include <QAbstractButton>
 #include <QApplication>
@@ -15,13 +15,13 @@ inline bool isAimedAt(const QWidget* part) {
     return part->underMouse() || (button && part->isAncestorOf(button));
 }
 
-// How long a hand that does not move is still about to press something.
+// How long a resting pointer still counts as aiming.
 inline int& handRestMs() {
     static int ms = 3000;
     return ms;
 }
 
-// The same for as long as that hand moves. Of a pointer that was left lying there what matters most must not wait.
+// Like isAimedAt(), but only while the pointer keeps moving, so that an idle pointer does not delay important updates.
 inline bool isHandOn(const QWidget* part) {
     static QPoint place;
     static QPointer<QWidget> focus;
@@ -34,7 +34,7 @@ inline bool isHandOn(const QWidget* part) {
     return isAimedAt(part) && still.elapsed() < handRestMs();
 }
 
-// Words above a button: fewer of them do not move it up from under the hand.
+// Keeps a text above a button from shrinking, which would move the button from under the pointer.
 inline void keepHeight(QWidget* words, bool aimed) { words->setMinimumHeight(aimed && words->isVisible() ? words->height() : 0); }
 
 }  // namespace indoubt::console::widgets

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A column of a list, described once: for the table, for its model, and for what a person chooses to see.
+// The description of a list column, shared by the table, its model and the column chooser.
 #pragma once
 #include <QAbstractTableModel>
 #include <functional>
@@ -9,16 +9,16 @@
 namespace indoubt::console::widgets {
 
 struct Column {
-    const char* id;  // a person's choice of columns is kept under it: never change one
-    QString title;   // empty: the cells say it
+    const char* id;  // the user's choice of columns is saved under it, so never change it
+    QString title;   // empty: the cells need no title
     int width = 0;   // logical pixels; -1 takes what the others leave
     Qt::AlignmentFlag side = Qt::AlignLeft;
     Tone tone = Tone::Text;
-    bool optional = false;  // only who asks for it sees it
-    bool whole = false;     // it grows with what stands in it: a sentence that means nothing without its end
+    bool optional = false;  // hidden unless the user enables it
+    bool whole = false;     // grows with its contents, for sentences that must not be truncated
 };
 
-// One that says itself what stands in a cell: its text, made of the row and whatever else the list knows.
+// A column that computes its cell text from the row and the list's context.
 template <class... Of>
 struct TextColumn : Column {
     std::function<QString(const Of&...)> text;
@@ -26,12 +26,12 @@ struct TextColumn : Column {
 
 inline int alignment(const Column& column) { return int(column.side | Qt::AlignVCenter); }
 
-// What a model's headerData answers.
+// The result of a model's headerData().
 inline QVariant headOf(const Column& column, int role) {
     return role == Qt::DisplayRole ? QVariant(column.title) : role == Qt::TextAlignmentRole ? QVariant(alignment(column)) : QVariant();
 }
 
-// The model of a list that describes its columns. Whoever derives from it sets them when it is made, and knows the rows.
+// A list model with described columns. A subclass sets them in its constructor and supplies the rows.
 template <class C = Column>
 class ColumnsModel : public QAbstractTableModel {
   public:
@@ -42,7 +42,7 @@ class ColumnsModel : public QAbstractTableModel {
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override {
         return orientation == Qt::Horizontal && section >= 0 && section < columnCount() ? headOf(m_columns[section], role) : QVariant();
     }
-    // Values moved, rows did not.
+    // Call it when values have changed but rows have not.
     void repaint() {
         if (const int rows = rowCount(); rows > 0) emit dataChanged(index(0, 0), index(rows - 1, columnCount() - 1));
     }
@@ -51,7 +51,7 @@ class ColumnsModel : public QAbstractTableModel {
     Columns m_columns;
 };
 
-// Of columns by id: widths that differ from those in their descriptions.
+// Overrides of the described column widths, by column id.
 using Widths = QList<std::pair<const char*, int>>;
 
 template <class C>

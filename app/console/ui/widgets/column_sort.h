@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A list in the order of one of its columns, as a person chooses it by a click on the column's head. Any thread.
+// Sorts a list by the column whose header the user has clicked. Any thread.
 #pragma once
 #include <QString>
 #include <algorithm>
@@ -13,22 +13,22 @@ namespace indoubt::console::widgets {
 
 struct ColumnSort {
     int column = 0;
-    bool down = false;  // the largest, or the last of the alphabet, first
+    bool down = false;  // descending
     friend bool operator==(const ColumnSort&, const ColumnSort&) = default;
 };
-using ChosenSort = std::optional<ColumnSort>;  // nothing: the list's own order
+using ChosenSort = std::optional<ColumnSort>;  // nothing: the list's default order
 
-// A first click puts the list in the column's order, a second one turns it around, a third gives the list's own order back.
+// The first click sorts by the column, the second reverses the order, and the third restores the default order.
 inline ChosenSort afterClick(const ChosenSort& before, int column) {
     if (!before || before->column != column) return ColumnSort{column, false};
     return before->down ? ChosenSort() : ColumnSort{column, true};
 }
-// Behind the name in the head; empty: the list is not in its order.
+// The arrow after the header's title; empty if the list is not sorted by this column.
 inline QString sortArrow(const ChosenSort& sort, int column) {
     return !sort || sort->column != column ? QString() : sort->down ? QStringLiteral(" ↓") : QStringLiteral(" ↑");
 }
 
-// What a row is put in order by: its text, and within one text its number. Of several currencies each stands for itself.
+// A row's sort key: its text, and then its number. Amounts are therefore grouped by currency.
 struct SortKey {
     std::string text;
     std::int64_t number = 0;
@@ -36,7 +36,7 @@ struct SortKey {
 };
 template <class Row>
 using Sorting = std::vector<std::pair<SortKey, Row>>;
-// What is equal keeps its order.
+// The sort is stable.
 template <class Row>
 void putInOrder(Sorting<Row>& rows, bool down) {
     std::stable_sort(rows.begin(), rows.end(), [down](const auto& one, const auto& other) {

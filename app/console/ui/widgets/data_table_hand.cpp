@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whether somebody's hand is on a list, and what waits meanwhile.
+// Detects whether the user is interacting with a list, and defers updates meanwhile.
 #include <QApplication>
 #include <QMouseEvent>
 #include <QPushButton>
@@ -13,16 +13,16 @@
 namespace indoubt::console::widgets {
 
 void DataTable::watchHand() {
-    constexpr int restMs = 8000;  // who reads a row and then clicks it still finds it there
+    constexpr int restMs = 8000;  // long enough to read a row and then click it
     m_rest->setSingleShot(true);
     m_rest->setInterval(restMs);
     connect(m_rest, &QTimer::timeout, this, [this] {
         if (QApplication::activePopupWidget())
-            m_rest->start();  // a menu of one of the rows
+            m_rest->start();  // a row's context menu is open
         else
             letGo();
     });
-    // Who scrolls away from the end wants to stay there.
+    // Scrolling away from the end stops following.
     connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_owesEnd = false; });
 }
 
@@ -88,7 +88,7 @@ void DataTable::followEnd() {
 
 void DataTable::mouseMoveEvent(QMouseEvent* event) {
     setHoverRow(rowAt(event->pos().y()));
-    // Qt also reports a move when a list appears or changes under a pointer that rests: only another position shows that a hand moves it.
+    // Qt also reports a move when a list appears or changes under a resting pointer. Only a new position means that the user moved it.
     if (event->globalPosition().toPoint() != m_pointer) touched(false);
     m_pointer = event->globalPosition().toPoint();
     QTableView::mouseMoveEvent(event);
@@ -111,7 +111,7 @@ void DataTable::leaveEvent(QEvent* event) {
 }
 
 void DataTable::focusInEvent(QFocusEvent* event) {
-    // Not the view's own: it would make the first row current, and a list that is only visited chooses nothing.
+    // Skip the view's handler, which would make the first row current. Focusing a list must not select anything.
     QAbstractScrollArea::focusInEvent(event);  // NOLINT(bugprone-parent-virtual-call)
     viewport()->update();
 }

@@ -10,7 +10,7 @@ namespace indoubt::console::widgets {
 void widenColumns(QFileDialog& dialog) {
     constexpr int widths[] = {320, 100, 140, 190};  // name, size, type, changed
     const auto* files = dialog.findChild<QTreeView*>(QStringLiteral("treeView"));
-    if (!files) return;  // the desktop's own
+    if (!files) return;  // a native dialog
     for (int column = 0; column < 4; ++column) files->header()->resizeSection(column, widths[column]);
     dialog.resize(940, 560);
 }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where the desktop has no file dialog, Qt shows its own, with columns for a smaller type than ours. GUI thread.
+// Widens the columns of Qt's fallback file dialog, which are sized for a smaller font than the console's. GUI thread.
 #pragma once
 
 class QFileDialog;
 
 namespace indoubt::console::widgets {
 
-void widenColumns(QFileDialog& dialog);  // and the dialog, so that all of them are seen
+void widenColumns(QFileDialog& dialog);  // also widens the dialog, so that all columns are visible
 
 }  // namespace indoubt::console::widgets

@@ -35,7 +35,7 @@ void FilterReason::place() {
         return;
     }
     QWidget* window = m_field->window();
-    if (parentWidget() != window) setParent(window);  // a place may have got a window of its own
+    if (parentWidget() != window) setParent(window);  // the place may have moved to its own window
     constexpr int sign = 28, edge = 6, widest = 560, least = 300;
     const QPoint corner = m_field->mapTo(window, QPoint(0, m_field->height() + 3));
     const int room = std::clamp(m_field->width(), least, widest) - sign - edge;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is wrong with a filter, in full, under its field for as long as it is wrong.
+// Shows a filter's full error message below its field while the filter is invalid.
 #pragma once
 #include <QWidget>
 

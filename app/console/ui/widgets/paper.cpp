@@ -15,9 +15,9 @@ namespace indoubt::console::widgets {
 
 namespace {
 
-// Words stay whole, unless one is so long that paper would not hold its table.
+// Words are not broken, unless one is so long that its table would not fit on the paper.
 QTextOption::WrapMode wrapOf(const QTextDocument& page) {
-    constexpr double paper = 640;  // A4 between its margins, in points of a screen
+    constexpr double paper = 640;  // the A4 width between the margins, in screen points
     const std::unique_ptr<QTextDocument> laid(page.clone());
     QTextOption option;
     option.setWrapMode(QTextOption::WordWrap);
@@ -73,10 +73,10 @@ void Paper::setPage(const QString& marks, const QList<QImage>& pictures) {
     const QPointer<QTextDocument> before = document();
     setWordWrapMode(wrapOf(*page));
     setDocument(page);
-    delete before.data();  // Qt deletes none but the first one
+    delete before.data();  // Qt deletes only the initial document
 }
 
-// Qt rounds a table of the whole width up: by that one point the page could be moved sideways.
+// Qt rounds the width of a full-width table up, which would let the page scroll sideways by one point.
 void Paper::resizeEvent(QResizeEvent* event) {
     setLineWrapColumnOrWidth(std::max(1, viewport()->width() - 2));
     QTextBrowser::resizeEvent(event);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A page to read, to print and to save as PDF: black on white in every colouring. Its marks are made in one place that keeps what people
-// typed as text (backend/client/report/markup.h); nobody else hands marks to it. GUI thread.
+// A page to read, print or save as PDF, black on white in every theme. Its markup must come from backend/client/report/markup.h, which
+// escapes user input. GUI thread.
 #pragma once
 #include <QImage>
 #include <QList>

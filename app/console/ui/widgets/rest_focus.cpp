@@ -15,7 +15,7 @@ namespace {
 
 constexpr const char* rests = "indoubtRests";
 
-// On whatever has the focus now, until that hand has seen where it is.
+// Filters keys on the newly focused widget until the user has had time to notice the move.
 class SecondEnter : public QObject {
   public:
     explicit SecondEnter(QWidget* place) : QObject(place) {
@@ -30,7 +30,7 @@ class SecondEnter : public QObject {
         const auto* pressed = static_cast<QKeyEvent*>(event);
         const bool bulk_actions = pressed->key() == Qt::Key_Return || pressed->key() == Qt::Key_Enter || pressed->key() == Qt::Key_Space;
         if (bulk_actions && m_since.elapsed() < handRestMs()) return true;
-        if (bulk_actions || pressed->text().isEmpty()) deleteLater();  // an arrow: somebody goes on from here
+        if (bulk_actions || pressed->text().isEmpty()) deleteLater();  // an arrow key means that the user is navigating from here
         return false;
     }
 
@@ -42,7 +42,7 @@ bool stays(const QWidget* one, const QWidget* going) {
     return one != going && !going->isAncestorOf(one) && one->isVisible() && one->isEnabled();
 }
 
-// The one that the button stands on, else the next below, else the last above.
+// The card that contains the button, or else the next one below, or else the last one above.
 QWidget* cardIn(const QWidget* place, const QWidget* going) {
     const auto top = [place](const QWidget* one) { return one->mapTo(place, QPoint(0, 0)).y(); };
     const int from = top(going);
@@ -71,12 +71,13 @@ QWidget* restingPlace(const QWidget* going) {
 }  // namespace
 
 void restFocus(const QWidget* going) {
-    const QWidget* focus = going->window()->focusWidget();  // also of a window behind a dialog: it gets the keys back
+    const QWidget* focus = going->window()->focusWidget();  // also for a window behind a dialog, which gets the focus back later
     if (!focus || (focus != going && !going->isAncestorOf(focus))) return;
     QWidget* place = restingPlace(going);
     if (!place) return;
     const auto* frame = going->window()->findChild<QFocusFrame*>();
-    place->setFocus(frame && frame->widget() == focus ? Qt::ShortcutFocusReason : Qt::OtherFocusReason);  // who sees where it is still does
+    // a visible focus ring stays visible
+    place->setFocus(frame && frame->widget() == focus ? Qt::ShortcutFocusReason : Qt::OtherFocusReason);
     new SecondEnter(place);
 }
 

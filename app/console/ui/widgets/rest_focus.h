@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A button that goes off, or means something else from now on, hands the focus to the next one, and whoever types on presses that with the
-// first space. So it rests elsewhere, and for a moment Enter and Space, which were meant for the button, do nothing there. GUI thread.
+// A focused button that is disabled or changes its meaning would pass the focus to the next button, which the next Space would press. These
+// functions move the focus to a safe widget instead, where Enter and Space are briefly ignored. GUI thread.
 #pragma once
 class QWidget;
 
 namespace indoubt::console::widgets {
 
-// Does nothing unless the focus is on it, or within it. It goes to the place around the button that was made for that, else to a list
-// beside it.
+// Does nothing unless `going` or a child of it has the focus. The focus moves to the enclosing widget marked with letFocusRest(), or else
+// to a nearby list.
 void restFocus(const QWidget* going);
-// Of the cards of causes that stand there the one with the button takes it, or its neighbour; without any the place itself.
+// Marks `place` as a target for the focus. If it contains cause cards, the button's card or its neighbour takes the focus instead.
 void letFocusRest(QWidget* place);
 
 }  // namespace indoubt::console::widgets

@@ -48,7 +48,7 @@ void RowText::follow() {
     setVisible(!typed.isEmpty() && !m_table->isHidden() && m_table->isVisibleTo(parentWidget()));
 }
 
-// Without the breaks that only the eye needs.
+// Copies the text without the breaks inserted for wrapping.
 void RowText::copy() const {
     QString text = hasSelectedText() ? selectedText() : m_typed;
     copyText(text.remove(QChar(0x200B)));
@@ -60,7 +60,7 @@ void RowText::read() {
     comeIntoSight();
 }
 
-// Whoever reads it sees all of it, also once it is laid out, or says more. An area's own ensureWidgetVisible shows the text cursor only.
+// Scrolls the whole text into view, also after it is laid out or grows. QScrollArea::ensureWidgetVisible shows only the text cursor.
 void RowText::comeIntoSight() {
     for (QWidget* around = parentWidget(); around; around = around->parentWidget())
         if (auto* area = qobject_cast<QScrollArea*>(around)) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Below a table: the selected row in full, for its cells cut what is long. It can be selected with the mouse; with the focus, Ctrl+C copies
-// what is selected in it, or all of it. Hidden with its table, and while no row is selected. GUI thread.
+// Shows the selected row in full below a table, whose cells truncate long text. The text can be selected with the mouse, and Ctrl+C copies
+// the selection or all of it. Hidden with its table, and while no row is selected. GUI thread.
 #pragma once
 #include "ui/widgets/whole_text.h"
 
@@ -11,10 +11,10 @@ namespace indoubt::console::widgets {
 class RowText : public WholeText {
     Q_OBJECT
   public:
-    // `table` has its model. Columns that say nothing here are left out.
+    // `table` must have its model already. Empty cells are omitted.
     RowText(QTableView* table, QList<int> columns, QWidget* parent);
     void copy() const;
-    void read();  // somebody has pressed Enter on the row: the keys go here, and all of it comes into sight
+    void read();  // for Enter on a row: takes the focus and scrolls the whole text into view
 
   protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -18,17 +18,17 @@ namespace indoubt::console::widgets {
 
 namespace {
 
-struct Span {  // of the page, which is one long strip
+struct Span {  // a vertical range of the unpaginated document
     double from = 0, until = 0;
     double height() const { return until - from; }
 };
 
-// What stands whole on one sheet: a line, or a row.
+// A line or a row, which is kept on one sheet.
 struct Piece {
     Span span;
-    bool heads = false;              // it stands on the same sheet as the next one
-    std::optional<Span> again = {};  // the head of its table, if that stands further up
-    std::vector<Span> lines = {};    // of a row: where one that is longer than a sheet may be parted
+    bool heads = false;              // kept on the same sheet as the next piece
+    std::optional<Span> again = {};  // the table header to repeat, if it is further up
+    std::vector<Span> lines = {};    // where a row that is taller than a sheet may be split
 };
 
 struct Sheet {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes a long page on sheets of paper, with their numbers. A row of a table stands whole on one of them, the head of the table is there
-// again on the next, and a heading stands with what follows it. QTextDocument::print() knows lines only. GUI thread.
+// Prints a long document on numbered sheets. It keeps a table row on one sheet, repeats the table header on the next, and keeps a heading
+// with what follows. QTextDocument::print() considers only lines. GUI thread.
 #pragma once
 class QPagedPaintDevice;
 class QTextDocument;

@@ -27,7 +27,7 @@ QList<QWidget*> partsAsRead(const QWidget* around) {
 
 void addStops(const QWidget* around, QList<QWidget*>& stops) {
     for (auto* part : partsAsRead(around)) {
-        const bool begins = part->hasFocus();  // a text, where its button has gone: Tab goes on from there
+        const bool begins = part->hasFocus();  // a text that took the focus from a removed button; Tab continues from it
         if (((part->focusPolicy() & Qt::TabFocus) && !part->focusProxy()) || begins) stops << part;
         addStops(part, stops);
     }
@@ -39,7 +39,7 @@ void tabAsRead(QWidget* around) {
     QList<QWidget*> stops;
     addStops(around, stops);
     if (stops.isEmpty()) return;
-    // They stay between what stands before and after `around`: there the first of them was until now.
+    // The stops stay between the widgets before and after `around`, starting where the first of them is in the current chain.
     QWidget* first = around->nextInFocusChain();
     while (first != around && !stops.contains(first)) first = first->nextInFocusChain();
     if (first != stops.front()) {

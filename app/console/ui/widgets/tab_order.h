@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tab goes through a window in the order in which its parts were made, and so past a table that was made before the tabs above it, and last
-// to a button that was made later. GUI thread.
+// Sets the tab order to the reading order. Qt's default is the order of creation, which often differs from the layout. GUI thread.
 #pragma once
 class QWidget;
 
 namespace indoubt::console::widgets {
 
-// From now on Tab passes what stands within `around` as one reads it: as layouts and splitters place it.
+// Makes Tab visit the widgets in `around` in the order in which layouts and splitters place them.
 void tabAsRead(QWidget* around);
 
 }  // namespace indoubt::console::widgets

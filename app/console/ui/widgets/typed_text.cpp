@@ -12,8 +12,8 @@ namespace {
 
 constexpr QChar first_strong_isolate(0x2068), pop_isolate(0x2069);
 
-// What begins a formula in Excel, LibreOffice or Google Sheets, also as wide as a Chinese character, behind any number of apostrophes.
-// One sign alone is none, and neither is "-120.00 EUR" or "+5.2 ms".
+// Guards against the characters that start a formula in Excel, LibreOffice or Google Sheets, including their full-width forms and after any
+// number of apostrophes. A single character is not a formula, and neither is "-120.00 EUR" or "+5.2 ms".
 QString guarded(const QString& shown) {
     static const QRegularExpression formula(QStringLiteral("^'*[=+\\-@\\t\\r\\n\\x{ff1d}\\x{ff0b}\\x{ff0d}\\x{ff20}]."),
                                             QRegularExpression::DotMatchesEverythingOption),
@@ -72,7 +72,7 @@ QString csvRow(const QStringList& cells) {
     QStringList written;
     for (const QString& cell : cells) {
         const QString text = guarded(cell);
-        // Where a semicolon or a tab parts cells, an unquoted one would begin another.
+        // Semicolons and tabs are quoted too, because some programs use them as separators.
         static const QRegularExpression parts(QStringLiteral("[\",;\\t\\r\\n]"));
         written << (text.contains(parts) ? quoted(text) : text);
     }
@@ -84,7 +84,7 @@ QString clipboardRow(const QStringList& cells) {
     for (const QString& cell : cells) {
         static const QRegularExpression breaks(QStringLiteral("[\\t\\r\\n]+"));
         QString text = guarded(cell).replace(breaks, QStringLiteral(" "));
-        if (text.startsWith(u'"')) text = quoted(text);  // else it would end where the next quote is
+        if (text.startsWith(u'"')) text = quoted(text);  // otherwise the cell would end at the next quote
         written << text;
     }
     return written.join(u'\t');

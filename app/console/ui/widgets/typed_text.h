@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people type stays text. Qt, spreadsheets and browsers read signs in some texts: <b> in a rich one, & on a button, [*] in a
-// window's title, = at the beginning of a cell. Whatever may hold a person's words goes through here on its way to such a place; plain
-// labels, tool tips, lists and painted words need nothing, for the console shows those to the letter (ui/theme/style.cpp). GUI thread.
+// Escapes user input. Qt, spreadsheets and browsers interpret some characters: <b> in rich text, & on a button, [*] in a window title, and
+// = at the start of a cell. Any text that may contain user input must pass through here on its way to such a place. Plain labels, tooltips,
+// lists and painted text need no escaping, because the console shows them literally (ui/theme/style.cpp). GUI thread.
 #pragma once
 #include <QColor>
 #include <QString>
@@ -9,12 +9,13 @@
 
 namespace indoubt::console::widgets {
 
-// Rich text for `TextLabel::setMarkup`, the only way to one: its marks are the console's own, and whatever fills a gap is shown as it is.
+// Rich text for `TextLabel::setMarkup`, which is the only way to show rich text. The markup comes from the console, and arguments are
+// escaped.
 class Markup {
   public:
     Markup() = default;
-    Markup(const QString& typed) : m_html(escaped(typed)) {}  // words without marks
-    // of(tr("On <b>%1</b>, by %2."), reference, person); a gap may take a Markup, too.
+    Markup(const QString& typed) : m_html(escaped(typed)) {}  // plain text
+    // of(tr("On <b>%1</b>, by %2."), reference, person); an argument may also be a Markup.
     template <class... Texts>
     static Markup of(const QString& ours, const Texts&... texts) {
         Markup made;
@@ -27,10 +28,10 @@ class Markup {
     static Markup link(const QString& target, const QString& words, const QColor& ink);
 
     Markup& operator+=(const Markup& more);
-    Markup& add(const Markup& sentence);  // behind what there is, with a blank between
+    Markup& add(const Markup& sentence);  // appends, separated by a space
     bool isEmpty() const { return m_html.isEmpty(); }
     const QString& html() const { return m_html; }
-    QString plain() const;  // what a person reads of it
+    QString plain() const;  // the text without markup
     friend bool operator==(const Markup&, const Markup&) = default;
 
   private:
@@ -39,21 +40,21 @@ class Markup {
     QString m_html;
 };
 
-// On buttons, menu entries, tabs and the labels of fields, where & would mark a key and a tab part the words from its name.
+// For buttons, menu entries, tabs and field labels, where & marks a mnemonic and a tab character separates the shortcut.
 QString buttonText(const QString& typed);
-// In the title of a window, where [*] would stand for changes that are not saved.
+// For a window title, where [*] is the placeholder for unsaved changes.
 QString titleText(const QString& typed);
 
-// Between two tags of XML.
+// For XML character data.
 QString xmlText(const QString& typed);
 
-// To the letter again, for a file, a file's name or another program: without the marks that keep a name's direction to itself (feed::qs).
+// Removes the directional isolates that feed::qs adds, for use in a file, a file name or another program.
 QString withoutIsolates(const QString& shown);
 void copyText(const QString& shown);  // to the clipboard
 
-// Rows for spreadsheets. A text that one would take for a formula gets an apostrophe before it, which our own reader takes off again
-// (workload::typed_in_cell); numbers and amounts stay as they are.
+// Rows for spreadsheets. Text that would be read as a formula is prefixed with an apostrophe, which the importer removes again
+// (workload::typed_in_cell). Numbers and amounts are unchanged.
 QString csvRow(const QStringList& cells);        // commas, and quotes where they are needed; no line break at its end
-QString clipboardRow(const QStringList& cells);  // tabs between: pasted, each cell is one
+QString clipboardRow(const QStringList& cells);  // tab-separated, for pasting into cells
 
 }  // namespace indoubt::console::widgets

@@ -5,7 +5,7 @@ namespace indoubt::console::widgets {
 
 namespace {
 
-constexpr int longestWord = 32;  // signs; behind so many a line may break
+constexpr int longestWord = 32;  // characters after which a line may break
 
 QString breakable(const QString& typed) {
     QString text;
@@ -13,7 +13,7 @@ QString breakable(const QString& typed) {
     for (const QChar sign : typed) {
         word = sign.isSpace() ? 0 : word + 1;
         if (word > longestWord && !sign.isLowSurrogate() && !sign.isMark()) {
-            text += QChar(0x200B);  // a blank without width
+            text += QChar(0x200B);  // zero-width space
             word = 1;
         }
         text += sign;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a person typed, in full: it wraps, also within a word that has no blanks, such as a link. GUI thread.
+// Shows user input in full. It wraps even inside a long word, such as a link. GUI thread.
 #pragma once
 #include "ui/widgets/labels.h"
 

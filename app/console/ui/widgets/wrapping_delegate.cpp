@@ -42,7 +42,7 @@ int WrappingDelegate::rowHeight(int row) const {
 
 void WrappingDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& /*option*/, const QModelIndex& index,
                                  const theme::Tokens& tokens) const {
-    constexpr int grows_to = 300;  // a column that is read whole grows before it wraps
+    constexpr int grows_to = 300;  // a column shown in full grows to this width before it wraps
     if (auto* table = qobject_cast<DataTable*>(m_table); table != nullptr && table->readWhole(index.column()))
         table->needRoom(index.column(), std::min(wholeWidth(index) + 2, grows_to));
     if (const int row = index.row(); m_table->rowHeight(row) != rowHeight(row))

@@ -32,7 +32,7 @@ int WrappingRow::arrange(const QRect& rect, bool move) const {
     const QMargins margins = contentsMargins();
     const int left = rect.left() + margins.left(), end = rect.left() + rect.width() - margins.right();
     QPoint at(left, rect.top() + margins.top());
-    int line = 0;  // the height of the one that is being filled
+    int line = 0;  // the height of the current line
     for (QLayoutItem* item : m_items) {
         if (item->isEmpty()) continue;
         const QSize size = item->sizeHint();

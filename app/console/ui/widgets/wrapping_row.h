@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Widgets side by side, each as wide as it wants to be; those that do not fit go on in the next line. For buttons whose number and words
-// change, in a pane whose width does not.
+// A flow layout: widgets are placed side by side at their preferred widths, and wrap to the next line. For buttons whose number and labels
+// change in a pane of fixed width.
 #pragma once
 #include <QLayout>
 
@@ -21,11 +21,11 @@ class WrappingRow : public QLayout {
     bool hasHeightForWidth() const override { return true; }
     int heightForWidth(int width) const override { return arrange({0, 0, width, 0}, false); }
     QSize sizeHint() const override { return minimumSize(); }
-    QSize minimumSize() const override;  // of the largest one alone
+    QSize minimumSize() const override;  // that of the largest widget
     void setGeometry(const QRect& rect) override;
 
   private:
-    int arrange(const QRect& rect, bool move) const;  // how high it all is
+    int arrange(const QRect& rect, bool move) const;  // returns the total height
     QList<QLayoutItem*> m_items;
 };
 
