@@ -48,11 +48,11 @@ class AccountNumberTest : public QObject {
         QCOMPARE(account_number("=\"0001234567\""), std::string("0001234567"));
         QCOMPARE(account_number("\u00a00001234567"), std::string("0001234567"));
         QCOMPARE(account_number("12\u201134"), std::string("12-34"));
-        QCOMPARE(account_number("\xff\xfe"), std::string("\xff\xfe"));  // no text: left alone
+        QCOMPARE(account_number("\xff\xfe"), std::string("\xff\xfe"));  // invalid UTF-8 is unchanged
     }
 
-    void check_digits_and_length_tell_a_typing_error() {
-        // Examples of the registry, the shortest and the longest among them.
+    void check_digits_and_length_detect_typing_errors() {
+        // Examples from the IBAN registry, including the shortest and the longest.
         for (const char* right :
              {"NO9386011117947", "DE89370400440532013000", "GB29NWBK60161331926819", "BE68539007547034", "FR1420041010050500013M02606",
               "LC55HEMM000100010012001200023015", "RU0304452522540817810538091310419", "MT84MALT011000012345MTLCAST001S"})
@@ -73,7 +73,7 @@ class AccountNumberTest : public QObject {
         QVERIFY(!number_fault("NO938601111794").empty());
     }
 
-    void what_merely_looks_like_an_iban_is_none() {
+    void a_number_that_only_resembles_an_iban_is_not_one() {
         for (const char* other : {"US64SVBKUS6S33009588", "CN12345678901234567", "DE12", "LU34", "0001234567", "AC01234567890123456",
                                   "DE8937040044O5320130-0"}) {
             QVERIFY2(!looks_like_iban(other), other);
@@ -85,7 +85,7 @@ class AccountNumberTest : public QObject {
         QVERIFY(!means_iban("DE12345678901234567890", "CHASUS33") && !means_iban("DE12345678901234567890", "USABA990000013"));
     }
 
-    void an_identifier_is_no_mistyped_iban() {
+    void an_identifier_is_not_taken_for_a_mistyped_iban() {
         for (const char* name : {"de12f3a4-5b6c-4d7e-8f90-a1b2c3d4e5f6", "DE12F3A45B6C4D7E8F90A1B2C3D4E5F6",
                                  "de123456-1234-4123-8123-123456789012", "be12f3a45b6c4d7e8f90a1b2", "no12-savings-account"}) {
             QCOMPARE(account_number(name), std::string(name));
@@ -99,14 +99,14 @@ class AccountNumberTest : public QObject {
         QCOMPARE(readings_of("no12-savings-account").back().number, std::string("NO12SAVINGSACCOUNT"));
     }
 
-    void a_number_that_a_spreadsheet_has_shortened_is_none() {
+    void a_number_shortened_by_a_spreadsheet_is_invalid() {
         for (const char* number : {"6.22202E+18", "6,22202E+18", "6.2E+15", "6.22202e+18"})
             QVERIFY2(number_fault(number).find("spreadsheet") != std::string::npos, number);
         for (const char* number : {"6222020200112233445", "1E5", "12E4", "6.22202", "A.2E+1"})
             QCOMPARE(number_fault(number), std::string());
     }
 
-    void made_ibans_are_right() {
+    void generated_ibans_are_valid() {
         QCOMPARE(make_iban("DE", "370400440532013000"), std::string("DE89370400440532013000"));
         QCOMPARE(make_iban("GB", "WEST12345698765432"), std::string("GB82WEST12345698765432"));
         for (const char* bic : {"KSTLNLA0XXX", "CLIGITG0XXX", "SHANIED0XXX", "FJRDNOO0XXX", "WISLPLP0XXX"})
@@ -114,7 +114,7 @@ class AccountNumberTest : public QObject {
         for (int i = 0; i < 200; ++i) QVERIFY(is_iban(make_iban("NO", std::to_string(86011117900 + i))));
     }
 
-    void banks_ignore_spelling_and_names_come_apart_again() {
+    void banks_ignore_spelling_and_account_names_can_be_split_again() {
         QCOMPARE(bank_code("hafbdeh0xxx"), std::string("HAFBDEH0"));
         QCOMPARE(bank_code("HAFB DE H0"), std::string("HAFBDEH0"));
         QCOMPARE(bank_code("HAFBDEH0123"), std::string("HAFBDEH0123"));

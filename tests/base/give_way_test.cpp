@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A thread that gives way to the payments still gets on where the processor is never free.
+// A thread that yields to payment processing still makes progress when the CPU is never idle.
 #include "base/give_way.h"
 
 #include <sched.h>
@@ -23,7 +23,7 @@ class GiveWayTest : public QObject {
             patience.worked(100us);
             worked += 100us;
             if (!patience.left()) continue;
-            patience.waited(9ms);  // three others take their turns
+            patience.waited(9ms);  // three other threads run
             waited += 9ms;
         }
         QVERIFY(waited > 5 * worked && waited <= 6 * worked + base::Patience::most + 9ms);
@@ -38,7 +38,7 @@ class GiveWayTest : public QObject {
         QVERIFY(patience.left());
     }
 
-    void only_the_thread_that_asks_gives_way() {
+    void only_the_calling_thread_lowers_its_priority() {
         const int before = ::sched_getscheduler(0);
         int policy = -1, niceness = 0;
         std::thread([&] {

@@ -11,7 +11,7 @@ using indoubt::base::steers_screen;
 class ShownTextTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_steers_no_screen_stays_as_typed() {
+    void printable_text_is_unchanged() {
         for (const std::string text :
              {"", "Mara Lindholm", "<b>Bold</b> & \"co\"", "=1+1", "Zo\xc3\xab", "Zoe\xcc\x88", "\xe7\x8e\x8b\xe5\xb0\x8f\xe6\x98\x8e",
               "\xd9\x85\xd8\xad\xd9\x85\xd8\xaf", "\xf0\x9f\x9a\xb2 \xe2\x82\xac \xc2\xa0 \xe2\x80\x93"}) {
@@ -20,7 +20,7 @@ class ShownTextTest : public QObject {
         }
     }
 
-    void what_steers_is_a_sign() {
+    void control_characters_are_replaced_by_symbols() {
         QCOMPARE(shown("\x1b[31mred\x1b[0m"), std::string("\xe2\x90\x9b[31mred\xe2\x90\x9b[0m"));
         QCOMPARE(shown("a\nb\tc\rd\x7f"), std::string("a\xe2\x90\x8a"
                                                       "b\xe2\x90\x89"
@@ -33,7 +33,7 @@ class ShownTextTest : public QObject {
         QCOMPARE(shown(std::string(1, '\0')), std::string("\xe2\x90\x80"));
         QCOMPARE(shown("cut \xe2\x82"), std::string("cut \xef\xbf\xbd\xef\xbf\xbd"));
         for (const char* text : {"\x1b", "a\n", "\xe2\x80\xae", "\xc2\x85", "\xff"}) QVERIFY(steers_screen(text));
-        // Signs are shown as they are: twice is as good as once.
+        // Replacement symbols are not escaped again, so the function is idempotent.
         QCOMPARE(shown(shown("\x1b\xe2\x80\xae\xff")), shown("\x1b\xe2\x80\xae\xff"));
     }
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which spellings are the same for whoever looks for a text.
+// Which spellings a text search treats as equal.
 #include "base/spelling.h"
 
 #include "support/test_main.h"
@@ -16,14 +16,14 @@ class SpellingTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void what_people_take_for_the_same_is_the_same_data() {
+    void equivalent_spellings_are_equal_data() {
         QTest::addColumn<QString>("written");
         QTest::addColumn<QString>("spelling");
         const auto row = [](const char* written, const char* spelling) {
             QTest::newRow(written) << QString::fromUtf8(written) << QString::fromUtf8(spelling);
         };
         row("Müller", "muller");
-        row("Mu\u0308ller", "muller");  // of a Mac
+        row("Mu\u0308ller", "muller");  // decomposed, as on macOS
         row("MÜLLER", "muller");
         row("Straße", "strasse");
         row("STRAẞE", "strasse");
@@ -45,7 +45,7 @@ class SpellingTest : public QObject {
         row("Hafenbank", "hafenbank");
         row("", "");
     }
-    void what_people_take_for_the_same_is_the_same() {
+    void equivalent_spellings_are_equal() {
         QFETCH(QString, written);
         QFETCH(QString, spelling);
         QCOMPARE(spell(written), spelling);
@@ -62,7 +62,7 @@ class SpellingTest : public QObject {
         QVERIFY(spell(QString::fromUtf8("कि")) != spell(QString::fromUtf8("का")));
     }
 
-    // U+00C0 to U+017F as they have been found from the first version on.
+    // Covers U+00C0 to U+017F, which must match as in all released versions.
     void letters_with_accents_are_found_without_them() {
         const QString first = "aaaaaaaceeeeiiiidnooooo*ouuuuypsaaaaaaaceeeeiiiidnooooo/ouuuuypy";
         const QString second =
@@ -79,8 +79,8 @@ class SpellingTest : public QObject {
         }
     }
 
-    // An index in this spelling is brought to a newer one from what it holds.
-    void spelling_it_again_changes_nothing() {
+    // An existing index is upgraded by normalising the text that it already holds.
+    void normalisation_is_idempotent() {
         for (char32_t c = 1; c < 0x20000; ++c) {
             if (c >= 0xd800 && c < 0xe000) continue;
             const std::string once = spelled(QString::fromUcs4(&c, 1).toStdString());
@@ -88,7 +88,7 @@ class SpellingTest : public QObject {
         }
     }
 
-    void what_is_no_utf_8_stays_and_harms_nobody() {
+    void invalid_utf_8_is_left_unchanged() {
         QCOMPARE(spelled("\xff\xfe Abc \xc3"), std::string("\xff\xfe abc \xc3"));
         QCOMPARE(spelled("\xe2\x82"), std::string("\xe2\x82"));
     }

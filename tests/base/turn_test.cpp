@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a thread puts off until the end of its turn happens once, in its order, and never on another thread's account.
+// Jobs deferred to the end of a thread's turn run once and in order, and do not depend on another thread's turn.
 #include "base/turn.h"
 
 #include <thread>
@@ -11,7 +11,7 @@ using indoubt::base::Turn;
 class TurnTest : public QObject {
     Q_OBJECT
     QString m_done;
-    int m_log = 0, m_client = 0;  // stand for whom a job is
+    int m_log = 0, m_client = 0;  // their addresses identify the owner of a job
 
     void put_off(const int& whom, char letter) {
         Turn::at_end(&whom, [this, letter] { m_done += letter; });
@@ -20,13 +20,13 @@ class TurnTest : public QObject {
   private slots:
     void init() { m_done.clear(); }
 
-    void without_a_turn_it_is_done_at_once() {
+    void without_a_turn_a_job_runs_immediately() {
         { const Turn over; }
         put_off(m_log, 'a');
         QCOMPARE(m_done, "a");
     }
 
-    void each_is_woken_once_a_turn() {
+    void each_owner_is_woken_once_per_turn() {
         {
             Turn turn;
             for (const char letter : {'a', 'b'}) put_off(m_log, letter);
@@ -39,7 +39,7 @@ class TurnTest : public QObject {
         QCOMPARE(m_done, "acd");
     }
 
-    void what_a_job_puts_off_is_not_forgotten() {
+    void a_job_deferred_by_another_job_also_runs() {
         Turn turn;
         Turn::at_end(&m_log, [this] { put_off(m_log, 'a'); });
         turn.end();

@@ -13,7 +13,7 @@ class WrittenAmountTest : public QObject {
     }
 
   private slots:
-    void an_amount_is_read_as_people_of_many_countries_write_it() {
+    void amounts_are_parsed_in_the_formats_of_many_countries() {
         for (const char* written : {"1250.50", "1250,50", "1,250.50", "1.250,50", "1 250,50", "1\u00a0250,50", "1'250.50", " +1250.50 ",
                                     "1.250,50 EUR", "EUR 1,250.50"})
             QCOMPARE(read(written, "EUR"), QString("1250.50 EUR"));
@@ -22,7 +22,7 @@ class WrittenAmountTest : public QObject {
         QCOMPARE(read("0.60", "EUR"), QString("0.60 EUR"));
     }
 
-    void what_can_be_two_amounts_is_refused_with_both() {
+    void an_ambiguous_amount_is_rejected_with_both_readings() {
         QCOMPARE(read("1.250", "EUR"), QString("1.250 is ambiguous: write 1250 or 1.25"));
         QCOMPARE(read("1,250", "EUR"), QString("1,250 is ambiguous: write 1250 or 1.25"));
         QCOMPARE(read("1,250", "KWD"), QString("1,250 is ambiguous: write 1250 or 1.250"));
@@ -36,12 +36,12 @@ class WrittenAmountTest : public QObject {
         QCOMPARE(read("812.450", "KWD"), QString("812.450 KWD"));
     }
 
-    void what_is_no_amount_is_refused() {
+    void invalid_amounts_are_rejected() {
         for (const char* written : {"", "EUR", "-5", "1,2,3", "1,250,00.00", "12.34.56", "1250,000", "0,500", "12 USD", "1e3"})
             QVERIFY2(!typed_amount(written, Currency::of("EUR")).ok(), written);
     }
 
-    void what_is_shown_is_read_back() {
+    void a_formatted_amount_can_be_parsed_again() {
         for (const char* code : {"EUR", "JPY", "KWD", "CLF"})
             for (const std::int64_t minor :
                  {std::int64_t{1}, std::int64_t{99}, std::int64_t{248'000}, std::int64_t{1'250'000}, std::int64_t{1} << 61}) {

@@ -9,13 +9,13 @@ using namespace indoubt;
 
 namespace {
 
-// Booking n was made at the time n, of n cents.
+// Booking n has the timestamp n and an amount of n cents.
 class PagedCluster : public tests::FakeCluster {
   public:
     std::int64_t of_a_page = 500, first = 1;
-    bool old_service = false;  // tells all at once, whatever it is asked for
+    bool old_service = false;  // ignores paging and returns everything
     std::int64_t fails_at = 0;
-    bool delivered_late = false;  // that it begins there shows only on the next page, which is empty
+    bool delivered_late = false;  // the start of the history is reported only on the next page, which is empty
 
     base::Result<client::AccountHistory> older_bookings(base::NodeId, const std::string&, std::int64_t before) override {
         if (before <= fails_at) return base::unavailable("node A is down");
@@ -57,9 +57,9 @@ class AccountBookingsTest : public QObject {
         }
     }
 
-    void who_wants_the_newest_waits_for_no_others() {
+    void reading_the_newest_bookings_fetches_no_older_pages() {
         PagedCluster cluster;
-        cluster.fails_at = before - 1'000;  // whoever reads on hears of it
+        cluster.fails_at = before - 1'000;  // reading further would fail
         cli::AccountBookings bookings;
         bookings.read(cluster, {}, before, opening + sum, 700);
         QVERIFY(bookings.trouble().empty() && !bookings.whole() && bookings.more());
@@ -67,8 +67,8 @@ class AccountBookingsTest : public QObject {
         QCOMPARE(bookings.first_hlc(), before - 700);
     }
 
-    // A page may end with the last one that is wanted, and the account begin there: then nobody is sent to look for more.
-    void others_are_promised_only_where_there_are_some_data() {
+    // The last requested booking may also be the account's first. Then the output must not suggest that older ones exist.
+    void older_bookings_are_mentioned_only_if_they_exist_data() {
         QTest::addColumn<std::int64_t>("first");
         QTest::addColumn<std::size_t>("most");
         QTest::addColumn<bool>("more");
@@ -78,7 +78,7 @@ class AccountBookingsTest : public QObject {
         QTest::newRow("one page and another booking") << before - 501 << std::size_t{500} << true;
         QTest::newRow("two pages and the account ends") << before - 1000 << std::size_t{1000} << false;
     }
-    void others_are_promised_only_where_there_are_some() {
+    void older_bookings_are_mentioned_only_if_they_exist() {
         QFETCH(std::int64_t, first);
         QFETCH(std::size_t, most);
         QFETCH(bool, more);
@@ -94,7 +94,7 @@ class AccountBookingsTest : public QObject {
         }
     }
 
-    void it_is_said_once_that_there_are_very_many() {
+    void a_very_long_history_is_announced_once() {
         for (const std::int64_t first : {1, 12'000}) {
             PagedCluster cluster;
             cluster.first = first;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// `account history` lists all bookings, or the newest so many, and says which.
+// `account history` lists all bookings or the newest N, and says which.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -8,7 +8,7 @@ using namespace indoubt::tests;
 class AccountHistoryTest : public QObject {
     Q_OBJECT
   private slots:
-    void the_newest_so_many_are_listed_and_the_rest_is_not_denied() {
+    void a_limited_list_shows_the_newest_bookings_and_mentions_the_rest() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         for (int i = 0; i < 3; ++i) QCOMPARE(daemon.ctl({"submit", "--first", "--wait", "applied"}).code, 0);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An account's life from the command line: opened with bounds, frozen, called by another name, closed.
+// The lifecycle of an account from the command line: opening with limits, freezing, aliases and closing.
 #include "cli/process.h"
 #include "support/midnight.h"
 #include "support/test_main.h"
@@ -9,7 +9,7 @@ using namespace indoubt::tests;
 class AccountLifeTest : public QObject {
     Q_OBJECT
     QJsonObject shown(const QString& account) { return m_daemon->json({"account", "show", account}).json(); }
-    // Why nothing was paid; empty: it was.
+    // The reason for the rejection; empty if the payment was committed.
     QString refusal(const QString& from, const QString& to, const QString& amount) {
         const Answer paid = m_daemon->json({"submit", "--from", from, "--to", to, "--amount", amount, "--reference",
                                             QString("R-%1").arg(++m_payments), "--wait", "applied"});
@@ -27,7 +27,7 @@ class AccountLifeTest : public QObject {
     }
     void cleanup() { m_daemon.reset(); }
 
-    void a_wallet_keeps_its_bounds_and_is_found_by_its_phone_number() {
+    void a_wallet_enforces_its_limits_and_is_found_by_its_phone_number() {
         const Answer opened = m_daemon->ctl({"account", "open", "W-1", "--at", "B", "--holder", "Noor", "--kind", "wallet", "--ceiling",
                                              "100.00", "--day-limit", "30.00", "--alias", "phone:+4940123"});
         QVERIFY2(opened.code == 0, opened.text());
@@ -48,7 +48,7 @@ class AccountLifeTest : public QObject {
         const Answer second = m_daemon->ctl({"account", "set", m_mara, "--alias", "phone:+4940123"});
         QVERIFY2(second.code == 1 && second.err.contains("an alias of account W-1"), second.text());
     }
-    void a_frozen_account_says_so_and_its_history_tells_who_and_why() {
+    void a_frozen_account_is_reported_and_its_history_shows_who_froze_it_and_why() {
         const Answer silent = m_daemon->ctl({"account", "freeze", m_mara});
         QVERIFY2(silent.code == 2 && silent.err.contains("--reason"), silent.text());
         const Answer frozen = m_daemon->ctl({"--as", "ana", "account", "freeze", m_mara, "--reason", "court order 17"});
@@ -75,7 +75,7 @@ class AccountLifeTest : public QObject {
         const Answer closed = m_daemon->ctl({"account", "close", "CARD", "--to", m_mara, "--reason", "moved"});
         QVERIFY2(closed.code == 1 && closed.err.contains("is overdrawn by"), closed.text());
     }
-    void a_closed_account_has_given_all_away_and_never_opens_again() {
+    void a_closed_account_is_emptied_and_cannot_be_reopened() {
         QCOMPARE(m_daemon->ctl({"account", "open", "OLD", "--node", "B", "--holder", "Noor", "--balance", "70.00"}).code, 0);
         const Answer nobody = m_daemon->ctl({"account", "close", "OLD", "--reason", "moved"});
         QVERIFY2(nobody.code == 2 && nobody.err.contains("specify an account to transfer it to"), nobody.text());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who waits behind whose lock, from the command line.
+// Lock holders and their waiters, as the command line shows them.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -9,8 +9,8 @@ class AccountLocksTest : public QObject {
     Q_OBJECT
 
   private slots:
-    // Hafenbank never hears that the first payment was decided, and Mara's account takes one debit at a time.
-    void who_waits_stands_behind_who_has_the_lock() {
+    // Hafenbank never receives the decision of the first payment, and Mara's account allows one debit at a time.
+    void waiters_are_listed_behind_the_lock_holder() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer nobody = daemon.ctl({"account", "locks"});
@@ -18,7 +18,7 @@ class AccountLocksTest : public QObject {
         QCOMPARE(daemon.ctl({"account", "set", mara, "--alone", "on"}).code, 0);
         QCOMPARE(daemon.ctl({"fault", "add", "drop COMMIT from T to A always"}).code, 0);
         QVERIFY2(pay(daemon, "L-1")->waitForFinished(), "the first is decided");
-        // A bank refuses who has waited for a second: on a busy machine that may be over before anybody looks.
+        // A bank rejects a payment after a lock wait of one second. On a busy machine, that can happen before the query runs.
         QJsonArray queues;
         QString table;
         for (int i = 2; i < 30 && (queues.isEmpty() || !table.contains("stuck")); ++i) {

@@ -18,7 +18,7 @@ class AccountSettingsTest : public QObject {
     }
     void cleanup() { m_daemon.reset(); }
 
-    void one_debit_at_a_time_is_off_until_it_is_set_and_lasts() {
+    void one_debit_at_a_time_is_off_by_default_and_persists() {
         const auto alone = [&] { return m_daemon->json({"account", "show", m_mara}).json().value("alone"); };
         QCOMPARE(alone(), QJsonValue(false));
         const Answer set =
@@ -36,7 +36,7 @@ class AccountSettingsTest : public QObject {
         QVERIFY2(off.code == 0 && off.out.contains("debits wait only if funds are insufficient"), off.text());
         QCOMPARE(alone(), QJsonValue(false));
     }
-    void what_cannot_be_set_is_said() {
+    void invalid_settings_are_reported() {
         const Answer nobody = m_daemon->ctl({"account", "set", "NOBODY", "--alone", "on"});
         QVERIFY2(nobody.code == 2 && nobody.err.contains("account 'NOBODY' not found"), nobody.text());
         const Answer nothing = m_daemon->ctl({"account", "set", m_mara});

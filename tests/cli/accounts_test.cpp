@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// Whose account is meant, in files as banks, spreadsheets and people write them.
+// How accounts are identified in payment files written by banks, by spreadsheets and by hand.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -41,7 +41,7 @@ std::string transfers_file(const std::string& message, const std::vector<Payee>&
 
 QJsonArray accounts(const Daemon& daemon) { return daemon.json({"account", "list", "--limit", "1000"}).json().value("accounts").toArray(); }
 
-// What an account has gained; -1: nobody of that name has exactly one.
+// The account's gain, or -1 unless the holder has exactly one account.
 qint64 gained(const Daemon& daemon, const QString& holder) {
     qint64 found = -1;
     int count = 0;
@@ -97,7 +97,7 @@ class AccountsTest : public QObject {
         QCOMPARE(next.json().value("accounts_opened").toInteger(), 0);
         QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Ann Able"), 11000, 30'000);
         QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Bob Baker"), 5500, 30'000);
-        // The number alone names neither; with its bank it does.
+        // The number alone is ambiguous; the number with its bank is not.
         const Answer both = daemon.json({"account", "show", "0001234567"});
         QVERIFY2(both.code == 2, both.text());
         for (const auto& value : accounts(daemon)) {
@@ -124,7 +124,7 @@ class AccountsTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Ann Able"), 30000, 30'000);
     }
 
-    // An IBAN is one account, with whatever bank the file names, or with none.
+    // An IBAN identifies one account, whichever bank the file names, if any.
     void an_iban_needs_no_bank() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
@@ -169,7 +169,7 @@ class AccountsTest : public QObject {
             QVERIFY2(answer.err.contains(part), answer.text());
     }
 
-    void wrong_check_digits_get_no_money() {
+    void an_iban_with_wrong_check_digits_is_not_paid() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const std::pair<std::string, const char*> wrong[] = {{iban("LU479990000000990003"), "check digits are wrong"},
@@ -190,7 +190,7 @@ class AccountsTest : public QObject {
             QVERIFY2(reason.contains(wrong[i].second) && reason.contains(QString("CdtTrfTxInf[%1]").arg(i + 1)), qPrintable(reason));
         }
         QCOMPARE(answer.json().value("committed").toInteger(), 1);
-        QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Velo"), -1, 30'000);  // nobody
+        QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Velo"), -1, 30'000);  // no such account
         QCOMPARE(daemon.json({"import", file, "--check"}).json().value("doubtful_accounts").toArray().size(), 3);
     }
 
@@ -206,7 +206,7 @@ class AccountsTest : public QObject {
         QVERIFY2(spelt.code == 0, spelt.text());
     }
 
-    void nobody_opens_a_second_account_of_one_iban() {
+    void a_second_account_with_the_same_iban_cannot_be_opened() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer second = daemon.ctl({"account", "open", "DE37900000010000471108", "--node", "B"});
@@ -228,7 +228,7 @@ class AccountsTest : public QObject {
         QCOMPARE(answer.json().value("results").toArray().at(0).toObject().value("code").toString(), QString("AM03"));
     }
 
-    void the_first_payment_is_made_in_euro_whatever_else_its_people_have() {
+    void the_first_payment_is_in_euro_whatever_other_accounts_its_parties_have() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const std::string file = transfers_file(
@@ -238,7 +238,7 @@ class AccountsTest : public QObject {
         QVERIFY2(first.code == 0, first.text());
     }
 
-    // Where there are no IBANs, letters and digits may stand as in one.
+    // In countries without IBANs, an account number can have the same pattern of letters and digits.
     void a_number_that_merely_looks_like_an_iban_is_paid() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two people at the command line: what a script learns from the exit code.
+// Four-eyes approval at the command line, and its exit codes.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -17,10 +17,10 @@ class ApprovingTest : public QObject {
         QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
         const QStringList force{"--as", "Ana", "tx", "resolve", "INV-2042", "--rollback", "--branch", "A", "--reason", "she waits"};
         Answer asked;
-        const auto written_down = [&] { return asked.out.contains("requires four-eyes approval"); };  // asked again, it says something else
+        // a repeated request prints a different message
+        const auto written_down = [&] { return asked.out.contains("requires four-eyes approval"); };
         QTRY_VERIFY2_WITH_TIMEOUT(written_down() || (asked = daemon.ctl(force), written_down()), asked.text(), 15'000);
-        // The usual way: it says what is so, who may answer and how long it holds, and nothing of a failure. Scripts know it by the exit
-        // code.
+        // The normal case: the output gives the state, the approvers and the expiry, and reports no failure. Scripts check the exit code.
         QCOMPARE(asked.code, 1);
         QVERIFY2(asked.out.contains("the request is made") && asked.out.contains("approvers: you under another name") &&
                      asked.out.contains("The request expires if any of these facts changes: A prepared, B prepared") &&

@@ -8,7 +8,7 @@ using namespace indoubt;
 
 namespace {
 
-// The newest first: `presses` names the press of each.
+// Operator actions, newest first. `presses` names the bulk action that each belongs to.
 std::vector<view::GivenOrder> orders_of(const std::vector<std::string>& bulk_actions) {
     std::vector<view::GivenOrder> orders;
     for (std::size_t i = 0; i < bulk_actions.size(); ++i) {
@@ -52,15 +52,15 @@ Read read(const std::vector<view::GivenOrder>& history, std::size_t rows) {
 class AuditRowsTest : public QObject {
     Q_OBJECT
   private slots:
-    // A program that runs `tx deliver --filter` each minute presses anew each time.
-    void presses_for_one_payment_each_do_not_ask_for_the_whole_history() {
+    // A script that runs `tx deliver --filter` every minute starts a new bulk action each time.
+    void single_payment_bulk_actions_do_not_read_the_whole_history() {
         std::vector<std::string> bulk_actions;
         for (int i = 0; i < 20'000; ++i) bulk_actions.push_back("minute-" + std::to_string(i));
         const Read answer = read(orders_of(bulk_actions), 200);
         QVERIFY(answer.rows.size() >= 200);
         QVERIFY2(answer.orders <= 400, qPrintable(QString::number(answer.orders)));
     }
-    void the_last_row_is_whole() {
+    void the_last_row_is_complete() {
         std::vector<std::string> bulk_actions(9, "");
         bulk_actions.insert(bulk_actions.end(), 3'000, "payroll");
         for (int i = 0; i < 20'000; ++i) bulk_actions.push_back("minute-" + std::to_string(i));
@@ -68,7 +68,7 @@ class AuditRowsTest : public QObject {
         QCOMPARE(answer.rows[9].payments, std::size_t{3'000});
         QVERIFY2(answer.orders <= 6'600, qPrintable(QString::number(answer.orders)));
     }
-    void two_presses_at_once_are_both_whole() {
+    void two_concurrent_bulk_actions_are_both_complete() {
         std::vector<std::string> bulk_actions;
         for (int i = 0; i < 1'001; ++i) bulk_actions.insert(bulk_actions.end(), {"ana", "ben"});
         bulk_actions.insert(bulk_actions.end(), 2'000, "");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// Who did what, when and why, as `indoubtctl audit` tells it: everything that a person can order, before and after the daemon was killed.
+// `indoubtctl audit` shows who did what, when and why for every operator action, before and after the daemon is killed.
 #include <algorithm>
 
 #include "cli/process.h"
@@ -30,7 +30,7 @@ class AuditTest : public QObject {
   private slots:
     void init() { avoid_utc_midnight(); }
 
-    void every_order_is_there_before_and_after_a_kill() {
+    void every_action_is_listed_before_and_after_a_kill() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(orders(daemon).size(), 0);
@@ -100,7 +100,7 @@ class AuditTest : public QObject {
         QVERIFY2(table.out.contains("--limit shows more") && table.out.contains("restart node B"), table.text());
     }
 
-    // Who pays stands in the record of the payment. Programs that pay name nobody.
+    // The submitting user is stored in the payment's record. Payments submitted by programs have no user.
     void manual_and_imported_payments_are_listed_and_traffic_is_not() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
@@ -123,7 +123,7 @@ class AuditTest : public QObject {
                 QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
             }
             QStringList all = actions(orders(daemon));
-            all.removeAll("open accounts");  // of the traffic
+            all.removeAll("open accounts");  // done by the traffic generator
             QCOMPARE(all, (QStringList{"pay file", "pay", "pay"}));
             const QJsonArray by_ben = orders(daemon, "by:ben");
             QCOMPARE(by_ben.size(), 2);
@@ -138,7 +138,7 @@ class AuditTest : public QObject {
                 QTRY_COMPARE(actions(orders(daemon, quoted)), QStringList{"pay file"});
             for (const char* other : {"PAY-3", "by:ben PAY-1"}) QCOMPARE(orders(daemon, other).size(), 0);
 
-            QMap<QString, QString> made;  // who, of those that somebody made
+            QMap<QString, QString> made;  // the user of each payment that has one
             for (const auto& row : daemon.json({"tx", "list", "--limit", "1000"}).json().value("transactions").toArray()) {
                 const QJsonObject refs = row.toObject().value("refs").toObject();
                 const QString reference = refs.value("reference").toString(), id = refs.value("end_to_end_id").toString();
@@ -150,7 +150,7 @@ class AuditTest : public QObject {
         }
     }
 
-    void a_long_name_refuses_no_payment() {
+    void a_long_name_does_not_cause_a_payment_to_be_rejected() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer paid = daemon.ctl({"submit", "--first", "--as", QString(200, 'a')});
@@ -158,8 +158,8 @@ class AuditTest : public QObject {
         QCOMPARE(orders(daemon).at(0).toObject().value("actor").toString(), QString(140, 'a'));
     }
 
-    // Directories of before this question was there: their orders are found from the first record on.
-    void the_orders_of_an_earlier_version_are_listed() {
+    // In data directories that predate the audit query, operator actions are found from the first record on.
+    void the_actions_of_an_earlier_version_are_listed() {
         Daemon daemon;
         daemon.stop();
         QVERIFY(QDir(daemon.data()).removeRecursively());
@@ -190,8 +190,8 @@ class AuditTest : public QObject {
         QVERIFY(daemon.json({"audit"}).json().value("missing").toString().isEmpty());
     }
 
-    // Each of them has the withdrawal in its log.
-    void what_replicas_have_agreed_on_is_listed_once() {
+    // Each replica has the withdrawal in its log.
+    void a_replicated_action_is_listed_once() {
         Daemon daemon({"--protocol", "raft-2pc", "--faults", "1"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString tomorrow = QDateTime::currentDateTimeUtc().date().addDays(1).toString(Qt::ISODate);

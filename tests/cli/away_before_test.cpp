@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Who was away before a payment began cannot have voted, and every command says so.
+// A node that was down before a payment began cannot have voted, and every command reports that.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -28,7 +28,7 @@ class AwayBeforeTest : public QObject {
     }
 
   private slots:
-    void who_was_away_before_the_payment_began_has_not_voted_data() {
+    void a_node_that_was_down_before_the_payment_began_has_not_voted_data() {
         QTest::addColumn<QString>("how");
         QTest::addColumn<QString>("is");
         QTest::newRow("down") << "crash"
@@ -36,7 +36,7 @@ class AwayBeforeTest : public QObject {
         QTest::newRow("suspended") << "pause"
                                    << "C is suspended";
     }
-    void who_was_away_before_the_payment_began_has_not_voted() {
+    void a_node_that_was_down_before_the_payment_began_has_not_voted() {
         QFETCH(QString, how);
         QFETCH(QString, is);
         const Daemon daemon;
@@ -51,7 +51,7 @@ class AwayBeforeTest : public QObject {
         QVERIFY2(line.contains("has not voted"), qPrintable(line));
     }
 
-    void who_went_away_while_it_was_asked_may_have_voted() {
+    void a_node_that_went_down_during_prepare_may_have_voted() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "crash before force PREPARED at C"}).code, 0);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// log verify, backup and restore as a script has them: exit codes, JSON, a cluster that goes on paying.
+// `log verify`, `backup` and `restore` as a script uses them: exit codes, JSON output, and a cluster that keeps processing payments.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -28,10 +28,10 @@ class BackupTest : public QObject {
             for (const auto& sum : rest.json().value("sums").toArray()) QVERIFY(sum.toObject().value("agrees").toBool());
         }
         QVERIFY(traffic->waitForFinished(20'000));
-        QCOMPARE(traffic->exitCode(), 0);  // nobody was held up
+        QCOMPARE(traffic->exitCode(), 0);  // no payment was blocked
     }
 
-    void one_damaged_log_keeps_no_other_from_being_saved() {
+    void one_damaged_log_does_not_prevent_the_backup_of_the_others() {
         indoubt::tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-1"}).code, 0);
@@ -59,7 +59,7 @@ class BackupTest : public QObject {
         }
     }
 
-    void what_cannot_be_verified_or_restored_says_why() {
+    void a_failed_verify_or_restore_gives_the_reason() {
         indoubt::tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const auto nowhere = daemon.ctl({"log", "verify", "--data", daemon.file("nowhere")});

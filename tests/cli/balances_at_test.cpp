@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A balance of an earlier time is the right one or none: never what is left where some log cannot be read.
+// A historical balance is either correct or unavailable. It is never computed from only the readable logs.
 #include "cli/common/payments_at.h"
 #include "client/fake_cluster.h"
 #include "support/test_main.h"
@@ -36,7 +36,7 @@ class EarlierCluster : public tests::FakeCluster {
 class BalancesAtTest : public QObject {
     Q_OBJECT
   private slots:
-    void nothing_is_filled_in_where_something_is_missing() {
+    void missing_data_is_not_guessed() {
         EarlierCluster cluster;
         for (const char* missing : {"", "the logs of nodes that are not up are not read: A"}) {
             cluster.missing = missing;
@@ -64,8 +64,8 @@ class BalancesAtTest : public QObject {
         QVERIFY(!exact("") && !exact("not is:open") && !exact("is:open or node:B"));
     }
 
-    // Why a payment waited then has nothing to do with who can be reached now.
-    void a_node_that_was_away_is_reported_as_of_then() {
+    // The reason why a payment waited in the past does not depend on which nodes are reachable now.
+    void a_node_that_was_down_is_reported_with_its_state_at_that_time() {
         EarlierCluster cluster;
         const auto add = [&](const char* node, events::EventKind kind) {
             events::Event event;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a script reads of prepared transactions: all that a person is shown.
+// The JSON for prepared transactions contains everything that the text output shows.
 #include "cli/process.h"
 #include "support/test_main.h"
 #include "xa/drill/stuck.h"
@@ -30,7 +30,7 @@ class BranchesJsonTest : public QObject {
     }
     void cleanupTestCase() { m_beside.reset(); }
 
-    void one_transaction_tells_its_costs_its_locks_and_what_settles_it() {
+    void a_transaction_shows_its_costs_its_locks_and_how_to_resolve_it() {
         const QJsonArray all = listed();
         QCOMPARE(all.size(), 6);
         for (const auto& one : all) {
@@ -53,12 +53,12 @@ class BranchesJsonTest : public QObject {
         }
     }
 
-    void the_filter_language_chooses_among_them_data() {
+    void the_filter_language_selects_transactions_data() {
         QTest::addColumn<QString>("filter");
         QTest::addColumn<int>("count");
         const auto row = [](const char* filter, int count) { QTest::newRow(filter) << QString(filter) << count; };
         row("manager:narayana", 2);
-        row("manager:payroll", 2);  // as that one calls itself
+        row("manager:payroll", 2);  // the manager's own name
         row("manager:sqlalchemy", 1);
         row("server:drill-my", 4);
         row("-server:drill-my", 2);
@@ -69,7 +69,7 @@ class BranchesJsonTest : public QObject {
         row("age>1h", 0);
         row("state:in-doubt", 6);
     }
-    void the_filter_language_chooses_among_them() {
+    void the_filter_language_selects_transactions() {
         QFETCH(QString, filter);
         QFETCH(int, count);
         QCOMPARE(listed({"--filter", filter}).size(), count);

@@ -37,7 +37,7 @@ class CsvListsTest : public QObject {
                  accounts.text());
     }
 
-    // Also what was written before the cluster was last started, and each event once.
+    // Includes events from before the last start of the cluster, and lists each event once.
     void events_are_a_table_over_the_whole_history() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

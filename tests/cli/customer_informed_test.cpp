@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a customer was told goes into the log, and from there into the report of the payment.
+// What a customer was told is logged and appears in the payment's report.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -8,7 +8,7 @@ using namespace indoubt::tests;
 class CustomerInformedTest : public QObject {
     Q_OBJECT
 
-    // A sentence each, and nothing that was told is left out.
+    // One sentence each, with nothing omitted.
     static QString informed(const Answer& report, const QString& name) {
         QStringList sentences;
         bool on = false;
@@ -38,7 +38,7 @@ class CustomerInformedTest : public QObject {
         QVERIFY2(informed(report, "informed by").contains(QRegularExpression("^ben, .*\\d\\d:\\d\\d:\\d\\d")), report.text());
 
         QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "We call back at noon.", "--told", "--as", "ana"}).code, 0);
-        QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "told the customer: nothing", "--as", "eve"}).code, 0);  // a remark like any other
+        QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "told the customer: nothing", "--as", "eve"}).code, 0);  // an ordinary note
         QCOMPARE(daemon.ctl({"tx", "note", "INV-7", QStringLiteral("told the customer:\u00a0nothing"), "--as", "eve"}).code, 0);
         const Answer later = daemon.json({"report", "payment", "INV-7"});
         QVERIFY2(informed(later, "customer informed") == "We call back at noon." && informed(later, "informed by").startsWith("ana, "),

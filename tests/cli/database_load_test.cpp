@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=300
-// What an attached server has to do for a program that looks at it: one cheap look a second, however much is prepared there.
+// The load on an attached server: one cheap poll per second, however many transactions are prepared there.
 #include "cli/stuck_databases.h"
 #include "support/test_main.h"
 
@@ -10,7 +10,7 @@ class DatabaseLoadTest : public QObject {
     Q_OBJECT
     tests::StuckDatabases m_stuck;
 
-    int questions() {  // with this one
+    int questions() {  // includes this query
         std::string password;
         auto there = databases::MariadbConnection::open({.uri = m_stuck.servers().mariadb->uri()}, password);
         const auto rows = there ? there->ask("SHOW GLOBAL STATUS LIKE 'Questions'") : base::Result<databases::Rows>(there.error());
@@ -25,14 +25,14 @@ class DatabaseLoadTest : public QObject {
     }
 
   private slots:
-    void a_server_is_asked_once_a_second() {
+    void a_server_is_polled_once_a_second() {
         const QString problem = m_stuck.start();
         QVERIFY2(problem.isEmpty(), qPrintable(problem));
         m_stuck.stuck(20);
-        QTest::qWait(3000);                    // whoever was asked for the list may have been looked at
-        constexpr int others = 4;              // this test asks, and PostgreSQL counts late
+        QTest::qWait(3000);                    // listing the transactions may have triggered additional queries
+        constexpr int others = 4;              // this test's own queries, and PostgreSQL's delayed statistics
         constexpr int questions_per_look = 4;  // MariaDB: the list, its role, the age and its clock
-        QElapsedTimer time;                    // a busy computer wakes this test late, and asks no less for that
+        QElapsedTimer time;                    // on a busy machine this test wakes late while polling continues
         time.start();
         const int here = questions(), there = transactions();
         QTest::qWait(15'000);
@@ -61,7 +61,7 @@ class DatabaseLoadTest : public QObject {
             return daemon.json({"tx", "list", "--filter", "is:open", "--limit", "1"}).json().value("matched").toInt();
         };
         QTRY_VERIFY_WITH_TIMEOUT(open() > earlier, 60'000);
-        daemon.kill();  // as a rule in the middle of the copy
+        daemon.kill();  // usually in the middle of the copy
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QTRY_COMPARE_WITH_TIMEOUT(open(), many + earlier, 120'000);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=300
-// A program that stands for real database servers: what is stuck there is found, explained and settled, and what is said afterwards is what
-// the servers hold, wherever the program or a server was killed meanwhile.
+// A daemon attached to real database servers finds, explains and resolves stuck transactions. What it reports afterwards matches the
+// servers, whenever the daemon or a server was killed.
 #include "cli/stuck_databases.h"
 #include "support/test_main.h"
 
@@ -17,7 +17,7 @@ class DatabaseNodesTest : public QObject {
         QVERIFY2(problem.isEmpty(), qPrintable(problem));
     }
 
-    void one_order_settles_a_transaction_at_every_server() {
+    void one_action_resolves_a_transaction_at_every_server() {
         const int first = m_stuck.stuck(2);
         const auto commit =
             m_stuck.daemon().ctl({"branches", "resolve", QString("t-%1").arg(first), "--commit", "--reason", "the shop has the order"});
@@ -33,7 +33,7 @@ class DatabaseNodesTest : public QObject {
         QVERIFY2(audit.contains("ana") && audit.contains("the shop has the order"), qPrintable(audit));
     }
 
-    void nothing_is_settled_against_what_was_decided() {
+    void nothing_is_resolved_against_the_decision() {
         const int first = m_stuck.stuck(1);
         const QString name = QString("t-%1").arg(first);
         QCOMPARE(m_stuck.daemon().ctl({"branches", "resolve", name, "--commit", "--server", "pg", "--reason", "paid"}).code, 0);
@@ -46,8 +46,8 @@ class DatabaseNodesTest : public QObject {
         QCOMPARE(m_stuck.servers().held(first), QString("1 1"));
     }
 
-    // An administrator at the server's own client.
-    void what_was_settled_elsewhere_is_reported() {
+    // An administrator resolves a branch with the server's own client.
+    void a_branch_resolved_elsewhere_is_reported() {
         const int first = m_stuck.stuck(1);
         std::string password;
         auto connection = databases::PostgresConnection::open({.uri = m_stuck.servers().postgres->uri()}, {}, password);
@@ -69,7 +69,7 @@ class DatabaseNodesTest : public QObject {
         QCOMPARE(m_stuck.servers().held(first), QString("1 1"));
     }
 
-    // Each server tells only what it has prepared: nobody would hear of it.
+    // Each server lists only its prepared branches, so the mixed outcome would otherwise go unnoticed.
     void a_mixed_outcome_is_reported_until_it_is_repaired() {
         const int first = m_stuck.stuck(1);
         const auto& daemon = m_stuck.daemon();
@@ -90,7 +90,7 @@ class DatabaseNodesTest : public QObject {
         QVERIFY(daemon.ctl({"tx", "advise", xid}).out.contains("Mixed outcome, corrected"));
     }
 
-    // It ends what it has prepared by itself, and stops for good if somebody else does.
+    // A subscription finishes its own prepared transactions, and stops permanently if anything else finishes one.
     void a_subscription_is_to_be_left_alone() {
         std::string password;
         auto connection = databases::PostgresConnection::open({.uri = m_stuck.servers().postgres->uri()}, {}, password);
@@ -154,7 +154,7 @@ class DatabaseNodesTest : public QObject {
         QCOMPARE(daemon.ctl({"database", "add", "my", uri, "--environment", "drill"}).code, 0);
     }
 
-    void a_kill_at_any_moment_leaves_no_untrue_word() { m_stuck.kill_and_settle(3); }
+    void reports_match_the_servers_after_a_kill_at_any_time() { m_stuck.kill_and_settle(3); }
 };
 
 INDOUBT_TEST(DatabaseNodesTest);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A server whose password stands in no file: the terminal asks for it once and shows nothing of it; without a terminal the program runs,
-// and says what to do.
+// A server whose password is in no file. At a terminal, the program prompts once without echo. Without a terminal, it runs and prints
+// instructions.
 #include "cli/process.h"
 #include "support/test_main.h"
 #include "xa/databases/attached.h"
@@ -61,7 +61,7 @@ class DatabasePasswordsTest : public QObject {
         QVERIFY(other.waitForFinished(20'000));
     }
 
-    void the_terminal_asks_once_and_shows_nothing_of_it() {
+    void the_terminal_prompts_once_without_echo() {
         const Daemon beside({"--participants", "1"});  // for its directories
         const auto daemon =
             at_terminal(beside, program("indoubtd") + " --databases --environment test --data " + m_directory.filePath("data"));
@@ -80,14 +80,14 @@ class DatabasePasswordsTest : public QObject {
         QVERIFY2(listed.contains("PostgreSQL") && !listed.contains("unreachable"), listed);
     }
 
-    void ctrl_c_ends_the_question_and_the_program() {
+    void ctrl_c_ends_the_prompt_and_the_program() {
         const Daemon beside({"--participants", "1"});
         const auto list = at_terminal(beside, program("indoubtctl") + " database list; stty -a");
         until(*list, "Password for ana at 127.0.0.1");
         list->write("r1g\x03");
         QVERIFY(list->waitForFinished(20'000));
         const QByteArray seen = list->readAll();
-        QVERIFY2(!seen.contains("-echo ") && !seen.contains("r1g"), seen);  // the terminal shows again what is typed
+        QVERIFY2(!seen.contains("-echo ") && !seen.contains("r1g"), seen);  // echo is restored
     }
 };
 

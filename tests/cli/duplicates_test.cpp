@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// Payment files that come again in another shape: what they pay, what they say, and how they end.
+// Payment files that are imported again in modified form: the payments made, the output and the exit code.
 #include <algorithm>
 
 #include "cli/process.h"
@@ -76,7 +76,7 @@ class DuplicatesTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), before + 60000, 30'000);
     }
 
-    void two_equal_invoices_in_one_file_are_two_and_the_file_again_is_none() {
+    void two_equal_invoices_in_one_file_are_both_paid_and_a_repeated_import_pays_neither() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString file = daemon.write("twins.csv", csv({{"I-1"}, {"I-2"}, {"I-2"}}));
@@ -94,7 +94,7 @@ class DuplicatesTest : public QObject {
             wage.date = date;
             QCOMPARE(import_counts(daemon.json({"import", daemon.write("wages.csv", csv({wage}))})), QString("1 0 0 0 0"));
         }
-        // Also where the program that writes the file never counts its messages.
+        // This also holds if the program that writes the file never increments its message id.
         for (const char* date : {"2024-01-31", "2024-02-29"}) {
             auto one = order(1);
             one.execution_date = date;
@@ -115,7 +115,7 @@ class DuplicatesTest : public QObject {
         QCOMPARE(import_counts(daemon.json({"import", daemon.write("anew.xml", pain001_text({orders}, {}))})), QString("1 0 3 0 0"));
     }
 
-    void what_was_written_with_new_instruction_ids_is_suspected_until_it_is_allowed() {
+    void rows_with_new_instruction_ids_are_suspected_duplicates_until_allowed() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         std::vector<workload::PaymentOrder> orders{order(1), order(2)};
@@ -148,7 +148,7 @@ class DuplicatesTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), paid + 1001 + 1002, 30'000);
     }
 
-    // Only the words of the payment differ, in a file that was copied by hand.
+    // The file was copied by hand, and only the payment's text differs.
     void another_invoice_without_ids_is_not_taken_for_the_one_that_was_paid() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

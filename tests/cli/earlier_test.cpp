@@ -8,7 +8,7 @@
 class EarlierTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_stood_then_is_reported_before_and_after_a_restart() {
+    void past_state_is_reported_before_and_after_a_restart() {
         indoubt::tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const auto now = [] {
@@ -42,11 +42,11 @@ class EarlierTest : public QObject {
             QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         }
         QVERIFY(daemon.ctl({"events", "--from", "soon"}).err.contains("is not a valid time"));
-        QCOMPARE(daemon.ctl({"events", "--from", "3", "--node", "T"}).code, 0);  // a record number, as ever
+        QCOMPARE(daemon.ctl({"events", "--from", "3", "--node", "T"}).code, 0);  // a plain number is still a record number
     }
 
-    // A refused payment is over, but only its manager's log says so: without that log nobody may call it open.
-    void what_only_an_unread_log_knows_is_not_reported_as_open() {
+    // Only the coordinator's log shows that a payment refused by a branch has finished. Without that log, it must not be reported as open.
+    void a_payment_whose_outcome_is_in_an_unread_log_is_not_reported_as_open() {
         const indoubt::tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         for (const char* node : {"A", "B", "C"})

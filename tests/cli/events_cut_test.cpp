@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// `events` lists no part of the history as if it were all of it.
+// `events` never presents a partial history as complete.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -22,7 +22,7 @@ class EventsCutTest : public QObject {
         QCOMPARE(reported({"--limit", "2", "--from", earlier}), QStringLiteral("Showing the first 2 events; --limit shows more."));
         for (const QStringList& all : {QStringList{}, {"--from", "1"}, {"--from", earlier}})
             QCOMPARE(reported(all + QStringList{"--limit", "100000"}), QString());
-        // It has all that match then, and does not read on to know that.
+        // The limit equals the number of matches. The command does not read further to find out that there are no more.
         const QStringList first{"--filter", "INV-1-X", "--from"};
         const auto of_first = daemon.json(QStringList{"events"} + first + QStringList{earlier}).json().value("events").toArray().size();
         QVERIFY(of_first > 0);

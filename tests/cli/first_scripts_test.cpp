@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
-// A script of the first release: the commands of the README that people had then, line by line, with the exit codes that it names. It knows
-// of no people: its token is the cluster's one, and the owner's, also where others have got tokens and rights since.
+// Runs the commands in the README of the first release and checks their documented exit codes. That release had no users. Its script uses
+// the cluster's token, which is the owner's, even if users with their own tokens and permissions have been added.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -68,7 +68,7 @@ class FirstScriptsTest : public QObject {
             QVERIFY2(shell.exitCode() == line.code, all);
             QVERIFY2(out.contains(line.says), all);
         }
-        // Whatever it did is the owner's: nothing but the abort was refused, and that for what had been decided.
+        // All actions are attributed to the owner. Only the abort was rejected, because the payment was already decided.
         const auto refused = daemon.json({"audit", "--filter", "is:refused"}).json().value("orders").toArray();
         QCOMPARE(refused.size(), 1);
         QVERIFY2(!refused[0].toObject().value("reason").toString().contains("permission denied"), "the owner has every permission");

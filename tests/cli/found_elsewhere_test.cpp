@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=300
-// Clusters that cron, a service or another session started, and the one that a shell names.
+// Discovery of clusters started by cron, a service or another login session, and selection of a cluster by the shell environment.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -36,7 +36,7 @@ class FoundElsewhereTest : public QObject {
         QCOMPARE(daemon.ctl({"node", "list"}).code, 2);
     }
 
-    void one_that_was_killed_is_no_longer_found() {
+    void a_killed_daemon_is_no_longer_found() {
         Daemon daemon;
         restart_under(daemon, {});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
@@ -46,7 +46,7 @@ class FoundElsewhereTest : public QObject {
         QVERIFY2(nobody.code == 2 && nobody.err.contains("no cluster is running for this user"), nobody.text());
     }
 
-    void several_elsewhere_are_named_and_none_is_chosen() {
+    void several_clusters_of_other_sessions_are_listed_and_none_is_chosen() {
         Daemon first, second({"--name", "Second"}, &first);
         QVERIFY(first.up() && second.up());
         first.runtime = session(first, "one");
@@ -56,7 +56,7 @@ class FoundElsewhereTest : public QObject {
             QVERIFY2(asked.err.contains(word), asked.text());
     }
 
-    void beside_one_of_this_session_the_others_are_reported() {
+    void other_clusters_are_mentioned_when_this_session_has_its_own() {
         Daemon first, second({"--name", "Second"}, &first);
         restart_under(first, session(first, "one"));
         QVERIFY2(first.up() && second.up(), qPrintable(first.problem()));
@@ -66,7 +66,7 @@ class FoundElsewhereTest : public QObject {
         QCOMPARE(first.json({"--connect", where(first), "tx", "list"}).json().value("transactions").toArray().size(), 1);
     }
 
-    void a_shell_names_its_cluster_and_an_option_wins() {
+    void the_environment_selects_a_cluster_and_an_option_overrides_it() {
         Daemon first, second({"--name", "Second"}, &first);
         QVERIFY(first.up() && second.up());
         first.further["INDOUBT_CONNECT"] = where(second);
@@ -81,7 +81,7 @@ class FoundElsewhereTest : public QObject {
         QVERIFY2(data_of({"--connect", where(first)}).startsWith(first.data()), qPrintable(data_of({"--connect", where(first)})));
     }
 
-    void the_token_of_a_hidden_cluster_is_named_by_the_shell_too() {
+    void the_environment_also_supplies_the_token_of_a_hidden_cluster() {
         Daemon hidden({"--hidden"});
         QVERIFY2(hidden.up(), qPrintable(hidden.problem()));
         hidden.further["INDOUBT_CONNECT"] = where(hidden);

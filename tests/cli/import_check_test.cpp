@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// A file is shown before it pays: `import --check` says of each payment what `import` then does.
+// `import --check` predicts what `import` does with each payment.
 #include "cli/process.h"
 #include "support/midnight.h"
 #include "support/test_main.h"
@@ -33,7 +33,7 @@ class ImportCheckTest : public QObject {
   private slots:
     void init() { avoid_utc_midnight(); }
 
-    void it_says_of_each_payment_what_the_import_then_does() {
+    void the_check_predicts_the_import_result_of_each_payment() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const std::string once = checked_line("I-1", checked_payee, "10.00");
@@ -59,7 +59,7 @@ class ImportCheckTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(checked_payer), balance, 30'000);
         QCOMPARE(daemon.json({"account", "list", "--limit", "1000"}).json().value("matched"), accounts);
 
-        // Counts and sums above, exceptions first.
+        // Counts and sums come first, followed by the exceptions.
         const auto totals = said.json().value("totals").toObject();
         QCOMPARE(totals.value("now").toObject().value("payments").toInteger(), 2);
         QCOMPARE(totals.value("now").toObject().value("sums_minor").toObject().value("EUR").toInteger(), 11000);
@@ -94,7 +94,7 @@ class ImportCheckTest : public QObject {
         QVERIFY2(daemon.json({"account", "show", "NL09KSTL0009999999"}).code != 0, "it was opened");
     }
 
-    void without_a_cluster_it_says_what_the_file_alone_tells() {
+    void without_a_cluster_only_the_file_is_checked() {
         const Daemon nobody(QStringList{"--version"});
         const QString path = nobody.write("one.csv", checked_columns + checked_line("I-1", "LU479990000000990003", "1.00"));
         const Answer words = nobody.ctl({"import", path, "--check"});

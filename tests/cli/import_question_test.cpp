@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// What a file leaves open is asked, and each answer is a command that can be copied.
+// An ambiguous file produces a question, and each possible answer is a command that can be copied.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -59,7 +59,7 @@ class ImportQuestionTest : public QObject {
         }
     }
 
-    void people_may_use_their_own_words_for_the_answers() {
+    void answers_accept_synonyms() {
         const Daemon nobody(QStringList{"--version"});
         const auto dated = [&nobody](const std::string& day) {
             return nobody.write("one.csv",

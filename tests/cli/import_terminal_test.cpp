@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// An import as somebody at a terminal sees it: one line that renews itself, and Ctrl+C.
+// An import at a terminal: a progress line that is updated in place, and Ctrl+C.
 #include "cli/payroll.h"
 #include "cli/process.h"
 #include "support/test_main.h"
@@ -25,7 +25,7 @@ std::unique_ptr<QProcess> at_terminal(const Daemon& daemon, const QString& words
 class ImportTerminalTest : public QObject {
     Q_OBJECT
   private slots:
-    void one_line_renews_itself_and_ordinary_payments_have_none() {
+    void progress_is_updated_in_place_and_ordinary_payments_print_no_line() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const auto import = at_terminal(daemon, "import " + daemon.write("payroll.xml", payroll_of(300)) + " --open-accounts 1000000000");
@@ -34,12 +34,12 @@ class ImportTerminalTest : public QObject {
         QVERIFY2(import->exitCode() == 0, seen);
         QVERIFY2(seen.contains("\r\033[K0 of 300 payments") && seen.contains("300 payments, 300 committed"), seen);
         QVERIFY2(seen.count('\n') < 10, seen);
-        // Where the results go elsewhere each payment has its line, and no progress is among them.
+        // With redirected output, each payment has its own line and no progress is printed.
         const Answer piped = daemon.ctl({"import", daemon.file("payroll.xml")});
         QVERIFY2(piped.out.count('\n') == 301 && !piped.out.contains('\r') && piped.err.isEmpty(), piped.text().right(2000));
     }
 
-    void ctrl_c_ends_what_is_under_way_and_an_import_again_pays_the_rest() {
+    void ctrl_c_finishes_payments_in_flight_and_a_second_import_pays_the_rest() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const int count = 2000;
@@ -51,7 +51,7 @@ class ImportTerminalTest : public QObject {
         QVERIFY(import->waitForFinished(30'000));
         seen += import->readAll();
         QVERIFY2(seen.contains("Stopping") && seen.contains("not started") && seen.contains("nothing is paid twice"), seen.right(2000));
-        QCOMPARE(import->exitCode(), 130);  // it ended by the signal, so a loop of a shell around it ends too
+        QCOMPARE(import->exitCode(), 130);  // it was terminated by the signal, so an enclosing shell loop also stops
         const qint64 paid = daemon.json({"tx", "list", "--filter", "state:committed", "--limit", "1"}).json().value("matched").toInteger();
         QVERIFY(paid > 0 && paid < count);
         const Answer again = daemon.json({"import", file});

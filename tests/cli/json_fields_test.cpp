@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The JSON of payments and events against the lists of their fields: what a list names, a script can read.
+// Checks that the JSON of payments and events contains every field in their field lists.
 #include "cli/common/json_fields.h"
 
 #include "cli/common/json.h"
@@ -11,7 +11,7 @@ using namespace indoubt;
 
 namespace {
 
-// Walks the list of a struct, and finds each field that says something in the JSON that was made of it.
+// Walks the field list of a struct and looks for each field that has a value in the struct's JSON.
 struct Missing : events::ByType<Missing> {
     const cli::Json& json;
     QStringList keys;
@@ -28,7 +28,7 @@ struct Missing : events::ByType<Missing> {
     }
     template <class T>
     void field(int, const char* name, const T& x) {
-        if constexpr (std::is_enum_v<T> && !requires { word(x); }) return;  // has no words for people: another key tells it
+        if constexpr (std::is_enum_v<T> && !requires { word(x); }) return;  // has no text form; another key carries it
         if (x == T{}) return;
         need(name);
     }
@@ -95,10 +95,10 @@ class JsonFieldsTest : public QObject {
         dated.payment = std::make_shared<const events::Payment>(payment);
         QCOMPARE(cli::detail_json(dated, 0, {})["execution_date"], "2026-12-24");
         QVERIFY(cli::detail_json({}, 0, {}).contains("execution_date"));  // the key is there for every payment
-        QVERIFY(!cli::detail_json(dated, 0, {}).contains("by"));          // but not who paid, where nobody is named: as in a list
+        QVERIFY(!cli::detail_json(dated, 0, {}).contains("by"));          // but the user is omitted if there is none, as in lists
     }
 
-    void what_became_of_a_payment_shows_every_field() {
+    void a_payment_outcome_shows_every_field() {
         tests::RandomFields random(3);
         std::size_t branches = 0;
         for (int i = 0; i < 200; ++i) {
@@ -108,7 +108,7 @@ class JsonFieldsTest : public QObject {
                 {{"begun_hlc", "begun_at"}, {"decided_hlc", "decided_at"}, {"ended_hlc", "ended_at"}, {"look_again_ns", "look_again_at"}});
             for (const char* count : {"events", "messages", "forced_writes", "repeats", "traced"}) shown[count] = shown["counts"][count];
             if (tx.request) shown["request"] = under_its_own_names(shown["request"], {{"commit", "force"}, {"asked_hlc", "asked_at"}});
-            shown["payment"] = under_its_own_names(shown, {{"due_at_ns", "due_at"}});  // its fields stand beside the others
+            shown["payment"] = under_its_own_names(shown, {{"due_at_ns", "due_at"}});  // its fields are at the top level
             QCOMPARE(missing_of(tx, shown), QString());
             for (std::size_t branch = 0; branch < tx.branches.size(); ++branch, ++branches)
                 QCOMPARE(missing_of(tx.branches[branch], shown["branches"][branch]), QString());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the surroundings of a daemon do to it: terminals are closed, and files may not grow for ever.
+// How the daemon handles a closed terminal and a file size limit.
 #include <sys/resource.h>
 #include <csignal>
 
@@ -24,7 +24,7 @@ class LimitsTest : public QObject {
         QCOMPARE(daemon.wait_for_exit(), 0);
     }
 
-    // The system would kill a process that goes beyond it.
+    // By default, the kernel kills a process that exceeds the limit.
     void a_file_size_limit_is_named_and_ends_no_process() {
         tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

@@ -5,7 +5,7 @@
 
 using namespace indoubt::tests;
 
-// A cluster that survives the loss of a manager has three of them, and three participants: only those are banks.
+// A cluster that tolerates the loss of a manager has three managers and three participants. Only the participants are banks.
 class ManagersTest : public QObject {
     Q_OBJECT
   private slots:
@@ -43,7 +43,7 @@ class ManagersTest : public QObject {
         QVERIFY(daemon.json({"node", "stop", "T"}).code == 0);
         const QStringList meanwhile{"submit", "--first", "--reference", "MEANWHILE", "--key", "key-2", "--wait", "decided"};
         QTRY_COMPARE_WITH_TIMEOUT(daemon.json(meanwhile).json().value("outcome").toString(), QString("committed"),
-                                  30'000);  // another leads
+                                  30'000);  // another node is the leader
         QVERIFY(daemon.json({"node", "start", "T"}).code == 0);
         const Answer again = daemon.json(order);
         QVERIFY2(again.json().value("duplicate").toBool() && again.json().value("xid") == first.json().value("xid"), again.text());

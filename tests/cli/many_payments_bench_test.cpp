@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=900 serial
-// 5,000 stuck payments, settled by three commands. Times are printed, not judged; that each payment has a result, or a reason why not, is.
+// Resolves 5,000 stuck payments with three commands. Times are only printed. The test checks that each payment has a result or a reason for
+// being skipped.
 #include "cli/stuck_payments.h"
 #include "support/test_main.h"
 
@@ -10,8 +11,8 @@ class ManyPaymentsBenchTest : public QObject {
     Q_OBJECT
 
     struct Ended {
-        int done = 0, over = 0, left = 0;  // over: by itself, before its turn came; left: out, with a reason
-        int silent = 0;                    // counted by the summary, and neither a result nor a reason
+        int done = 0, over = 0, left = 0;  // over: finished by itself before its turn; left: skipped with a reason
+        int silent = 0;                    // counted by the summary, but with neither a result nor a reason
         double seconds = 0;
     };
     static Ended settle(const Daemon& daemon, const QStringList& command) {
@@ -52,15 +53,15 @@ class ManyPaymentsBenchTest : public QObject {
         QCOMPARE(aborted.silent, 0);
         QCOMPARE(aborted.done, stuck.held);
 
-        // Without T nobody knows of those whose votes it had not all heard.
+        // Without T, no node knows the outcome of payments for which T had not received all votes.
         QCOMPARE(daemon.ctl({"node", "crash", "T"}).code, 0);
         const Ended delivered = settle(daemon, {"tx", "deliver", "--filter", "is:open"});
         QCOMPARE(delivered.silent, 0);
         QCOMPARE(delivered.done, stuck.all - stuck.late);
         QCOMPARE(delivered.left, stuck.late);
-        QTRY_COMPARE_WITH_TIMEOUT(stuck.open(), stuck.late, StuckPayments::patience_ms);  // the service hears of it a little later
+        QTRY_COMPARE_WITH_TIMEOUT(stuck.open(), stuck.late, StuckPayments::patience_ms);  // the service learns of it a little later
 
-        // Back again it holds no decision for them: they were never committed.
+        // After the restart T has no decision for them, so they were never committed.
         QCOMPARE(daemon.ctl({"node", "restart", "T"}).code, 0);
         const Ended asked = settle(daemon, {"tx", "retry", "--filter", "is:open"});
         QCOMPARE(asked.silent, 0);

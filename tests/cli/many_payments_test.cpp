@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=300
-// `tx deliver --filter` and its like, on a real cluster whose coordinator went before anybody heard what it had decided.
+// Bulk commands such as `tx deliver --filter`, on a real cluster whose coordinator crashed before it delivered its decisions.
 #include <signal.h>
 
 #include <QSet>
@@ -40,7 +40,7 @@ QStringList done_in(const QJsonObject& answer) {
 class ManyPaymentsTest : public QObject {
     Q_OBJECT
 
-    // T has decided `count` payments, on disk, and nobody has heard; of one more nobody can know. T is gone.
+    // T has logged decisions for `count` payments and delivered none. The outcome of one more is unknown. T is down.
     void get_stuck(const Daemon& daemon, int count) {
         for (const char* node : {"A", "B", "C"})
             QCOMPARE(daemon.ctl({"fault", "add", QString("drop COMMIT from T to %1 always").arg(node)}).code, 0);
@@ -55,8 +55,8 @@ class ManyPaymentsTest : public QObject {
     }
 
   private slots:
-    // The last line said "2 of 2 payments done", and the hint gave all three to Ben.
-    void whoever_is_left_out_is_named_at_the_end_with_number_and_reason() {
+    // Guards against a last line of "2 of 2 payments done" with a hint that attributes all three to Ben.
+    void skipped_payments_are_listed_at_the_end_with_count_and_reason() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         get_stuck(daemon, 5);
@@ -75,7 +75,7 @@ class ManyPaymentsTest : public QObject {
         }
     }
 
-    void one_summary_settles_what_is_safe_and_names_the_rest() {
+    void a_bulk_action_resolves_what_is_safe_and_lists_the_rest() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         get_stuck(daemon, 50);
@@ -84,7 +84,7 @@ class ManyPaymentsTest : public QObject {
         QCOMPARE(rows.size(), 3);
         for (const auto& row : rows) QCOMPARE(daemon.ctl({"tx", "claim", row.toObject().value("xid").toString(), "--as", "ben"}).code, 0);
 
-        // A script that does not say yes is shown what would be done, and nothing is.
+        // Without confirmation, a script gets only the preview and nothing is changed.
         const QStringList deliver{"tx", "deliver", "--filter", still_stuck};
         const Answer shown = daemon.ctl(deliver);
         QVERIFY2(shown.code == 2 && shown.err.contains("Commit 47 payments, ") && shown.err.contains("--yes"), shown.text());
@@ -97,14 +97,14 @@ class ManyPaymentsTest : public QObject {
         QCOMPARE(summary.value("summary").toObject().value("payments").toInteger(), 51);
         QCOMPARE(stuck(daemon), 51);
 
-        // Two people at once: each payment has one of them to thank, and who came second is told so.
+        // Two operators act concurrently. Each payment is resolved by one of them, and the other is told so.
         const auto ana = daemon.begin(deliver + QStringList{"--yes", "--json", "--reason", "T is away"});
         const auto ben = daemon.begin(deliver + QStringList{"--yes", "--json", "--as", "ben"});
         QVERIFY(ana->waitForFinished(60'000) && ben->waitForFinished(60'000));
         QStringList done;
         for (QProcess* one : {ana.get(), ben.get()}) {
             const QJsonObject answer = QJsonDocument::fromJson(one->readAllStandardOutput()).object();
-            QCOMPARE(one->exitCode(), 1);  // one payment is left of which nobody can know
+            QCOMPARE(one->exitCode(), 1);  // one payment with an unknown outcome remains
             done << done_in(answer);
             for (const auto& result : answer.value("results").toArray()) {
                 const QString end = result.toObject().value("result").toString(), text = result.toObject().value("text").toString();
@@ -125,7 +125,7 @@ class ManyPaymentsTest : public QObject {
         QVERIFY2(nothing.code == 0, nothing.text());
     }
 
-    // Ctrl+C: what is under way ends, no other begins, and it says which are done and which are not.
+    // On Ctrl+C, actions in flight finish, no new one starts, and the output lists which payments are done and which are not.
     void an_interrupted_run_says_what_was_done_and_what_not() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
@@ -147,7 +147,7 @@ class ManyPaymentsTest : public QObject {
         QVERIFY2(done > 0 && left > 0 && done + left == count, qPrintable(QString("%1 done, %2 not tried").arg(done).arg(left)));
         QTRY_COMPARE_WITH_TIMEOUT(stuck(daemon), left + 1, 20'000);
 
-        // The same command with the same key goes on.
+        // Repeating the command with the same key resumes it.
         const Answer rest = daemon.ctl(deliver + QStringList{"--key", answer.value("idempotency_key").toString()});
         QCOMPARE(static_cast<int>(done_in(rest.json()).size()), left);
     }
@@ -185,7 +185,7 @@ class ManyPaymentsTest : public QObject {
         QVERIFY2(claimed.out.contains("2 payments selected: 1 done, 1 skipped\nSkipped: nothing to do (1)\n"), claimed.text());
     }
 
-    void two_who_claim_at_once_do_not_both_have_it() {
+    void concurrent_claims_do_not_both_succeed() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         get_stuck(daemon, 20);
@@ -197,7 +197,7 @@ class ManyPaymentsTest : public QObject {
         QCOMPARE(anas.size() + bens.size(), 21);
         QStringList ordered = anas + bens;
         QCOMPARE(ordered.removeDuplicates(), 0);
-        // Later somebody may take one over who knows whose it is.
+        // After a short time, another operator can take over a claim knowingly.
         QTRY_COMPARE_WITH_TIMEOUT(daemon.ctl({"tx", "claim", ordered.front(), "--as", "cem"}).code, 0, 10'000);
     }
 
@@ -215,13 +215,13 @@ class ManyPaymentsTest : public QObject {
         QVERIFY2(refused.code == 0 && refused.out.contains("1 payment selected: "), refused.text());
         const Answer nobody = daemon.ctl({"tx", "refuse", "INV-2042"});
         QVERIFY2(nobody.code == 2 && nobody.err.contains("--branch"), nobody.text());
-        (void)daemon.ctl({"tx", "deliver", "--filter", filter, "--yes"});  // unless A has heard it from B by now
+        (void)daemon.ctl({"tx", "deliver", "--filter", filter, "--yes"});  // unless A has already learned the decision from B
         QTRY_COMPARE_WITH_TIMEOUT(stuck(daemon), 0, 10'000);
         QVERIFY(paying->waitForFinished(30'000));
     }
 
-    // Back from a crash T presumes abort of what it had not decided, and keeps nothing of it.
-    void a_coordinator_that_keeps_nothing_of_a_payment_is_not_missed() {
+    // After a crash, T presumes abort for undecided payments and keeps no record of them.
+    void a_coordinator_without_a_record_of_a_payment_is_not_reported_as_missing() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "drop ABORT from T always"}).code, 0);
@@ -238,8 +238,8 @@ class ManyPaymentsTest : public QObject {
         QVERIFY2(asked.code == 0 && asked.out.contains("1 payment selected: 1 done\n"), asked.text());
     }
 
-    // B's votes are lost, and C only sleeps: what waits for C ends before somebody has said yes.
-    void those_that_ended_by_themselves_are_reported_as_that() {
+    // B's votes are lost, and C is only suspended. The payments that wait for C finish before the operator confirms.
+    void payments_that_finished_by_themselves_are_reported_as_such() {
         const Daemon daemon{{"--prepare-timeout-ms", "3600000"}};
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const auto client = client::connect({{daemon.address().toStdString(), daemon.token_file().toStdString()}}).value();
@@ -267,10 +267,10 @@ class ManyPaymentsTest : public QObject {
         seen += process->readAll();
         QVERIFY2(seen.contains("4 payments selected: 2 done, 2 committed in the meantime"), seen);
         QVERIFY2(seen.contains("it had already committed") && !seen.contains("state changed"), seen);
-        QCOMPARE(process->exitCode(), 1);  // somebody wanted them aborted
+        QCOMPARE(process->exitCode(), 1);  // the requested abort did not happen
     }
 
-    void a_person_is_asked_once() {
+    void confirmation_is_requested_once() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         get_stuck(daemon, 5);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=900 serial
-// Reports of an incident and of a shift with 5,000 payments that cannot end. Time, memory and size are printed, not judged; that all of
-// them are counted, and a few shown, is.
+// Incident and shift reports with 5,000 stuck payments. Time, memory and size are only printed. The test checks that all payments are
+// counted and only a few are listed.
 #include <sys/resource.h>
 
 #include <QLocale>
@@ -29,7 +29,7 @@ class ManyReportsBenchTest : public QObject {
             const double seconds = static_cast<double>(clock.elapsed()) / 1000;
             QVERIFY2(written.code == 0, written.text().left(2000));
             rusage used{};
-            getrusage(RUSAGE_CHILDREN, &used);  // the largest of them
+            getrusage(RUSAGE_CHILDREN, &used);  // reports the largest child process
             QFile html(file);
             QVERIFY(html.open(QIODevice::ReadOnly));
             const QByteArray text = html.readAll();

@@ -18,7 +18,7 @@ class NextStepTest : public QObject {
     static QString advised(const Daemon& daemon) { return daemon.json({"tx", "advise", "INV-2042"}).json().value("next").toString(); }
 
   private slots:
-    void who_is_down_is_started_before_anything_else_data() {
+    void restarting_a_node_that_is_down_is_advised_first_data() {
         QTest::addColumn<QString>("fault");
         QTest::addColumn<QString>("node");
         QTest::newRow("only T may know the decision") << "crash before force COMMIT at T"
@@ -26,7 +26,7 @@ class NextStepTest : public QObject {
         QTest::newRow("only B misses the decision") << "crash before force COMMIT at B"
                                                     << "B";
     }
-    void who_is_down_is_started_before_anything_else() {
+    void restarting_a_node_that_is_down_is_advised_first() {
         QFETCH(QString, fault);
         QFETCH(QString, node);
         const Daemon daemon;
@@ -39,12 +39,12 @@ class NextStepTest : public QObject {
         const Answer text = daemon.ctl({"tx", "advise", "INV-2042"});
         QVERIFY2(text.out.contains("Next step (forces nothing): " + step), text.text());
         QCOMPARE(daemon.ctl({"node", "restart", node}).code, 0);
-        QTRY_COMPARE_WITH_TIMEOUT(advised(daemon), QString(), 20'000);  // it is over
+        QTRY_COMPARE_WITH_TIMEOUT(advised(daemon), QString(), 20'000);  // the payment has finished
         QTRY_COMPARE_WITH_TIMEOUT(submit->state(), QProcess::NotRunning, 20'000);
     }
 
-    // C can still refuse, which would make the forced COMMIT damage; and T comes back without a decision.
-    void nothing_is_called_the_next_step_that_makes_a_forced_outcome_damage() {
+    // C can still vote NO, and T would restart without a decision. Either would turn the forced COMMIT into heuristic damage.
+    void the_next_step_never_turns_a_forced_outcome_into_damage() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "drop PREPARE from T to C"}).code, 0);

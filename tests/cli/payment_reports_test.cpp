@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// What becomes of a pain.001 file: its payments are found by whatever it says of them, and by what the report says.
+// The payments of a pain.001 file can be found by any reference in the file or in the status report.
 #include "cli/process.h"
 #include "client/import/report_rules.h"
 #include "payments/files/pain001_sample.h"
@@ -54,7 +54,7 @@ class PaymentReportsTest : public QObject {
                  {reference, "xid:" + reference, QString("98761"), QString("ref:INV-98761"), QString("\"first line\"")})
                 QVERIFY2(found({"tx", "list", "--filter", filter}) == xid, qPrintable(filter));
         }
-        // The file again: the same payment, and the time at which that was decided.
+        // Importing the file again reports the same payment and the time of its original decision.
         QCOMPARE(daemon.json({"import", file, "--report", report}).json().value("duplicates").toInteger(), 1);
         document.load_string(read_report(report).c_str());
         QCOMPARE(QString(first_payment(document).child_value("AccptncDtTm")), decided);

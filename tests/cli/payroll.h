@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A pain.001 file in which one account pays many, for tests of what only many payments show.
+// A pain.001 file in which one account pays many, for tests that need a large number of payments.
 #pragma once
 #include "payments/files/pain001_text.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=1800 serial
-// One payer beside many: payments a second, by turns; and a payroll, where every payment debits one account and none may be lost to a
-// wait. Speeds are printed, not judged.
+// Compares the throughput of one payer with that of many, in alternating runs. Also runs a payroll, in which every payment debits the same
+// account and none may fail because of a lock wait. Speeds are only printed.
 #include <algorithm>
 
 #include "cli/payroll.h"
@@ -22,7 +22,7 @@ class PayrollBenchTest : public QObject {
     }
 
   private slots:
-    void one_payer_beside_many() {
+    void throughput_of_one_payer_and_of_many() {
         const Daemon nobody(QStringList{"--version"});
         std::vector<double> one, many;
         for (int turn = 0; turn < 3; ++turn) {
@@ -36,11 +36,11 @@ class PayrollBenchTest : public QObject {
         qInfo("median: one payer %.0f a second, many %.0f: %.0f %%", one[1], many[1], 100 * one[1] / many[1]);
     }
 
-    void a_payroll_loses_nobody_to_a_wait_data() {
+    void no_payroll_payment_fails_because_of_a_lock_wait_data() {
         QTest::addColumn<int>("rows");
         for (const int rows : {10'000, 100'000}) QTest::newRow(qPrintable(QString::number(rows))) << rows;
     }
-    void a_payroll_loses_nobody_to_a_wait() {
+    void no_payroll_payment_fails_because_of_a_lock_wait() {
         QFETCH(int, rows);
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// Whatever is refused says why, and the audit has it: who wanted what of which payment, when, and the same reason.
+// Every rejected action gives a reason, and the audit log records the user, action, payment, time and the same reason.
 #include <utility>
 
 #include "cli/process.h"
@@ -16,7 +16,8 @@ class RefusedOrdersTest : public QObject {
     bool m_stuck = false;
     QJsonArray refused() const { return m_daemon->json({"audit", "--filter", "is:refused"}).json().value("orders").toArray(); }
 
-    // From here on T is down, and Ana has asked to force an outcome. Rows that need it come last: without T commands wait for its log.
+    // From here on T is down, and Ana has requested a forced outcome. Rows that need this state come last, because commands wait for T's
+    // log while it is down.
     void stick() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "before", "force", "COMMIT", "at", "T"}).code, 0);
         QCOMPARE(m_daemon->ctl({"submit", "--first", "--reference", "STUCK-1"}).code, 1);
@@ -40,12 +41,12 @@ class RefusedOrdersTest : public QObject {
         done({"submit", "--first", "--reference", "RENT-1", "--on", tomorrow});
         done({"parked", "withdraw", "RENT-1", "--reason", "paid in cash"});
         done({"tx", "claim", "PAID-1", "--as", "Ana"});
-        done({"tx", "note", "PAID-1", "refused: she says so", "--key", "note-1"});  // no refusal, for all its words
+        done({"tx", "note", "PAID-1", "refused: she says so", "--key", "note-1"});  // not a rejection, despite its text
         done({"person", "add", "Chen Li", "--token-file", m_daemon->file("chen")});
         done({"person", "second", "100EUR"});
     }
 
-    void every_refusal_is_found_with_its_reason_data() {
+    void every_rejection_is_audited_with_its_reason_data() {
         QTest::addColumn<QStringList>("words");
         QTest::addColumn<QString>("who");
         QTest::addColumn<QString>("action");
@@ -76,7 +77,7 @@ class RefusedOrdersTest : public QObject {
         row("wrong node", {"tx", "resolve", "STUCK-1", "--commit", "--branch", "Q", "--reason", "why not", "--as", "Dora"}, "Dora",
             "force COMMIT", "STUCK-1", "Q");
     }
-    void every_refusal_is_found_with_its_reason() {
+    void every_rejection_is_audited_with_its_reason() {
         QFETCH(QStringList, words);
         QFETCH(QString, who);
         QFETCH(QString, action);
@@ -98,13 +99,13 @@ class RefusedOrdersTest : public QObject {
     }
 
     // An XID of this cluster that no payment has.
-    void an_order_for_a_payment_that_is_not_there_makes_none() {
+    void an_action_on_an_unknown_payment_does_not_create_one() {
         QCOMPARE(m_daemon->ctl({"node", "restart", "T"}).code, 0);
         QString xid = m_daemon->json({"tx", "show", "PAID-1"}).json().value("xid").toString();
         xid.replace(xid.size() - 4, 4, "7777");
         const auto before = refused().size();
         Answer answer;
-        const auto searched = [&] { return answer.err.contains("not found"); };  // until the logs can be, nobody knows that there is none
+        const auto searched = [&] { return answer.err.contains("not found"); };  // reported only once the logs can be searched
         QTRY_VERIFY2_WITH_TIMEOUT(searched() || (answer = m_daemon->ctl({"tx", "abort", xid}), searched()), answer.text(), 15'000);
         QVERIFY(answer.code != 0);
         QTRY_COMPARE_WITH_TIMEOUT(refused().size(), before + 1, 10'000);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
-// "Look at this again tomorrow": whoever has the payment then is told.
+// A reminder goes to the operator who has claimed the payment when it is due.
 #include "cli/process.h"
 #include "support/midnight.h"
 #include "support/test_main.h"
@@ -12,7 +12,7 @@ class ReminderCommandTest : public QObject {
   private slots:
     void init() { avoid_utc_midnight(); }
 
-    void a_time_that_ana_sets_is_there_for_ben_and_after_a_kill() {
+    void a_reminder_survives_a_change_of_owner_and_a_kill() {
         Daemon daemon(QStringList{"--prepare-timeout-ms", "60000"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "crash", "after", "force", "COMMIT", "at", "T"}).code, 0);
@@ -24,7 +24,7 @@ class ReminderCommandTest : public QObject {
         const QDateTime nine(QDateTime::currentDateTimeUtc().date().addDays(1), QTime(9, 0), Qt::UTC);
         QCOMPARE(again_at().toInteger(), nine.toMSecsSinceEpoch() * 1'000'000);
         QCOMPARE(daemon.ctl({"tx", "note", "INV-2042", "the bank calls back", "--as", "Ana"}).code, 0);
-        // Refused for a moment, as one that cannot have known of the first.
+        // Rejected at first, because a claim so soon after Ana's counts as concurrent with it.
         QTRY_COMPARE_WITH_TIMEOUT(daemon.ctl({"tx", "claim", "INV-2042", "--as", "Ben"}).code, 0, 10'000);
         daemon.kill();
         daemon.start();

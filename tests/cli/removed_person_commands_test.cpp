@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Somebody who is removed while their command runs on: it ends, with an exit code and the reason.
+// If a user is removed while their command is running, the command ends with an exit code and the reason.
 #include "cli/process.h"
 #include "support/test_main.h"
 

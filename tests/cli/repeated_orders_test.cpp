@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An order that is repeated with its key gets its first answer, also when the cluster was killed in between; and an order that reached a
-// part of the branches says so by its exit code.
+// An operator action that is repeated with its key returns its original result, even if the cluster was killed in between. An action that
+// reached only some branches reports that in its exit code.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -20,7 +20,7 @@ class RepeatedOrdersTest : public QObject {
     bool undecided() const {
         return QTest::qWaitFor([&] { return (QStringList{"in-doubt", "blocked"}.contains(payment().value("state").toString())); }, 10'000);
     }
-    // Decided, on disk, and told to nobody.
+    // The decision is on disk but has not been delivered.
     void decide_and_crash() {
         QCOMPARE(m_daemon->ctl({"fault", "add", "crash", "after", "force", "COMMIT", "at", "T"}).code, 0);
         QCOMPARE(m_daemon->ctl({"submit", "--first"}).code, 1);
@@ -39,7 +39,7 @@ class RepeatedOrdersTest : public QObject {
         QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
     }
 
-    void every_kind_of_order_is_answered_as_the_first_time_after_a_kill() {
+    void every_repeated_action_returns_its_original_result_after_a_kill() {
         decide_and_crash();
         const QList<QStringList> orders = {
             {"tx", "note", "INV-2042", "she called", "--key", "k-note"},
@@ -82,8 +82,8 @@ class RepeatedOrdersTest : public QObject {
         QVERIFY2(other.code == 2 && other.err.contains("already used for another"), other.text());
     }
 
-    // A new payment of the same name must not get what was ordered for the old one.
-    void a_repeated_order_is_for_the_payment_that_it_was_for() {
+    // The action for the old payment must not be applied to a new payment with the same name.
+    void a_repeated_action_applies_to_its_original_payment() {
         std::vector<std::unique_ptr<QProcess>> submits;
         const auto hold_back = [&] {
             QCOMPARE(m_daemon->ctl({"fault", "add", "hold YES from C to T"}).code, 0);
@@ -103,13 +103,13 @@ class RepeatedOrdersTest : public QObject {
         for (const auto& submit : submits) submit->kill(), submit->waitForFinished();
     }
 
-    void an_order_that_reached_some_branches_only_does_not_end_with_0() {
+    void an_action_that_reached_only_some_branches_does_not_exit_with_0() {
         decide_and_crash();
         QCOMPARE(m_daemon->ctl({"node", "stop", "B"}).code, 0);
         const Answer part = m_daemon->json({"tx", "deliver", "INV-2042", "--key", "k-part"});
         QVERIFY2(part.code == 1 && part.json().value("text").toString().startsWith("done: "), part.text());
         QCOMPARE(part.json().value("missed").toArray(), QJsonArray{"B"});
-        // The key stands for what was ordered then: what was missed needs another.
+        // The key identifies the original action. Reaching the missed branches requires a new key.
         const Answer reported = m_daemon->ctl({"tx", "deliver", "INV-2042", "--key", "k-part"});
         QVERIFY2(reported.code == 1 && reported.err.contains("with a new --key"), reported.text());
         kill_and_start();

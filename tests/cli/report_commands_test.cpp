@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
-// Reports of a real cluster: whoever reads one can go on with the case, and nothing that somebody typed passes for a part of it.
+// Reports from a real cluster. A reader can take over the case, and user text cannot pass for part of the report.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -53,10 +53,10 @@ class ReportCommandsTest : public QObject {
         QVERIFY2(fact(report, "reminder").contains(" 09:00"), report.text());
         QVERIFY2(fact(report, "debtor").startsWith("Mara Lindholm, DE37"), report.text());
         const QJsonArray orders = rows(report, "Operator actions");
-        QCOMPARE(column(orders, 2), (QStringList{"note", "claim"}));  // that she paid stands in the log of T
+        QCOMPARE(column(orders, 2), (QStringList{"note", "claim"}));  // her submission is in the log of T
         QCOMPARE(orders.at(0).toArray().at(3).toString(), note);
         QCOMPARE(orders.at(0).toArray().at(4).toString(), QString("CASE-7"));
-        QCOMPARE(column(orders, 5), (QStringList{"done", "done"}));  // as the audit says, and not what became of the payment
+        QCOMPARE(column(orders, 5), (QStringList{"done", "done"}));  // the result of the action, not the outcome of the payment
         const QStringList happened = column(rows(report, "Events"), 2);
         QCOMPARE(happened.first(), QString("started the payment"));
         QCOMPARE(happened.filter("voted YES").size(), 3);
@@ -79,7 +79,7 @@ class ReportCommandsTest : public QObject {
         QCOMPARE(daemon.ctl({"report", "payment", reference, "--html"}).out.left(15), html.left(15));
     }
 
-    // Whoever has paid again must not read that they may.
+    // The report must not advise a retry if the payer has already retried.
     void a_payer_who_paid_again_is_not_advised_to_pay_again() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
@@ -96,12 +96,12 @@ class ReportCommandsTest : public QObject {
         QVERIFY2(fact(report, "debtor's other open payments").startsWith("SECOND 120.00 EUR"), report.text());
     }
 
-    // T dies with a payment in doubt, comes back, and the payment ends: all that stands in the logs afterwards.
+    // T crashes with a payment in doubt and restarts, and the payment finishes. All of this is in the logs afterwards.
     void an_incident_is_reported_after_it_is_over() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "BEFORE"}).code, 0);
-        // The charts have whole seconds: the payment before is not to be in the first one.
+        // Charts use whole seconds, and the previous payment must not fall into the first one.
         const qint64 before = QDateTime::currentSecsSinceEpoch();
         QTRY_VERIFY(QDateTime::currentSecsSinceEpoch() > before);
         const QString begin = QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs);
@@ -110,7 +110,7 @@ class ReportCommandsTest : public QObject {
         QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "=called", "--as", "ben"}).code, 0);
         QTRY_VERIFY_WITH_TIMEOUT(daemon.ctl({"tx", "list", "--filter", "is:stuck"}).out.contains("INV-7"), 15'000);
         QVERIFY(daemon.ctl({"submit", "--first", "--reference", "NOBODY"}).code != 0);
-        // A pause is told from three seconds without a commit on.
+        // A pause is reported after at least three seconds without a commit.
         QTRY_VERIFY_WITH_TIMEOUT(QDateTime::currentSecsSinceEpoch() > before + 5, 15'000);
         QCOMPARE(daemon.ctl({"node", "restart", "T"}).code, 0);
         QTRY_VERIFY_WITH_TIMEOUT(daemon.ctl({"tx", "list", "--filter", "state:committed"}).out.contains("INV-7"), 20'000);
@@ -163,7 +163,7 @@ class ReportCommandsTest : public QObject {
         QVERIFY2(wrong.code == 2 && wrong.err.contains("--since must be earlier than --until"), wrong.text());
     }
 
-    void what_cannot_be_reported_is_said() {
+    void a_report_that_cannot_be_made_gives_an_error() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer unknown = daemon.ctl({"report", "payment", "NOBODY"});

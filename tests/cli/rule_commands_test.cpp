@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=300
-// Rules as an operator has them: from the first one typed to an alert that lasts over a restart, and what the past says of it.
+// Alert rule commands: creating a rule, an alert that survives a restart, and testing a rule against history.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -20,7 +20,7 @@ class RuleCommandsTest : public QObject {
     }
 
   private slots:
-    void an_alert_fires_lasts_over_a_restart_and_the_past_says_the_same() {
+    void an_alert_fires_survives_a_restart_and_agrees_with_history() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer added = daemon.json({"rule", "add", "many refusals", "--when", "refused > 20 %", "--within", "5m", "--filter",
@@ -62,8 +62,9 @@ class RuleCommandsTest : public QObject {
             QVERIFY2(audit.contains(line), qPrintable(audit));
     }
 
-    // A newcomer has no rule. What is suggested has been tried, is on only once it is kept, and is then suggested no more.
-    void a_suggested_rule_is_tried_and_kept_by_its_command() {
+    // A new user has no rules. A suggested rule has been tested against history, is active only once saved, and is then no longer
+    // suggested.
+    void a_suggested_rule_is_tested_and_saved_by_its_command() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         refuse_payments(daemon, 21);
@@ -95,12 +96,12 @@ class RuleCommandsTest : public QObject {
         QCOMPARE(file.size(), whole.size() / 2);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(whole) == whole.size());
         file.close();
-        const Answer repaired = daemon.ctl({"rule", "list"});  // without another start
+        const Answer repaired = daemon.ctl({"rule", "list"});  // without a restart
         QVERIFY2(repaired.code == 0 && repaired.out.contains("slow"), repaired.text());
     }
 
-    // Somebody rehearses a restore beside the original: those who are on call must not hear of it.
-    void rules_go_with_a_backup_and_the_copy_tells_nobody_until_it_is_allowed_to() {
+    // An operator rehearses a restore while the original runs. The copy must not notify the on-call staff.
+    void rules_are_backed_up_and_the_copy_sends_no_notifications_until_enabled() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"rule", "add", "slow", "--when", "took>2s", "--ring", "mail"}).code, 0);
@@ -127,7 +128,7 @@ class RuleCommandsTest : public QObject {
         QCOMPARE(rules.readAll(), before);
     }
 
-    void each_channel_says_what_came_of_a_test() {
+    void each_channel_reports_the_result_of_a_test() {
         Daemon daemon;
         daemon.stop();
         const QString mails = daemon.file("mails");
@@ -177,7 +178,7 @@ class RuleCommandsTest : public QObject {
                  old.text());
     }
 
-    void metrics_are_off_until_somebody_asks_for_them() {
+    void metrics_are_off_by_default() {
         const Daemon plain;
         QVERIFY2(plain.up(), qPrintable(plain.problem()));
         QVERIFY(plain.metrics().isEmpty());

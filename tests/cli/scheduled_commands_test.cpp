@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// Payments with a date ahead, as people have them: kept by the cluster through a kill, paid once on their day, withdrawn before. The next
-// day comes with the time zone: a computer in the farthest east is a day ahead.
+// Scheduled payments survive a kill, are paid once on their execution date, and can be withdrawn before it. The tests advance the date by
+// changing the time zone.
 #include "cli/process.h"
 #include "support/midnight.h"
 #include "support/test_main.h"
@@ -16,7 +16,7 @@ QString tomorrow() { return QDateTime::currentDateTimeUtc().date().addDays(1).to
 
 void wake_up_tomorrow(Daemon& daemon) {
     daemon.kill();
-    daemon.zone = "EAST-24";  // POSIX: 24 hours before UTC
+    daemon.zone = "EAST-24";  // POSIX: 24 hours ahead of UTC
     daemon.start();
 }
 
@@ -38,7 +38,7 @@ class ScheduledCommandsTest : public QObject {
   private slots:
     void init() { avoid_utc_midnight(); }
 
-    void it_waits_through_a_kill_and_is_paid_on_its_day() {
+    void a_scheduled_payment_survives_a_kill_and_is_paid_on_its_date() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const qint64 before = daemon.balance(scheduled_payer);
@@ -64,7 +64,7 @@ class ScheduledCommandsTest : public QObject {
         wake_up_tomorrow(daemon);
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before - 70000, 30'000);
-        const Answer paid = daemon.json(words);  // no day ahead any more, and paid it is
+        const Answer paid = daemon.json(words);  // no longer in the future, and already paid
         QVERIFY2(paid.code == 0 && paid.json().value("outcome").toString() == "committed" && paid.json().value("duplicate").toBool(),
                  paid.text());
         const Answer late = daemon.json({"parked", "withdraw", "RENT-01", "--reason", "too late"});
@@ -73,7 +73,7 @@ class ScheduledCommandsTest : public QObject {
         QCOMPARE(rows(daemon, {"--filter", "state:waiting"}).size(), 0);
     }
 
-    void who_withdraws_one_says_why_and_it_is_not_paid() {
+    void a_withdrawal_needs_a_reason_and_prevents_the_payment() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const qint64 before = daemon.balance(scheduled_payer);
@@ -112,12 +112,12 @@ class ScheduledCommandsTest : public QObject {
         QVERIFY2(verified.code == 0, verified.text());
     }
 
-    void the_audit_tells_once_who_paid_whatever_day_was_named() {
+    void the_audit_lists_the_submitter_once_for_any_execution_date() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString today = QDateTime::currentDateTimeUtc().date().toString(Qt::ISODate);
         const QStringList made[] = {{"NOW", today, "key-1"}, {"LATER", tomorrow(), "key-2"}, {"key-2", tomorrow(), "key-3"}};
-        for (const QStringList& one : made) {  // one's reference is another's key
+        for (const QStringList& one : made) {  // the reference of one is the key of another
             const Answer taken = daemon.ctl({"submit", "--first", "--reference", one[0], "--on", one[1], "--key", one[2]});
             QVERIFY2(taken.code == 0, taken.text());
         }
@@ -134,7 +134,7 @@ class ScheduledCommandsTest : public QObject {
         QCOMPARE(paid(), (QStringList{"key-2", "LATER", "NOW"}));
     }
 
-    void what_can_never_be_paid_is_refused_at_once() {
+    void a_payment_that_can_never_succeed_is_rejected_immediately() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer unknown = daemon.json({"submit", "--from", scheduled_payer, "--to", "LU479990000000990002", "--to-node", "B",
@@ -214,7 +214,7 @@ class ScheduledCommandsTest : public QObject {
     void one_that_finally_fails_raises_an_alert_until_it_is_acknowledged() {
         Daemon daemon;
         daemon.stop();
-        daemon.zone = "WEST+24";  // It is yesterday.
+        daemon.zone = "WEST+24";  // The daemon's date is yesterday.
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString today = QDateTime::currentDateTimeUtc().date().toString(Qt::ISODate);

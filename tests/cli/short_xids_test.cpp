@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A short XID that several payments have: whoever looks is told of the others, and no order goes to a wrong one.
+// A short XID that matches several payments: a query mentions the other matches, and no action goes to the wrong payment.
 #include <grpc/grpc.h>
 
 #include "cli/process.h"
@@ -43,8 +43,8 @@ class ShortXidsTest : public QObject {
         QVERIFY2(only.code == 0 && only.err.isEmpty(), only.text());
     }
 
-    // It was read of one payment, which may be over by now.
-    void what_would_harm_another_payment_needs_the_whole_xid() {
+    // The short XID was read from one payment, which may have finished since.
+    void a_dangerous_action_needs_the_full_xid() {
         tests::FakeService service;
         service.host.feed(tests::in_doubt(m_alike[0], "OPEN"));
         service.host.feed(tests::committed(m_alike[1], "OVER"));

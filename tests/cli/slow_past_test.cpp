@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a cluster knows comes in parts. A command that judges waits for all of it, however slowly it comes.
+// A cluster's history arrives in batches. A command that evaluates it waits for all of them, however slowly they arrive.
 #include <grpc/grpc.h>
 
 #include "cli/process.h"
@@ -46,7 +46,7 @@ class SlowPastTest : public QObject {
         QProcess alerts;
         alerts.start(tests::program("indoubtctl"),
                      {"--connect", QString::fromStdString(service.address), "--token-file", service.token_file, "alerts"});
-        // Nothing comes for longer than a pause between two batches may last.
+        // The silence lasts longer than the allowed pause between two batches.
         QVERIFY2(!alerts.waitForFinished(4000), alerts.readAllStandardOutput() + alerts.readAllStandardError());
         service.host.end();
         QVERIFY(alerts.waitForFinished());
@@ -54,7 +54,7 @@ class SlowPastTest : public QObject {
         QVERIFY2(alerts.exitCode() == 0 && delivered.contains("No alerts."), delivered);
     }
 
-    // Else it would say of payments that a busy cluster has not told of yet that nobody knows them.
+    // Otherwise it would report payments as unknown only because a busy cluster has not delivered their events yet.
     void traffic_waits_for_late_events_before_it_reports_outcomes() {
         tests::FakeService service;
         service.host.add_participants({base::NodeId::of("A"), base::NodeId::of("B")});
@@ -70,7 +70,7 @@ class SlowPastTest : public QObject {
         QVERIFY(traffic.readAllStandardOutput().contains("Current state: "));
     }
 
-    void a_payment_that_has_not_ended_is_one() {
+    void an_unfinished_payment_raises_an_alert() {
         tests::FakeService service;
         service.host.feed(tests::in_doubt(1, "INV-1"));
         service.host.begin({}, minute_ns);

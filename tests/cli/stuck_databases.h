@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two real database servers with transactions that nobody finishes, and a program that stands for them.
+// Two real database servers with abandoned prepared transactions, and a daemon attached to them.
 #pragma once
 #include "cli/process.h"
 #include "xa/databases/attached.h"
@@ -76,7 +76,7 @@ class DatabaseServers {
 
 class StuckDatabases {
   public:
-    // Empty: they run.
+    // Returns an error message, or nothing if they started.
     QString start() {
         qputenv("INDOUBT_DATABASES", m_directory.filePath("databases.json").toUtf8());
         if (QString problem = m_servers.start(); !problem.isEmpty()) return problem;
@@ -93,7 +93,7 @@ class StuckDatabases {
         return {};
     }
     QString state(int i) { return shown(i).value("state").toString(); }
-    // Makes so many at both servers, and waits until they are found. The first of them.
+    // Prepares `count` transactions at both servers and waits until they are found. Returns the number of the first.
     int stuck(int count) {
         const int first = m_next;
         for (; m_next < first + count; ++m_next) m_servers.prepare(m_next);
@@ -101,8 +101,8 @@ class StuckDatabases {
         return first;
     }
 
-    // Kills the program and each server so often while an order is carried out, at another moment each time. What is said afterwards has to
-    // be what the servers hold, and everything can be settled as it was decided.
+    // Kills the daemon and each server `kills_of_each` times during an action, at a different point each time. The state reported
+    // afterwards must match the servers, and every transaction must be resolvable as decided.
     void kill_and_settle(int kills_of_each) {
         enum Victim { program, postgres, mariadb };
         const int first = stuck(3 * kills_of_each);
@@ -110,7 +110,7 @@ class StuckDatabases {
             const bool commits = i % 2 == 0;
             const auto order =
                 m_daemon->begin({"branches", "resolve", QString("t-%1").arg(i), commits ? "--commit" : "--rollback", "--reason", "a test"});
-            QTest::qWait(20 + 37 * ((i - first) / 3 % 8));  // before it is sent, between the servers, behind both
+            QTest::qWait(20 + 37 * ((i - first) / 3 % 8));  // before it is sent, between the servers, or after both
             const auto victim = static_cast<Victim>((i - first) % 3);
             if (victim == program) m_daemon->kill();
             auto& server = victim == postgres ? m_servers.postgres : m_servers.mariadb;
@@ -122,14 +122,14 @@ class StuckDatabases {
                 m_daemon->start();
             QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
             const QString said = state(i), held = m_servers.held(i);
-            // Whoever was told that it is done there can rely on it.
+            // If the command reported success at a server, that must be true.
             const QString done = QString::fromUtf8(order->readAllStandardOutput()).section(';', 0, 0);
             if (done.contains(" pg")) QCOMPARE(held.section(' ', 0, 0), QString(commits ? "1" : "0"));
             if (done.contains(" my")) QCOMPARE(held.section(' ', 1, 1), QString(commits ? "1" : "0"));
             if (said == "committed") QCOMPARE(held, QString("1 1"));
             if (said == "aborted") QCOMPARE(held, QString("0 0"));
         }
-        // Whatever came of each order: it is settled as it was decided, or as somebody says now.
+        // Whatever the result of each action, the transaction is resolved as decided, or else as requested now.
         for (int i = first; i < m_next; ++i) {
             const auto over = [&] { return state(i) == "committed" || state(i) == "aborted"; };
             for (int tries = 0; tries < 60 && !over(); ++tries) {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Thousands of payments that cannot end, on a daemon of its own, for benches of what people do about all of them at once. INDOUBT_PAYMENTS
-// says how many.
+// A daemon with thousands of stuck payments, for benchmarks of bulk actions. INDOUBT_PAYMENTS sets their number.
 #pragma once
 #include <atomic>
 
@@ -12,15 +11,15 @@ namespace indoubt::tests {
 
 class StuckPayments {
   public:
-    // HELD- and LATE-: B's vote is held back, and T goes on collecting. The rest have been decided by T, and nobody hears how: NONE- are to
-    // be rolled back, for nobody has so much money, and INV- committed.
+    // HELD- and LATE-: B's vote is held back, and T is still collecting votes. T has decided the others but not delivered the decisions:
+    // abort for NONE-, which lack funds, and commit for INV-.
     const int all = qEnvironmentVariableIsSet("INDOUBT_PAYMENTS") ? qEnvironmentVariableIntValue("INDOUBT_PAYMENTS") : 5000;
-    static constexpr int patience_ms = 300'000;  // on a machine that does much else
+    static constexpr int patience_ms = 300'000;  // allows for a busy machine
     const int held = all / 25, late = all / 50, none = all / 10, committed = all - held - late - none;
 
     const Daemon daemon{{"--prepare-timeout-ms", "3600000"}};
 
-    // What went wrong; empty: all are stuck.
+    // Returns an error message, or nothing if all payments are stuck.
     QString make() {
         if (!daemon.up()) return daemon.problem();
         auto connected = client::connect({{daemon.address().toStdString(), daemon.token_file().toStdString()}});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Who works on what, from the terminal: claimed, released with a remark, taken over, and found by it.
+// Claims from the command line: claiming, releasing with a remark, taking over, and filtering by claim.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -44,14 +44,14 @@ class TerminalHandOverTest : public QObject {
         const Answer shown = daemon.ctl({"tx", "show", "INV-1"});
         QVERIFY2(shown.out.contains("release claim") && shown.out.contains("my shift ends"), shown.text());
 
-        Answer claimed;  // once: who waits asks several times
+        Answer claimed;  // run once, although the wait evaluates its condition repeatedly
         const auto claim = [&](const QStringList& words) { return claimed.code == 0 || (claimed = daemon.ctl(words)).code == 0; };
         const QStringList take_over{"tx", "claim", "INV-2", "--as", "mia", "--reason", "Ben is at lunch"};
         QTRY_VERIFY_WITH_TIMEOUT(claim(take_over), 10'000);
         QVERIFY2(claimed.out.contains("taken over from ben"), claimed.text());
         const Answer taken = daemon.ctl({"tx", "show", "INV-2"});
         QVERIFY2(taken.out.contains("taken over from ben"), taken.text());
-        QJsonArray audit;  // without her claims that came too early
+        QJsonArray audit;  // without her claims that were rejected as too early
         for (const auto& order : daemon.json({"audit", "--filter", "by:mia"}).json().value("orders").toArray())
             if (!order.toObject().value("action").toString().startsWith("refused: ")) audit << order;
         QCOMPARE(audit.size(), 3);
@@ -64,8 +64,8 @@ class TerminalHandOverTest : public QObject {
         QCOMPARE(claimed.json().value("taken_over_from").toString(), QString("ben"));
     }
 
-    // Her customer may wait for a call, and nobody's list had it.
-    void a_colleague_finds_what_ended_before_they_came() {
+    // Her customer may be waiting for a call, so the payment must appear in a colleague's list.
+    void a_colleague_finds_payments_that_finished_before_their_shift() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"fault", "add", "drop", "COMMIT", "from", "T", "to", "B", "always"}).code, 0);
@@ -90,7 +90,7 @@ class TerminalHandOverTest : public QObject {
         QCOMPARE(daemon.ctl({"tx", "release", "INV-2", "--as", "ben", "--reason", "she knows"}).code, 0);
         QCOMPARE(listed(daemon, "is:look-again", "ben"), QStringList());
 
-        // Who has yet to call may also hand that over: at a time.
+        // A pending call to the customer can also be handed over, with a reminder time.
         QCOMPARE(listed(daemon, "is:to-tell", "mia"), QStringList{"INV-3"});
         const Answer later = daemon.ctl({"tx", "release", "INV-3", "--as", "mia", "--reason", "Ben calls her", "--due", "tomorrow 9:00"});
         QVERIFY2(later.code == 0, later.text());

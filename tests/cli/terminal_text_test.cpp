@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Names that a terminal would obey: shown as typed there, and to the letter in files, pipes and JSON.
+// Names with terminal control sequences are escaped at a terminal, and written verbatim to files, pipes and JSON.
 #include "cli/process.h"
 #include "support/test_main.h"
 
@@ -18,7 +18,7 @@ QString seen_at_terminal(const Daemon& daemon, const QString& words) {
     return QString::fromUtf8(process.readAllStandardOutput());
 }
 
-// Without the colours that are ours.
+// Removes the program's own colour codes.
 QString plain(QString seen) { return seen.remove(QRegularExpression("\x1b\\[[0-9;]*m")); }
 
 int places(const QString& text) {
@@ -44,7 +44,7 @@ class TerminalTextTest : public QObject {
     }
     void cleanupTestCase() { m_daemon.reset(); }
 
-    void a_terminal_shows_every_character_and_obeys_none() {
+    void control_characters_are_escaped_at_a_terminal() {
         for (const QString words : {"tx show T-1", "tx list", "tx timeline T-1", "events --limit 100"}) {
             const QString seen = seen_at_terminal(*m_daemon, words);
             QVERIFY2(!seen.contains(QChar(0x202e)) && !seen.contains("\x1b[2K") && !seen.contains("\x1b[31mRed"),
@@ -59,7 +59,7 @@ class TerminalTextTest : public QObject {
         QVERIFY2(wrong.contains(QStringLiteral("x␛[2Ky")) && !wrong.contains("\x1b[2K"), qPrintable(wrong));
     }
 
-    void files_pipes_and_json_have_it_to_the_letter() {
+    void files_pipes_and_json_get_the_text_verbatim() {
         const Answer shown = m_daemon->ctl({"tx", "show", "T-1"});
         QVERIFY2(shown.out.contains(steering), shown.text());
         const auto creditor = m_daemon->json({"tx", "show", "T-1"}).json().value("creditor").toObject();

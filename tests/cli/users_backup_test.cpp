@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
-// Who may do what, alert rules and where alerts go: they come back out of a backup, and a damaged one is not taken for them.
+// Permissions, alert rules and notification channels are restored from a backup, and damaged files are detected.
 #include <memory>
 
 #include "cli/process.h"
@@ -20,7 +20,7 @@ struct ReportedState {
         rules.remove("ways");
     }
     QJsonObject people, rules, channels;
-    bool silent;  // a copy calls nobody before somebody says so
+    bool silent;  // a restored copy sends no notifications until they are enabled
 };
 
 }  // namespace
@@ -46,7 +46,7 @@ class UsersBackupTest : public QObject {
     }
     void cleanupTestCase() { m_daemon.reset(); }
 
-    void they_are_the_same_at_the_copy_and_tokens_go_on_working() {
+    void users_and_rules_are_restored_and_tokens_still_work() {
         QCOMPARE(m_daemon->ctl({"restore", m_daemon->file("backup"), "--data", m_daemon->file("copy")}).code, 0);
         const ReportedState before(*m_daemon);
         m_daemon->stop();
@@ -61,13 +61,13 @@ class UsersBackupTest : public QObject {
         const tests::Answer hers = copy.json({"--token-file", m_token, "person", "list"});
         QVERIFY2(hers.json().value("you").toObject().value("name") == QJsonValue("Ana Ruiz"), hers.text());
     }
-    void a_backup_in_which_one_is_damaged_or_missing_is_not_restored_data() {
+    void a_backup_with_a_damaged_or_missing_settings_file_is_not_restored_data() {
         QTest::addColumn<QString>("file");
         QTest::addColumn<bool>("removed");
         for (const char* file : {"people.json", "rules.json"})
             for (const bool removed : {false, true}) QTest::addRow("%s %s", file, removed ? "missing" : "cut off") << file << removed;
     }
-    void a_backup_in_which_one_is_damaged_or_missing_is_not_restored() {
+    void a_backup_with_a_damaged_or_missing_settings_file_is_not_restored() {
         QFETCH(QString, file);
         QFETCH(bool, removed);
         const QString path = m_daemon->file("backup") + "/" + file, aside = m_daemon->file("aside");
@@ -80,7 +80,7 @@ class UsersBackupTest : public QObject {
                  refused.text());
         QVERIFY(!QFile::exists(m_daemon->file("never") + "/T.db"));
     }
-    void a_log_that_is_damaged_takes_neither_with_it() {
+    void users_and_rules_are_backed_up_despite_a_damaged_log() {
         QCOMPARE(m_daemon->ctl({"restore", m_daemon->file("backup"), "--data", m_daemon->file("damaged")}).code, 0);
         QVERIFY(QFile::resize(m_daemon->file("damaged") + "/B.db", 5000));
         const tests::Daemon damaged({}, nullptr, m_daemon->file("damaged"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where money is wrong, the printed text is not the one for money that is right.
+// The output for wrong balances and mixed outcomes differs from the output for correct ones.
 #include <grpc/grpc.h>
 
 #include "cli/process.h"
@@ -10,7 +10,7 @@ using namespace indoubt;
 
 namespace {
 
-// The payment of in_doubt(1, ...), which nobody forced: T and A commit, B does not.
+// The payment of in_doubt(1, ...) with no forced outcome: T and A commit, B does not.
 std::vector<events::Event> mixed_outcome_events() {
     using namespace events;
     std::vector<Event> list;

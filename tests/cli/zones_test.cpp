@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who asks may sit in another time zone than the cluster, or have printed a time in a third one.
+// The client may be in a different time zone from the cluster, and a time may have been printed in a third one.
 #include <QRegularExpression>
 
 #include "cli/process.h"
@@ -29,7 +29,7 @@ class ZonesTest : public QObject {
             const auto time = begun.match(shown.out);
             QVERIFY2(time.hasMatch(), shown.text());
             printed << time.captured(1);
-            // Whoever reads the clock on the wall names no zone.
+            // A time without a zone is local time.
             QVERIFY2(found("at:" + time.captured(2)), qPrintable(time.captured(2) + " in " + zone));
             QVERIFY2(found("since:" + time.captured(2)), qPrintable(time.captured(2) + " in " + zone));
         }
@@ -44,7 +44,7 @@ class ZonesTest : public QObject {
             QVERIFY(!found("at:" + QString::number(at + 1)));
             const Answer log = daemon.json({"events", "--filter", "at:" + printed.first() + " kind:append ref:INV-1"});
             QVERIFY2(log.code == 0 && !log.json().value("events").toArray().isEmpty(), log.text());
-            // The balance as of a time that the history prints has the booking of that time in it.
+            // The balance at a time printed in the history includes the booking made at that time.
             const Answer history = daemon.ctl({"account", "history", "DE37900000010000471108"});
             static const QRegularExpression line("^((?:[-0-9]+ )?[0-9:]+[.][0-9]+ [-+][0-9:]+)", QRegularExpression::MultilineOption);
             auto lines = line.globalMatch(history.out);

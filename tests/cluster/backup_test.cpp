@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Copies of a cluster: a backup that was taken under load, with nodes that crash, keeps every promise made before its moment; files that
-// were copied one after the other are recognised for what they are; and a directory that was only moved is left in peace.
+// Copies of a cluster. A backup taken under load, while nodes crash, contains everything acknowledged before it began. Files copied one
+// after the other are detected as inconsistent. A directory that was only moved is accepted.
 #include <atomic>
 #include <filesystem>
 #include <fstream>
@@ -51,7 +51,7 @@ class BackupTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void a_backup_under_load_keeps_every_promise_made_before_it_data() {
+    void a_backup_under_load_contains_everything_acknowledged_before_it_data() {
         QTest::addColumn<QString>("protocol");
         QTest::addColumn<int>("faults");
         QTest::newRow("2pc-pa") << "2pc-pa" << 0;
@@ -59,7 +59,7 @@ class BackupTest : public QObject {
         QTest::newRow("paxos-commit") << "paxos-commit" << 1;
         QTest::newRow("raft-2pc") << "raft-2pc" << 1;
     }
-    void a_backup_under_load_keeps_every_promise_made_before_it() {
+    void a_backup_under_load_contains_everything_acknowledged_before_it() {
         QFETCH(QString, protocol);
         QFETCH(int, faults);
         LiveCluster live;
@@ -78,7 +78,7 @@ class BackupTest : public QObject {
             tests::run_load(live.client(), {"P", 12, [&](int) { return !enough.load(); }, hears}, prng, promises,
                             [] { std::this_thread::sleep_for(std::chrono::milliseconds(300)); });
         });
-        std::vector<std::size_t> known;  // answers that clients had before each backup began
+        std::vector<std::size_t> known;  // replies that clients had received before each backup began
         std::string failed;
         const auto heard_since = [&](std::size_t before) {
             std::lock_guard lock(mutex);
@@ -109,7 +109,7 @@ class BackupTest : public QObject {
             const auto verdict = backup::verify(backup::logs_in(copy.path()), {});
             QVERIFY2(verdict.whole() && !verdict.sums.empty(), wrong_with(verdict).c_str());
             auto options = copies_under_load(copy, protocol, faults);
-            options.protocol.reset();  // it remembers
+            options.protocol.reset();  // the protocol is stored
             options.faults.reset();
             const auto started = copy.start(options);
             QVERIFY2(started.ok(), started.ok() ? "" : started.error().message.c_str());
@@ -137,7 +137,7 @@ class BackupTest : public QObject {
             said.listen(options);
             QVERIFY(copy.start(options).ok());
             QVERIFY2(said.trouble.find("restored copy of \"Local sandbox\"") != std::string::npos, said.trouble.c_str());
-            if (round == 0)  // once, not once a node
+            if (round == 0)  // once, not once per node
                 QVERIFY2(QString::fromStdString(said.all).count("New payments may be slower") == 1, said.all.c_str());
             QCOMPARE(paid_in(copy, "BEFORE"), before);  // it was paid, in both
             for (LiveCluster* one : {&live, &copy}) xids.insert(QString::fromStdString(paid_in(*one, "ROUND-" + std::to_string(round))));
@@ -148,7 +148,7 @@ class BackupTest : public QObject {
         QCOMPARE(xids.size(), qsizetype{7});
     }
 
-    void what_is_no_backup_is_refused_with_the_files_name() {
+    void an_invalid_backup_is_rejected_with_the_file_name() {
         LiveCluster live;
         QVERIFY(live.start().ok());
         paid_in(live, "INV-1");
@@ -184,7 +184,7 @@ class BackupTest : public QObject {
         QVERIFY((std::filesystem::status(backup).permissions() & std::filesystem::perms(077)) == std::filesystem::perms::none);
     }
 
-    // `cp -r` takes its time: what is paid meanwhile is in the later files, and not in the earlier ones.
+    // `cp -r` is not atomic: payments made meanwhile are in the later files but not in the earlier ones.
     void files_copied_one_after_the_other_are_recognised_with_what_is_missing() {
         LiveCluster live, copy;
         QVERIFY(live.start().ok());
@@ -192,7 +192,7 @@ class BackupTest : public QObject {
         std::filesystem::create_directories(copy.path());
         std::filesystem::permissions(copy.path(), std::filesystem::perms::owner_all);
         for (const char* node : {"T", "A", "B", "C"}) {
-            QTRY_VERIFY_WITH_TIMEOUT(stands_still(live), 20'000);  // else the file beside the log knows more than its copy
+            QTRY_VERIFY_WITH_TIMEOUT(stands_still(live), 20'000);  // otherwise the log's companion file is ahead of the copy
             for (const char* tail : {".db", ".db-wal", ".db.lock"})
                 std::filesystem::copy_file(live.path() + "/" + node + tail, copy.path() + "/" + node + tail);
             paid_in(live, std::string("WHILE-") + node);
@@ -213,7 +213,7 @@ class BackupTest : public QObject {
         QVERIFY2(again.all.find("were copied while") == std::string::npos, again.all.c_str());
     }
 
-    void a_copy_whose_files_beside_the_logs_know_more_is_refused_and_every_node_named() {
+    void a_copy_whose_companion_files_are_ahead_of_the_logs_is_rejected_and_names_every_node() {
         LiveCluster live, copy;
         QVERIFY(live.start().ok());
         std::filesystem::create_directories(copy.path());

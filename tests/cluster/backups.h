@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A backup of a live cluster, and what is wrong with logs, in words.
+// Helpers that back up a live cluster and describe the problems of logs.
 #pragma once
 #include <algorithm>
 
@@ -17,7 +17,7 @@ inline base::Result<backup::Manifest> save(LiveCluster& live, const std::string&
     return backup::back_up(source, directory, {});
 }
 
-// Nothing is under way, and every record is on the disk: the files beside the logs know no more than these.
+// Whether the cluster is idle and every record is on disk, so that no companion file is ahead of its log.
 inline bool stands_still(LiveCluster& live) {
     const auto info = live.client().info();
     return info && std::all_of(info->nodes.begin(), info->nodes.end(),

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Numbers that are no IBANs: each bank may have an account with one of them. And those that were opened before their banks were noted.
+// Non-IBAN account numbers: each bank can have an account with the same number. Also covers accounts that were opened before their bank was
+// stored.
 #include "base/account_number.h"
 #include "storage/log/sqlite_log.h"
 #include "support/live_cluster.h"
@@ -16,7 +17,7 @@ const std::string one_number = "0001234567";
 const auto usd = base::Currency::of("USD");
 const NodeId at_b = NodeId::of("B");
 
-// As an importer of before banks were noted sends it: the parties name their banks, the legs do not.
+// A payment as older importers send it: the parties name their banks, but the legs do not.
 events::Payment payment_to(const std::string& key, const std::string& bank, std::int64_t minor = 100) {
     events::Payment payment;
     payment.idempotency_key = payment.refs.end_to_end_id = key;
@@ -29,7 +30,7 @@ events::Payment payment_to(const std::string& key, const std::string& bank, std:
 }
 
 struct Banks : tests::LiveCluster {
-    // The payer, and one account with the number and no bank: as earlier versions opened it.
+    // Opens the payer, and an account with the number but no bank, as earlier versions did.
     bool begin() {
         return start().ok() && client().open_accounts(NodeId::of("A"), {{"PAYER-1", "Payer", usd, 1'000'000, -1}}, "test").ok() &&
                client().open_accounts(at_b, {{one_number, "Ann Able", usd, 0, -1}}, "test").ok();
@@ -40,7 +41,7 @@ struct Banks : tests::LiveCluster {
         if (!reply) return events::Refusal::injected;
         return reply->outcome == events::Outcome::commit ? events::Refusal::none : reply->refusal;
     }
-    // Payments of an earlier version in the log of B: they named these banks, and the account did not care.
+    // Writes payments of an earlier version to B's log. They name these banks, which the account ignored.
     bool write_payments_of_before(const std::vector<std::string>& banks, events::Outcome outcome = events::Outcome::commit) {
         const std::uint32_t tag = cluster().shape().tag();
         stop();
@@ -148,7 +149,7 @@ class BanksTest : public QObject {
         QCOMPARE(live.posted(one_number + "@CHASUS33"), std::int64_t{500});
     }
 
-    void what_was_undone_names_no_bank() {
+    void an_aborted_payment_does_not_determine_the_bank() {
         Banks live;
         QVERIFY(live.begin());
         QVERIFY(live.write_payments_of_before({"BOFAUS3N"}, events::Outcome::abort));
@@ -157,7 +158,7 @@ class BanksTest : public QObject {
         QCOMPARE(live.pay("2", "BOFAUS3N"), events::Refusal::unknown_account);
     }
 
-    void an_account_whose_payments_name_two_banks_takes_none_until_it_is_said_whose_it_is() {
+    void an_account_whose_payments_name_two_banks_is_blocked_until_its_bank_is_set() {
         Banks live;
         QVERIFY(live.begin());
         QVERIFY(live.write_payments_of_before({"CHASUS33", "BOFAUS3N"}));
@@ -204,7 +205,7 @@ class BanksTest : public QObject {
         QCOMPARE(live.posted(iban), std::int64_t{2 * 11940});
     }
 
-    void a_typing_error_gets_no_account() {
+    void no_account_is_opened_for_a_mistyped_iban() {
         Banks live;
         QVERIFY(live.start().ok());
         const auto eur = base::Currency::of("EUR");

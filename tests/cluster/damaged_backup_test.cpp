@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// A backup while one node's log is damaged: the others are saved, and whoever restores it gets a cluster one of whose nodes has lost its
-// log, with everything booked again that the others prove.
+// A backup while one node's log is damaged saves the other logs. After a restore, that node has lost its log and books again everything
+// that the other logs prove.
 #include <sqlite3.h>
 
 #include <fstream>
@@ -17,7 +17,7 @@ namespace {
 
 constexpr int payments_made = 5;
 
-// What payments have moved, whatever is known of the opening.
+// The net amount moved by payments, regardless of the opening balance.
 std::int64_t moved(tests::LiveCluster& live, const std::string& account) {
     const auto found = live.client().history(account);
     return found ? found->account.posted_minor - found->account.opening_minor : 0;
@@ -95,7 +95,7 @@ class DamagedBackupTest : public QObject {
         QVERIFY2(accepted.ok(), accepted.ok() ? "" : accepted.error().message.c_str());
         QTRY_COMPARE_WITH_TIMEOUT(moved(copy, tests::mara_account), std::int64_t{-12000 * payments_made}, 20'000);
         QCOMPARE(moved(copy, tests::shop_account), std::int64_t{11940 * payments_made});
-        // What was paid is paid: the restored cluster answers for it once the lost log's part is read.
+        // The restored cluster reports an earlier payment as paid once it has recovered the lost log's part.
         base::Result<client::SubmitReply> again = base::unavailable("nobody was asked");
         QTRY_VERIFY_WITH_TIMEOUT(
             (again = copy.client().submit(tests::story_payment("P0"), std::nullopt, client::Wait::decided)).ok() && again->duplicate,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One bank's database cannot be read when the cluster starts: that bank stays closed and says why, and all others serve.
+// If one bank's database cannot be read at startup, that bank stays down and reports why, and the others keep serving.
 #include <fstream>
 
 #include "cluster/node_files.h"
@@ -103,7 +103,7 @@ class DamagedTest : public QObject {
         const auto again = live.client().submit(tests::story_payment("AFTER"), std::nullopt, Wait::applied);
         QVERIFY(again.ok() && again->outcome == events::Outcome::commit);
         QCOMPARE(live.posted(tests::shop_account), 31075 + 2 * 11940);
-        // What B's accounts were opened with is known as that of the others is, so the sums agree.
+        // The opening balances of B's accounts are still known, so the sums agree.
         const auto accounts = live.client().accounts("", 100);
         QVERIFY(accounts.ok() && !accounts->accounts.empty());
         std::map<std::string, std::int64_t> off;
@@ -127,7 +127,7 @@ class DamagedTest : public QObject {
         QVERIFY(live.show(before->xid));
         const auto known = live.client().list({}, 10);
         QVERIFY(known.ok() && known->transactions.size() == 1);
-        // Whoever folds the events knows it too: the console's alert rests on that.
+        // A client that folds the events sees it too. The console's alert depends on that.
         tests::FoldingSink sink;
         auto watching = live.client().watch(sink, 0);
         const auto causes = [&] { return sink.view().causes(sink.view().last_hlc()); };
@@ -145,7 +145,7 @@ class DamagedTest : public QObject {
         QCOMPARE(refused.error().code, ErrorCode::data_loss);
     }
 
-    // A newer program has written all of them: what is wrong is the version that was started.
+    // A newer version wrote all the logs, so the error is about the program's version and not about damage.
     void a_directory_of_a_newer_version_is_refused() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
@@ -159,8 +159,8 @@ class DamagedTest : public QObject {
         QVERIFY2(refused.error().message.find("schema version 99") != std::string::npos, refused.error().message.c_str());
     }
 
-    // The last participant's files said how many there are; the others' logs still do.
-    void a_participant_whose_files_are_all_gone_is_no_smaller_cluster() {
+    // The last participant's files are gone, but the other logs still record the number of participants.
+    void losing_all_files_of_a_participant_does_not_shrink_the_cluster() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         live.stop();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A live cluster tells of any earlier time what it told then: before and after a restart, and when the file that makes that quick is gone.
+// A live cluster reports any past time as it did at that time: before and after a restart, and without the file that speeds up the query.
 #include <filesystem>
 
 #include "storage/history/history_file.h"
@@ -75,7 +75,7 @@ class EarlierTimesTest : public QObject {
             const auto span = live.client().history_span();
             QVERIFY(span.ok() && span->first_hlc > 0 && span->first_hlc < seen.front().hlc && span->last_hlc > seen.back().hlc);
         }
-        // Everything is counted once it was followed, and the crash of before is known although the logs do not tell it.
+        // Everything is counted once the logs have been followed, and the earlier crash is known although it is not in the logs.
         std::uint64_t records = 0;
         QTRY_VERIFY_WITH_TIMEOUT(live.client().history_span()->indexed_hlc > seen.back().hlc, 30'000);
         const auto span = live.client().history_span();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Database servers that do what real ones do seldom: they lose an answer, say OK and do nothing, or forget how a branch ended.
+// Fake database servers with rare behaviour: they lose a reply, report success without acting, or forget how a branch ended.
 #pragma once
 #include <map>
 #include <memory>
@@ -9,21 +9,21 @@
 
 namespace indoubt::tests {
 
-// What such a server does next. Tests change it while the cluster looks: under `mutex`.
+// The next behaviour of a fake server. Tests change it while the cluster polls, so hold `mutex`.
 struct FakeDatabase {
     std::mutex mutex;
     bool answers = true, replica = false;
     std::map<std::string, databases::Branch> prepared = {};
-    databases::Settled settles = {databases::Settled::End::done, {}, "done"};  // without a way: that of the order
+    databases::Settled settles = {databases::Settled::End::done, {}, "done"};  // without an outcome: the requested one
     databases::Settled ended = {databases::Settled::End::unknown, {}, "no answer"};
-    std::optional<std::string> refuses = {};  // why it would settle nothing now
-    int settle_calls = 0;                     // so many branches to settle
-    int looks = 0, asked = 0;                 // so often: what is prepared, and what a branch holds
+    std::optional<std::string> refuses = {};  // if set, the reason why it rejects every resolution
+    int settle_calls = 0;                     // requests to resolve a branch
+    int looks = 0, asked = 0;                 // queries for the prepared branches, and for what a branch holds
     databases::Held holds = {};
     std::uint64_t next_transaction = 0;  // 0: branches have no transaction number
 
     static constexpr std::int64_t now_ms = 1'790'000'000'000;
-    // For so long that nobody waits any more whether its application settles it.
+    // Prepares a branch that is older than the grace period for its application.
     void prepare(const std::string& transaction, const std::string& part, databases::Manager manager = databases::Manager::unknown) {
         databases::Branch branch;
         branch.listed = databases::gid_of({77, transaction, part});

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// Rows of payment files against a live cluster: under every kind of protocol, with managers and whole clusters restarted between, from
-// clients of today and from older ones.
+// Duplicate detection for payment files on a live cluster: under every protocol, across restarts of managers and of the cluster, and with
+// current and older clients.
 #include <QSemaphore>
 
 #include "support/live_cluster.h"
@@ -31,7 +31,7 @@ std::vector<events::Payment> rows(const std::string& file) {
     return list;
 }
 
-// As the version before dates were stored sends it.
+// A row as sent by the version that did not store dates.
 events::Payment older(int n, const std::string& file, const std::string& date = "2024-02-29") {
     events::Payment payment = row(n, file, "");
     payment.remark = "execution date " + date + " is past: paid today";
@@ -48,7 +48,7 @@ QString word(const base::Result<client::SubmitReply>& reply) {
                                                       : "new";
 }
 
-// Each different word once.
+// Removes duplicates.
 QString words(QStringList list) {
     list.removeDuplicates();
     return list.join(' ');
@@ -72,7 +72,7 @@ QString submit(client::SubmitSession& session, const std::vector<events::Payment
     return words(answers->words);
 }
 
-// What a whole file is told, and what became of the rows that may be paid.
+// The verdict on a whole file, and the results of the rows that may be paid.
 QString import(client::OperatorClient& client, const std::vector<events::Payment>& file) {
     const auto session = client.submit_session();
     const auto compared = session->compare(file);
@@ -91,7 +91,7 @@ QString import(client::OperatorClient& client, const std::vector<events::Payment
 class FileDuplicatesTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_file_is_paid_once_whoever_manages_it_data() {
+    void a_file_is_paid_once_under_every_protocol_data() {
         QTest::addColumn<QString>("protocol");
         QTest::addColumn<int>("faults");
         QTest::newRow("presumed abort") << "2pc-pa" << 0;
@@ -100,7 +100,7 @@ class FileDuplicatesTest : public QObject {
         QTest::newRow("three acceptors") << "paxos-commit" << 1;
         QTest::newRow("a replicated coordinator") << "raft-2pc" << 1;
     }
-    void a_file_is_paid_once_whoever_manages_it() {
+    void a_file_is_paid_once_under_every_protocol() {
         QFETCH(QString, protocol);
         QFETCH(int, faults);
         tests::LiveCluster live;
@@ -114,7 +114,7 @@ class FileDuplicatesTest : public QObject {
         QCOMPARE(import(live.client(), rows("first")), QString("new, paid"));
         QVERIFY(live.client().node(NodeId::of("T"), NodeAction::restart, "Ana").ok());
         QCOMPARE(import(live.client(), rows("corrected")), QString("before"));
-        if (protocol == "raft-2pc") {  // who led is gone for good
+        if (protocol == "raft-2pc") {  // the leader stays down
             QVERIFY(live.client().node(NodeId::of("T"), NodeAction::crash, "Ana").ok());
             QCOMPARE(import(live.client(), rows("once more")), QString("before"));
         }
@@ -124,11 +124,11 @@ class FileDuplicatesTest : public QObject {
         QCOMPARE(live.posted("DE37900000010000471108"), before - sum);
     }
 
-    void an_older_client_is_judged_as_well() {
+    void rows_from_an_older_client_are_checked_too() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         QCOMPARE(import(live.client(), rows("first")), QString("new, paid"));
-        // Without a word about the whole file, with keys without a date.
+        // No check of the whole file is made, and the keys have no date.
         QCOMPARE(submit(*live.client().submit_session(), {older(1, "second"), older(2, "second")}), QString("before"));
         QCOMPARE(submit(*live.client().submit_session(), {older(1, "second", "2024-03-02")}), QString("suspected"));
         QCOMPARE(submit(*live.client().submit_session(), {older(1, "second", "2024-03-29")}), QString("paid"));
@@ -138,7 +138,7 @@ class FileDuplicatesTest : public QObject {
         QCOMPARE(word(alone), QString("before"));
     }
 
-    void what_somebody_pays_by_hand_is_never_judged() {
+    void manual_payments_are_never_checked_for_duplicates() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         events::Payment one = row(1, "");

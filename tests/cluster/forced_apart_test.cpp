@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// A coordinator has lost its log before anybody heard its decision, and people have forced its branches both ways. No log will ever say
-// what is right, so a person does, and the branch that did the other makes it good.
+// A coordinator has lost its log before delivering its decision, and operators have forced the branches to opposite outcomes. No log has
+// the decision, so an operator chooses it, and the branches with the other outcome compensate.
 #include <algorithm>
 
 #include "cluster/node_files.h"
@@ -33,12 +33,12 @@ class ForcedApartTest : public QObject {
     }
 
   private slots:
-    void somebody_says_what_stands_and_the_sums_agree_again_data() {
+    void an_operator_chooses_the_outcome_and_the_sums_agree_again_data() {
         QTest::addColumn<bool>("commits");
         QTest::newRow("COMMIT") << true;
         QTest::newRow("ROLLBACK") << false;
     }
-    void somebody_says_what_stands_and_the_sums_agree_again() {
+    void an_operator_chooses_the_outcome_and_the_sums_agree_again() {
         QFETCH(bool, commits);
         m_live.stop();
         std::filesystem::remove_all(m_live.path());
@@ -64,16 +64,16 @@ class ForcedApartTest : public QObject {
         QVERIFY(m_live.until(
             xid, [](const view::Transaction& t) { return !t.open(); }, 30'000));
         QCOMPARE(total(), before - 11940);
-        QVERIFY(!order(xid, Action::force_rollback, "B").empty());  // it did so
+        QVERIFY(!order(xid, Action::force_rollback, "B").empty());  // B has already rolled back
 
         const std::vector<const char*> wrong = commits ? std::vector<const char*>{"B"} : std::vector<const char*>{"A", "C"};
         for (const char* branch : wrong) {
-            // A second one may have asked the first meanwhile: then it knows, and the order comes too late.
+            // The second branch may have learned the outcome from the first by now. The action is then rejected.
             (void)order(xid, commits ? Action::force_commit : Action::force_rollback, branch);
             QVERIFY(m_live.until(
                 xid, [&](const view::Transaction& t) { return t.branch(NodeId::of(branch))->damage; }, 30'000));
             QCOMPARE(order(xid, commits ? Action::deliver : Action::compensate, branch),
-                     std::string());  // the first release sent the former
+                     std::string());  // the first release sent `deliver`
         }
         QCOMPARE(total(), before);
         QCOMPARE(m_live.posted(tests::mara_account), commits ? 236000 : 248000);

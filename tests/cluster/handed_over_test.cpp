@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A claim that goes from one person to another: who may, what the other one reads, and who is told what when two act at once.
+// Handing over a claim between operators: who may do it, what the recipient sees, and the results of concurrent attempts.
 #include "events/order.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -47,17 +47,17 @@ class HandedOverTest : public QObject {
         const auto release = hand_over_order(xid, events::OrderKind::release_claim, "ana", "my shift ends");
         QVERIFY(live.client().order(release).ok());
         QCOMPARE(owner(), std::string());
-        QVERIFY(live.client().order(release).ok());  // the same once more, for its answer was lost
+        QVERIFY(live.client().order(release).ok());  // a retry after a lost reply
         QVERIFY(order(Action::claim, "ben").ok());
         QCOMPARE(owner(), std::string("ben"));
 
         client::OrderRequest take_over;
-        bool done = false;  // once: who waits asks several times
+        bool done = false;  // succeed only once, although the wait evaluates its condition repeatedly
         const auto taken = [&] {
-            take_over = hand_over_order(xid, Action::claim, "ana", "Ben is at lunch");  // a refusal is the answer to its key for good
+            take_over = hand_over_order(xid, Action::claim, "ana", "Ben is at lunch");  // a rejection is the permanent result of its key
             return live.client().order(take_over).ok();
         };
-        QVERIFY(!taken());  // Ben has it since a moment: two who claim at once do not both have it
+        QVERIFY(!taken());  // Ben has only just claimed it, and concurrent claims must not both succeed
         QTRY_VERIFY_WITH_TIMEOUT(done || (done = taken()), 10'000);
         QVERIFY(live.client().order(take_over).ok());
         QCOMPARE(owner(), std::string("ana"));

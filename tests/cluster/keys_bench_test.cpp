@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=3000 serial
-// What it costs a coordinator to know every key that it ever paid, at a million of them and at ten times that: memory, a start, payments of
-// 32 clients, and how long it stands still while it takes snapshots. `INDOUBT_KEYS` in the environment asks for another number of keys.
+// Measures what it costs a coordinator to remember every paid key, with one million and ten million keys: memory, startup time, throughput
+// with 32 clients, and stalls during snapshots. `INDOUBT_KEYS` sets another number of keys.
 #include <unistd.h>
 
 #include <fstream>
@@ -45,7 +45,7 @@ bool fill(const std::string& database, std::uint64_t keys) {
     return true;
 }
 
-// Clients with one payment under way each.
+// Clients with one payment in flight each.
 class Load {
   public:
     explicit Load(client::OperatorClient& client) : m_session(client.submit_session()) {}
@@ -59,7 +59,7 @@ class Load {
         m_idle.wait(lock, [this] { return m_under_way == 0; });
     }
     std::uint64_t paid = 0;
-    std::chrono::nanoseconds longest{0};  // in which nothing was answered
+    std::chrono::nanoseconds longest{0};  // the longest time without a reply
 
   private:
     using Clock = std::chrono::steady_clock;
@@ -127,7 +127,7 @@ class KeysBenchTest : public QObject {
         timer.restart();
         QVERIFY(live.start(options).ok());
         const double up_s = static_cast<double>(timer.nsecsElapsed()) / 1e9;
-        QTest::qWait(10'000);  // the filter is filled behind the start
+        QTest::qWait(10'000);  // the filter is filled in the background after startup
         const double after_mb = memory_mb();
         Load load(live.client());
         load.run();

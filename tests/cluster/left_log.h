@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a node has left behind, changed while nobody has it open.
+// Modifies the log of a stopped node.
 #pragma once
 #include <sqlite3.h>
 
@@ -19,7 +19,7 @@ inline bool run_sql(const std::string& file, const std::string& sql) {
     return done;
 }
 
-// What people wrote of a payment while the node ran, behind all else.
+// Appends operator notes on a payment, as if they had been written while the node was running.
 inline void append_notes(const std::string& path, const base::Xid& xid, int count) {
     auto opened = storage::SqliteLog::open(path, {}, {});
     QVERIFY(opened.ok() && !opened->recovered.tail.empty());
@@ -39,7 +39,7 @@ inline void append_notes(const std::string& path, const base::Xid& xid, int coun
     opened->log->close();
 }
 
-// As a node leaves its log behind after many records.
+// Takes a snapshot, as a node does after many records.
 inline void take_snapshot(const std::string& path, const char* node, const events::ClusterShape& shape) {
     auto opened = storage::SqliteLog::open(path, {}, {});
     QVERIFY(opened.ok());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// A coordinator that crashes may take with it how a payment began. Whoever holds the money can still be found by what a customer quotes.
+// A coordinator crash can lose a payment's begin record. The payment that holds the money can still be found by any reference that a
+// customer quotes.
 #include <algorithm>
 #include <set>
 
@@ -21,7 +22,7 @@ class LostBeginTest : public QObject {
         options.faults = protocol == "2pc-pa" ? 0 : 1;
         return options;
     }
-    // Nothing that is over is told again, as after a start of a large log.
+    // Restarts without replaying finished payments, as with a large log.
     static base::Result<> start_again(tests::LiveCluster& live) {
         live.stop();
         auto options = live.options();
@@ -39,8 +40,8 @@ class LostBeginTest : public QObject {
             return event.xid == xid && event.record()->kind == events::RecordKind::begin;
         });
     }
-    // T asks for votes and dies: how it began is not on disk yet, and the others have all votes, if the machine is not too busy. Else
-    // another is begun.
+    // T requests votes and crashes before the begin record is on disk, and all branches vote. If the machine is too busy for that, another
+    // payment is tried.
     static base::Xid begin_and_lose(tests::LiveCluster& live, const std::string& reference, bool commits, std::string& called) {
         constexpr int tries = 20;
         for (int i = 0; i < tries; ++i) {
@@ -98,7 +99,7 @@ class LostBeginTest : public QObject {
         }
         QVERIFY(listed(live, "ref:INV* amount:11EUR").empty());
 
-        // In its place, one a page.
+        // It appears at the right position when paging with one payment per page.
         std::vector<base::Xid> reported;
         client::PageRequest page;
         for (page.limit = 1;;) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Coordinator and participant have both lost their logs, and the payments are of a version whose branches kept only their own legs. No
-// record proves what the lost one had booked; but what is left over is listed as damage, with its amounts, and can be put right.
+// The coordinator and a participant have both lost their logs, and the payments come from a version whose branches stored only their own
+// legs. No record proves what the participant had booked, but the imbalance is listed as damage, with amounts, and can be repaired.
 #include <QDir>
 
 #include "cluster/node_files.h"
@@ -16,7 +16,7 @@ class LostOlderTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void what_only_the_others_legs_tell_is_damage_that_can_be_put_right() {
+    void an_imbalance_in_the_remaining_legs_is_repairable_damage() {
         tests::LiveCluster live;
         const QString data = QString::fromStdString(live.path());
         const QString unpacked = tests::unpack_cluster("3", "one-coordinator", QFileInfo(data).path());

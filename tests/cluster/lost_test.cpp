@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// Logs that were lost, or replaced by an older copy, as people lose and replace them: no payment that a branch has committed is aborted,
-// acknowledged without having been booked, or made a second time.
+// Logs that were lost or replaced by an older copy. A payment that any branch has committed is never aborted, acknowledged without being
+// booked, or paid twice.
 #include <algorithm>
 
 #include "cluster/inquiries.h"
@@ -17,7 +17,7 @@ using events::Outcome;
 
 namespace {
 
-// Nodes read each other's logs before they go on, which a busy machine takes its time for.
+// Nodes read each other's logs before they resume, which is slow on a busy machine.
 constexpr int patient_ms = 60'000;
 struct PatientCluster : tests::LiveCluster {
     bool until(const base::Xid& xid, const std::function<bool(const view::Transaction&)>& wanted) {
@@ -34,7 +34,7 @@ bool committed_at(const view::TransactionPtr& payment, const char* node) {
     return payment && payment->branch(NodeId::of(node)) && payment->branch(NodeId::of(node))->phase == view::BranchPhase::committed;
 }
 
-// Everybody has committed but B, which no word from T reaches; then all stops. Nobody asks anybody before that.
+// All branches commit except B, which receives nothing from T. The cluster then stops before any inquiry is made.
 base::Xid leave_b_in_doubt(PatientCluster& live, cluster::ClusterOptions options) {
     options.inquiry_first_ms = 600'000;
     if (!live.start(options) || !live.client().add_fault("drop COMMIT from T to B always", "Ana")) return {};
@@ -49,7 +49,7 @@ base::Xid leave_b_in_doubt(PatientCluster& live, cluster::ClusterOptions options
     return so ? paid->xid : base::Xid{};
 }
 
-// It takes payments again once it has asked the others what is lost.
+// The cluster accepts payments again once the node has recovered what it lost from the others.
 bool pays_again(PatientCluster& live, const std::string& key) {
     for (int i = 0; i < patient_ms / 50; ++i, QTest::qWait(50))
         if (const auto paid = live.client().submit(tests::story_payment(key + std::to_string(i), 100, 10), std::nullopt, Wait::applied);
@@ -85,7 +85,7 @@ class LostTest : public QObject {
         else
             tests::remove_node_files(live.path(), "T");
         QVERIFY(live.start(options).ok());
-        if (by_hand) {  // somebody may still have the file: nobody begins anew without a word
+        if (by_hand) {  // the file may still exist elsewhere, so a node never starts empty silently
             QCOMPARE(tests::node_status(live, "T").state, std::string("down"));
             QVERIFY2(tests::node_status(live, "T").problem.find("node restart T --accept-loss --reason TEXT") != std::string::npos,
                      tests::node_status(live, "T").problem.c_str());
@@ -114,7 +114,7 @@ class LostTest : public QObject {
         if (by_hand) QCOMPARE(lost->record()->order->actor, std::string("Ana"));
     }
 
-    // The others hold what it had accepted. It comes back as somebody who may have voted, and takes part again.
+    // The other replicas hold what it had accepted. It rejoins as a replica that may have voted.
     void a_replica_that_has_lost_its_log_forgets_nothing_that_was_decided() {
         PatientCluster live;
         auto options = live.options();
@@ -137,12 +137,13 @@ class LostTest : public QObject {
             QVERIFY(again->duplicate && again->outcome == Outcome::commit);
         }
         const std::int64_t now = live.posted(tests::mara_account);
-        QVERIFY(live.client().node(NodeId::of("T2"), NodeAction::crash, "Ana").ok());  // now the one that was lost makes the majority
+        // the majority now depends on the replica that lost its log
+        QVERIFY(live.client().node(NodeId::of("T2"), NodeAction::crash, "Ana").ok());
         QVERIFY(pays_again(live, "LATER"));
         QCOMPARE(live.posted(tests::mara_account), now - 100);
     }
 
-    void where_nobody_knows_any_more_a_person_decides() {
+    void an_operator_decides_when_no_log_has_the_decision() {
         PatientCluster live;
         QVERIFY(live.start().ok());
         QVERIFY(live.client().add_fault("crash before send COMMIT 1 of 3 at T", "Ana").ok());
@@ -157,7 +158,7 @@ class LostTest : public QObject {
         };
         QVERIFY(live.until(paid->xid, in_doubt));
         QVERIFY(tests::until_branches_ask_again(live, paid->xid));
-        QVERIFY(live.until(paid->xid, in_doubt));  // nobody presumes anything
+        QVERIFY(live.until(paid->xid, in_doubt));  // no outcome is presumed
         client::OrderRequest order;
         order.xid = paid->xid;
         order.action = client::Action::force_commit;
@@ -167,10 +168,10 @@ class LostTest : public QObject {
         QVERIFY2(resolved.ok(), resolved.ok() ? "" : resolved.error().message.c_str());
         QVERIFY(live.until(paid->xid, [](const view::Transaction& t) { return t.heuristic == events::Heuristic::commit; }));
         QCOMPARE(live.posted(tests::mara_account), 236000);
-        // Nobody will ever know more, so it is settled as it was forced.
+        // No decision will ever be found, so the forced outcome is final.
         QVERIFY(live.until(paid->xid, [](const view::Transaction& t) { return t.state == view::PaymentState::committed; }));
         order.action = client::Action::forget;
-        bool forgotten = false;  // once each branch has heard that the coordinator will never know
+        bool forgotten = false;  // once each branch has learned that the coordinator will never know the decision
         for (int i = 0; i < patient_ms / 50 && !forgotten; ++i, QTest::qWait(50))
             forgotten = live.client().order(order).ok() && !live.show(paid->xid)->forced_open();
         QVERIFY(forgotten);
@@ -218,7 +219,7 @@ class LostTest : public QObject {
         QCOMPARE(live.posted(tests::mara_account), now - 100);
     }
 
-    void a_participant_without_a_copy_says_whose_openings_are_gone() {
+    void a_participant_without_a_copy_lists_the_lost_opening_balances() {
         PatientCluster live;
         QVERIFY(live.start().ok());
         QVERIFY(!pay_shop(live, "ONE").empty() && !pay_shop(live, "TWO").empty());
@@ -232,7 +233,8 @@ class LostTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(account().posted_minor, -24000, patient_ms);  // what payments prove
         QVERIFY(account().unopened);
         QCOMPARE(account().holder, std::string("Mara Lindholm"));
-        // Never money that nobody has seen. Until A has read all the other logs it refuses for another reason, which shows nothing.
+        // Money that no log proves cannot be spent. Until A has read all other logs, it rejects for a different reason, which proves
+        // nothing.
         const auto refusal = [&] {
             const auto broke = live.client().submit(tests::story_payment("THREE"), std::nullopt, Wait::decided);
             return broke.ok() && broke->outcome == Outcome::abort ? broke->refusal : events::Refusal::none;
@@ -250,8 +252,8 @@ class LostTest : public QObject {
         QVERIFY(!account().unopened);
     }
 
-    // Somebody has opened the account anew in another currency before the coordinator could tell what is to be booked there.
-    void what_can_never_be_booked_is_damage_and_not_asked_for_again() {
+    // The account was reopened in another currency before the coordinator could report what must be booked there.
+    void a_leg_that_can_never_be_booked_is_damage_and_is_not_retried() {
         PatientCluster live;
         QVERIFY(live.start().ok());
         const base::Xid xid = pay_shop(live, "ONE");
@@ -280,8 +282,8 @@ class LostTest : public QObject {
         QVERIFY2(forgotten.ok(), forgotten.ok() ? "" : forgotten.error().message.c_str());
     }
 
-    // Nobody is left who has begun the payments. Another branch knows what each of them was to book, and how it ended.
-    void what_coordinator_and_participant_have_both_lost_another_branch_tells() {
+    // The node that began the payments has lost them too. Another branch knows the legs and the outcome of each.
+    void another_branch_supplies_what_coordinator_and_participant_both_lost() {
         PatientCluster live;
         QVERIFY(live.start().ok());
         QVERIFY(!pay_shop(live, "ONE").empty() && !pay_shop(live, "TWO").empty());
@@ -292,7 +294,7 @@ class LostTest : public QObject {
         tests::remove_node_files(live.path(), "T");
         tests::remove_node_files(live.path(), "A");
         QVERIFY(live.start().ok());
-        QTRY_COMPARE_WITH_TIMEOUT(live.posted(tests::mara_account), -24000, patient_ms);  // its opening is gone
+        QTRY_COMPARE_WITH_TIMEOUT(live.posted(tests::mara_account), -24000, patient_ms);  // its opening balance is lost
         QVERIFY(live.until(open->xid, [](const view::Transaction& t) {
             return t.orphaned && t.branch(NodeId::of("A")) && t.branch(NodeId::of("A"))->phase == view::BranchPhase::prepared;
         }));
@@ -323,8 +325,8 @@ class LostTest : public QObject {
         for (const auto& sum : verdict.sums) QVERIFY(sum.agrees());
     }
 
-    // While the others run, whoever looks still remembers what the lost file had said.
-    void what_a_node_has_lost_is_not_shown_beside_what_it_books_again() {
+    // While the other nodes keep running, a client still remembers the records of the lost file.
+    void lost_bookings_are_not_shown_in_addition_to_repeated_ones() {
         PatientCluster live;
         QVERIFY(live.start().ok());
         QVERIFY(!pay_shop(live, "ONE").empty() && !pay_shop(live, "TWO").empty());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The past in memory gives way to whatever else a process needs, and comes back when that is over.
+// The history cache shrinks when the process needs memory for other purposes, and grows again afterwards.
 #include "base/process_memory.h"
 
 #include <random>
@@ -14,14 +14,14 @@ class MemoryTest : public QObject {
 
     static constexpr std::size_t mb = 1'000'000, allowed = 600 * mb;
 
-    // A process that takes this beside the past, which fills its part of the share.
+    // A process that uses `other` bytes plus a history cache that fills `part` of `share`.
     static MemoryUse process(std::size_t other, std::size_t share, double part) {
         const std::size_t past = static_cast<std::size_t>(static_cast<double>(share) * part);
         return {other + past, 0, (other + past) / 10, allowed};
     }
 
   private slots:
-    void the_sum_stays_below_what_is_allowed_whatever_each_takes() {
+    void total_memory_stays_below_the_limit() {
         std::mt19937_64 random(5);
         for (int life = 0; life < 200; ++life) {
             double part = 1;
@@ -38,17 +38,17 @@ class MemoryTest : public QObject {
         }
     }
 
-    // They are there to be used again; to hold less of the past would free nothing.
-    void freed_pieces_are_no_reason_to_forget() {
+    // Freed memory is available for reuse, so shrinking the history would release nothing.
+    void freed_memory_does_not_shrink_the_history() {
         const MemoryUse fragments{560 * mb, 0, 200 * mb, allowed}, pages{580 * mb, 150 * mb, 0, allowed},
             full{560 * mb, 0, 50 * mb, allowed};
         QVERIFY(base::part_of_share(0.5, fragments) >= 0.5);
         QVERIFY(base::part_of_share(0.5, pages) >= 0.5);
         QVERIFY(base::part_of_share(0.5, full) < 0.5);
-        QCOMPARE(base::part_of_share(0.5, {}), 0.5);  // nobody can tell
+        QCOMPARE(base::part_of_share(0.5, {}), 0.5);  // memory use is unknown
     }
 
-    void parts_of_one_process_are_allowed_their_sum() {
+    void the_limits_of_components_in_one_process_add_up() {
         const std::size_t before = base::memory_use().allowed;
         {
             const base::MemoryAllowance console(600 * mb);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The files of one node, as people copy, remove and exchange them while the cluster is not running.
+// Copies, removes and exchanges the files of a node while the cluster is stopped.
 #pragma once
 #include <filesystem>
 

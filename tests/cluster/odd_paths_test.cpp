@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Data directories with names that people give: every node and the operator's service are reached at their very paths.
+// Data directories with unusual names: every node and the operator service are reached at their exact paths.
 #include <poll.h>
 #include <sys/socket.h>
 #include <sys/un.h>
@@ -16,7 +16,7 @@ using namespace indoubt;
 
 namespace {
 
-// Somebody who listens at a path, and hears whether anyone comes.
+// Listens at a path and detects connections.
 class PathEar {
   public:
     explicit PathEar(const std::string& path) : m_socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
@@ -61,12 +61,12 @@ class OddPathsTest : public QObject {
         const auto paid = live.client().submit(tests::story_payment("ODD"), std::nullopt, client::Wait::applied);
         QVERIFY2(paid.ok(), paid.ok() ? "" : paid.error().message.c_str());
         QCOMPARE(paid->outcome, events::Outcome::commit);
-        // By its address alone, as somebody types it.
+        // Connects by the address alone, as a user would type it.
         auto typed = client::connect({{live.cluster().address(), {}}}).value();
         QCOMPARE(typed->info().value().data_directory, options.data_directory.string());
     }
 
-    void nobody_is_called_at_a_path_that_is_cut_off() {
+    void no_connection_is_made_to_a_truncated_path() {
         tests::LiveCluster live;
         auto options = live.options();
         QVERIFY(QDir().mkpath(QString::fromStdString(live.path())));

@@ -30,7 +30,7 @@ class OlderBookingsTest : public QObject {
         return true;
     }
 
-    // Newest first; empty: a page cannot be read, or holds what belongs elsewhere.
+    // Newest first. Empty if a page cannot be read or holds bookings that belong on another page.
     static std::vector<view::Posting> all_pages(tests::LiveCluster& live) {
         std::vector<view::Posting> booked;
         for (std::int64_t before = std::numeric_limits<std::int64_t>::max(); before != 0;) {
@@ -70,15 +70,15 @@ class OlderBookingsTest : public QObject {
             posted = page->account.posted_minor;
             before = page->older_hlc;
         }
-        QVERIFY(pages > 1);  // how many are on each depends on how many were under way at once
+        QVERIFY(pages > 1);  // the page size depends on how many payments were concurrent
         QCOMPARE(booked.size(), std::size_t{payments});
         QCOMPARE(posted, 248000 + sum);
     }
 
-    void what_waited_for_long_stands_where_it_was_booked() {
+    void a_delayed_payment_is_listed_at_its_booking_time() {
         tests::LiveCluster live;
         auto options = live.options();
-        options.inquiry_first_ms = options.retry_first_ms = 600'000;  // nobody asks, and nobody repeats what is held back
+        options.inquiry_first_ms = options.retry_first_ms = 600'000;  // disables inquiries and retries
         QVERIFY(live.start(options).ok());
         QVERIFY(live.client().add_fault("hold COMMIT from T to A", "Ana").ok());
         const auto late = live.client().submit(tests::story_payment("LATE-1", 5000, 10), std::nullopt, client::Wait::decided);
@@ -99,14 +99,14 @@ class OlderBookingsTest : public QObject {
         QVERIFY(is_in_order(all_pages(live)));
     }
 
-    void what_lies_behind_a_record_that_cannot_be_indexed_is_not_passed_over() {
+    void bookings_after_a_record_that_cannot_be_indexed_are_not_skipped() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         const auto pay = [&](const char* reference) {
             return live.client().submit(tests::story_payment(reference, 1000, 10), std::nullopt, client::Wait::applied).ok();
         };
         QVERIFY(pay("INDEXED"));
-        QCOMPARE(all_pages(live).size(), std::size_t{1});  // whoever asks for them has the index brought up
+        QCOMPARE(all_pages(live).size(), std::size_t{1});  // the query brings the index up to date
         QVERIFY(pay("BEHIND"));
         const auto shape = live.cluster().shape();
         live.stop();

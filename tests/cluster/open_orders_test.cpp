@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who has claimed an open payment is known from the start on, whatever became of the indexes.
+// Claims on open payments are known from startup, whatever the state of the indexes.
 #include "cluster/history/open_orders.h"
 
 #include <filesystem>
@@ -14,7 +14,7 @@ using namespace indoubt;
 class OpenOrdersTest : public QObject {
     Q_OBJECT
 
-    // How many orders for these a start would tell, of all nodes.
+    // The number of operator actions on these payments that a start would replay, across all nodes.
     static std::size_t reported(const tests::LiveCluster& live, const std::set<base::Xid>& open, std::uint64_t most_read) {
         std::size_t orders = 0;
         for (const char* node : {"T", "A", "B", "C"}) {
@@ -43,7 +43,7 @@ class OpenOrdersTest : public QObject {
     void a_claim_is_reported_where_the_indexes_cannot_be_made() {
         tests::LiveCluster live;
         auto options = live.options();
-        options.inquiry_first_ms = options.retry_first_ms = 600'000;  // nobody asks, and nobody repeats what is held back
+        options.inquiry_first_ms = options.retry_first_ms = 600'000;  // disables inquiries and retries
         QVERIFY(live.start(options).ok());
         QVERIFY(live.client().submit(tests::story_payment("OVER", 1000, 10), std::nullopt, client::Wait::applied).ok());
         QVERIFY(live.client().add_fault("hold COMMIT from T to A", "Ana").ok());
@@ -93,7 +93,7 @@ class OpenOrdersTest : public QObject {
         QCOMPARE(reported(live, open, 0), all / 2);
     }
 
-    // The others know the payment, and not who has it: that is in the log of the node that was away.
+    // The other nodes know the payment but not its claim, which is in the log of the node that was down.
     void a_claim_in_the_log_of_a_node_that_starts_later_is_reported_data() {
         QTest::addColumn<bool>("snapshots");
         QTest::newRow("a short history") << false;
@@ -124,13 +124,13 @@ class OpenOrdersTest : public QObject {
         tests::FoldingSink sink;
         const auto watching = live.client().watch(sink, 0);
         const auto owner = [&](const base::Xid& xid) {
-            view::History console;  // drops what it has already
+            view::History console;  // ignores events that it already has
             for (const auto& event : sink.seen()) console.append(event);
             const auto payment = console.now().find(xid);
             return !payment ? std::string("unknown") : !payment->open() ? std::string("over") : payment->claimed_by;
         };
         for (const auto& xid : open) QTRY_COMPARE(owner(xid), std::string());
-        auto taken = claim(open[1]);  // somebody takes the second one meanwhile
+        auto taken = claim(open[1]);  // another operator claims the second payment meanwhile
         taken.actor = "Ben";
         taken.idempotency_key = "ben";
         QVERIFY(live.client().order(taken).ok());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// A directory of an older program, which had forgotten the keys of what it paid long ago: only the records of its logs still tell. Nothing
-// of that is paid again, whichever way decisions are kept; not at the first start, and not after.
+// A directory from an older version, which dropped old idempotency keys so that only its log records have them. These payments are not paid
+// again under any protocol, at the first start or later.
 #include <sqlite3.h>
 
 #include "engine/runtime/core.h"
@@ -16,7 +16,7 @@ namespace {
 
 constexpr const char* the_payer = "DE37900000010000471108";
 
-// As such a program leaves a node's file: a snapshot that knows no keys, nothing behind it, and no index.
+// Leaves a node's file as that version did: a snapshot without keys, no later records, and no index.
 void forget_keys(const std::string& path, const std::string& node, const events::ClusterShape& shape) {
     {
         std::atomic<int> kept{0};
@@ -30,7 +30,7 @@ void forget_keys(const std::string& path, const std::string& node, const events:
         runtime::Outputs outputs;
         auto core = runtime::Core::recover(config, opened->recovered, 1, outputs);
         QVERIFY(core.ok());
-        (void)core->keys().hand_over(1000);  // to nobody
+        (void)core->keys().hand_over(1000);  // discards them
         opened->log->snapshot(opened->recovered.last_lsn, core->snapshot());
         QTRY_COMPARE(opened->log->stats().snapshot_lsn, opened->recovered.last_lsn);
         opened->log->close();
@@ -46,14 +46,14 @@ void forget_keys(const std::string& path, const std::string& node, const events:
 class PaidLongAgoTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_only_the_log_knows_is_not_paid_again_data() {
+    void a_key_that_is_only_in_the_log_is_not_paid_again_data() {
         QTest::addColumn<QString>("protocol");
         QTest::addColumn<int>("faults");
         QTest::newRow("2pc-pa") << "2pc-pa" << 0;
         QTest::newRow("paxos-commit") << "paxos-commit" << 1;
         QTest::newRow("raft-2pc") << "raft-2pc" << 1;
     }
-    void what_only_the_log_knows_is_not_paid_again() {
+    void a_key_that_is_only_in_the_log_is_not_paid_again() {
         QFETCH(QString, protocol);
         QFETCH(int, faults);
         tests::LiveCluster live;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// What was wrong at a moment is told after a restart as it was told then; and where nobody kept it, nobody is blamed.
+// The causes at a past time are reported identically after a restart. If node states were not recorded, no node is blamed.
 #include <sqlite3.h>
 
 #include <chrono>
@@ -20,7 +20,7 @@ std::int64_t wall_now() {
     return std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
 }
 
-// Who was up, and what was wrong since when, for which payments.
+// The node states, and each cause with its start time and its payments.
 QStringList reported_of(const view::View& view, std::int64_t at) {
     QStringList lines;
     for (const auto& node : view.nodes()) lines << QString::fromStdString(node.node.name() + " " + std::string(view::word(node.state)));
@@ -62,13 +62,13 @@ class PastCausesTest : public QObject {
         std::int64_t at = 0;
         QStringList reported;
     };
-    // Votes are collected for a minute, so that a payment waits for as long as something is broken.
+    // The vote timeout is a minute, so that a payment waits for as long as the fault lasts.
     static base::Result<> start(tests::LiveCluster& live) {
         auto options = live.options();
         options.prepare_timeout_ms = 60'000;
         return live.start(options);
     }
-    // A payment, until something holds it up; and what was told of that then.
+    // Runs a payment until it is stuck, and returns what was reported at that time.
     static Stuck stuck(tests::LiveCluster& live, Cause::Kind kind) {
         tests::FoldingSink sink;
         const auto watching = live.client().watch(sink, 0);
@@ -81,7 +81,7 @@ class PastCausesTest : public QObject {
         };
         if (!QTest::qWaitFor(holds_it, 15'000)) return {};
         const std::int64_t at = wall_now();
-        // Somebody asks again: then all that was before has come.
+        // The next inquiry shows that all earlier events have arrived.
         if (!QTest::qWaitFor([&] { return sink.view().last_hlc() > at; }, 15'000)) return {};
         return {at, reported_of(folded_to({}, sink.seen(), at), at)};
     }
@@ -115,9 +115,9 @@ class PastCausesTest : public QObject {
         const std::int64_t between = wall_now();
         QVERIFY(start(live).ok());
         QCOMPARE(read(live, then.at), then.reported);
-        // Nobody answered while no daemon ran.
+        // All nodes count as down while no daemon was running.
         QCOMPARE(read(live, between).mid(0, 4), (QStringList{"T down", "A down", "B down", "C down"}));
-        // Whoever watches is not told of that time: it has to be asked for.
+        // That time is not in the event stream and must be queried.
         const auto span = live.client().history_span();
         QVERIFY(span.ok() && span->delivered_from_hlc > between);
         // Every fault has ended with its process.
@@ -126,13 +126,13 @@ class PastCausesTest : public QObject {
         QVERIFY2(now.filter("is cut").isEmpty() && now.filter("suspended").isEmpty(), qPrintable(now.join('\n')));
     }
 
-    // A snapshot has no times: the outcome was forced in 1970 then, and the payment was more than fifty years old.
-    void what_was_forced_before_a_snapshot_keeps_its_time_data() {
+    // A snapshot has no timestamps. The outcome must not appear to have been forced in 1970.
+    void an_outcome_forced_before_a_snapshot_keeps_its_time_data() {
         QTest::addColumn<bool>("pays_on");
         QTest::newRow("nothing behind the snapshot") << false;
         QTest::newRow("payments behind it") << true;
     }
-    void what_was_forced_before_a_snapshot_keeps_its_time() {
+    void an_outcome_forced_before_a_snapshot_keeps_its_time() {
         QFETCH(bool, pays_on);
         tests::LiveCluster live;
         QVERIFY(start(live).ok());
@@ -176,13 +176,13 @@ class PastCausesTest : public QObject {
         QTRY_COMPARE(forced(), before);
         const view::View view = now();
         QVERIFY(std::abs(view.find(order.xid)->begun_hlc - begun) < a_while);
-        // Nothing is booked twice for being told at its own time.
+        // Replaying it at its original time does not book it twice.
         const auto row = view.account(paying.node, paying.name());
         QVERIFY(row && row->held_minor == 0);
         QCOMPARE(row->posted_minor, balance - (pays_on ? 1000 : 0));
     }
 
-    void where_nobody_kept_it_the_cause_is_not_known() {
+    void without_recorded_node_states_the_cause_is_unknown() {
         tests::LiveCluster live;
         QVERIFY(start(live).ok());
         QVERIFY(live.client().add_fault("crash after force COMMIT at T", "Ana").ok());
@@ -198,7 +198,7 @@ class PastCausesTest : public QObject {
     }
 
     // As if the process had been killed: T went down before, and the others with the process.
-    void nobody_claims_that_nodes_were_up_after_their_process_was_killed() {
+    void nodes_are_not_reported_as_up_after_their_process_was_killed() {
         tests::LiveCluster live;
         QVERIFY(start(live).ok());
         QVERIFY(live.client().add_fault("crash after force COMMIT at T", "Ana").ok());
@@ -212,8 +212,8 @@ class PastCausesTest : public QObject {
         QCOMPARE(read(live, between).mid(0, 4), (QStringList{"T down", "A down", "B down", "C down"}));
     }
 
-    // Who was suspended went with it, too.
-    void nobody_claims_that_a_node_is_suspended_after_its_process_was_killed() {
+    // A suspended node also goes down with the process.
+    void a_node_is_not_reported_as_suspended_after_its_process_was_killed() {
         tests::LiveCluster live;
         QVERIFY(start(live).ok());
         QVERIFY(live.client().node(NodeId::of("C"), client::NodeAction::pause, "Ana").ok());

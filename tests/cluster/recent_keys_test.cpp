@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is tried again within a minute counts once, however many come.
+// A payment that is retried within a minute counts once, at any rate.
 #include "cluster/control/recent_keys.h"
 
 #include "cluster/control/rejections.h"
@@ -13,8 +13,8 @@ using cluster::RecentKeys;
 class RecentKeysTest : public QObject {
     Q_OBJECT
   private slots:
-    void thousands_a_second_are_known_for_a_minute() {
-        constexpr int a_second = 4000, seconds = 150;  // and as many that are tried again
+    void thousands_of_keys_per_second_are_remembered_for_a_minute() {
+        constexpr int a_second = 4000, seconds = 150;  // plus as many retries
         RecentKeys keys;
         const RecentKeys::Time begin = RecentKeys::Time() + 1h;
         const auto key = [](int second, int i) { return std::to_string(second) + "/" + std::to_string(i); };
@@ -28,7 +28,7 @@ class RecentKeysTest : public QObject {
         QCOMPARE(twice, 0);
     }
 
-    void a_key_is_forgotten_in_time() {
+    void a_key_eventually_expires() {
         RecentKeys keys;
         const RecentKeys::Time begin = RecentKeys::Time() + 1h;
         QVERIFY(keys.add("one", begin) && !keys.add("one", begin + 59s));

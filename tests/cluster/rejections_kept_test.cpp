@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that came while the coordinator was away are counted, each once, and the count outlives the process.
+// Payments rejected while the coordinator is down are counted once each, and the count survives a restart.
 #include <algorithm>
 
 #include "client/api/rule_calls.h"
@@ -41,7 +41,7 @@ class RejectionsKeptTest : public QObject {
                 QVERIFY(!live.client().submit(tests::story_payment("AWAY-" + std::to_string(i)), std::nullopt, client::Wait::decided).ok());
         QTRY_COMPARE_WITH_TIMEOUT(counted(live), std::uint64_t{30}, 20'000);
         QTRY_VERIFY(std::ranges::any_of(sink.seen(), [](const auto& event) { return view::turned_away(event) != 0; }));
-        // Few events for many payments, and none passes for a sign of life.
+        // Many payments produce few events, and none of them counts as a sign that the node is up.
         std::size_t events = 0;
         for (const auto& event : sink.seen())
             if (view::turned_away(event) != 0) {
@@ -50,15 +50,15 @@ class RejectionsKeptTest : public QObject {
             }
         QVERIFY2(events >= 1 && events < 30, qPrintable(QString::number(events)));
         QVERIFY(sink.view().node(NodeId::of("T"))->state != view::NodeState::up);
-        // What came last before the end is told, too.
+        // The last rejection before shutdown is recorded too.
         QVERIFY(!live.client().submit(tests::story_payment("LAST"), std::nullopt, client::Wait::decided).ok());
         live.stop();
         QVERIFY(live.start().ok());
         QTRY_COMPARE_WITH_TIMEOUT(counted(live), std::uint64_t{31}, 20'000);
     }
 
-    // Whoever watches one customer's payments hears that nobody takes them.
-    void a_rule_for_some_payments_counts_those_that_it_is_for() {
+    // A rule for one customer's payments sees their rejections.
+    void a_filtered_rule_counts_the_matching_rejections() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         const auto rule = [&](const char* name, const char* filter) {
@@ -79,7 +79,7 @@ class RejectionsKeptTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(
             says("hers"), std::string("100 % of 30 payments were aborted or rejected within 5 min (30 rejected on submission)"), 20'000);
         for (const char* other : {"small", "voted"}) QCOMPARE(says(other), std::string("no payments finished within 5 min"));
-        // Of the past their number is known, and not who they were.
+        // For the past, only their number is known, not their details.
         const auto left_out = [&] {
             const auto past = live.client().rules().attempt({"past", "party:mara", "refused>20%", 300, {}}, 0);
             return past ? past->missing : past.error().message;
@@ -88,8 +88,8 @@ class RejectionsKeptTest : public QObject {
                                   20'000);
     }
 
-    // No node made them, so they are none of its life.
-    void they_break_no_invariant() {
+    // No node produced these events, so they belong to no incarnation.
+    void rejections_violate_no_invariant() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         tests::FoldingSink sink;

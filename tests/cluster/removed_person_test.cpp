@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Calls that last, of somebody who is removed or gets a new token: they end at once, and say why.
+// When a user is removed or gets a new token, their streaming calls end immediately and give the reason.
 #include <grpcpp/create_channel.h>
 #include <grpcpp/generic/generic_stub.h>
 
@@ -45,14 +45,14 @@ const std::string removed = "user Ana Ruiz was removed from this cluster, and th
 class RemovedPersonTest : public QObject {
     Q_OBJECT
   private slots:
-    void who_is_removed_or_has_a_new_token_hears_no_more_events_and_reads_why_data() {
+    void the_event_stream_ends_with_a_reason_when_its_token_is_revoked_data() {
         QTest::addColumn<int>("change");
         QTest::addColumn<QString>("why");
         QTest::newRow("removed") << static_cast<int>(Change::remove) << QString::fromStdString(removed);
         QTest::newRow("new token") << static_cast<int>(Change::token)
                                    << "the token of Ana Ruiz was rotated and the old one is no longer valid; use the new token file";
     }
-    void who_is_removed_or_has_a_new_token_hears_no_more_events_and_reads_why() {
+    void the_event_stream_ends_with_a_reason_when_its_token_is_revoked() {
         QFETCH(int, change);
         QFETCH(QString, why);
         ActionContext office;
@@ -67,11 +67,11 @@ class RemovedPersonTest : public QObject {
         const std::size_t heard = ana.seen().size();
         const auto paid = office.live.client().submit(tests::story_payment("LATER"), std::nullopt, client::Wait::applied);
         QVERIFY(paid.ok());
-        QTRY_VERIFY(mara.view().find(paid->xid) != nullptr);  // nobody else is cut off
+        QTRY_VERIFY(mara.view().find(paid->xid) != nullptr);  // other users are unaffected
         QCOMPARE(ana.seen().size(), heard);
         QCOMPARE(QString::fromStdString(ana.trouble()), why);
         if (fresh->empty()) return;
-        QVERIFY(office.write_token(*fresh));  // and with that it goes on
+        QVERIFY(office.write_token(*fresh));  // the new token works
         QTRY_VERIFY_WITH_TIMEOUT(ana.view().find(paid->xid) != nullptr, 15'000);
         QTRY_VERIFY(ana.trouble().empty());
     }
@@ -114,7 +114,7 @@ class RemovedPersonTest : public QObject {
         QCOMPARE(asked.error_code(), grpc::StatusCode::UNAUTHENTICATED);
         QCOMPARE(asked.error_message(), removed);
     }
-    void who_removes_themselves_is_answered() {
+    void a_user_who_removes_themselves_gets_a_reply() {
         ActionContext office;
         QVERIFY(office.start() && office.write_token(*office.token));
         QVERIFY(office.live.client().change_users({Change::set, {"Ana Ruiz", true, false, true}, {}, "Mara", "", ""}).ok());
@@ -122,7 +122,7 @@ class RemovedPersonTest : public QObject {
         QVERIFY(ana->change_users({Change::remove, {"Ana Ruiz"}, {}, "", "", ""}).ok());
         QCOMPARE(ana->info().error().code, base::ErrorCode::unauthenticated);
     }
-    // Each change is written into a node's log first, so that nobody gets a right that the audit does not show.
+    // Each change is first written to a node's log, so that no permission is granted without an audit entry.
     void while_no_node_is_up_nothing_is_changed_and_it_says_what_to_do() {
         ActionContext office;
         QVERIFY(office.start());

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// People set the computer's clock, and it runs on while the computer sleeps: what is told of times is right at once, and what rests on the
-// order of events never suffers.
+// The system clock can be set, and it advances during sleep. Reported times follow it immediately, and the order of events is preserved.
 #include <QDateTime>
 #include <atomic>
 #include <chrono>
@@ -48,11 +47,11 @@ class SetClockTest : public QObject {
             for (int i = 0; i < 1000; ++i) QVERIFY(read());
             QVERIFY(std::abs(clock.now_ns() - wall.now()) < second);
         }
-        QVERIFY(clock.host_ns() - wall.now() < second);  // the last step was the largest: it is not ahead any more
+        QVERIFY(clock.host_ns() - wall.now() < second);  // the last step was the largest, so the host clock is no longer ahead
     }
 
-    // Times are told right again by and by, and meanwhile ages go on.
-    void after_a_step_back_the_host_clock_waits_for_the_other_without_standing_still() {
+    // Times gradually become correct again, and ages keep increasing meanwhile.
+    void after_a_step_back_the_host_clock_converges_without_stopping() {
         Wall wall;
         const cluster::HostClock clock(wall.read());
         const std::int64_t before = clock.host_ns();
@@ -64,7 +63,7 @@ class SetClockTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(clock.host_ns() - wall.now() < 1'000'000, 5000);
     }
 
-    void a_payment_that_was_stuck_overnight_is_as_old_as_the_night_was_long() {
+    void the_age_of_a_stuck_payment_includes_system_sleep() {
         tests::LiveCluster live;
         Wall wall;
         auto options = live.options();
@@ -73,7 +72,7 @@ class SetClockTest : public QObject {
         QVERIFY(live.client().add_fault("crash after force COMMIT at T", "test").ok());
         const auto stuck = live.client().submit(tests::story_payment("NIGHT"), std::nullopt, Wait::applied);
         QVERIFY(!stuck.ok() || stuck->outcome == events::Outcome::none);
-        *wall.set += 8 * hour;  // the lid was closed: no other clock has moved
+        *wall.set += 8 * hour;  // system sleep: no other clock has advanced
 
         const auto list = live.client().list("state:in-doubt,blocked age>7h", 10);
         QVERIFY2(list.ok(), list.ok() ? "" : list.error().message.c_str());
@@ -81,7 +80,7 @@ class SetClockTest : public QObject {
         const auto& payment = *list->transactions.front();
         QVERIFY(payment.age_ns(list->now_hlc) >= 8 * hour && payment.age_ns(list->now_hlc) < 9 * hour);
 
-        // Whatever happens from now on bears today's time.
+        // From now on, events have today's time.
         const auto restarted = live.client().node(base::NodeId::of("T"), client::NodeAction::restart, "test");
         QVERIFY2(restarted.ok(), restarted.ok() ? "" : restarted.error().message.c_str());
         QVERIFY(live.until(payment.xid, [](const auto& t) { return t.state == view::PaymentState::committed; }));
@@ -99,7 +98,7 @@ class SetClockTest : public QObject {
         QVERIFY(until - clock.cluster_ns() <= 3 * second);
     }
 
-    // A clock that was an hour ahead and is put right: what happens then is dated by it, and nothing comes before what came before.
+    // A clock that was an hour ahead is corrected. Later events have the corrected time but still sort after earlier ones.
     void after_a_step_back_events_bear_the_time_of_the_clock_and_keep_their_order() {
         tests::LiveCluster live;
         Wall wall;

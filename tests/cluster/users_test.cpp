@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
-// People with a token of their own at a live cluster: what they may do, and forced outcomes that need two of them.
+// Users with their own tokens on a live cluster: permissions and four-eyes approval of forced outcomes.
 #include <algorithm>
 #include <fstream>
 #include <thread>
@@ -22,7 +22,7 @@ using Change = view::UserChange::Change;
 
 namespace {
 
-// As a node leaves its log behind after many records.
+// Takes a snapshot, as a node does after many records.
 void take_snapshot(const std::string& path, const char* node, const events::ClusterShape& shape) {
     auto opened = storage::SqliteLog::open(path, {}, {});
     QVERIFY(opened.ok());
@@ -37,7 +37,7 @@ void take_snapshot(const std::string& path, const char* node, const events::Clus
     opened->log->close();
 }
 
-// Ana may act, Ben may act and approve, Chen may look.
+// Ana may act, Ben may act and approve, and Chen may only view.
 class UsersCluster {
   public:
     explicit UsersCluster(base::Clock& clock = base::real_clock()) : m_clock(clock) {}
@@ -60,7 +60,7 @@ class UsersCluster {
         return client::connect({{live.cluster().address(), token_file(name)}}).value();
     }
 
-    // T has lost its log, so nobody will ever say how the payment ended: it stays in doubt, over restarts too.
+    // T has lost its log, so the outcome is never learned. The payment stays in doubt, even across restarts.
     base::Xid in_doubt_for_ever(const std::string& reference) {
         const base::Xid xid = in_doubt(reference);
         live.stop();
@@ -118,7 +118,7 @@ std::string text_of(const base::Result<client::OrderReply>& reply) { return repl
 class UsersTest : public QObject {
     Q_OBJECT
   private slots:
-    void somebody_with_a_token_acts_under_their_name_and_within_their_rights() {
+    void a_user_acts_under_their_own_name_and_permissions() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people());
         const auto paid = fixture.as("Ana Ruiz")->submit(tests::story_payment("NAMED"), std::nullopt, client::Wait::applied);
@@ -143,7 +143,7 @@ class UsersTest : public QObject {
         QVERIFY(fixture.as("Ben Roth")->change_users({Change::remove, {"Ana Ruiz"}, {}, "", "", ""}).error().code ==
                 ErrorCode::permission_denied);
     }
-    void tokens_last_over_restarts_until_there_is_a_new_one() {
+    void tokens_survive_restarts_until_they_are_replaced() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people());
         fixture.live.stop();
@@ -157,7 +157,7 @@ class UsersTest : public QObject {
         QVERIFY(fixture.change({Change::remove, {"ana ruiz"}, {}, "Mara", "", ""}).ok());
         QVERIFY(fixture.as("Ana Ruiz")->info().error().code == ErrorCode::unauthenticated);
     }
-    void a_damaged_list_of_people_lets_no_cluster_start() {
+    void a_damaged_user_file_prevents_startup() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people());
         fixture.live.stop();
@@ -170,7 +170,7 @@ class UsersTest : public QObject {
                      refused.error().message.find("is damaged") != std::string::npos,
                  refused.error().message.c_str());
     }
-    void a_forced_outcome_above_the_amount_takes_two() {
+    void a_forced_outcome_above_the_threshold_needs_approval() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people() && fixture.second_above(10000));
         const base::Xid xid = fixture.in_doubt("TWO");
@@ -194,7 +194,7 @@ class UsersTest : public QObject {
         QVERIFY(fixture.change({Change::set, {"Ana Ruiz", true, true, false}, {}, "Mara", "", ""}).ok());
         const auto own = ana->order(UsersCluster::order(xid, events::OrderKind::approve_request));
         QVERIFY2(text_of(own).starts_with("you cannot approve your own request"), text_of(own).c_str());
-        QVERIFY(ben->order(UsersCluster::order(xid, Action::note)).ok());  // no fact
+        QVERIFY(ben->order(UsersCluster::order(xid, Action::note)).ok());  // a note does not invalidate the request
 
         const auto approved = ben->order(UsersCluster::order(xid, events::OrderKind::approve_request, "", "I have called her"));
         QVERIFY2(approved.ok(), text_of(approved).c_str());
@@ -204,14 +204,14 @@ class UsersTest : public QObject {
         QCOMPARE(forced->order->actor, std::string("Ana Ruiz"));
         QCOMPARE(forced->order->facts.approved_by, std::string("Ben Roth"));
         QCOMPARE(forced->request->ended_by, std::string("Ben Roth"));
-        const auto reported = ana->order(first);  // the very same call once more
+        const auto reported = ana->order(first);  // an identical retry
         QVERIFY2(reported && reported->text == "done: approved by Ben Roth", text_of(reported).c_str());
         const auto again = ben->order(UsersCluster::order(xid, events::OrderKind::approve_request));
         QVERIFY2(text_of(again).starts_with("Ben Roth already approved the request"), text_of(again).c_str());
         QTRY_COMPARE(fixture.refused(xid),
                      (std::vector<std::string>{"Ana Ruiz: force ROLLBACK", "Ana Ruiz: approve", "Ana Ruiz: approve", "Ben Roth: approve"}));
     }
-    // The owner asked as Ben, to practise: Ben with a token of his own cannot be somebody else.
+    // The owner made the request under Ben's name, for practice. With his own token, Ben cannot act under another name.
     void a_user_with_a_token_is_not_advised_to_practise_under_another_name() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people() && fixture.second_above(10000));
@@ -221,11 +221,11 @@ class UsersTest : public QObject {
         force.actor = "Ben Roth";
         const auto asked = fixture.live.client().order(force);
         QVERIFY2(text_of(asked).find("you under another name") != std::string::npos, text_of(asked).c_str());
-        QVERIFY2(text_of(asked).find("indoubtctl") == std::string::npos, text_of(asked).c_str());  // a screen shows it, too
+        QVERIFY2(text_of(asked).find("indoubtctl") == std::string::npos, text_of(asked).c_str());  // the console shows this text too
         const auto own = fixture.as("Ben Roth")->order(UsersCluster::order(xid, events::OrderKind::approve_request));
         QVERIFY2(text_of(own).ends_with("the cluster owner under another name"), text_of(own).c_str());
     }
-    void smaller_ones_and_those_without_the_setting_are_forced_as_ever() {
+    void no_approval_is_needed_below_the_threshold_or_without_one() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people() && fixture.second_above(12000));
         const base::Xid xid = fixture.in_doubt("SMALL");
@@ -246,14 +246,15 @@ class UsersTest : public QObject {
         QVERIFY(late.error().reason == base::ReasonCode::request_expired);
         QTRY_COMPARE(fixture.refused(xid), std::vector<std::string>{"Ben Roth: approve"});
     }
-    // Whoever reads the request sees that C can be asked. A client that approves all the same gets no further.
+    // The request shows C as reachable. Once C is down, an approval is rejected even if a client sends it.
     void an_approval_is_refused_when_a_participant_has_gone_down_since() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people() && fixture.second_above(0));
         const base::Xid xid = fixture.in_doubt("DOWN");
         QVERIFY(!xid.empty());
         QVERIFY(!fixture.as("Ana Ruiz")->order(UsersCluster::order(xid, Action::force_rollback)));
-        for (const auto action : {client::NodeAction::crash, client::NodeAction::restart}) {  // back again, it stays lapsed
+        // the request stays expired after the node restarts
+        for (const auto action : {client::NodeAction::crash, client::NodeAction::restart}) {
             QVERIFY(fixture.live.client().node(NodeId::of("C"), action, "Mara").ok());
             const auto late = fixture.as("Ben Roth")->order(UsersCluster::order(xid, events::OrderKind::approve_request));
             QVERIFY2(text_of(late).starts_with("not carried out: the request expired because the evidence changed: C went down"),
@@ -261,8 +262,8 @@ class UsersTest : public QObject {
         }
         QVERIFY(fixture.live.show(xid)->branch(NodeId::of("A"))->in_doubt());
     }
-    // After a restart of them all, every fact is again as it was.
-    void a_lapsed_request_stays_so_after_a_restart_and_the_audit_says_why() {
+    // After a restart of all nodes, the facts match those of the request again.
+    void an_expired_request_stays_expired_after_a_restart_and_the_audit_says_why() {
         using namespace std::chrono_literals;
         tests::FakeClock clock;
         UsersCluster fixture(clock);
@@ -296,7 +297,7 @@ class UsersTest : public QObject {
         clock.advance(30s);
         QCOMPARE(expiries(), once);
     }
-    void who_asked_may_withdraw_and_others_decline_with_a_reason() {
+    void the_requester_may_withdraw_and_others_decline_with_a_reason() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people() && fixture.second_above(0));
         const base::Xid xid = fixture.in_doubt("NO");
@@ -311,7 +312,7 @@ class UsersTest : public QObject {
         QVERIFY(ben->order(UsersCluster::order(xid, events::OrderKind::decline_request, "", "T is back in ten minutes")).ok());
         QCOMPARE(fixture.live.show(xid)->request->ended_reason, std::string("T is back in ten minutes"));
         QVERIFY(fixture.live.show(xid)->branch(NodeId::of("A"))->in_doubt());
-        // Whoever reads of it later is told the same as she was.
+        // The audit later shows the same result that she received.
         const auto actions = [&](const std::string& by) {
             std::vector<std::string> found;
             if (const auto orders = fixture.live.client().orders({}))
@@ -324,8 +325,8 @@ class UsersTest : public QObject {
         QTRY_COMPARE(actions("Ana Ruiz"), std::vector<std::string>{"withdraw request"});
         QTRY_COMPARE(actions("Ben Roth"), std::vector<std::string>{"decline"});
     }
-    // Ben has read what Ana wants at A. Before he answers she withdraws it, and asks for the opposite.
-    void an_answer_to_another_request_than_was_read_is_refused() {
+    // Ben has read Ana's request for A. Before he answers, she withdraws it and requests the opposite.
+    void an_answer_to_a_superseded_request_is_rejected() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people() && fixture.second_above(0));
         const base::Xid xid = fixture.in_doubt("OTHER");
@@ -394,7 +395,7 @@ class UsersTest : public QObject {
                    one.actor == (hers ? "Ana Ruiz" : "Ben Roth");
         }));
     }
-    // Each node takes the same decision twice: without the service both would read "done".
+    // A node accepts the same decision twice, so without the service's check both operators would see "done".
     void of_two_who_deliver_at_once_one_wins_and_the_other_hears_who_was_first() {
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people());
@@ -428,12 +429,12 @@ class UsersTest : public QObject {
         QVERIFY2(!other && text_of(other).starts_with("only Ana Ruiz, who claimed it"), text_of(other).c_str());
         QTRY_COMPARE(fixture.refused(paid->xid), std::vector<std::string>{"Ben Roth: release claim"});
     }
-    void an_open_request_stands_after_a_restart_data() {
+    void an_open_request_survives_a_restart_data() {
         QTest::addColumn<bool>("snapshot");
         QTest::newRow("told by the log's tail") << false;
         QTest::newRow("before a snapshot") << true;
     }
-    void an_open_request_stands_after_a_restart() {
+    void an_open_request_survives_a_restart() {
         QFETCH(bool, snapshot);
         UsersCluster fixture;
         QVERIFY(fixture.start() && fixture.add_people() && fixture.second_above(0));
@@ -450,8 +451,8 @@ class UsersTest : public QObject {
         QVERIFY(fixture.live.until(
             xid, [](const view::Transaction& t) { return t.to_approve(); }, 30'000));
         const auto after = fixture.live.show(xid)->request;
-        QVERIFY(*after == before);                                     // also when it was made: by that time an approval names it
-        const auto repeated = fixture.as("Ana Ruiz")->order(request);  // the same once more, for its answer was lost
+        QVERIFY(*after == before);                                     // including its creation time, by which an approval identifies it
+        const auto repeated = fixture.as("Ana Ruiz")->order(request);  // a retry after a lost reply
         QVERIFY2(!repeated && repeated.error().reason == base::ReasonCode::approval_pending, text_of(repeated).c_str());
         const auto approved = fixture.as("Ben Roth")->order(UsersCluster::order(xid, events::OrderKind::approve_request));
         QVERIFY2(approved.ok(), text_of(approved).c_str());

@@ -277,7 +277,7 @@ class XaHostTest : public QObject {
         QVERIFY(order(xid, Action::force_commit) && ends(xid, PaymentState::committed));
     }
 
-    void locks_are_published_for_whoever_opens_a_transaction() {
+    void locks_are_published_when_a_transaction_is_opened() {
         m_orders->change([](FakeDatabase& it) { it.holds.tables = {{"invoices", "RowExclusiveLock", 3}}; });
         m_orders->prepare("t1", "o");
         const base::Xid xid = found("t1");

@@ -62,7 +62,7 @@ const Listing* holder_of(const Listings& listings, const TrackedBranch& branch, 
     const Listing* primary = nullptr;
     for (const Listing& other : listings) {
         if (other.attached.environment != named->attached.environment || !may_replicate(*named, other)) continue;
-        if (primary && primary != first_name(listings, other)) return named;  // copies: it is unknown which one it follows
+        if (primary && primary != first_name(listings, other)) return named;  // several copies match, so its primary is unknown
         primary = first_name(listings, other);
     }
     return primary ? primary : named;

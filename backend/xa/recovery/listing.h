@@ -31,7 +31,7 @@ bool is_other_server(const Branch& branch, const databases::About& about);
 const Listing* first_name(const Listings& listings, const Listing& listing);
 // The server that would list this branch if it were still prepared. Null: it is no longer attached.
 const Listing* holder_of(const Listings& listings, const TrackedBranch& branch, const std::string& environment);
-// Its drill has ended. The next drill uses the same server names and XA ids, and has nothing to do with it.
+// Whether the transaction belongs to a drill that has ended. Later drills reuse the server names and XA ids, but are unrelated.
 bool is_of_past_drill(const Listings& listings, const Tracked& tracked);
 std::vector<ServerStatus> statuses(const Listings& listings);
 

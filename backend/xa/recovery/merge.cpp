@@ -84,7 +84,7 @@ void merge(Record& record, const Transaction& old, const std::vector<Entry>& his
     const bool added = tracked.revision == 0;
     merge_branches(tracked, old);
     if (old.decision) {
-        // Each decision is merged once, so that it does not return after a person has settled the conflict.
+        // Each decision is merged only once, so that a conflict does not reappear after an operator has resolved it.
         const std::string source = "decision:" + tracked.id + ":" + std::to_string(tracked.use) + ":" +
                                    std::string(databases::word(old.decision->resolution)) + ":" + std::to_string(old.decision->at_ms);
         if (record.position(source).empty()) merge_decision(tracked, *old.decision, history);

@@ -58,7 +58,7 @@ std::string prometheus_text(const Snapshot& snapshot) {
         const std::string labels =
             metric_label("server", server.attached.name) + "," + metric_label("environment", server.attached.environment);
         up.add(labels, server.checked ? 1 : 0);
-        if (!server.checked) continue;  // zero would say that nothing is prepared
+        if (!server.checked) continue;  // zero would wrongly report that nothing is prepared
         branches.add(labels, at[server.attached.name].branches);
         oldest.add(labels, at[server.attached.name].oldest_ms / 1000);
     }

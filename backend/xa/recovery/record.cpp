@@ -88,7 +88,7 @@ void Record::fail(const base::Error& error) {
     if (!m_failure) m_failure = explained(error);
 }
 
-// The file gets its name only when it is complete, so an empty one is damaged and not new.
+// The file is given its name only when it is complete, so an empty file is always a damaged one.
 base::Result<> Record::create() const {
     std::error_code error;
     std::filesystem::create_directories(m_file.parent_path(), error);
@@ -135,7 +135,7 @@ base::Result<> Record::transact(Access access, const std::function<void()>& work
     if (const auto connected = connect(); !connected) {
         m_failure = connected.error();
     } else {
-        // If it cannot be written, it may still be read.
+        // A read-only record can still be read.
         if (access == Access::write && m_read_only) fail({base::ErrorCode::permission_denied, {}});
         if (access == Access::write && !m_read_only) {
             const auto begun = m_connection.execute("BEGIN IMMEDIATE");
@@ -149,7 +149,7 @@ base::Result<> Record::transact(Access access, const std::function<void()>& work
     if (std::exchange(m_in_transaction, false) && !m_failure)
         if (const auto committed = m_connection.execute("COMMIT"); !committed) fail(committed.error());
     if (!m_failure) return base::Ok{};
-    disconnect();  // which rolls back
+    disconnect();  // disconnecting rolls back
     return *m_failure;
 }
 
@@ -230,7 +230,7 @@ std::vector<Tracked> Record::transactions(const char* condition, const Values&..
             TrackedBranch& branch = tracked.branches.emplace_back();
             rows::columns(branch, row);
             branch.listed.maker = maker_of_stored(branch);
-            if (branch.state == BranchState::unchecked) branch.state = BranchState::prepared;  // each refresh finds that out anew
+            if (branch.state == BranchState::unchecked) branch.state = BranchState::prepared;  // determined again by each refresh
         });
     if (std::erase_if(found, [](const Tracked& tracked) { return tracked.branches.empty(); }) > 0) fail(base::data_loss({}));
     return found;

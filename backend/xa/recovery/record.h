@@ -33,7 +33,7 @@ class Record {
     std::vector<Tracked> uses(const std::string& id);      // oldest first
     std::vector<Tracked> named(const std::string& plain_name, const std::string& except_id);
     std::set<std::string> changed_since(std::int64_t revision);
-    void save(Tracked& tracked);  // if it has changed, and its unsaved entries
+    void save(Tracked& tracked);  // writes it if it has changed, and writes its unsaved entries
 
     Sightings sightings();
     void set_sighting(const std::string& key, const std::optional<Sighting>& sighting);
@@ -41,7 +41,7 @@ class Record {
     void set_position(const std::string& source, const std::string& reached);
 
     std::optional<Entry> entry(const std::string& key);
-    // An empty environment stands for all.
+    // An empty `environment` selects all environments.
     std::vector<Entry> history(const std::string& environment, const std::string& id);
     std::vector<Entry> entries_after(const std::string& environment, std::int64_t sequence, std::size_t limit);
     std::vector<Entry> latest_entries(const std::string& environment, std::size_t limit);

@@ -18,7 +18,7 @@ namespace {
 class SharedRecovery final : public Recovery {
   public:
     explicit SharedRecovery(Options options) : m_options(std::move(options)), m_surveyor(m_options) {
-        static_cast<void>(m_surveyor.read([](Record& /*record*/) {}));  // creates it
+        static_cast<void>(m_surveyor.read([](Record& /*record*/) {}));  // creates the decision record
     }
 
     std::vector<base::Error> take_over_old_data() { return m_options.take_over ? m_options.take_over(*this) : std::vector<base::Error>(); }
@@ -128,7 +128,7 @@ class SharedRecovery final : public Recovery {
         m_changed = std::chrono::steady_clock::now();
     }
 
-    // Before the first refresh it has the managers' logs only.
+    // Before the first refresh, the survey contains only the managers' logs.
     std::shared_ptr<const Survey> last_survey() {
         const std::lock_guard lock(m_mutex);
         if (!m_survey) {
@@ -139,7 +139,7 @@ class SharedRecovery final : public Recovery {
         return m_survey;
     }
 
-    // The latest such transaction of the last refresh that is not in the record, because it is too young or could not be written.
+    // The latest matching transaction of the last refresh that is not in the record, because it is too recent or could not be written.
     std::optional<Tracked> young(const std::string& id, std::uint32_t use) {
         const auto survey = last_survey();
         std::optional<Tracked> found;

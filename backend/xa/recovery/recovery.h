@@ -25,7 +25,7 @@ struct Options {
     std::function<base::Result<std::unique_ptr<databases::Server>>(const databases::Opening&)> open = databases::open;
     std::function<std::int64_t()> now_ms = {};  // empty: the system clock
     std::int64_t logs_copied_ms = 0;            // when `logs` were copied from their manager's machine; 0: not given
-    // Called before the servers are asked. Each error names an earlier version's data that cannot be read, and so prevents new decisions.
+    // Called before the servers are queried. Each error names data of an earlier version that cannot be read, and prevents new decisions.
     std::function<std::vector<base::Error>(Recovery&)> take_over = {};
 };
 
@@ -35,11 +35,11 @@ struct Request {
         std::uint32_t use = 1;
     };
     std::vector<Target> transactions;
-    std::optional<Resolution> resolution = {};  // empty: each one as its certain advice says; those without such advice are rejected
+    std::optional<Resolution> resolution = {};  // empty: follow each transaction's advice; transactions without certain advice are rejected
     std::string server = {};                    // not empty: only the branches at this server, even if others are unreachable
     Author by = {};
-    bool despite_namesakes = false;  // proceed although a namesake has, or is about to get, the opposite outcome
-    bool previewed = false;          // the person sees the preview's warnings first, so a vanished branch needs no second request
+    bool despite_namesakes = false;  // proceed even if a same-named transaction has, or is about to get, the opposite outcome
+    bool previewed = false;          // the operator has seen the preview's warnings, so a vanished branch needs no second request
 };
 
 // What happens, or would happen, to one transaction of a request.
@@ -47,7 +47,7 @@ struct Outcome {
     Transaction transaction;  // its state afterwards; only id and use if it was not found
     std::optional<Resolution> resolution = {};
     std::optional<base::Error> error = {};   // why it was rejected, or why branches are left
-    bool namesake_conflict = false;          // it was rejected only for want of `despite_namesakes`
+    bool namesake_conflict = false;          // it was rejected only because `despite_namesakes` was not set
     std::vector<Text> warnings = {};         // for the preview, for example a namesake or an unverified decision
     std::vector<std::string> resolved = {};  // servers
     std::vector<std::string> left = {};      // servers that still have a branch
@@ -59,22 +59,23 @@ class Recovery {
     static base::Result<std::shared_ptr<Recovery>> open(Options options);
     virtual ~Recovery() = default;
 
-    // Asks all servers at once and records what has changed. Callers share a snapshot that is younger than `max_age`.
+    // Queries all servers concurrently and records what has changed. Callers share a snapshot that is younger than `max_age`.
     virtual base::Result<std::shared_ptr<const Snapshot>> refresh(std::chrono::milliseconds max_age = {}) = 0;
     virtual base::Result<databases::Held> held(const Branch& branch) = 0;
     virtual std::string command(const Branch& branch, Resolution resolution) const = 0;  // for the server's own client; does not block
 
     // Both return one outcome for each transaction, in order. The preview runs the same checks and changes nothing.
     virtual base::Result<std::vector<Outcome>> preview(const Request& request) = 0;
-    // A decision is on disk before any server is told. `progress` gets the number of finished transactions and returns false to stop.
-    // Transactions are resolved in batches, and the current one is completed; the others get the error ABORTED and stay undecided.
+    // A decision is on disk before it is sent to any server. `progress` receives the number of finished transactions and returns false to
+    // stop. Transactions are resolved in batches. After a stop the current batch is completed; the remaining transactions get the error
+    // ABORTED and stay undecided.
     virtual base::Result<std::vector<Outcome>> resolve(const Request& request, const std::function<bool(std::size_t)>& progress = {}) = 0;
 
     virtual base::Result<> add(const Entry& entry) = 0;  // note, claimed, released or repaired
     // Stores a transaction and its history from an earlier version's data directory. Repeating the call changes nothing. It is merged
     // with the recorded use of its id that it matches, whatever `use` it and the entries have.
     virtual base::Result<> take_over(const Transaction& transaction, const std::vector<Entry>& history) = 0;
-    virtual base::Result<std::string> position(const std::string& source) = 0;  // how far it was taken over; empty: not at all
+    virtual base::Result<std::string> position(const std::string& source) = 0;  // how far the source has been imported; empty: not at all
     virtual base::Result<> set_position(const std::string& source, const std::string& position) = 0;
 
     virtual base::Result<Transaction> find(const std::string& id, std::uint32_t use = 0) = 0;  // also finished ones; 0: the latest use

@@ -11,7 +11,7 @@ namespace indoubt::recovery {
 
 class ResolutionLock {
   public:
-    // Waits for another holder. UNAVAILABLE: that one did not finish in time.
+    // Waits for the current holder. Returns UNAVAILABLE if the lock is not released in time.
     static base::Result<ResolutionLock> take(const std::filesystem::path& record);
     static bool is_taken(const std::filesystem::path& record);
     ResolutionLock(ResolutionLock&& other) noexcept : m_file(std::exchange(other.m_file, -1)) {}

@@ -41,7 +41,7 @@ base::Result<std::vector<Outcome>> Resolver::run(const std::function<bool(std::s
     std::vector<Outcome> outcomes;
     std::optional<base::Error> stopped;
     auto quickest = Clock::duration::max();
-    // Batches start small, so that a request that is stopped at once has done little.
+    // Batches start small, so that a request that is cancelled immediately changes little.
     for (std::size_t size = m_mode == Mode::preview ? batch_size_max : 1; outcomes.size() < m_request.transactions.size();) {
         if (!stopped && !outcomes.empty() && Clock::now() - m_survey.started > listings_valid)
             if (const auto surveyed = survey(); !surveyed) stopped = surveyed.error();
@@ -154,7 +154,7 @@ void Resolver::plan(Job& job, Record& record) const {
             {holder_of(m_survey.listings, tracked.branches[at], tracked.environment)->attached.name, tracked.branches[at]});
 }
 
-// This precedes the decision, so that a request that a server would reject binds nobody.
+// This runs before the decision is stored, so that a request that a server would reject leaves no binding decision.
 void Resolver::ask_servers(Batch& batch) {
     std::map<std::string, std::pair<std::vector<Job*>, std::vector<Branch>>> by_server;
     for (Job& job : batch)

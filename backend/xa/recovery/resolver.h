@@ -32,7 +32,7 @@ class Resolver {
         Tracked* tracked = nullptr;  // in m_survey; null: there is no such transaction
         Plan plan = {};
         std::vector<Delivery> deliveries = {};
-        bool halted = false;  // a branch may end or has ended otherwise, so the rest is not sent
+        bool halted = false;  // a branch may end or has ended with the opposite outcome, so no more statements are sent
         std::vector<std::string> resolved = {};
     };
     using Batch = std::vector<Job>;

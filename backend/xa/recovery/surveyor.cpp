@@ -81,7 +81,7 @@ base::Result<Survey> Surveyor::survey(const Purpose& purpose) {
     std::vector<databases::AttachedServer> servers = result.attached.servers();
     std::erase_if(servers, [&](const databases::AttachedServer& server) { return !covers(server.environment); });
 
-    std::int64_t revision = 0;  // what has changed after this one may be newer than the listings
+    std::int64_t revision = 0;  // changes after this revision may be newer than the listings
     static_cast<void>(read([&](Record& record) { revision = record.revision(); }));
     result.listings = m_connections.list(servers);
     ask_ends(result.listings);
@@ -128,11 +128,11 @@ void Surveyor::apply(Survey& survey, Record& record, std::int64_t revision, cons
                       survey.frozen,   purpose.wanted, stored};
     tracking.sightings.merge(m_sightings);
     m_sightings = track(survey.transactions, tracking);
-    // A command that runs once could otherwise never learn that a branch has aged. A program that keeps running needs no such writes.
+    // Without stored sightings, a one-shot command could never learn that a branch has aged. A long-running program does not need them.
     store_sightings(record, stored, survey, m_first || purpose.acting);
     for (auto& [key, tracked] : survey.transactions) {
         if (!tracked.lasting || survey.frozen.contains(tracked.id)) continue;
-        // A directory that was named for one command gives advice, but does not bind the others.
+        // A log directory given for a single command provides advice, but its decisions are not recorded for other programs.
         const bool attached = std::ranges::any_of(tracked.branches, &TrackedBranch::attached);
         if (fresh_logs && m_options.logs.empty() && attached) adopt_log(tracked, logged_for(tracked, survey.logs->read.logs), survey.at_ms);
         record.save(tracked);

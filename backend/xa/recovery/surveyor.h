@@ -20,7 +20,7 @@ namespace indoubt::recovery {
 struct ManagerLogs {
     databases::AttachedLogs read;
     std::chrono::steady_clock::time_point at;
-    bool slow = false;  // reading them took so long that a refresh uses them again
+    bool slow = false;  // reading the logs was so slow that a refresh reuses them
 };
 
 struct Survey {

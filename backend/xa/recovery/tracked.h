@@ -18,7 +18,7 @@ inline constexpr std::int64_t manager_grace_ms = 5'000;
 struct TrackedBranch : Branch {
     std::string uri = {}, running = {};  // of its server, to recognise it under another name
     bool sent = false;                   // a statement with the decision may have reached the server
-    bool asked = false;                  // it has vanished, and a person was asked to check the data
+    bool asked = false;                  // it has vanished, and the operator was asked to check the data
     bool aged = false;                   // it has been prepared for longer than manager_grace_ms
     bool attached = true;                // its server is still attached; not stored
 
@@ -36,9 +36,9 @@ struct Tracked {
     std::vector<TrackedBranch> branches = {};
     std::optional<Decision> decision = {};
     std::optional<Decision> disputed = {};   // the opposite decision, from another data directory of an earlier version
-    std::optional<Resolution> earlier = {};  // the outcome of the previous use of its id, if it did not inherit that
-    bool may_be_late = false;                // no time showed whether its first branches belong to that use
-    Text advised = {};                       // the last explanation of the manager's log that the history has
+    std::optional<Resolution> earlier = {};  // the outcome of the previous use of its id, unless it was inherited
+    bool may_be_late = false;                // the timestamps do not show whether its first branches belong to that use
+    Text advised = {};                       // the most recent explanation of the manager's log in the history
     std::string claimed_by = {};
     bool repaired = false;
     std::int64_t revision = 0;  // of the record, when this was last written; 0: it is not stored
@@ -61,14 +61,15 @@ struct Tracked {
     // Records the end of a branch. Call reconcile() after the last one.
     void end(TrackedBranch& branch, Resolution resolution, Decision::Source source, const Author& by, std::int64_t now_ms);
     void vanish(TrackedBranch& branch, const Text& why, std::int64_t now_ms);
-    // A branch that has ended sets the decision. It also replaces a person's decision that cannot have reached any other branch.
+    // The outcome of a finished branch sets the decision. It also replaces an operator's decision that cannot have reached any other
+    // branch.
     void reconcile(std::int64_t now_ms, const std::optional<Author>& stated_by = {});
     void sort_branches();
 };
 
 using TrackedSet = std::map<TransactionKey, Tracked>;
 
-// When a new branch was first listed, if its server does not tell when it was prepared.
+// When a new branch was first listed. Used if its server does not report the prepare time.
 struct Sighting {
     std::string server;
     std::int64_t at_ms = 0;
@@ -77,7 +78,7 @@ struct Sighting {
 using Sightings = std::map<std::string, Sighting>;
 
 Resolution opposite(Resolution resolution);
-// Whether the two listings show one branch. PostgreSQL's transaction number tells a reused name from the original.
+// Whether the two listings show the same branch. PostgreSQL's transaction number distinguishes a reused name from the original.
 bool same_branch(const databases::Branch& a, const databases::Branch& b);
 Text earlier_use_text(Resolution outcome);
 Transaction published(const Tracked& tracked);  // without advice and namesakes

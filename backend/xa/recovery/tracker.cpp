@@ -22,7 +22,7 @@ class Tracker {
     }
 
     Sightings run() {
-        // A branch at its own server is claimed first, so that no other record takes it for one that has moved.
+        // Branches are first matched at their own servers, so that another record cannot mistake one for a branch that has moved.
         for (auto& [key, tracked] : m_transactions) claim_in_place(tracked);
         for (auto& [key, tracked] : m_transactions)
             if (!m_tracking.frozen.contains(tracked.id)) follow_missing(tracked);
@@ -136,7 +136,7 @@ class Tracker {
                 tracked.changed = true;
             }
         }
-        if (environments.size() == 1 && *environments.begin() != tracked.environment) {  // its servers were attached to another one
+        if (environments.size() == 1 && *environments.begin() != tracked.environment) {  // its servers were attached to another environment
             tracked.environment = *environments.begin();
             tracked.changed = true;
         }
@@ -163,7 +163,7 @@ class Tracker {
         }
     }
 
-    // Its server answers and no longer lists it. Until the server has said how it ended, it stays unchecked.
+    // The server is reachable and no longer lists the branch. The branch stays unchecked until the server reports its outcome.
     void conclude(Tracked& tracked, TrackedBranch& branch, const Listing& holder) const {
         const std::int64_t now_ms = m_tracking.now_ms;
         if (is_other_server(branch, *holder.about))
@@ -279,7 +279,8 @@ class Tracker {
         const bool continues = tracked.open() && !had_branch;
         if (found.prepared_ms == 0) return continues;
         if (continues && !tracked.decision) return true;
-        // A transaction is known to have been open until a person decided it, and for the grace time after its first branch was prepared.
+        // A transaction is known to have been open until an operator decided it, and for the grace period after its first branch was
+        // prepared.
         const bool watched = tracked.decision && (continues || (!had_branch && tracked.decision->source == Decision::Source::person));
         if (watched && at.by_our_clock(found.prepared_ms) <= tracked.decision->at_ms) return true;
         return found.prepared_ms <= published(tracked).since_ms + manager_grace_ms;

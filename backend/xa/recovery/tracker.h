@@ -17,7 +17,7 @@ struct Tracking {
     std::int64_t now_ms = 0;
     std::function<std::vector<Tracked>(const std::string& id)> recorded_uses;  // also finished ones, oldest first
     std::set<std::string> frozen = {};  // ids whose record is newer than the listings, or is being resolved: they stay as they are
-    std::string wanted = {};            // this id enters the record however young it is
+    std::string wanted = {};            // this id is recorded regardless of its age
     Sightings sightings = {};           // of the previous refreshes
 };
 

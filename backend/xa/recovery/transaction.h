@@ -68,12 +68,12 @@ struct Transaction {
     databases::Maker maker;
     std::vector<Branch> branches;  // ordered by server; never empty
     std::int64_t since_ms = 0;     // when the first branch was prepared
-    bool since_is_bound = false;   // no server knows that time: it was `since_ms` or earlier
+    bool since_is_bound = false;   // no server reports that time, so `since_ms` is an upper bound
     std::optional<Decision> decision = {};
     databases::Judgement advice = {};  // from the recorded decision and the manager's log together
     std::vector<Namesake> namesakes = {};
     std::string claimed_by = {};
-    bool repaired = false;  // a person has confirmed that the data of a mixed outcome is corrected
+    bool repaired = false;  // an operator has confirmed that the data of a mixed outcome is corrected
 
     bool open() const;                         // a branch is still prepared, or its outcome is unknown
     std::vector<std::string> against() const;  // the servers at which a branch ended against the decision
@@ -98,7 +98,7 @@ struct Snapshot {
 // One line of the decision record's history, which is never rewritten.
 struct Entry {
     enum class Kind : std::uint8_t {
-        found,    // a branch stayed prepared for longer than a working manager needs, or somebody acted on it
+        found,    // a branch stayed prepared for longer than a working manager needs, or an operator acted on it
         advised,  // the manager's log holds no decision; `by.reason` explains what that means
         decided,
         ended,    // a branch ended; without `resolution`, its outcome is unknown
@@ -115,7 +115,7 @@ struct Entry {
     std::string server = {};  // empty: it concerns the whole transaction
     std::optional<Resolution> resolution = {};
     Author by = {};
-    bool stated = false;   // for ended: the server could not tell the outcome, so `by` has stated it
+    bool stated = false;   // for ended: the server could not report the outcome, so `by` has stated it
     std::string key = {};  // where an imported or copied entry came from; an entry with a known key is not added again
     Decision::Source source = Decision::Source::person;  // for decided and ended: whether `by` is a person, a manager or a server
     std::string log = {};                                // for decided and advised: the manager's log that it is based on

@@ -13,7 +13,7 @@
 
 namespace indoubt::recovery {
 
-// Today's daemon starts the idempotency key of what it copies from the decision record with this.
+// The current daemon puts this prefix on the idempotency keys of events that it copies from the decision record.
 inline constexpr std::string_view copied_mark = "xa-record:";
 
 // Whether the event concerns a transaction and did not come from the decision record.
@@ -24,7 +24,7 @@ struct EarlierTransaction {
     std::vector<Entry> history;
 };
 
-// `logged` is ordered by time. Transactions that today's daemon has copied from the decision record are left out.
+// `logged` is ordered by time. Transactions that the current daemon has copied from the decision record are omitted.
 std::map<base::Xid, EarlierTransaction> earlier_transactions(const events::ClusterShape& shape, const std::vector<events::Event>& logged);
 
 }  // namespace indoubt::recovery

@@ -59,10 +59,10 @@ base::Result<std::vector<std::string>> log_names(const files::path& directory) {
     return ordered;
 }
 
-// One data directory. What can be read is taken over even if something else cannot.
+// Imports one data directory. Whatever is readable is imported even if other parts are not.
 class Takeover {
   public:
-    // A transaction that was only seen matters only to the program that goes on using the directory, which is `own` to it.
+    // `own`: this program continues to use the directory. Only then are transactions imported that have nothing but PREPARED records.
     Takeover(Recovery& recovery, files::path directory, bool own) : m_recovery(recovery), m_directory(std::move(directory)), m_own(own) {}
 
     std::optional<base::Error> run() {
@@ -80,7 +80,7 @@ class Takeover {
         const std::string before = position ? *position : std::string();
         if (before == end_position()) return m_problem;
         if (const auto changed = changed_since(before); !changed.empty()) take_over(*shape, changed);
-        // It is stored last, so a process that is killed before this leaves the work to the next one. Without it, the work is repeated.
+        // The position is stored last. If the process is killed first or the write fails, the next process repeats the import.
         if (!m_problem) static_cast<void>(m_recovery.set_position(source, end_position()));
         return m_problem;
     }
@@ -101,7 +101,7 @@ class Takeover {
         const std::string path = (m_directory / name).string();
         const storage::FileLock remembered = storage::FileLock::look(path);
         std::error_code ignored;
-        // A log that is open has a write-ahead log. One that is closed is read in a way that creates no file.
+        // An open log has a write-ahead log file. A closed log is read in a mode that creates no file.
         auto reader = storage::LogReader::open(path, files::exists(path + "-wal", ignored) ? the_node : nobody);
         const auto last = reader ? reader->last_lsn() : reader.error();
         if (!last) {
@@ -123,7 +123,7 @@ class Takeover {
         return position;
     }
 
-    // In small steps, so that the records before a damaged one are not lost with it.
+    // Reads in small steps, so that a damaged record does not cause the loss of the records before it.
     void read(Log& log, std::uint64_t after, std::vector<events::Event>& into) {
         for (std::size_t step = 1024; after < log.last;) {
             auto batch = log.reader.read(after + 1, std::min<std::uint64_t>(step, log.last - after));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A webhook's other end on loopback, for tests: takes alerts, or refuses them, and keeps what came.
+// A webhook receiver on loopback, for tests. It accepts or rejects alerts and records the requests.
 #pragma once
 #include <memory>
 #include <string>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Each way against an end of its own: a server on loopback, a script that is called sendmail, a message bus that the test starts. Nothing
-// else is ever asked.
+// Tests each notification channel against a local endpoint: a server on loopback, a script named sendmail, or a private message bus.
+// Nothing else is contacted.
 #include <arpa/inet.h>
 #include <httplib.h>
 #include <sys/socket.h>
@@ -34,7 +34,7 @@ channels::Message alert(const std::string& rule = "many refusals") {
             false};
 }
 
-// Answers every POST with the next status, and keeps what came.
+// Answers every POST with the next status and records the request.
 class Hook {
   public:
     explicit Hook(std::vector<int> statuses, const std::string& retry_after = {}) : m_statuses(std::move(statuses)) {
@@ -66,7 +66,7 @@ class Hook {
     std::thread m_thread;
 };
 
-// A bus of the test's own, on which somebody shows notifications.
+// A private message bus with a notification service.
 class Desktop {
   public:
     explicit Desktop(const QString& directory) {
@@ -123,7 +123,7 @@ class ChannelsTest : public QObject {
     QTemporaryDir m_directory;
     const QByteArray m_path = qgetenv("PATH");
 
-    // The first of its kind in PATH; it keeps what it was told, and with which words.
+    // Puts a sendmail script first in PATH. It records its input and its arguments.
     void make_sendmail(const char* script) {
         QFile file(m_directory.filePath("sendmail"));
         QVERIFY(file.open(QIODevice::WriteOnly));
@@ -269,7 +269,7 @@ class ChannelsTest : public QObject {
         QCOMPARE(send(rules::Severity::warning, false), QString("critical resolved"));
     }
 
-    void an_address_that_is_repaired_gets_what_waits() {
+    void pending_alerts_are_sent_once_the_address_is_corrected() {
         Hook bad({500}), good({200});
         tests::FakeClock clock;
         channels::Notifier notifier(clock);
@@ -320,7 +320,7 @@ class ChannelsTest : public QObject {
         QVERIFY(bad.bodies().back().find("many refusals") != std::string::npos);
     }
 
-    void the_trouble_of_each_channel_is_kept_apart() {
+    void errors_are_tracked_per_channel() {
         Hook bad({500}), good({200});
         tests::FakeClock clock;
         channels::Notifier notifier(clock);
@@ -337,10 +337,10 @@ class ChannelsTest : public QObject {
         QVERIFY(notifier.trouble().find("mail: no recipient is configured") != std::string::npos);
     }
 
-    void a_webhook_that_hangs_holds_up_no_mail() {
+    void a_hanging_webhook_does_not_delay_mail() {
         make_sendmail("#!/bin/sh\ncat > \"$MAIL_FILE\"\n");
         QFile::remove(m_directory.filePath("mail"));
-        const int silent = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);  // takes the call, and never answers
+        const int silent = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);  // accepts the connection and never replies
         sockaddr_in place{};
         place.sin_family = AF_INET;
         place.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
@@ -364,7 +364,7 @@ class ChannelsTest : public QObject {
         }
     }
 
-    void a_mail_is_whole_and_nothing_typed_becomes_a_header() {
+    void a_mail_is_complete_and_user_text_cannot_inject_headers() {
         make_sendmail("#!/bin/sh\n{ echo \"$@\"; cat; } > \"$MAIL_FILE\"\n");
         auto message = alert("Zoë\r\nBcc: all@example.org " + std::string(100, 'x'));
         message.alert.text = "line\n.\nBcc: x";
@@ -390,14 +390,14 @@ class ChannelsTest : public QObject {
         const auto sent = channels::mail({"ops@example.org"}, alert(), m_go_on);
         QVERIFY(!sent.ok());
         QVERIFY2(sent.error().message.ends_with("failed with exit code 75"), sent.error().message.c_str());
-        make_sendmail("#!/bin/sh\nexec sleep 60\n");  // whoever stops does not wait for it
+        make_sendmail("#!/bin/sh\nexec sleep 60\n");  // shutdown does not wait for it
         const std::atomic<bool> stops{true};
         const auto stopped = channels::mail({"ops@example.org"}, alert(), stops);
         QVERIFY(!stopped.ok());
         QCOMPARE(stopped.error().message, std::string("mail: the cluster is stopping"));
     }
 
-    void a_desktop_shows_words_and_no_markup() {
+    void desktop_notifications_do_not_interpret_markup() {
         const Desktop desktop(m_directory.path());
         if (!desktop.up()) QSKIP("there is no dbus-daemon here");
         const auto sent = channels::notify_desktop(alert());
@@ -406,7 +406,7 @@ class ChannelsTest : public QObject {
         QVERIFY2(desktop.body.find("party:\"&lt;b&gt; &amp; Söhne\"") != std::string::npos, desktop.body.c_str());
     }
 
-    void without_a_session_it_says_who_could_see_it() {
+    void without_a_session_bus_the_error_names_the_cause() {
         qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=" + m_directory.path().toUtf8() + "/nothing");
         const auto sent = channels::notify_desktop(alert());
         QVERIFY(!sent.ok());
@@ -428,7 +428,7 @@ class ChannelsTest : public QObject {
         const auto notified = client.Get("/metrics", httplib::Headers{{"Authorization", "Bearer secret"}});
         QVERIFY(notified && notified->status == 200);
         QCOMPARE(notified->body, std::string("up 1\n"));
-        QCOMPARE(notified->get_header_value("Connection"), std::string("close"));  // whoever stops does not wait for the next question
+        QCOMPARE(notified->get_header_value("Connection"), std::string("close"));  // shutdown does not wait for the next request
     }
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The gauge keeps sums; here every second of random lives is counted anew, slowly, over all payments.
+// The gauge keeps running sums. This test compares them with a full recount of all payments, for every second of random runs.
 #include <algorithm>
 #include <optional>
 
@@ -18,7 +18,7 @@ namespace {
 constexpr std::int64_t second = 1'000'000'000, begin = 1'700'000'000 * second;
 
 struct Life {
-    view::Transaction payment;  // as it is in the end; ended_hlc 0: never
+    view::Transaction payment;  // its final state; ended_hlc 0: it never ends
     view::Transaction at(std::int64_t now) const {
         view::Transaction then = payment;
         if (then.ended_hlc == 0 || then.ended_hlc >= now) {
@@ -44,7 +44,7 @@ Life life(std::uint64_t number, std::int64_t from, std::int64_t took, bool paid,
     return one;
 }
 
-// Trouble comes in waves, so that alerts begin and end.
+// Failures come in waves, so that alerts fire and resolve.
 std::vector<Life> lives(std::uint64_t seed, std::int64_t seconds) {
     base::Prng random(seed);
     std::vector<Life> all;
@@ -62,7 +62,7 @@ std::vector<Life> lives(std::uint64_t seed, std::int64_t seconds) {
     return all;
 }
 
-// Whether the rule's limit is passed at the end of this second.
+// Whether the rule's threshold is exceeded at the end of this second.
 bool passes(const rules::Rule& rule, const std::vector<Life>& all, std::int64_t now) {
     const auto limit = rules::read_limit(rule.when).value();
     const auto filter = view::Filter::parse(rule.filter).value();
@@ -101,7 +101,7 @@ bool passes(const rules::Rule& rule, const std::vector<Life>& all, std::int64_t 
 class GaugeTest : public QObject {
     Q_OBJECT
   private slots:
-    void it_says_what_a_slow_count_says_data() {
+    void the_gauge_agrees_with_a_full_recount_data() {
         QTest::addColumn<QString>("when");
         QTest::addColumn<QString>("filter");
         QTest::addColumn<int>("within");
@@ -118,7 +118,7 @@ class GaugeTest : public QObject {
         QTest::addRow("count") << "count>100"
                                << "state:aborted" << 60;
     }
-    void it_says_what_a_slow_count_says() {
+    void the_gauge_agrees_with_a_full_recount() {
         QFETCH(QString, when);
         QFETCH(QString, filter);
         QFETCH(int, within);
@@ -132,7 +132,7 @@ class GaugeTest : public QObject {
             rules::PaymentEnds ends;
             std::vector<Gauge::Turn> turns;
             std::size_t notified = 0;
-            // Told in stretches of any length, and again and again, as a view tells what has changed.
+            // Changes are reported in intervals of random length, and repeatedly, as a view reports them.
             for (std::int64_t now = begin; now < begin + seconds * second;) {
                 now += random.between(second / 3, second);
                 for (const Life& one : all) {
@@ -146,7 +146,8 @@ class GaugeTest : public QObject {
                 ends.advance(now);
                 gauge.advance(now, [&](const Gauge::Turn& turn) { turns.push_back(turn); });
             }
-            // The same, counted anew for each second: it rings at once, and is over when all was well for a minute.
+            // The expected transitions, recounted for each second: an alert fires immediately and resolves after a minute below the
+            // threshold.
             std::vector<std::pair<bool, std::int64_t>> wanted;
             std::int64_t well = 0;
             bool firing = false;
@@ -171,7 +172,7 @@ class GaugeTest : public QObject {
         QVERIFY(alerts > 0);
     }
 
-    // Whoever opens an alert finds the payments that its number is made of, whenever that is.
+    // The filter of an alert finds the payments that were counted, no matter when the alert is opened.
     void its_filter_finds_what_it_counted_data() {
         QTest::addColumn<QString>("when");
         QTest::addColumn<QString>("filter");
@@ -207,7 +208,7 @@ class GaugeTest : public QObject {
         QVERIFY(alerts > 0);
     }
 
-    void it_says_why_in_words() {
+    void an_alert_explains_why_it_fired() {
         const auto rule = rules::valid({"many refusals", "", "refused>20%", 300, {}}).value();
         Gauge gauge(rule, begin);
         for (std::uint64_t i = 0; i < 40; ++i) gauge.over(life(i + 1, begin, second / 2, i % 4 != 0, 100).payment);
@@ -229,8 +230,8 @@ class GaugeTest : public QObject {
         QCOMPARE(turns[1].text, std::string("no payments finished within 5 min"));
     }
 
-    // A rule for some payments asks who they were, and their number alone says nothing to it.
-    void payments_that_nobody_took_are_refused() {
+    // A rule with a filter needs the details of each payment, so it ignores a bare count of rejections.
+    void payments_rejected_on_submission_count_as_refused() {
         const auto refused = rules::valid({"refusals", "", "refused>20%", 300, {}}).value();
         const auto of_some = rules::valid({"some", "party:mara", "refused>20%", 300, {}}).value();
         const auto count = rules::valid({"count", "", "count>10", 300, {}}).value();
@@ -257,7 +258,7 @@ class GaugeTest : public QObject {
         }
     }
 
-    // A branch votes late: an aborted payment is in doubt again, until that branch has heard of the abort, too.
+    // A branch votes late, so an aborted payment is in doubt again until that branch also receives the abort.
     void a_payment_that_ends_twice_counts_once_and_is_open_no_more_data() {
         QTest::addColumn<int>("reopened");
         QTest::newRow("soon") << 2;
@@ -298,8 +299,8 @@ class GaugeTest : public QObject {
         QCOMPARE(age.reading(), std::string("no open payments"));
     }
 
-    // The text of an alert is read minutes later, too.
-    void an_alert_about_an_age_says_no_age_that_goes_on() {
+    // The text of an alert must still be true minutes later.
+    void an_age_alert_states_the_threshold_and_not_the_current_age() {
         Gauge gauge(rules::valid({"one open", "", "age>5s", 60, {}}).value(), begin);
         auto payment = life(1, begin, 0, false, 100).payment;
         gauge.open(payment);
@@ -317,7 +318,7 @@ class GaugeTest : public QObject {
         QCOMPARE(turns[1].worst, std::string("the oldest open payment started 4 min ago"));
     }
 
-    void few_payments_say_nothing_of_a_share() {
+    void a_rate_needs_a_minimum_number_of_payments() {
         Gauge gauge(rules::valid({"any", "", "refused>20%", 300, {}}).value(), begin);
         for (std::uint64_t i = 0; i < 19; ++i) gauge.over(life(i + 1, begin, second / 2, false, 100).payment);
         gauge.advance(begin + second, [](const Gauge::Turn&) { QFAIL("it rings for 19 payments"); });
@@ -327,8 +328,8 @@ class GaugeTest : public QObject {
         QCOMPARE(fired, 1);
     }
 
-    // Sums of money do not wrap, however much it is.
-    void more_money_than_a_number_holds_is_still_more() {
+    // Sums of money do not overflow.
+    void an_overflowing_sum_still_exceeds_the_threshold() {
         Gauge gauge(rules::valid({"any", "", "amount>1000 EUR", 60, {}}).value(), begin);
         for (std::uint64_t i = 0; i < 9; ++i) gauge.over(life(i + 1, begin, 1, true, std::int64_t{1} << 62).payment);
         gauge.advance(begin + second, [](const Gauge::Turn&) {});

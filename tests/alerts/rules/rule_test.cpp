@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people type as a rule is read back as the same rule; what cannot be one is refused with a way out. And the file that keeps them.
+// Parsing and formatting of alert rules, the errors for invalid ones, and the rules file.
 #include "alerts/rules/book.h"
 #include "alerts/rules/notified_channels.h"
 #include "support/test_main.h"
@@ -13,7 +13,7 @@ class RuleTest : public QObject {
     }
 
   private slots:
-    void a_limit_reads_as_it_is_written_data() {
+    void a_threshold_survives_a_round_trip_data() {
         QTest::addColumn<QString>("typed");
         QTest::addColumn<QString>("kept");
         for (const auto& [typed, kept] : {std::pair("refused>20%", "refused>20%"),
@@ -27,7 +27,7 @@ class RuleTest : public QObject {
                                           {"count>1000", "count>1000"}})
             QTest::addRow("%s", typed) << typed << kept;
     }
-    void a_limit_reads_as_it_is_written() {
+    void a_threshold_survives_a_round_trip() {
         QFETCH(QString, typed);
         QFETCH(QString, kept);
         const auto limit = rules::read_limit(typed.toStdString());
@@ -36,7 +36,7 @@ class RuleTest : public QObject {
         QCOMPARE(rules::read_limit(limit->text()).value(), *limit);
     }
 
-    void what_is_no_rule_is_refused_data() {
+    void invalid_rules_are_rejected_data() {
         QTest::addColumn<QString>("when");
         QTest::addColumn<QString>("filter");
         QTest::addColumn<QString>("says");
@@ -53,7 +53,7 @@ class RuleTest : public QObject {
                                                  {"count>1", "kind:vote", "event terms are not allowed"}})
             QTest::addRow("%s %s", when, filter) << when << filter << says;
     }
-    void what_is_no_rule_is_refused() {
+    void invalid_rules_are_rejected() {
         QFETCH(QString, when);
         QFETCH(QString, filter);
         QFETCH(QString, says);
@@ -62,7 +62,7 @@ class RuleTest : public QObject {
         QVERIFY2(QString::fromStdString(rule.error().message).contains(says), rule.error().message.c_str());
     }
 
-    void addresses_hold_nothing_that_could_be_an_order() {
+    void addresses_cannot_inject_commands() {
         for (const char* address : {"ops", "-oQ/tmp@example.org", "a@b\nBcc: c@d", "a b@c", "a@b,c@d", "a@"})
             QVERIFY2(!rules::valid(rules::ChannelSettings{"", {address}}).ok(), address);
         for (const char* address : {"file:///etc/passwd", "ftp://a/b", "http://a b", "example.org"})
@@ -85,7 +85,7 @@ class RuleTest : public QObject {
         QCOMPARE(read->rules.front().notify_via, (std::vector{rules::ChannelKind::desktop, rules::ChannelKind::mail}));
     }
 
-    void a_copy_has_its_channels_off_and_all_else_as_it_was() {
+    void a_copy_differs_only_in_having_its_channels_disabled() {
         rules::Book book;
         QVERIFY(rules::set(book, rules::valid(any("refused>20%")).value()).ok());
         book.channels = {"https://example.org/hook", {"ops@example.org"}};

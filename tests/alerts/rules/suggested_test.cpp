@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Each suggested rule is one as it is kept, and none is offered that somebody already has.
+// Every suggested rule is valid as it stands, and rules that already exist are not suggested.
 #include "alerts/rules/suggested.h"
 #include "support/test_main.h"
 
@@ -14,7 +14,7 @@ class SuggestedTest : public QObject {
     }
 
   private slots:
-    void each_can_be_kept_as_it_stands() {
+    void every_suggested_rule_can_be_saved_unchanged() {
         QVERIFY(!rules::suggested().empty());
         for (const auto& one : rules::suggested()) {
             const auto valid = rules::valid(one);
@@ -23,7 +23,7 @@ class SuggestedTest : public QObject {
         }
     }
 
-    void what_is_kept_is_offered_no_more_whatever_its_name_and_limit() {
+    void an_existing_rule_is_not_suggested_whatever_its_name_and_threshold() {
         const QStringList all = beside({});
         for (const auto& one : rules::suggested()) {
             QStringList others = all;
@@ -32,7 +32,8 @@ class SuggestedTest : public QObject {
             QCOMPARE(beside({{"of my own", one.filter, one.when, 3600, {}}}), others);
         }
         QVERIFY(!beside({{"Of my own", {}, "refused>35%", 300, {}}}).contains("High abort rate"));
-        QCOMPARE(beside({{"Mara is refused", "party:Mara", "refused>20%", 300, {}}}), all);  // of other payments nobody would know
+        // a filtered rule does not cover the other payments
+        QCOMPARE(beside({{"Mara is refused", "party:Mara", "refused>20%", 300, {}}}), all);
         QCOMPARE(beside(rules::suggested()), QStringList());
     }
 };

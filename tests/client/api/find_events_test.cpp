@@ -41,7 +41,7 @@ class FindEventsTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void what_both_a_log_and_the_caller_have_is_found_once() {
+    void an_event_in_both_a_log_and_memory_is_found_once() {
         OneLog log;
         std::uint64_t next = remembered_from, found = 0, last = 0;
         const auto on_event = [&]() -> std::optional<events::Event> {

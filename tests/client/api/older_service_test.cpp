@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A service of an earlier version drops what it does not know of a request, and says that all is done. The client knows what that would be.
+// An older service ignores unknown request fields and reports success. The client knows which fields would be ignored.
 #include <grpcpp/security/server_credentials.h>
 #include <grpcpp/server_builder.h>
 
@@ -17,7 +17,7 @@ using namespace indoubt;
 
 namespace {
 
-// It takes every order, and has no word for what came later.
+// Accepts every action and implements none of the later features.
 class OlderService final : public v1::OperatorService::Service {
   public:
     OlderService() {
@@ -67,25 +67,25 @@ class OlderServiceTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void a_note_with_a_time_is_not_written_where_nobody_would_be_reminded() {
+    void a_note_with_a_reminder_is_not_sent_to_a_service_without_reminders() {
         OlderService service;
         const auto timed = service.client->order(note("the bank calls back", 1'766'318'400'000'000'000));
         QVERIFY(!timed.ok());
         QVERIFY2(timed.error().message.find("does not support reminders") != std::string::npos, timed.error().message.c_str());
         QVERIFY(service.written.empty());
         QVERIFY(service.client->order(note("the bank calls back", 0)).ok());
-        QVERIFY(service.client->order(note("nothing to do", -1)).ok());  // nobody is reminded there anyway
+        QVERIFY(service.client->order(note("nothing to do", -1)).ok());  // no reminder is involved
         QCOMPARE(service.written.size(), std::size_t{2});
     }
 
-    // `indoubtctl alerts` then asks for all events, as it always did.
-    void a_service_that_does_not_say_what_is_wrong_is_distinguished_from_one_that_fails() {
+    // `indoubtctl alerts` then falls back to reading all events.
+    void a_service_without_the_problems_query_is_distinguished_from_a_failure() {
         OlderService service;
         const auto delivered = service.client->rules().what_is_wrong();
         QVERIFY(!delivered.ok() && delivered.error().code == base::ErrorCode::unimplemented);
     }
 
-    void a_service_that_reminds_gets_the_time() {
+    void a_service_with_reminders_receives_the_time() {
         OlderService service;
         service.reminds = true;
         QVERIFY(service.client->order(note("the bank calls back", 1'766'318'400'000'000'000)).ok());

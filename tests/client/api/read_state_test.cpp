@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whoever reads all that a cluster has to tell learns how things stand now, and not how they stood when the reading began.
+// Reading a cluster's state returns the state at the end of the read, not at its start.
 #include "client/api/read_state.h"
 
 #include <atomic>
@@ -20,7 +20,7 @@ events::Event at(std::int64_t hlc) {
     return event;
 }
 
-// It has much to tell; meanwhile something happens.
+// Has a long history, and gets new events while it is being read.
 class TalkativeCluster : public tests::FakeCluster {
   public:
     std::unique_ptr<client::Subscription> watch(client::EventSink& sink, std::uint64_t) override {
@@ -55,7 +55,7 @@ class TalkativeCluster : public tests::FakeCluster {
 class ReadStateTest : public QObject {
     Q_OBJECT
   private slots:
-    void after_a_long_read_it_has_what_happened_meanwhile() {
+    void a_long_read_includes_events_that_occurred_during_it() {
         TalkativeCluster cluster;
         std::vector<std::int64_t> delivered;
         const auto read = client::read_state(cluster, 0, [&](events::Event&& event) { delivered.push_back(event.hlc); });

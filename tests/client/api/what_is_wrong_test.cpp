@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// What is wrong is reported without the history: as much as waits, and the same that all events together would tell.
+// Current problems are reported without reading the history. The cost depends on the waiting payments, and the result equals that of
+// folding all events.
 #include "client/api/read_state.h"
 #include "client/api/rule_calls.h"
 #include "support/live_cluster.h"
@@ -13,7 +14,7 @@ using namespace indoubt;
 
 namespace {
 
-// All that `alerts` says of a cause and of its payments, but for what comes and goes with the seconds.
+// Everything that `alerts` prints about a cause and its payments, except time-dependent text.
 QStringList words_of(const view::View& view, const std::vector<view::Cause>& causes) {
     QStringList words;
     for (const view::Cause& cause : causes) {
@@ -61,7 +62,7 @@ class WhatIsWrongTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void the_service_says_what_all_events_would_tell() {
+    void the_reported_problems_match_a_fold_of_all_events() {
         tests::LiveCluster live;
         auto options = live.options();
         options.trace = cluster::TraceLevel::all;
@@ -97,7 +98,7 @@ class WhatIsWrongTest : public QObject {
         QVERIFY2(delivered->causes.size() >= 2, qPrintable(words_of(delivered->known, delivered->causes).join(u'\n')));
         QCOMPARE(words_of(delivered->known, delivered->causes),
                  words_of(whole, whole.causes(std::max(client.clock()->watermark_hlc, whole.last_hlc()))));
-        // The 150 payments that are over cost nothing.
+        // The 150 finished payments add no cost.
         QVERIFY2(delivered->known.folded() * 10 < all, qPrintable(QString("%1 of %2").arg(delivered->known.folded()).arg(all)));
     }
 };

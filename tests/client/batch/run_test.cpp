@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Many payments as one selection: none is left out in silence, none is ordered twice, and none gets an order for what is no longer so.
+// Bulk actions: no payment is skipped silently, acted on twice, or acted on in a state that no longer applies.
 #include "client/batch/run.h"
 
 #include <algorithm>
@@ -50,13 +50,13 @@ Ran run_all(StuckCluster& cluster, const batch::Summary& summary, const std::str
     return ran;
 }
 
-// Its view can hear of what happens only after some questions for its clock.
+// A cluster whose view can lag until its clock has been queried several times.
 class LateCluster : public StuckCluster {
   public:
     std::atomic<int> shown{0}, clocks{0};
-    std::function<void(int)> showing;  // which one it is, from 1 on; any thread
+    std::function<void(int)> showing;  // receives the number of the call, from 1; any thread
 
-    // Somebody ends it, and the view has it as it was.
+    // Resolves a payment while the view still shows its previous state.
     void settle_unseen(const base::Xid& xid, const std::string& by) {
         m_before = *StuckCluster::show(xid, nullptr);
         settle(xid, by);
@@ -89,7 +89,7 @@ void refuse_all(StuckCluster& cluster, int payments) {
 class RunTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_summary_names_everybody_whoever_is_left_out_with_a_reason() {
+    void a_summary_lists_every_skipped_payment_with_a_reason() {
         StuckCluster cluster;
         cluster.rows_of_a_page = 3;
         for (int i = 1; i <= 10; ++i) cluster.add(i, Known::commit);
@@ -130,8 +130,8 @@ class RunTest : public QObject {
         QCOMPARE(cluster.given().front().xid.counter, std::uint64_t{1});
     }
 
-    // After "claim 300, deliver" each of them still waits for a call to its customer.
-    void own_claims_on_what_is_over_are_released_together() {
+    // After "claim 300, deliver", the customer of each payment still has to be informed.
+    void own_claims_on_finished_payments_are_released_together() {
         StuckCluster cluster;
         for (int i = 1; i <= 4; ++i) cluster.settle(cluster.add(i, Known::commit, i <= 2 ? "ana" : i == 3 ? "ben" : ""), "ana");
         const auto summary = summary_of(cluster, events::OrderKind::release_claim);
@@ -142,7 +142,7 @@ class RunTest : public QObject {
         QCOMPARE(summary_of(cluster, Action::deliver).ordered(), 0u);
     }
 
-    void own_claims_on_what_is_over_are_released_together_however_many_pages_they_fill() {
+    void own_claims_are_released_together_across_many_pages() {
         StuckCluster cluster;
         cluster.rows_of_a_page = 3;
         for (int i = 1; i <= 10; ++i) cluster.settle(cluster.add(i, Known::commit, "ana"), "ana");
@@ -151,8 +151,8 @@ class RunTest : public QObject {
         QCOMPARE(summary.over_before, 0u);
     }
 
-    // Whoever has the next shift takes what ended between the two with one order.
-    void what_was_handed_over_and_has_ended_is_claimed_together() {
+    // The next shift claims, in one action, the payments that finished between the shifts.
+    void finished_payments_that_were_handed_over_are_claimed_together() {
         StuckCluster cluster;
         for (int i = 1; i <= 3; ++i) cluster.end_handed_over(cluster.add(i, Known::commit));
         cluster.settle(cluster.add(4, Known::commit), "ana");
@@ -174,7 +174,7 @@ class RunTest : public QObject {
         }
     }
 
-    void each_gets_one_order_and_the_same_again_orders_nothing() {
+    void each_payment_gets_one_action_and_a_repeat_does_nothing() {
         StuckCluster cluster;
         for (int i = 1; i <= 200; ++i) cluster.add(i, Known::commit);
         const auto summary = summary_of(cluster, Action::deliver);
@@ -193,7 +193,7 @@ class RunTest : public QObject {
         QCOMPARE(again.ordered(), 0u);
         QVERIFY(again.rest_is_over());
         QCOMPARE(again.over_before, 200u);
-        // Notes say nothing of how a payment stands: only the key tells that they are there.
+        // Notes do not change a payment's state, so only the key shows that they were written.
         const auto notes = summary_of(cluster, Action::note);
         QCOMPARE(notes.ordered(), 200u);
         QCOMPARE(run_all(cluster, notes, "k2").count(End::done), 200u);
@@ -201,7 +201,7 @@ class RunTest : public QObject {
         QCOMPARE(cluster.given().size(), 400u);
     }
 
-    void a_payment_resolved_since_gets_no_order_and_names_the_operator() {
+    void a_payment_resolved_meanwhile_is_skipped_and_names_the_operator() {
         StuckCluster cluster;
         std::vector<base::Xid> payments;
         for (int i = 1; i <= 3; ++i) payments.push_back(cluster.add(i, Known::commit));
@@ -218,7 +218,7 @@ class RunTest : public QObject {
         QCOMPARE(cluster.given().size(), 2u);
     }
 
-    void whoever_has_ended_by_itself_is_no_failure() {
+    void a_payment_that_finished_by_itself_is_not_a_failure() {
         StuckCluster cluster;
         std::vector<base::Xid> payments;
         for (int i = 1; i <= 4; ++i) payments.push_back(cluster.add(i, i <= 2 ? Known::abort : Known::commit));
@@ -229,7 +229,7 @@ class RunTest : public QObject {
         for (const auto& one : run_all(cluster, summary, "k1").outcomes) {
             ++delivered[one.text];
             QVERIFY(batch::is_settled(one, Action::deliver));
-            // Whoever wanted it aborted has not got that.
+            // For a requested abort, only an aborted payment is a success.
             QCOMPARE(batch::is_settled(one, Action::abort), one.by_itself != events::Outcome::commit);
         }
         QCOMPARE(delivered["it had already aborted: no vote from B within 10 s"], 1);
@@ -238,7 +238,7 @@ class RunTest : public QObject {
         QCOMPARE(cluster.given().size(), 2u);
     }
 
-    void a_note_behind_the_order_that_ended_it_hides_nobody() {
+    void a_later_note_does_not_hide_who_resolved_the_payment() {
         StuckCluster cluster;
         std::vector<base::Xid> payments;
         for (int i = 1; i <= 3; ++i) payments.push_back(cluster.add(i, Known::abort));
@@ -246,7 +246,7 @@ class RunTest : public QObject {
         cluster.settle(payments[0], "ben");
         cluster.remark(payments[0], "carla");
         cluster.end(payments[1], {});
-        cluster.approval_expiry(payments[1]);  // behind a request that nobody had approved by then
+        cluster.approval_expiry(payments[1]);  // expiry of a request that was not approved in time
         cluster.remark(payments[1], "carla");
         const auto outcomes = run_all(cluster, summary, "k1").outcomes;
         const auto says = [&](const char* words) {
@@ -273,15 +273,15 @@ class RunTest : public QObject {
                             [](const auto& one) { return one.text.ends_with("ben acted first: deliver COMMIT"); }));
     }
 
-    void a_refusal_that_stands_is_looked_at_once_more() {
+    void a_rejected_payment_is_checked_once_more() {
         LateCluster cluster;
         refuse_all(cluster, 10);
         QCOMPARE(run_all(cluster, summary_of(cluster, Action::deliver), "k1").count(End::refused), 10u);
-        QCOMPARE(cluster.shown.load(), 20);  // before the order, and after it
-        QCOMPARE(cluster.clocks.load(), 2);  // one wait for all of them: what is so by now, and whether the view has it
+        QCOMPARE(cluster.shown.load(), 20);  // before and after the action
+        QCOMPARE(cluster.clocks.load(), 2);  // one shared wait: read the current time, then check that the view has reached it
     }
 
-    void refusals_are_looked_at_side_by_side() {
+    void rejected_payments_are_rechecked_concurrently() {
         LateCluster cluster;
         refuse_all(cluster, 2);
         std::mutex mutex;
@@ -299,7 +299,7 @@ class RunTest : public QObject {
         QVERIFY(met);
     }
 
-    void whoever_stops_waits_for_no_further_look_at_refusals() {
+    void stopping_does_not_wait_for_the_recheck_of_rejections() {
         LateCluster cluster;
         refuse_all(cluster, 200);
         const Ran ran = run_all(cluster, summary_of(cluster, Action::deliver), "k1", 10);
@@ -308,7 +308,7 @@ class RunTest : public QObject {
         QCOMPARE(ran.delivered, 200u);
     }
 
-    void a_cluster_that_goes_ends_the_look_at_refusals() {
+    void losing_the_cluster_ends_the_recheck_of_rejections() {
         LateCluster cluster;
         refuse_all(cluster, 200);
         cluster.showing = [&](int nth) {
@@ -321,7 +321,7 @@ class RunTest : public QObject {
         for (const auto& one : ran.outcomes) QVERIFY(one.error == base::failed_precondition("A does not take it"));
     }
 
-    void two_people_at_once_one_wins_and_the_other_is_notified() {
+    void of_two_concurrent_operators_one_wins_and_the_other_is_notified() {
         StuckCluster cluster;
         for (int i = 1; i <= 300; ++i) cluster.add(i, Known::commit);
         const auto anas = summary_of(cluster, Action::deliver, "ana"), bens = summary_of(cluster, Action::deliver, "ben");
@@ -340,7 +340,7 @@ class RunTest : public QObject {
         }
     }
 
-    void a_refusal_is_the_services_own_and_keeps_nobody_else_from_it() {
+    void a_rejection_has_the_services_reason_and_does_not_stop_other_payments() {
         StuckCluster cluster;
         for (int i = 1; i <= 20; ++i) cluster.add(i, Known::commit);
         cluster.refuses = [](const client::OrderRequest& order) -> std::optional<base::Error> {
@@ -353,7 +353,7 @@ class RunTest : public QObject {
         QVERIFY(std::any_of(ran.outcomes.begin(), ran.outcomes.end(), [](const auto& one) { return one.text == "A does not take it"; }));
     }
 
-    void an_order_whose_answer_was_lost_is_asked_for_again_and_given_once() {
+    void an_action_whose_reply_was_lost_is_retried_and_applied_once() {
         StuckCluster cluster;
         for (int i = 1; i <= 20; ++i) cluster.add(i, Known::commit);
         std::atomic<bool> lost = false;
@@ -368,7 +368,7 @@ class RunTest : public QObject {
         QCOMPARE(cluster.given().size(), 20u);
     }
 
-    void a_payment_with_a_forced_branch_is_not_called_over() {
+    void a_payment_with_a_forced_branch_is_not_reported_as_finished() {
         StuckCluster cluster;
         cluster.settle(cluster.add(1, Known::commit), "ben");
         cluster.force_against(cluster.add(2, Known::commit), "B");
@@ -381,7 +381,7 @@ class RunTest : public QObject {
                  QString("a branch was forced: review this payment individually"));
     }
 
-    void given_up_it_says_who_was_not_tried_and_goes_on_later() {
+    void a_cancelled_run_lists_untried_payments_and_can_be_resumed() {
         StuckCluster cluster;
         for (int i = 1; i <= 500; ++i) cluster.add(i, Known::commit);
         const Ran ran = run_all(cluster, summary_of(cluster, Action::deliver), "k1", 50);
@@ -393,7 +393,7 @@ class RunTest : public QObject {
         QCOMPARE(cluster.given().size(), 500u);
     }
 
-    void a_cluster_that_goes_ends_it_and_nothing_is_taken_for_done() {
+    void losing_the_cluster_ends_the_run_without_assuming_success() {
         StuckCluster cluster;
         for (int i = 1; i <= 500; ++i) cluster.add(i, Known::commit);
         const auto summary = summary_of(cluster, Action::deliver);
@@ -411,7 +411,7 @@ class RunTest : public QObject {
             if (one.end != End::done) QCOMPARE(one.text, std::string("nobody answers"));
     }
 
-    void a_filter_that_says_nothing_is_refused() {
+    void an_empty_filter_is_rejected() {
         StuckCluster cluster;
         for (const char* filter : {"", "  ", "bogus:1"}) {
             const auto summary =

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A cluster that keeps payments which are stuck, as far as a summary and its orders can tell. T is down. Thread-safe.
+// A fake cluster with stuck payments, sufficient for bulk actions and their summaries. T is down. Thread-safe.
 #pragma once
 #include <atomic>
 #include <functional>
@@ -19,7 +19,7 @@ class StuckCluster : public FakeCluster {
     enum class Known { commit, abort, nothing };
     static constexpr std::int64_t now_hlc = 1;
 
-    // 1.00 EUR each. T's decision is on disk, or nobody in reach knows it.
+    // Adds a payment of 1.00 EUR. Either T's decision is on disk, or no reachable node knows it.
     base::Xid add(int number, Known known, const std::string& claimed_by = {}) {
         view::Transaction payment;
         payment.xid = {called("T"), 1, static_cast<std::uint64_t>(number)};
@@ -70,35 +70,35 @@ class StuckCluster : public FakeCluster {
         return known;
     }
 
-    // Somebody settles it, here or elsewhere. False: it was over.
+    // An operator resolves the payment, here or elsewhere. Returns false if it had already finished.
     bool settle(const base::Xid& xid, const std::string& by) {
         const std::lock_guard lock(m_mutex);
         return settle_locked(xid, by);
     }
-    // Released with a remark, it ended before anybody had claimed it.
+    // The payment was released with a remark and finished before it was claimed again.
     void end_handed_over(const base::Xid& xid) {
         const std::lock_guard lock(m_mutex);
         settle_locked(xid, "ana");
         m_payments.at(xid).look_again_ns = now_hlc;
     }
-    // It ends, and nobody has ordered that.
+    // The payment finishes without an operator action.
     void end(const base::Xid& xid, const std::string& why) {
         const std::lock_guard lock(m_mutex);
         settle_locked(xid, {});
         m_payments.at(xid).reason = why;
     }
-    // Somebody writes on it, and that is its last order.
+    // Adds a note, which becomes the payment's last operator action.
     void remark(const base::Xid& xid, const std::string& by) {
         const std::lock_guard lock(m_mutex);
         note_locked(xid, by, "note");
     }
-    // A request for a second person is off since, which the cluster writes down by itself. No payment has that for its last order.
+    // The cluster logs the expiry of an approval request. This never counts as a payment's last operator action.
     void approval_expiry(const base::Xid& xid) {
         const std::lock_guard lock(m_mutex);
         tell_locked(xid, std::make_shared<const events::OperatorNote>(
                              events::with_facts({}, {.kind = events::NoteKind::expiry, .expiry = {1, "COMMIT decided"}})));
     }
-    // It was committed, and this branch rolled back by force before.
+    // The payment was committed after this branch had been rolled back by force.
     void force_against(const base::Xid& xid, const char* branch) {
         const std::lock_guard lock(m_mutex);
         settle_locked(xid, "ben");
@@ -227,7 +227,7 @@ class StuckCluster : public FakeCluster {
     }
     mutable std::mutex m_mutex;
     std::map<base::Xid, view::Transaction> m_payments;
-    std::map<base::Xid, std::vector<events::Event>> m_delivered;  // what people ordered
+    std::map<base::Xid, std::vector<events::Event>> m_delivered;  // operator actions
     std::set<std::string> m_keys;
     std::vector<client::OrderRequest> m_orders;
     static inline std::int64_t m_time = 0;

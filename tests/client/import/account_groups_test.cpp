@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Account numbers that are no IBANs, written in groups as on a card: they are the same accounts.
+// Non-IBAN account numbers identify the same account when they are written in groups, as on a card.
 #include "client/fake_cluster.h"
 #include "client/import/importer.h"
 #include "payments/files/csv_reading.h"
@@ -41,7 +41,7 @@ class AccountGroupsTest : public QObject {
         QCOMPARE(paid_to(cluster, {"6222 0000 9999 0001 234"}, false).committed, std::uint64_t{1});
     }
 
-    void what_books_have_in_groups_stays_so() {
+    void an_account_stored_in_groups_keeps_its_spelling() {
         FakeCluster cluster;
         QCOMPARE(paid_to(cluster, {"12-3456-7890123-00"}, true).committed, std::uint64_t{1});
         QCOMPARE(names_of(cluster), (std::vector<std::string>{"1001000099990001234", "12-3456-7890123-00"}));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// In which currency an import opens the accounts that nobody has.
+// The currency in which an import opens accounts that do not exist yet.
 #include "client/fake_cluster.h"
 #include "client/import/importer.h"
 #include "payments/files/pain001_sample.h"
@@ -10,7 +10,7 @@ using namespace indoubt::tests;
 
 class OpenedAccountsTest : public QObject {
     Q_OBJECT
-    // Two payments from one account, the first in dollars and the second in euros; `said`: what the file says of that account, beside each.
+    // Two payments from one account, in dollars and then in euros. `said` is the account currency that the file states with each.
     static std::string kept_in(const std::string& account, const std::vector<std::string>& said) {
         base::Prng prng(7);
         workload::PaymentFile file;
@@ -33,13 +33,13 @@ class OpenedAccountsTest : public QObject {
     }
 
   private slots:
-    void it_is_what_the_file_says_wherever_it_says_it() {
+    void the_currency_stated_anywhere_in_the_file_is_used() {
         const std::string german = "DE24900000010000990001", number = "0000990007";
         QCOMPARE(kept_in(german, {"USD", ""}), std::string("USD"));
         QCOMPARE(kept_in(german, {"", "USD"}), std::string("USD"));
         QCOMPARE(kept_in(number, {"", "EUR"}), std::string("EUR"));
     }
-    void else_it_is_that_of_the_country_if_it_is_paid_in_that_at_all() {
+    void otherwise_the_countrys_currency_is_used_if_a_payment_has_it() {
         QCOMPARE(kept_in("DE24900000010000990001", {"", ""}), std::string("EUR"));
         QCOMPARE(kept_in("CH1009000000990004567", {"", ""}), std::string("USD"));
         QCOMPARE(kept_in("0000990007", {"", ""}), std::string("USD"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a payment is for and what it is called: as the file says it.
+// The remittance information and identifiers of a payment are kept as the file gives them.
 #include "base/limits.h"
 #include "client/import/importer.h"
 #include "payments/files/pain001_sample.h"
@@ -28,7 +28,7 @@ std::string invoice(const std::string& number, const std::string& behind = "") {
 class Pain001ReferencesTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_reference_of_140_characters_is_whole_in_every_script() {
+    void a_reference_of_140_characters_is_complete_in_every_script() {
         for (const char* letter : {"x", "\xc3\xbc", "\xe9\x93\xb6", "\xf0\xa0\xae\xb7"}) {
             std::string line;
             for (int i = 0; i < 140; ++i) line += letter;
@@ -36,7 +36,7 @@ class Pain001ReferencesTest : public QObject {
         }
     }
 
-    void every_number_that_somebody_may_quote_is_kept() {
+    void every_reference_number_is_kept() {
         const std::string creditors = "<CdtrRefInf><Tp><CdOrPrtry><Cd>SCOR</Cd></CdOrPrtry></Tp><Ref>RF18539007547034</Ref></CdtrRefInf>";
         QCOMPARE(reference_read(invoice("INV-98761")), std::string("INV-98761"));
         QCOMPARE(reference_read(invoice("INV-1") + invoice("INV-2")), std::string("INV-1, INV-2"));
@@ -56,7 +56,7 @@ class Pain001ReferencesTest : public QObject {
                  std::string("same same"));  // two lines, as older versions read them
     }
 
-    void what_is_longer_than_can_be_kept_says_so() {
+    void truncation_of_long_text_is_reported() {
         std::string numbers;
         for (int i = 0; i < 1000; ++i) numbers += invoice("INV-" + std::to_string(10000 + i));
         const auto order = order_of(with_remittance(sample_pain001(), numbers));
@@ -71,7 +71,7 @@ class Pain001ReferencesTest : public QObject {
         QVERIFY(payment && payment->remark == order.remark && events::validate(*payment).ok());
     }
 
-    void a_name_that_is_cut_is_no_secret() {
+    void truncation_of_a_name_is_reported() {
         std::string name;
         for (int i = 0; i < 80; ++i) name += "\xd0\xa9";  // Щ
         const auto order = order_of(replaced_in(sample_pain001(), "Velo", name));
@@ -79,8 +79,8 @@ class Pain001ReferencesTest : public QObject {
         QCOMPARE(order.remark, std::string("the creditor's name is too long and was truncated to 70 characters"));
     }
 
-    // The status report has it to the letter; the key of the payment is that of all versions, which knew one blank.
-    void an_identifier_is_kept_to_the_letter_and_its_key_stays() {
+    // The status report has the identifier verbatim. The payment's key collapses whitespace, for compatibility with all earlier versions.
+    void an_identifier_is_kept_verbatim_and_its_key_is_unchanged() {
         const std::string sample = sample_pain001();
         const auto plain = order_of(replaced_in(sample, "E2E-1<", "A 7<"));
         for (const auto& [written, kept] : {std::pair("A  7", "A  7"),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What was refused only because it waited too long is tried again, and not for ever.
+// A payment that was rejected only because it waited too long is retried a limited number of times.
 #include "client/api/retrying_session.h"
 
 #include <future>
@@ -15,7 +15,7 @@ class PatientSessionTest : public QObject {
     Q_OBJECT
     const base::NodeId m_a = base::NodeId::of("A"), m_b = base::NodeId::of("B");
 
-    // One payment of 1.00 through a patient session; how it ended.
+    // Submits one payment of 1.00 through a retrying session and returns the result.
     base::Result<SubmitReply> pay(FakeCluster& cluster, client::Patience patience) {
         const base::Currency eur = base::Currency::of("EUR");
         cluster.accounts_open = {{{m_a, "payer"}, {eur, 500}}, {{m_b, "payee"}, {eur, 0}}};
@@ -45,7 +45,7 @@ class PatientSessionTest : public QObject {
         QVERIFY(cluster.seen.size() > 3);
         QCOMPARE(reply->text, "no lock within 1000 ms, after " + std::to_string(cluster.seen.size()) + " attempts");
     }
-    void any_other_refusal_stands() {
+    void other_rejections_are_not_retried() {
         FakeCluster cluster;
         cluster.accounts_open = {};
         const base::Currency eur = base::Currency::of("EUR");
@@ -59,7 +59,7 @@ class PatientSessionTest : public QObject {
         QCOMPARE(answers, 1);
         QCOMPARE(cluster.seen.size(), std::size_t{1});
     }
-    void whoever_closes_the_session_hears_of_all_that_was_left() {
+    void closing_the_session_reports_every_remaining_payment() {
         FakeCluster cluster;
         cluster.locked = 1'000'000;
         events::Payment payment;

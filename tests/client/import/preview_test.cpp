@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is shown of a file before it pays is what the import then does.
+// The preview of a file agrees with what the import then does.
 #include "client/import/preview.h"
 
 #include <functional>
@@ -84,15 +84,15 @@ PaymentOrder order_of_kind(int kind, std::uint32_t position, FakeCluster& cluste
             break;
         case 11:
             order.creditor.bic = "BANKDEFFXXX";
-            break;  // the mapping refuses it
+            break;  // rejected by the mapping
         case 12:
             order.execution_date = "2027-01-03";
             break;
-        case 13:  // refused on its day, so it is refused now
+        case 13:  // would be rejected on its execution date, so it is rejected now
             order.execution_date = "2027-01-03";
             order.creditor.account = nobody;
             break;
-        case 14:  // it waits already
+        case 14:  // already scheduled
             order.execution_date = "2027-01-03";
             cluster.compared[id] = repeats(events::Outcome::none);
             cluster.compared[id].parked_until = order.execution_date;
@@ -136,7 +136,7 @@ Fate fate_in_the_import(const OrderResult& result) {
 class PreviewTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_it_says_is_what_the_import_does() {
+    void the_preview_agrees_with_the_import() {
         for (std::uint64_t seed = 1; seed <= 60; ++seed) {
             base::Prng prng(seed);
             FakeCluster cluster = cluster_for_preview(seed % 7 < 3 ? 500 : 1'000'000);
@@ -223,7 +223,7 @@ class PreviewTest : public QObject {
         FakeCluster cluster = cluster_for_preview();
         PaymentFile file = file_of_kinds({0, 5, 5, 5}, cluster);
         file.orders[2].creditor = {"Rive", "LU280019400644750000", "BLACLUL0XXX"};
-        file.orders[3].debtor.account = "DE02120300000000202051";  // nobody has the payer's either
+        file.orders[3].debtor.account = "DE02120300000000202051";  // the payer's account does not exist either
         ImportOptions options = options_for_preview();
         const std::size_t there = cluster.accounts_open.size();
         const auto offered = preview_file(cluster, file, mapping_for_preview(), options);
@@ -239,7 +239,7 @@ class PreviewTest : public QObject {
         const std::int64_t money = cluster.total();
         const auto report = import_payments(cluster, file, mapping_for_preview(), options);
         QVERIFY(report.ok() && report->accounts_opened == 2 && report->committed == 3);
-        QCOMPARE(cluster.total(), money);  // it only moved
+        QCOMPARE(cluster.total(), money);  // the total is unchanged
     }
 
     void account_settings_and_holds_decide_the_fate_of_a_row() {
@@ -282,7 +282,7 @@ class PreviewTest : public QObject {
         QCOMPARE(cluster.seen.size(), std::size_t{2});
     }
 
-    void it_says_who_pays_more_today_than_there_is() {
+    void payers_with_insufficient_funds_for_today_are_listed() {
         FakeCluster cluster = cluster_for_preview(250);
         const PaymentFile file = file_of_kinds({0, 0, 0, 4}, cluster);
         const auto preview = preview_file(cluster, file, mapping_for_preview(), options_for_preview());

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a pain.002 report has to keep to, in the parts of it that are written: which elements, in which order, how often, and what they may
-// hold. From the message definitions of ISO 20022, in words of our own.
+// The structure of the parts of a pain.002 report that are written: elements, order, cardinality and content. Paraphrased from the ISO
+// 20022 message definitions.
 #pragma once
 #include <algorithm>
 #include <cstdlib>
@@ -17,10 +17,10 @@ namespace indoubt::tests {
 enum class ReportVersions { all, oldest, later };  // oldest: pain.002.001.03
 
 struct ReportRule {
-    const char *parent, *name;  // the children of a parent stand in the order of this table
+    const char *parent, *name;  // children must appear in the order of this table
     int least, most;
     const char* form;            // a regular expression, or any text; "": it has children
-    std::size_t characters = 0;  // of a text: at least one, and at most so many
+    std::size_t characters = 0;  // maximum length of a text; the minimum is 1
     ReportVersions versions = ReportVersions::all;
 };
 
@@ -92,7 +92,7 @@ inline const std::vector<ReportRule>& report_rules() {
     return rules;
 }
 
-// What an element breaks, itself or below it; empty: nothing.
+// The rule that an element or its descendants violate; empty if there is none.
 inline std::string broken_rule(const pugi::xml_node& parent, const std::string& version) {
     std::vector<const ReportRule*> rules;
     const auto other = version == "pain.002.001.03" ? ReportVersions::later : ReportVersions::oldest;

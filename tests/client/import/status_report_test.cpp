@@ -39,7 +39,7 @@ std::vector<Kind> kinds() {
     OrderResult& refused = add("refused", "RJCT", OrderOutcome::rejected);
     refused.xid = {};
     refused.code = "AC01";
-    refused.reason = "no account \x01 of \"M\xc3";  // as a message quotes a name: cut inside a letter
+    refused.reason = "no account \x01 of \"M\xc3";  // a quoted name, truncated inside a character
     OrderResult& suspected = add("suspected", "RJCT", OrderOutcome::rejected);
     suspected.code = "AM05";
     suspected.suspected = true;
@@ -86,7 +86,7 @@ std::string value_of(const std::string& report, const char* name) {
 class StatusReportTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_report_of_every_kind_and_version_keeps_to_the_rules() {
+    void a_report_of_every_kind_and_version_is_valid() {
         for (const char* version :
              {"", "pain.001.001.03", "pain.001.003.03", "pain.001.001.03.ch.02", "pain.001.001.09", "pain.001.001.12"}) {
             const auto all = kinds();
@@ -112,7 +112,7 @@ class StatusReportTest : public QObject {
         }
     }
 
-    void a_payment_without_an_id_says_what_the_file_said_of_it() {
+    void a_payment_without_an_id_repeats_its_details_from_the_file() {
         const auto csv = read_csv(
             "debtor_name,debtor_account,creditor_name,creditor_account,creditor_bic,amount,currency,reference,execution_date\n"
             "Werft,DE24900000010000990001,\"Velo & Co\",4711-0815,KSTLNLA0XXX,12.50,EUR,Invoice 17,2027-01-03\n"
@@ -146,7 +146,7 @@ class StatusReportTest : public QObject {
             QCOMPARE(std::string(second.child("Amt").child("InstdAmt").attribute("Ccy").value()), std::string("JPY"));
             QVERIFY(!second.child("ReqdExctnDt") && !second.child("RmtInf") && !second.child("Cdtr") && !second.child("CdtrAgt"));
         }
-        // Whatever stands in a row: too long, cut, or no text at all.
+        // A row can hold text that is too long, truncated or invalid.
         PaymentFile odd = *csv;
         odd.orders[0].creditor = {std::string(300, 'x') + "\xc3", std::string(40, '7'), "USABA021000021"};
         odd.orders[0].refs.reference = "\x01";
@@ -154,10 +154,10 @@ class StatusReportTest : public QObject {
         const std::string text = status_report(odd, report, kReportNow);
         QVERIFY2(broken_rule(text).empty(), (broken_rule(text) + "\n" + text).c_str());
         QVERIFY(text.find("CdtrAcct") == text.npos);
-        QCOMPARE(text.find("OrgnlTxRef"), text.rfind("<OrgnlTxRef") + 1);  // whoever has an id needs no more
+        QCOMPARE(text.find("OrgnlTxRef"), text.rfind("<OrgnlTxRef") + 1);  // omitted for a payment that has an id
     }
 
-    void what_people_wrote_is_in_it_to_the_letter() {
+    void user_text_is_reported_verbatim() {
         PaymentFile file = file_like(1, "pain.001.001.11");
         file.message_id = "<h1>M</h1> & \"co\" ]]>";
         file.orders[0].end_to_end_written = "<!--E--> &amp; 'x' =1+1";
@@ -174,7 +174,7 @@ class StatusReportTest : public QObject {
         QCOMPARE(std::string(payment.child("StsRsnInf").child_value("AddtlInf")), report.results[0].reason);
     }
 
-    void a_file_that_was_refused_whole_keeps_to_the_rules() {
+    void the_report_of_a_rejected_file_is_valid() {
         for (const FileRefusal& refusal :
              {FileRefusal{"AM18", "MSG  1", "pain.001.001.03"}, FileRefusal{"FF01", "", ""}, FileRefusal{"DT01", "M", "pain.001.001.11"}}) {
             const std::string text = status_report(refusal, std::string(300, 'x') + " line 3: \x07", kReportNow);
@@ -184,7 +184,7 @@ class StatusReportTest : public QObject {
         }
     }
 
-    void rules_are_broken_by_what_was_written_before() {
+    void the_rules_detect_invalid_reports() {
         const auto all = kinds();
         ImportReport report;
         report.results = {all[0].result};
@@ -199,7 +199,7 @@ class StatusReportTest : public QObject {
         QVERIFY(broken_rule(replaced_in(good, "MSG-4711", "MSG&#1;")).find("character") != std::string::npos);
     }
 
-    void identifiers_come_back_to_the_letter() {
+    void identifiers_are_returned_verbatim() {
         const auto file = read_pain001(
             replaced_in(
                 replaced_in(replaced_in(replaced_in(sample_pain001(), "MSG-4711<", "M  1 <"), "PMT-1<", "P  1<"), "INS-1<", "I\t1<"),
@@ -215,7 +215,7 @@ class StatusReportTest : public QObject {
             QCOMPARE(value_of(text, name), std::string(value));
     }
 
-    void many_have_one_status_or_part_of_them_is_accepted() {
+    void a_group_has_a_common_status_or_is_partially_accepted() {
         const auto all = kinds();
         const OrderResult &paid = all[0].result, &refused = all[3].result, &unknown = all[5].result, &scheduled = all[6].result;
         QCOMPARE(group_status_of({paid, paid}), std::string("ACSC"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Generated traffic, when its payments get stuck: it sends less then, and says so.
+// The traffic generator sends less when its payments get stuck, and reports that.
 #include "client/load/traffic_run.h"
 
 #include "client/fake_cluster.h"
@@ -19,7 +19,7 @@ class TrafficRunTest : public QObject {
     }
 
   private slots:
-    void it_says_that_undecided_payments_take_all_its_places() {
+    void it_reports_when_undecided_payments_fill_all_slots() {
         tests::FakeCluster cluster;
         cluster.silent = true;
         const std::string text = held_up(cluster);
@@ -33,7 +33,7 @@ class TrafficRunTest : public QObject {
         QVERIFY2(text.find("payments are decided but not yet posted at every participant") != text.npos, text.c_str());
     }
 
-    void payments_that_end_hold_up_nothing() {
+    void finished_payments_do_not_slow_it_down() {
         tests::FakeCluster cluster;
         workload::TrafficRun::Options options;
         options.per_second = 2000;

@@ -27,7 +27,7 @@ class BreaksByTimeTest : public QObject {
     }
 
   private slots:
-    void it_finds_what_a_look_at_all_finds() {
+    void the_result_equals_that_of_a_full_scan() {
         base::Prng random(17);
         for (std::size_t count = 0; count < 70; ++count) {
             std::vector<PastCause> all;
@@ -48,8 +48,8 @@ class BreaksByTimeTest : public QObject {
         QVERIFY(found(BreaksByTime(), 0, 1).empty());
     }
 
-    // Each payment with each breakdown would be ten billion comparisons. The node that is down all the time meets them all.
-    void a_hundred_thousand_payments_and_breakdowns_take_no_longer_than_their_number() {
+    // Comparing every payment with every outage would take ten billion steps. The node that is always down overlaps all payments.
+    void a_hundred_thousand_payments_and_outages_do_not_take_quadratic_time() {
         constexpr std::int64_t count = 100'000;
         std::vector<PastCause> all{from_until(1, 0)};
         for (std::int64_t i = 1; i < count; ++i) all.push_back(from_until(i * 10, i * 10 + 5));

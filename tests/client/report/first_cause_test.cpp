@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Several things go wrong one after the other: each crash counts all payments that waited for it and no others, and nothing is named that
-// began after the time of the report.
+// Consecutive failures: each crash counts exactly the payments that waited for it, and failures after the report's time range are omitted.
 #include <array>
 
 #include "client/report/incident.h"
@@ -50,8 +49,8 @@ class MarkedHistory : public tests::RecordedCluster {
     }
 };
 
-// COMMIT does not get to A from 56 s to 180 s, B stands still from 69 s to 100 s, and T is down from 120 s to 130 s. Three payments begin
-// in each second: one between each two banks.
+// COMMIT does not reach A from 56 s to 180 s, B is suspended from 69 s to 100 s, and T is down from 120 s to 130 s. Three payments begin
+// each second, one for each pair of banks.
 class OneAfterTheOther : public MarkedHistory {
   public:
     OneAfterTheOther() {
@@ -84,7 +83,7 @@ class FourCrashes : public MarkedHistory {
         for (int i = 0; i < 5; ++i) set(*pay(11 + i, "A", "B"), {11 + i, 20}, 20, {20, 20});  // B's first crash alone
         for (int i = 0; i < 3; ++i) set(*pay(16, "A", "B"), {16, 20}, 40, {40, 50});          // that one, T's, and B's second
         for (int i = 0; i < 2; ++i) set(*pay(19, "A", "B"), {19, 20}, 40, {40, 50});          // B was back in time: T's, and B's second
-        // T aborts it when it is back. C has never voted, and has nothing to hear: T's crash, and B's second.
+        // T aborts it after restarting. C never voted and needs no decision. It counts for T's crash and B's second.
         const auto aborted = pay(20, "B", "C");
         set(*aborted, {20, 20}, 40, {50, 50});
         aborted->decision = events::Outcome::abort;
@@ -93,7 +92,7 @@ class FourCrashes : public MarkedHistory {
     }
 
   private:
-    // In seconds: when each branch voted, when T decided, and when each branch heard of that.
+    // In seconds: when each branch voted, when T decided, and when each branch received the decision.
     static void set(view::Transaction& one, std::array<int, 2> voted, int decided, std::array<int, 2> heard) {
         one.decided_hlc = at_noon + decided * sec + 10 * msec;
         for (const std::size_t i : {0, 1}) {
@@ -124,15 +123,15 @@ QStringList wrong_then(const report::Report& report) {
 class FirstCauseTest : public QObject {
     Q_OBJECT
   private slots:
-    // The suspension had all of them, and the lost decisions seemed to begin with the crash.
-    void each_cause_has_its_own_begin_and_its_own_payments() {
+    // The suspension must not get all payments, and the lost decisions must not appear to begin with the crash.
+    void each_cause_has_its_own_start_and_its_own_payments() {
         QCOMPARE(wrong_then(between(50, 200)),
                  (QStringList{QStringLiteral("12:00:56 a decision has not reached Hafenbank: 222"),
                               QStringLiteral("12:01:09 Banque du Lac is suspended: 60"),
                               QStringLiteral("12:02:00 Coordinator T is down; new payments are rejected: 128")}));
     }
 
-    // The first crash had all that it had touched, and the later ones next to none.
+    // The first crash must not take the payments that also waited for the later ones.
     void each_of_several_crashes_counts_those_that_waited_for_it() {
         const report::Report report = between<FourCrashes>(0, 100);
         QCOMPARE(wrong_then(report),
@@ -143,7 +142,7 @@ class FirstCauseTest : public QObject {
         QCOMPARE(report.tables.at(0).remarks, std::vector<Text>{"6 payments were affected by several causes and are counted for each."});
     }
 
-    void what_began_after_the_time_is_not_named() {
+    void causes_that_began_after_the_range_are_omitted() {
         const report::Report report = between(50, 68);
         QCOMPARE(wrong_then(report), QStringList{QStringLiteral("12:00:56 a decision has not reached Hafenbank: 22")});
         QCOMPARE(report.facts.at(2).text, std::string("1 ongoing problem"));

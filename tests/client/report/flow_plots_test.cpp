@@ -59,8 +59,8 @@ class FlowPlotsTest : public QObject {
                  qPrintable(words(plots[1])));
     }
 
-    // Its caption says the same length as the list of payments, whatever the bars are.
-    void what_took_longest_is_said_exactly() {
+    // The caption gives the same duration as the list of payments, independent of the bars.
+    void the_longest_duration_is_exact() {
         auto flow = paused_flow();
         for (int i = 0; i < 500; ++i) add_ended(flow, 59, 2000);
         add_ended(flow, 59, 25'300'000);
@@ -68,7 +68,7 @@ class FlowPlotsTest : public QObject {
         QVERIFY2(words(plots[1]).contains("The slowest commit finished at 08:15:59 and took 25 s."), qPrintable(words(plots[1])));
     }
 
-    void what_was_wrong_before_and_after_is_not_drawn() {
+    void problems_outside_the_range_are_not_drawn() {
         const auto plots = plots_of(paused_flow(), {at_s * second, (at_s + 60) * second},
                                     {{(at_s - 100) * second, (at_s + 5) * second}, {(at_s + 50) * second, (at_s + 500) * second}});
         QCOMPARE(plots[0].troubles, (std::vector<std::pair<double, double>>{{0, 5}, {50, 60}}));
@@ -115,7 +115,7 @@ class FlowPlotsTest : public QObject {
             while (!picture.atEnd())
                 if (picture.readNext() == QXmlStreamReader::StartElement) ++shapes;
             QVERIFY2(!picture.hasError() && shapes > 20, qPrintable(picture.errorString()));
-            // The page has letters of 12 pixels, and prints the picture a little smaller than it is.
+            // The page uses a 12-pixel font and scales the chart down slightly.
             QVERIFY(report::svg(plot).find("font-size=\"13\"") != std::string::npos);
         }
         const QString page = QString::fromStdString(report::html(report));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The report of a payment of which a branch was forced: when, by whom and why, also when that has been made good since.
+// The report of a payment with a forced branch shows when, by whom and why it was forced, even after the damage is repaired.
 #include "client/report/payment.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
@@ -10,11 +10,11 @@ using namespace indoubt;
 class ForcedPaymentTest : public QObject {
     Q_OBJECT
 
-    // Decided COMMIT, and forced to ROLLBACK at B before it had heard so.
+    // Decided COMMIT, and forced to ROLLBACK at B before B received the decision.
     view::Transaction m_payment;
     report::KnownPayment m_known;
 
-    // Time and words of each step at B.
+    // The time and text of each step at B.
     QStringList steps() const {
         QStringList said;
         for (const auto& table : report::of_payment(m_known, m_payment, report::Reader{900}).tables)
@@ -49,12 +49,12 @@ class ForcedPaymentTest : public QObject {
         m_known.orders.orders = {order};
     }
 
-    void who_forced_it_and_why_stands_where_it_happened() {
+    void the_forced_step_shows_the_operator_and_the_reason() {
         QCOMPARE(steps(), QStringList{QStringLiteral("200 ROLLBACK forced by ana: the shop waits")});
     }
 
-    // It named the order before it, and the evidence the outcome.
-    void its_record_is_the_one_of_the_evidence() {
+    // The step must cite the record of the outcome, as the evidence does, and not that of the preceding operator action.
+    void the_forced_step_cites_the_same_record_as_the_evidence() {
         m_payment.branches.front().decided_lsn = 101;
         m_known.orders.orders.front().lsn = 100;
         QStringList records;
@@ -64,8 +64,8 @@ class ForcedPaymentTest : public QObject {
         QCOMPARE(records, QStringList{QStringLiteral("101")});
     }
 
-    // The time of the correction stood in place of it.
-    void what_was_made_good_has_both_steps() {
+    // The time of the repair must not replace the time of the forced outcome.
+    void repaired_damage_shows_both_steps() {
         auto by = std::make_shared<events::OperatorNote>();
         by->actor = "ben";
         by->reason = "the bank has booked it";
@@ -77,8 +77,8 @@ class ForcedPaymentTest : public QObject {
                                        QStringLiteral("500 compensated by ben: the bank has booked it")}));
     }
 
-    // "Nothing is left to do" stood above the step that puts it right.
-    void open_damage_is_not_called_settled() {
+    // "Nothing is left to do" must not appear above the repair step.
+    void open_damage_is_not_reported_as_resolved() {
         m_payment.decided_at = m_payment.xid.coordinator;
         m_payment.decision_durable = true;
         QStringList facts;
@@ -89,7 +89,7 @@ class ForcedPaymentTest : public QObject {
         QVERIFY(!facts.join(u'\n').contains(QStringLiteral("no action is needed")));
     }
 
-    void two_people_are_both_named() {
+    void requester_and_approver_are_both_named() {
         m_known.orders.orders.front().reason = "approved by cem:\u00a0the shop waits";
         tests::add_facts(m_known.orders.orders.front());
         QCOMPARE(steps(), QStringList{QStringLiteral("200 ROLLBACK forced by ana and cem: the shop waits")});

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a customer was told last, and when: of one payment's orders.
+// Derives from a payment's operator actions what the customer was last told, and when.
 #include "events/notes.h"
 #include "support/test_main.h"
 #include "support/typed_note.h"
@@ -31,7 +31,7 @@ class LastInformedTest : public QObject {
         std::vector<view::GivenOrder> orders{given(100, "ask to force ROLLBACK at A", "ben", reason),
                                              given(200, std::string(events::word(OrderKind::approve_request)), "ana", ""),
                                              given(201, forced, "ben", "approved by ana:\u00a0" + reason)};
-        auto informed = advice::last_informed({orders.front()});  // nobody has answered it
+        auto informed = advice::last_informed({orders.front()});  // the request is unanswered
         QVERIFY(informed);
         QCOMPARE(informed->sentences, std::vector<Text>{"we call back"});
         informed = advice::last_informed(orders);
@@ -40,7 +40,7 @@ class LastInformedTest : public QObject {
         QCOMPARE(informed->by, std::string("ben"));
         QCOMPARE(informed->sentences, std::vector<Text>{"we call back"});
 
-        // What somebody told them while the request was open came later.
+        // Information given while the request was open is more recent.
         orders.push_back(given(150, std::string(events::word(OrderKind::note)), "cem",
                                events::request_reason(events::OrderKind::note, {}, {"It takes until noon."})));
         informed = advice::last_informed(orders);

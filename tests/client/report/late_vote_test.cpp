@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who kept decisions waiting though every vote was on a disk: the report names whom the alert has named.
+// When decisions are delayed although all votes are on disk, the report blames the same node as the alert.
 #include "client/report/incident.h"
 #include "client/report/recorded_cluster.h"
 #include "events/message.h"
@@ -12,12 +12,12 @@ namespace {
 
 constexpr std::int64_t ms = 1'000'000, midday = 1'763'640'000'000 * ms;  // 2025-11-20T12:00:00Z
 
-// Payments between two banks each, decided 3.5 s after their votes were on disk. Of some it still has the messages.
+// Payments between two banks, each decided 3.5 s after its votes were on disk. The messages of only some are still available.
 class SlowVotes : public tests::RecordedCluster {
   public:
-    std::string slow = "B";  // its votes are long on their way; T: they come in time
+    std::string slow = "B";  // the node whose votes arrive late; T: all arrive in time
     bool messages = true;
-    std::uint64_t forgotten = 0;  // the first so many payments have none any more
+    std::uint64_t forgotten = 0;  // the number of initial payments whose messages are gone
     int asked = 0;
 
     void pay(const char* from, const char* to) {
@@ -80,16 +80,16 @@ class LateVoteTest : public QObject {
     using Texts = std::vector<std::string>;
 
   private slots:
-    // "Coordinator T is responding slowly: 2803 payments", where YES from B to T was late.
-    void whose_votes_are_long_on_their_way_is_named() {
+    // A late YES from B to T must not be reported as "Coordinator T is responding slowly".
+    void a_node_whose_votes_arrive_late_is_named() {
         SlowVotes cluster;
         for (int i = 0; i < 50; ++i) cluster.pay("A", "B"), cluster.pay("B", "C");
         QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac is responding slowly: 100"});
         QVERIFY2(cluster.asked <= 6, "a few tell of all");
     }
 
-    // "Is up but not responding", of a bank that had answered a thousand payments.
-    void who_is_slow_still_answers_late() {
+    // A bank that has answered a thousand payments must not be reported as "up but not responding".
+    void a_slow_node_is_not_reported_as_unresponsive() {
         SlowVotes cluster;
         for (int i = 0; i < 50; ++i) cluster.pay("A", "B");
         auto open = std::make_shared<view::Transaction>(*cluster.payments.back());
@@ -101,22 +101,22 @@ class LateVoteTest : public QObject {
         QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac is responding slowly: 50"});
     }
 
-    void who_has_all_votes_and_does_not_decide_is_named() {
+    void a_coordinator_that_has_all_votes_and_does_not_decide_is_named() {
         SlowVotes cluster;
         cluster.slow = "T";
         for (int i = 0; i < 50; ++i) cluster.pay("A", "B");
         QCOMPARE(wrong_in(cluster), Texts{"Coordinator T is responding slowly: 50"});
     }
 
-    void the_second_of_two_is_asked_where_the_first_cannot_tell() {
+    void the_second_payment_is_used_if_the_first_has_no_messages() {
         SlowVotes cluster;
         cluster.forgotten = 1;
         for (int i = 0; i < 2; ++i) cluster.pay("A", "B");
         QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac is responding slowly: 2"});
     }
 
-    // People act on what a report says: it does not guess.
-    void where_no_message_is_known_nobody_is_blamed() {
+    // Operators act on reports, so a report must not guess.
+    void without_messages_no_node_is_blamed() {
         SlowVotes cluster;
         cluster.messages = false;
         for (int i = 0; i < 50; ++i) cluster.pay("A", "B");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// For how long nothing was committed: from commit to commit, and only while somebody paid.
+// The longest time without a commit is measured between commits, and only while payments were being submitted.
 #include "client/report/incident.h"
 #include "client/report/recorded_cluster.h"
 #include "support/test_main.h"
@@ -36,19 +36,19 @@ QString said(const std::vector<view::TransactionPtr>& payments, bool lasts = fal
 class PauseTest : public QObject {
     Q_OBJECT
   private slots:
-    void it_goes_from_one_commit_to_the_next() {
+    void a_pause_lasts_from_one_commit_to_the_next() {
         QCOMPARE(said({committed(100, 0), committed(101, 49), committed(152, 0)}),
                  QString("Longest time without a commit decision: 50 s, starting at 13:01:40.000."));
         QCOMPARE(said({committed(100, 0), committed(102, 0)}), QString());
     }
 
-    void while_nobody_pays_nothing_is_missing() {
+    void idle_time_is_not_a_pause() {
         QCOMPARE(said({}), QString());
         QCOMPARE(said({committed(300, 0)}), QString());
         QCOMPARE(said({committed(300, 0)}, true), QString("Longest time without a commit decision: 5 min, starting at 13:05:00.000."));
     }
 
-    void a_time_without_any_commit_is_said_so() {
+    void a_range_without_any_commit_is_reported() {
         auto open = std::make_shared<view::Transaction>();
         open->begun_hlc = one_o_clock + 5 * a_second;
         QCOMPARE(said({open}), QString("No commit decision was made in this time range."));

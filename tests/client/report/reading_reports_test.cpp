@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::int64_t second_ns = 1'000'000'000, noon_ns = 1'763'640'000 * second_ns;  // 2025-11-20T12:00:00Z
 
-// One payment of 1.00 EUR was in doubt ten seconds after noon, when nobody wrote down how its coordinator stood.
+// One payment of 1.00 EUR was in doubt ten seconds after noon, a time for which its coordinator's state was not recorded.
 class Unrecorded : public tests::RecordedCluster {
   public:
     Unrecorded() {
@@ -56,7 +56,7 @@ class ReadingReportsTest : public QObject {
     using Texts = std::vector<std::string>;
 
   private slots:
-    void where_a_view_does_not_know_the_payment_tells_what_it_waited_for() {
+    void without_node_states_the_cause_is_derived_from_the_payment() {
         Unrecorded open;
         const auto said = [](Unrecorded& cluster) {
             const auto made = report::of_incident(cluster, a_minute, reader_later);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two people report the same incident and choose other ends: what was wrong began and ended at the same times in both, and none of it is
-// missing in one of them.
+// Two reports of one incident with different time ranges list the same causes, with the same start and end times.
 #include "client/report/incident.h"
 #include "client/report/recorded_cluster.h"
 #include "events/notes.h"
@@ -14,7 +13,7 @@ namespace {
 constexpr std::int64_t of_second = 1'000'000'000, twelve = 1'763'640'000 * of_second;  // 2025-11-20T12:00:00Z
 constexpr std::int64_t now_s = 3600;
 
-// A bad hour: C stands still, the link from T to A is cut, B is slow and later misses decisions, and a rule rings.
+// An hour of faults: C is suspended, the link from T to A is cut, B is slow and later misses decisions, and an alert fires.
 class BadHour : public tests::RecordedCluster {
   public:
     BadHour() {
@@ -47,7 +46,7 @@ class BadHour : public tests::RecordedCluster {
         marks.push_back(std::move(event));
     }
 
-    // `vote_s`, `delivered_s`: how late B votes, and hears the decision.
+    // `vote_s`, `delivered_s`: the delays of B's vote and of the decision's delivery to B.
     void pay(int after, int vote_s, int delivered_s) {
         auto one = std::make_shared<view::Transaction>();
         one->xid = {base::NodeId::of("T"), 1, payments.size() + 1};
@@ -106,7 +105,7 @@ QString clock_at(int after) { return QTime(12, 0).addSecs(after).toString(QStrin
 class SameFactsTest : public QObject {
     Q_OBJECT
   private slots:
-    void the_whole_hour_has_all_that_was_wrong() {
+    void the_whole_hour_lists_every_cause() {
         const auto facts = facts_of(hour_of(0, now_s));
         QStringList reported;
         for (const Fact& fact : facts) reported << fact.since.left(8) + u' ' + fact.until.left(8) + u' ' + fact.what;
@@ -117,7 +116,7 @@ class SameFactsTest : public QObject {
                                         QStringLiteral("12:14:40 12:16:40 many refusals: 63 % were refused")}));
     }
 
-    void what_was_wrong_does_not_depend_on_the_stretch_data() {
+    void causes_do_not_depend_on_the_time_range_data() {
         QTest::addColumn<int>("from");
         QTest::addColumn<int>("until");
         QTest::newRow("inside of the first one") << 150 << 200;
@@ -134,7 +133,7 @@ class SameFactsTest : public QObject {
         QTest::newRow("since it rings") << 990 << 1100;
         QTest::newRow("most of it") << 50 << 2000;
     }
-    void what_was_wrong_does_not_depend_on_the_stretch() {
+    void causes_do_not_depend_on_the_time_range() {
         QFETCH(int, from);
         QFETCH(int, until);
         QList<Fact> expected;
@@ -147,7 +146,7 @@ class SameFactsTest : public QObject {
         QVERIFY2(facts == expected, qPrintable(reported.join(u'\n')));
     }
 
-    void only_payments_of_the_stretch_are_counted_and_it_says_so() {
+    void only_payments_in_the_range_are_counted_and_the_report_says_so() {
         const auto whole = hour_of(0, now_s), part = hour_of(200, 250);
         QCOMPARE(causes_in(whole).rows.at(0)[3], std::string("100"));
         QCOMPARE(causes_in(part).rows.at(0)[3], std::string("75"));
@@ -156,11 +155,11 @@ class SameFactsTest : public QObject {
                  std::vector<Text>{"Some causes extend beyond this time range; only payments within it are counted."});
     }
 
-    void for_how_long_nothing_was_committed_stands_in_one_place() {
+    void the_longest_time_without_a_commit_is_reported_once() {
         const auto report = hour_of(50, 400);
         const QString text = QString::fromStdString(report::plain_text(report));
         QCOMPARE(text.count(QStringLiteral("ithout a commit decision")), 1);
-        // From the last commit before C stood still to the first one after.
+        // From the last commit before C was suspended to the first one afterwards.
         QVERIFY2(text.contains(QStringLiteral("Longest time without a commit decision: 3 min 22 s, starting at 12:01:38.005.")),
                  qPrintable(text));
     }

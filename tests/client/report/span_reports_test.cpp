@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reports of a stretch of time: they count every payment, and a longer stretch never has fewer.
+// Reports of a time range count every payment, and a longer range never has fewer.
 #include <algorithm>
 
 #include "client/report/incident.h"
@@ -73,7 +73,7 @@ int waited(const report::Report& report) {
 class SpanReportsTest : public QObject {
     Q_OBJECT
   private slots:
-    // Ten aborts a second while a bank is away, each after ten seconds.
+    // Ten aborts a second while a bank is down, each after ten seconds.
     void every_abort_of_an_outage_is_counted_and_drawn() {
         Remembering cluster;
         for (int i = 0; i < 5; ++i) cluster.pay(noon + i * at_second, 5'000'000, events::Outcome::commit);
@@ -111,8 +111,8 @@ class SpanReportsTest : public QObject {
         }
     }
 
-    // The chart counts it by its decision, the tables by how it stands.
-    void what_is_committed_and_not_booked_everywhere_is_said() {
+    // The chart counts a payment by its decision, and the tables by its current state.
+    void committed_payments_that_are_not_booked_everywhere_are_reported() {
         Remembering cluster;
         cluster.pay(noon + at_second, 5'000'000, events::Outcome::commit);
         QCOMPARE(incident(cluster, 0, 60).plots.at(0).caption.size(), std::size_t{3});
@@ -124,7 +124,7 @@ class SpanReportsTest : public QObject {
                  std::string("1 committed payment has not been posted at all participants yet."));
     }
 
-    void payments_that_nobody_took_are_counted() {
+    void payments_rejected_on_submission_are_counted() {
         Remembering cluster;
         const auto away = [&](std::int64_t at_s, std::uint64_t payments, const char* why) {
             cluster.marks.push_back(view::rejected_at(base::NodeId::of("T"), payments, why, noon + at_s * at_second));
@@ -141,13 +141,14 @@ class SpanReportsTest : public QObject {
         QCOMPARE(steps->rows[0][2], std::string("rejected 1200 payments"));
     }
 
-    void each_crash_has_its_own_payments_that_were_turned_away() {
+    void each_crash_has_its_own_rejected_payments() {
         Remembering cluster;
         for (const int crash : {10, 30}) {
             cluster.marks.push_back(event_at("T", noon + crash * at_second, events::EventKind::crash));
             cluster.marks.push_back(view::rejected_at(base::NodeId::of("T"), 5, "T was down", noon + (crash + 2) * at_second));
             cluster.marks.push_back(event_at("T", noon + (crash + 5) * at_second, events::EventKind::restart));
-            cluster.marks.push_back(event_at("A", noon + (crash + 6) * at_second, events::EventKind::restart));  // another one came back
+            // a different node restarted
+            cluster.marks.push_back(event_at("A", noon + (crash + 6) * at_second, events::EventKind::restart));
         }
         const report::Report report = incident(cluster, 0, 60);
         const auto* steps = table(report, "Events");
@@ -166,8 +167,8 @@ class SpanReportsTest : public QObject {
         QCOMPARE(steps->rows[1][1], steps->rows[0][1]);
     }
 
-    // A delivery is ordered at each branch, and for all stuck payments at once.
-    void what_somebody_did_for_many_payments_is_one_line() {
+    // A bulk delivery produces an action at each branch of every stuck payment.
+    void a_bulk_action_is_one_line() {
         Remembering cluster;
         const auto order = [&](int payment, const std::string& action, std::int64_t second) {
             view::GivenOrder one;
@@ -192,8 +193,8 @@ class SpanReportsTest : public QObject {
         QCOMPARE(orders->rows[3][2], std::string("note"));
     }
 
-    // One press, and the payments went on each its way since.
-    void one_press_is_one_line_whatever_became_of_each() {
+    // One bulk action, after which the payments took different courses.
+    void a_bulk_action_is_one_line_whatever_the_outcomes() {
         Remembering cluster;
         const auto press = [&](const std::string& key, std::int64_t second) {
             for (int payment = 1; payment <= 30; ++payment) {
@@ -220,7 +221,7 @@ class SpanReportsTest : public QObject {
         }
     }
 
-    // Somebody delivers twice, with a look at the result between.
+    // An operator delivers twice and checks the result in between.
     void deliveries_with_a_pause_between_are_two_rows() {
         Remembering cluster;
         for (const std::int64_t second : {10, 55, 100})
@@ -252,8 +253,8 @@ class SpanReportsTest : public QObject {
         QCOMPARE(causes->rows[0][3], std::string("20"));
     }
 
-    // It was one of thousands, behind 25 ordinary ones.
-    void what_was_forced_stands_first_and_in_the_summary() {
+    // The forced outcome is one of thousands of actions and follows 25 ordinary ones.
+    void forced_outcomes_come_first_and_are_in_the_summary() {
         Remembering cluster;
         for (int i = 0; i < 1200; ++i) cluster.pay(noon + i * at_second / 100, 4 * at_second, events::Outcome::commit);
         const auto force = [&](std::size_t which, events::Heuristic heuristic, view::BranchPhase phase) {
@@ -293,18 +294,18 @@ class SpanReportsTest : public QObject {
     }
 
     // Its coordinator is down, and may bring either decision.
-    void nobody_calls_a_forced_payment_harmless_before_it_is_decided_data() {
+    void a_forced_payment_is_not_called_harmless_before_it_is_decided_data() {
         QTest::addColumn<int>("decision");
         QTest::addColumn<bool>("durable");
         QTest::addColumn<std::string>("text");
         const std::string open = "1 payment of 1.00 EUR was forced; it is not yet known whether this caused heuristic damage.";
         QTest::newRow("undecided") << int(events::Outcome::none) << false << open;
         QTest::newRow("not on disk yet") << int(events::Outcome::abort) << false << open;
-        // The branch has not heard it, and so no node has written the damage down.
+        // The branch has not received the decision, so no node has logged the damage.
         QTest::newRow("against") << int(events::Outcome::abort) << true
                                  << std::string("1 payment of 1.00 EUR was forced against the decision: heuristic damage of 1.00 EUR.");
     }
-    void nobody_calls_a_forced_payment_harmless_before_it_is_decided() {
+    void a_forced_payment_is_not_called_harmless_before_it_is_decided() {
         QFETCH(int, decision);
         QFETCH(bool, durable);
         QFETCH(std::string, text);
@@ -442,7 +443,7 @@ class SpanReportsTest : public QObject {
         QCOMPARE(report.figures->range.actions.records, std::uint64_t{1202});
     }
 
-    void who_tries_an_alert_finds_nothing_wrong() {
+    void a_test_alert_is_not_reported_as_a_problem() {
         Remembering cluster;
         for (const std::string& rule : {events::test_alert_rule, std::string("many refusals")})
             cluster.log_alert(noon + 1, {rule, noon, true, "it rings", {}});

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How a report is written down: whatever people typed stays text, in a ticket and in a browser.
+// Report rendering: user text is never interpreted as markup, in a ticket or in a browser.
 #include "client/report/report.h"
 #include "client/report/words.h"
 #include "support/test_main.h"
@@ -30,7 +30,7 @@ std::string bracketed(const Text& text) { return "[" + text.english() + "]"; }
 class WrittenReportTest : public QObject {
     Q_OBJECT
   private slots:
-    void typed_text_is_no_line_of_its_own_in_a_ticket() {
+    void user_text_cannot_add_lines_to_a_ticket() {
         const QString text = QString::fromStdString(report::plain_text(example()));
         const QStringList lines = text.split('\n');
         QCOMPARE(lines.filter(QRegularExpression("^\\s*State:")), QStringList{"State: in doubt"});
@@ -39,7 +39,7 @@ class WrittenReportTest : public QObject {
         QVERIFY2(!text.contains("Due") && !text.contains("Nothing") && text.contains("Money\n  Not known.\n  Ask T."), qPrintable(text));
     }
 
-    void typed_text_is_no_mark_in_a_browser() {
+    void user_text_is_not_markup_in_a_browser() {
         const QString text = QString::fromStdString(report::html(example()));
         QVERIFY2(!text.contains("<script") && text.contains("&lt;script&gt;x()&lt;/script&gt; &amp; &quot;Ann&quot;"), qPrintable(text));
         QCOMPARE(text.count("&lt;script"), 6);  // title twice, sentence, fact, two cells
@@ -47,7 +47,7 @@ class WrittenReportTest : public QObject {
         QVERIFY2(!text.contains("src=") && !text.contains("href=") && !text.contains("url("), "it loads something");
     }
 
-    // Else one column of money takes the width of the page, and the words of all others are broken.
+    // Otherwise one column of amounts would fill the page and force the other columns to wrap.
     void money_has_a_line_for_each_currency_where_there_is_no_room() {
         const QString page = QString::fromStdString(report::html(
             {"T", {}, {}, {}, {{"Sums", {{"What"}, {"Money", report::Of::number}}, {{"05:21:35.188", "16,006.54 EUR + 46,263 JPY"}}}}}));
@@ -55,7 +55,7 @@ class WrittenReportTest : public QObject {
         QVERIFY2(page.contains("<td class=\"whole\" align=\"left\">05:21:35.188<") && !page.contains("number whole"), qPrintable(page));
     }
 
-    void columns_stand_below_each_other() {
+    void columns_are_aligned() {
         const QString text = QString::fromStdString(report::plain_text(
             {"T", {}, {}, {}, {{"Sums", {{"Who"}, {"Amount", report::Of::number}}, {{"Ann", "1.00 EUR"}, {"王小明", "1,000.00 EUR"}}}}}));
         QCOMPARE(text, QStringLiteral("T\n\nSums\n  Who        Amount\n  Ann      1.00 EUR\n  王小明  1,000.00 EUR\n"));
@@ -92,8 +92,8 @@ class WrittenReportTest : public QObject {
         QCOMPARE(report.tables[2].remarks, (std::vector<Text>{"[not known.]", "[Ask T.]"}));
     }
 
-    // The console has words of its own where nobody was asked for a reason.
-    void a_reason_is_translated_by_who_knows_it() {
+    // The console supplies its own reason if the operator was not asked for one.
+    void a_reason_is_translated_if_a_translation_exists() {
         report::Report report{"T", {}, {}, {}, {{"Operator actions", {{"Why", report::Of::reason}}, {{"asked again from the Desk"}}}}};
         report::translate(report, bracketed);
         QCOMPARE(report.tables[0].rows[0][0], std::string("asked again from the Desk"));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A cause has a sentence, which the command line prints too (view/fold/causes/cause_text.h), and the console's card a short title. Both
-// tell the same.
+// A cause has a sentence, which the command line also prints (view/fold/causes/cause_text.h), and a short title on the console's card. The
+// two must agree.
 #include <algorithm>
 #include <map>
 
@@ -20,7 +20,7 @@ namespace {
 
 using view::Cause;
 
-// What the title says, and what the sentence has to say then.
+// A phrase of the title, and the phrase that the sentence must then contain.
 struct SameThing {
     Cause cause;
     const char *title, *sentence;
@@ -51,7 +51,7 @@ class FeedCauseWordsTest : public QObject {
         return causes.size() == 1 ? feed::wordsOf(view, causes.front(), now, *all.session) : none;
     }
     static QString clockAt(std::int64_t hlc) { return feed::timeText(hlc, feed::Zone::Local, feed::Precision::Seconds); }
-    // The state that a console is told which comes now.
+    // The state that is sent to a console that connects now.
     static std::vector<events::Event> deliveredLate(const std::vector<events::Event>& log) {
         operators::Folded folded;
         for (const auto& event : log) folded.fold(events::Event(event));
@@ -63,7 +63,7 @@ class FeedCauseWordsTest : public QObject {
         note.topic = events::NoteTopic::start_failed;
         s.note(events::EventKind::crash, node, {}, note);
     }
-    // Decided, and B has not heard of it for three seconds.
+    // The payment is decided, and B has not received the decision for three seconds.
     static void missB(tests::Script& s, std::uint64_t number) {
         const auto payment = s.payment("INV-" + std::to_string(number));
         s.all_yes(s.xid(number), payment);
@@ -91,8 +91,8 @@ class FeedCauseWordsTest : public QObject {
     }
 
   private slots:
-    // A console that was started later, and a look into the far past, dated it by the first payment that they had been told of.
-    void who_comes_late_does_not_claim_to_know_when_it_began() {
+    // A console that connects late, or shows the distant past, must not date a cause by the first payment that it received.
+    void a_late_console_does_not_claim_to_know_when_a_cause_began() {
         tests::Script s;
         const std::int64_t began = s.now;
         for (std::uint64_t number = 1; number <= 5; ++number) {
@@ -107,7 +107,7 @@ class FeedCauseWordsTest : public QObject {
         QCOMPARE(card.title, QStringLiteral("Not delivered to B since %1 or earlier").arg(clockAt(last)));
         QVERIFY2(card.age.endsWith(u'+'), qPrintable(card.age));
 
-        // The next one begins before its eyes.
+        // The next cause begins while the console is connected.
         s.log.clear();
         reachB(s, 6);
         s.wait_ns(60 * a_second);
@@ -117,11 +117,11 @@ class FeedCauseWordsTest : public QObject {
         QCOMPARE(cardOf(late, s.now).title, QStringLiteral("Not delivered to B since ") + clockAt(again));
     }
 
-    void a_node_is_down_since_it_went_down_however_often_it_did_not_start() {
+    void failed_restarts_do_not_reset_the_start_of_an_outage() {
         tests::Script s;
         const std::int64_t began = s.now;
         s.crash(s.C);
-        for (int i = 0; i < 300; ++i) {  // more than a service keeps for those who come late
+        for (int i = 0; i < 300; ++i) {  // more than the service retains for late subscribers
             s.wait_ns(a_second);
             didNotStart(s, s.C);
         }
@@ -129,16 +129,16 @@ class FeedCauseWordsTest : public QObject {
         QCOMPARE(cardOf(deliveredLate(s.log), s.now).title, QStringLiteral("C down since ") + clockAt(began));
     }
 
-    // Each start of the cluster gave it a new time.
-    void a_node_that_was_down_before_the_cluster_started_has_no_known_begin() {
+    // A restart of the cluster must not give the cause a new start time.
+    void an_outage_from_before_the_cluster_started_has_no_known_start() {
         tests::Script s;
         std::erase_if(s.log, [&](const events::Event& event) { return event.node == s.C; });
         didNotStart(s, s.C);
         QCOMPARE(cardOf(s.log, s.now).title, QStringLiteral("C down since %1 or earlier").arg(clockAt(s.now)));
     }
 
-    // It was as old as the oldest payment that was still in doubt, and so grew younger while people settled them.
-    void records_are_lost_since_their_node_found_that() {
+    // The cause is not dated by its oldest payment in doubt, or its age would decrease as payments are resolved.
+    void lost_records_are_dated_by_their_detection() {
         tests::Script s;
         s.all_yes(s.xid(1), s.payment("INV-1"));
         s.sync(s.T);
@@ -156,8 +156,8 @@ class FeedCauseWordsTest : public QObject {
         QCOMPARE(card.age, feed::ageText(40 * a_second));
     }
 
-    // A snapshot has no times. Where the log cannot tell them, its records are told in their order alone.
-    void what_has_no_time_is_not_dated_1970() {
+    // A snapshot has no timestamps. If the log cannot supply them, its records are replayed with only their order.
+    void events_without_a_time_are_not_dated_1970() {
         tests::Script s;
         s.all_yes(s.xid(1), s.payment("INV-1"));
         for (const auto node : {s.A, s.B, s.C}) s.force(s.xid(1), s.payment("INV-1"), node, events::Outcome::commit);
@@ -169,8 +169,8 @@ class FeedCauseWordsTest : public QObject {
         QCOMPARE(card.age, QStringLiteral("?"));
     }
 
-    // "Until then 1 is undetermined" of three, and "Nothing needs forcing" once a colleague had claimed all of them.
-    void what_a_colleague_has_claimed_counts_among_the_undetermined() {
+    // Claims by other users must not reduce the number of undetermined payments.
+    void payments_claimed_by_others_count_as_undetermined() {
         tests::Script s;
         for (const std::uint64_t number : {1, 2, 3}) s.all_yes(s.xid(number), s.payment("INV-" + std::to_string(number)));
         s.crash(s.T);
@@ -185,7 +185,7 @@ class FeedCauseWordsTest : public QObject {
                  QStringLiteral("Until then, 3 payments are undetermined. Other users have claimed 3 of them."));
     }
 
-    // "95 payments in all" beside "in doubt > 2 s: 110": the others had been answered just now.
+    // The counter "in doubt > 2 s" can exceed the total of the causes, because it includes payments that were just decided.
     void a_number_that_counts_more_than_the_causes_says_so() {
         tests::Script s;
         const std::int64_t second = 1'000'000'000;
@@ -199,7 +199,7 @@ class FeedCauseWordsTest : public QObject {
         QCOMPARE(console::feed::stuckText(later, later.causes(s.now), s.now), QStringLiteral("in doubt > 2 s, 1 finishing"));
     }
 
-    void title_and_sentence_of_each_kind_tell_the_same() {
+    void title_and_sentence_of_each_kind_agree() {
         using Kind = Cause::Kind;
         tests::Script s;
         s.begin(s.xid(1), s.payment("INV-1"));  // not decided
@@ -239,7 +239,7 @@ class FeedCauseWordsTest : public QObject {
             {causeOf(Kind::not_known), "Unknown cause", "unknown cause"},
             {slow, "Payments slow", "slow node not identified: payments take 912 ms"},
             {rule, "Slow banks", "Slow banks: 7 payments"}};
-        // What was mended and is still waited for; and what is over.
+        // Causes that are repaired but still have waiting payments, and causes that have ended.
         for (auto [kind, title, sentence] : {std::tuple{Kind::node_down, "B up again", "%1 is up again"},
                                              {Kind::node_suspended, "B up again", "%1 has resumed"},
                                              {Kind::node_unreachable, "B reachable again", "%1 is reachable again"},
@@ -261,15 +261,15 @@ class FeedCauseWordsTest : public QObject {
             const QString name = cause.node == s.T ? QStringLiteral("Coordinator T") : QString::fromStdString(view.node(cause.node)->title);
             QVERIFY2(words.title.contains(QString::fromUtf8(title)), qPrintable(words.title));
             QVERIFY2(whole.contains(QString::fromUtf8(sentence).replace(QStringLiteral("%1"), name)), qPrintable(whole));
-            // The card's own sentence is that of the command line, and no third one.
+            // The card uses the same sentence as the command line.
             QVERIFY2(words.sentence.startsWith(whole, Qt::CaseInsensitive), qPrintable(words.sentence + u'\n' + whole));
         }
         for (int kind = 0; kind <= static_cast<int>(Kind::rule); ++kind)
             QVERIFY2(seen.contains(static_cast<Kind>(kind)), view::word(static_cast<Kind>(kind)).data());
     }
 
-    // T is down, and COMMIT was forced at A. T may bring an ABORT: then that is damage, and nobody may say that all is well.
-    void who_waits_for_a_coordinator_reads_that_what_was_forced_is_at_risk() {
+    // T is down, and COMMIT was forced at A. T may deliver ABORT, which would be heuristic damage, so the card must warn.
+    void the_card_of_a_down_coordinator_warns_about_forced_outcomes() {
         const auto remark = [](bool forced) {
             tests::Script s;
             const auto pay = s.payment("INV-1");
@@ -286,8 +286,8 @@ class FeedCauseWordsTest : public QObject {
         QCOMPARE(remark(true), QStringLiteral("1 payment has a forced outcome and risks heuristic damage."));
     }
 
-    // "2 also wait for T - B" stood on one card, and "nothing waits" on that of the link.
-    void a_link_that_payments_wait_for_besides_says_so() {
+    // The link's card must not say "nothing waits" while another card says that payments also wait for that link.
+    void a_link_that_is_a_secondary_cause_shows_its_waiting_payments() {
         tests::Script s;
         events::Note rule;
         rule.text = "cut T and B";
@@ -309,8 +309,8 @@ class FeedCauseWordsTest : public QObject {
         QCOMPARE(size(), QStringLiteral("affected payments are listed under other causes"));
     }
 
-    // Every COMMIT to A is lost, and A was down: "Try again now" led nowhere, for the fault was still on.
-    void who_is_back_is_tried_again_in_vain_while_a_fault_is_on() {
+    // Every COMMIT to A is dropped, and A was down. "Try again now" cannot succeed while the fault is active.
+    void retrying_a_restarted_node_does_not_help_while_a_fault_is_active() {
         tests::Script s;
         const auto pay = s.payment("INV-1");
         events::Note rule;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What time it is in the console, with a cluster that does not say: this computer's, also after a night in which nothing was heard and no
-// other clock has moved.
+// If the cluster does not report its time, the console uses the local clock. This also holds after system sleep, during which no event
+// arrives and no other clock advances.
 #include <atomic>
 #include <chrono>
 
@@ -13,7 +13,7 @@ using namespace indoubt;
 
 namespace {
 
-// An older service: of the time it knows nothing.
+// An older service that does not report its time.
 class OldCluster : public tests::FakeCluster {
   public:
     std::atomic<client::EventSink*> sink = nullptr;
@@ -30,7 +30,7 @@ class FeedClockTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void it_is_right_after_a_night_and_after_a_weekend() {
+    void the_time_is_correct_after_a_night_and_a_weekend_of_sleep() {
         constexpr std::int64_t hour = 3'600'000'000'000;
         std::atomic<std::int64_t> slept = 0;
         const auto wall = [&slept] {
@@ -54,7 +54,7 @@ class FeedClockTest : public QObject {
             QVERIFY(std::abs(feed.nowHlc() - wall()) < 60'000'000'000);
             QCOMPARE((feed.nowHlc() - begun) / hour, hours);
         }
-        slept = -hour;  // set back: nothing is younger than it was
+        slept = -hour;  // the clock is set back, but ages do not decrease
         QVERIFY(feed.nowHlc() >= begun);
     }
 };

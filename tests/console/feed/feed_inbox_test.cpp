@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Events that arrive faster than the feed folds them: whoever tells them waits. In memory they would have no bound, and the cluster knows
-// how to treat a slow viewer.
+// Back-pressure: if events arrive faster than the feed folds them, the producer blocks. Queuing them would use unbounded memory, and the
+// cluster can handle a slow subscriber.
 #include <future>
 
 #include "feed/stream/feed_engine.h"
@@ -14,7 +14,7 @@ class FeedInboxTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void whoever_tells_events_waits_until_they_are_folded() {
+    void the_producer_blocks_until_events_are_folded() {
         std::vector<std::vector<events::Event>> received = payments(4000);
         std::size_t all = 0;
         for (const auto& batch : received) all += batch.size();
@@ -34,19 +34,19 @@ class FeedInboxTest : public QObject {
         });
         busy.get_future().wait();
         const bool waits = teller.wait_for(std::chrono::milliseconds(300)) == std::future_status::timeout && taken < batches;
-        free.set_value();  // first: the engine's thread ends only then, also when this fails
+        free.set_value();  // first, so that the engine's thread can end even if the test fails
         QVERIFY(waits);
         teller.wait();
         console::feed::Publication shown;
         const auto allShown = [&] {
-            (void)engine.take(shown);  // what was taken once does not come again
+            (void)engine.take(shown);  // a result is delivered only once
             return shown.rows.size() == all;
         };
         QTRY_VERIFY_WITH_TIMEOUT(allShown(), 15000);
     }
 
   private:
-    // In batches, as a stream tells them.
+    // In batches, as a stream delivers them.
     static std::vector<std::vector<events::Event>> payments(std::uint64_t count) {
         tests::Script s;
         s.start();

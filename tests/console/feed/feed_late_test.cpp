@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Events that come late are no alarm: what is shown is judged as of when it was so. A silent node is one, and so is a silent cluster.
+// Delayed events raise no alert, because the displayed state is evaluated as of its own time. A silent node or a silent cluster does raise
+// one.
 #include <atomic>
 #include <chrono>
 
@@ -13,14 +14,14 @@ using namespace indoubt;
 
 namespace {
 
-// Its clock is an hour ahead of ours. It says of its newest event what it is made to say.
+// Its clock is an hour ahead of ours. The test sets what it reports about its newest event.
 class LateCluster : public tests::FakeCluster {
   public:
     static constexpr std::int64_t second = 1'000'000'000;
     std::atomic<client::EventSink*> sink = nullptr;
     std::atomic<std::int64_t> newest_hlc = 0;
     std::atomic<bool> answers = true;
-    std::vector<events::Event> traces;  // of whatever payment somebody asks for
+    std::vector<events::Event> traces;  // returned for any requested payment
 
     static std::int64_t now() {
         const auto ours = std::chrono::system_clock::now().time_since_epoch();
@@ -55,7 +56,7 @@ class FeedLateTest : public QObject {
     std::vector<view::Cause> causes() const { return m_feed->view().causes(m_feed->nowHlc()); }
 
   private slots:
-    // A payment that everybody has voted for, 12 seconds ago.
+    // A payment for which all branches voted 12 seconds ago.
     void init() {
         m_cluster = std::make_shared<LateCluster>();
         m_feed = std::make_unique<console::feed::Feed>();
@@ -72,7 +73,7 @@ class FeedLateTest : public QObject {
         m_cluster.reset();
     }
 
-    void what_is_late_is_judged_as_of_then() {
+    void delayed_events_are_evaluated_as_of_their_own_time() {
         tell();
         (*m_cluster->sink).whole(true);
         QTRY_VERIFY(!m_feed->reading() && m_feed->behind());
@@ -91,7 +92,7 @@ class FeedLateTest : public QObject {
         QVERIFY(std::abs(m_feed->nowHlc() - LateCluster::now()) < 2 * second);
     }
 
-    // All has come that there is: it is T that says nothing.
+    // All events have arrived, so it is T that is silent.
     void silence_is_no_delay() {
         m_cluster->newest_hlc = m_script->now;
         tell();
@@ -101,8 +102,8 @@ class FeedLateTest : public QObject {
         QVERIFY(!m_feed->behind());
     }
 
-    // Nothing broke, and nobody answers: its process stands still.
-    void a_cluster_that_stands_still_is_out_of_touch() {
+    // The connection is intact, but nothing answers because the process is suspended.
+    void a_suspended_cluster_is_reported_as_unresponsive() {
         m_cluster->newest_hlc = m_script->now;
         tell();
         (*m_cluster->sink).whole(true);
@@ -116,8 +117,8 @@ class FeedLateTest : public QObject {
         QTRY_VERIFY(m_feed->connected());
     }
 
-    // Somebody looks at a payment, and is told all of it before the stream is as far.
-    void what_was_asked_for_does_not_run_ahead() {
+    // The user opens a payment and receives its full trace before the stream has caught up.
+    void a_requested_trace_does_not_run_ahead_of_the_stream() {
         const auto asks = m_script->ask(m_script->xid(1), m_script->A);  // only a trace has this
         m_cluster->traces = {m_script->log.back()};
         m_script->log.pop_back();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// While many payments get their orders, whoever wants to leave is told for how many that is still to come, and can end it.
+// During a bulk action, a user who wants to quit sees how many payments remain, and can stop it.
 #include <QSemaphore>
 #include <QSignalSpy>
 
@@ -14,9 +14,9 @@ using namespace indoubt::console;
 class FeedManyOrdersTest : public QObject {
     Q_OBJECT
   private slots:
-    void payments_are_counted_down_as_they_get_their_orders_and_no_other_begins_once_it_is_stopped() {
+    void a_bulk_action_counts_down_and_starts_nothing_after_a_stop() {
         constexpr int count = 40, given = 5, enough = 1000;
-        QSemaphore may;  // an order takes until the test says so
+        QSemaphore may;  // an action blocks until the test releases it
         const auto cluster = std::make_shared<tests::StuckCluster>();
         cluster->refuses = [&may](const client::OrderRequest&) -> std::optional<base::Error> {
             may.acquire();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=900 serial
-// What the feed really takes while payments flow on and on: flat once its bounds are reached, and within the console's limit.
+// The feed's actual memory use under continuous traffic is constant once its bounds are reached, and within the console's limit.
 #include <QFile>
 #include <QtTest>
 #include <cstdio>
@@ -28,9 +28,9 @@ class FeedMemoryBenchTest : public QObject {
         std::size_t sent = 0;
         double early = 0, most = 0;
         std::int64_t time = tests::Script::epoch;
-        std::map<base::NodeId, std::uint64_t> lsn, synced;  // logs go on
+        std::map<base::NodeId, std::uint64_t> lsn, synced;  // carried across batches
         for (std::uint64_t i = batch; i <= payments; i += batch) {
-            // A script remembers each payment, so every batch has one of its own, which lives on in time.
+            // A script remembers every payment, so each batch gets a new script that continues at the same time.
             tests::Script s(false);
             s.now = time;
             s.lsn = lsn;

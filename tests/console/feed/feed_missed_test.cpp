@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A reader that was too slow has missed how payments ended. It is told the state anew, and what that does not name waits for nobody.
+// A slow subscriber has missed how payments ended. It receives the current state again, and payments missing from that state are not stuck.
 #include "feed/stream/feed.h"
 #include "service/hub/folded.h"
 #include "support/test_main.h"
@@ -12,12 +12,12 @@ using console::feed::Feed;
 class FeedMissedTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_ended_meanwhile_is_not_stuck_data() {
+    void payments_that_finished_during_a_gap_are_not_stuck_data() {
         QTest::addColumn<bool>("older");  // such a service dates the gap by its own newest event
         QTest::newRow("this version") << false;
         QTest::newRow("an older service") << true;
     }
-    void what_ended_meanwhile_is_not_stuck() {
+    void payments_that_finished_during_a_gap_are_not_stuck() {
         QFETCH(bool, older);
         tests::Script s;
         operators::Folded folded;
@@ -35,7 +35,7 @@ class FeedMissedTest : public QObject {
         s.decide_commit(s.xid(1));
         s.all_committed(s.xid(1), ends, false);
         for (std::uint64_t i = 3; i < 50; ++i) s.commit(s.xid(i), s.payment("INV-" + std::to_string(i)));
-        happened();  // and is not told
+        happened();  // these events are not delivered
         s.commit(s.xid(50), s.payment("INV-50"));
         events::Note missed;
         missed.count = 4000;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A text of the console is known by its name in the other language, whatever fills its gaps.
+// A console text is mapped to its name in the other language, whatever fills its placeholders.
 #include <QtTest>
 
 #include "feed/text/other_language.h"
@@ -20,13 +20,13 @@ class FeedOtherLanguageTest : public QObject {
         row("工作台", "Desk");
         row("Restart T", "重启 T");
         row("重启 T", "Restart T");
-        row("Open Desk", "打开 工作台");                               // what fills a gap has a name, too
-        row("Restart the cluster at Kestrel", "重启 Kestrel 的集群");  // the more is said around the gaps, the surer it is meant
-        row("From A to B to C", "到 C，从 A to B");                    // the first gap takes as much as it can
+        row("Open Desk", "打开 工作台");                               // an argument is translated too
+        row("Restart the cluster at Kestrel", "重启 Kestrel 的集群");  // the pattern with more literal text wins
+        row("From A to B to C", "到 C，从 A to B");                    // the first placeholder is greedy
         row("到 C，从 A", "From A to C");
-        row("Pause", "暂停 挂起");  // one text means several
+        row("Pause", "暂停 挂起");  // one text has several translations
         row("挂起 T", "Suspend T suspended T");
-        row("Restart ", "");  // a gap is filled with something
+        row("Restart ", "");  // a placeholder cannot be empty
         row("Restart", "");
         row("100 %", "");
         row("anything at all", "");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is in memory is a window: every moment before it is asked from the cluster and shown like the console's own past.
+// Memory holds a window of events. Earlier times are fetched from the cluster and displayed in the same way.
 #include <QElapsedTimer>
 #include <QSignalSpy>
 #include <QThread>
@@ -18,7 +18,7 @@ namespace {
 
 struct Day {
     std::vector<events::Event> log;
-    std::size_t from = 0;  // so far it had gone when somebody connected
+    std::size_t from = 0;  // the log position at which the console connected
 };
 
 Day day() {
@@ -68,7 +68,7 @@ class FeedPastTest : public QObject {
         m_log = m_day.log;
     }
 
-    void a_moment_from_before_the_window_is_what_was_shown_then() {
+    void a_time_before_the_window_is_shown_as_it_was_then() {
         PastConsole console(m_day);
         QVERIFY(console.ready());
         for (const std::size_t place : {std::size_t{40}, console.from / 2, console.from - 3}) {
@@ -81,14 +81,14 @@ class FeedPastTest : public QObject {
             QCOMPARE(console.feed.nowHlc(), m_log[place].hlc);
             for (const auto& xid : then.open_transactions()) QVERIFY(console.feed.view().find(xid)->state == then.find(xid)->state);
         }
-        // The newest state, alerts and badges go on meanwhile; one key leads back.
+        // The newest state, alerts and badges keep updating, and one key returns to the present.
         QCOMPARE(console.feed.newest().last_hlc(), m_log.back().hlc);
         console.feed.setLive();
         QVERIFY(!console.feed.isFar() && console.feed.isLive());
         QCOMPARE(console.feed.shownEvents(), quint64(console.feed.newestRows().size()));
     }
 
-    void steps_go_on_past_the_ends_of_a_stretch_and_into_the_window() {
+    void stepping_continues_past_a_loaded_range_and_into_the_window() {
         PastConsole console(m_day);
         QVERIFY(console.ready());
         std::size_t place = console.from - 70;
@@ -102,7 +102,7 @@ class FeedPastTest : public QObject {
         QVERIFY(!console.feed.isFar());
     }
 
-    void steps_back_go_on_before_a_stretch() {
+    void stepping_back_continues_before_a_loaded_range() {
         PastConsole console(m_day);
         QVERIFY(console.ready());
         std::size_t place = console.from / 2;
@@ -137,7 +137,7 @@ class FeedPastTest : public QObject {
         QVERIFY(console.feed.isLive());
     }
 
-    void a_payment_of_before_is_found_and_plays_in_its_own_time() {
+    void an_earlier_payment_is_found_and_replayed_at_its_own_time() {
         PastConsole console(m_day);
         QVERIFY(console.ready());
         const base::Xid old{base::NodeId::of("T"), 1, 2};
@@ -158,7 +158,7 @@ class FeedPastTest : public QObject {
         QVERIFY(console.feed.view().find(old) != nullptr);
     }
 
-    // A console that connects after a restart hears of payments from before it, and only then who is who.
+    // A console that connects after a restart receives earlier payments before the names and roles of the nodes.
     void nodes_have_their_names_and_roles_at_every_moment() {
         const auto tells_shape = [](const events::Event& event) {
             return event.record() && event.record()->kind == events::RecordKind::shape;
@@ -182,7 +182,7 @@ class FeedPastTest : public QObject {
         QCOMPARE(feed.view().nodes().front().node, base::NodeId::of("T"));
     }
 
-    void what_the_disks_do_not_tell_is_said_and_the_view_stays_in_what_is_known() {
+    void missing_history_is_reported_and_the_view_stays_in_the_known_range() {
         PastConsole console(m_day);
         QVERIFY(console.ready());
         console.cluster->broken = true;
@@ -193,7 +193,7 @@ class FeedPastTest : public QObject {
         QVERIFY(!console.feed.isFar() && !console.feed.loading() && console.feed.isPast());
     }
 
-    // Half of yesterday would look like payments that are stuck.
+    // A partially replayed history would look like stuck payments.
     void nothing_is_shown_before_the_stream_has_caught_up() {
         struct AnnouncingCluster : tests::PastCluster {
             using PastCluster::PastCluster;
@@ -233,9 +233,9 @@ class FeedPastTest : public QObject {
         QVERIFY2(shownAfterMs >= silenceMs, qPrintable(QString::number(shownAfterMs)));
     }
 
-    // Bytes, not events: what is kept follows from what it takes.
+    // The bound is in bytes, not in events.
     void memory_stays_within_its_bound() {
-        constexpr std::size_t own = 20'000'000;  // of the least window that there is
+        constexpr std::size_t own = 20'000'000;  // the size of the smallest window
         Feed feed;
         feed.setMemory(0);
         tests::Script s;
@@ -252,7 +252,7 @@ class FeedPastTest : public QObject {
         QVERIFY(feed.foldedAway() > 0);
         QVERIFY2(feed.totalEvents() < sent * 3 / 4, qPrintable(QString::number(feed.totalEvents())));
         QVERIFY2(most <= own, qPrintable(QString::number(most)));
-        QVERIFY(feed.newest().size() < 2600);  // payments that are over leave too
+        QVERIFY(feed.newest().size() < 2600);  // finished payments are evicted too
     }
 
   private:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// After a start the cluster tells its past first. Until that is over nobody knows whether all is well, and no place says so.
+// After a start, the cluster first replays its history. Until that finishes, no view claims that all is well.
 #include <QLabel>
 #include <QMenu>
 #include <QRegularExpression>
@@ -26,7 +26,7 @@ using namespace indoubt;
 
 namespace {
 
-// Tells what it is made to tell.
+// Sends the events that the test supplies.
 class TellingCluster : public tests::FakeCluster {
   public:
     explicit TellingCluster(bool says) : m_says(says) {}
@@ -39,10 +39,10 @@ class TellingCluster : public tests::FakeCluster {
     }
 
   private:
-    const bool m_says;  // when it has told all; an older one does not
+    const bool m_says;  // whether it announces the end of the replay; an older service does not
 };
 
-// The first words that claim to know how things are now.
+// The first text that makes a claim about the current state.
 QString claim(const QWidget& place) {
     for (const auto* bar : place.findChildren<console::widgets::AlertBar*>())
         if (bar->text().contains(QStringLiteral("No alert"))) return bar->text();
@@ -103,7 +103,7 @@ class FeedReadingTest : public QObject {
         QCOMPARE(claim(watch), QString());
         QCOMPARE(claim(desk), QString());
         QCOMPARE(watch.findChild<console::widgets::AlertBar*>()->glyph(), console::theme::Glyph::Undetermined);
-        QCOMPARE(watch.findChild<console::watch::CausesPane*>()->causes(), 0);  // half of it would look like an alarm
+        QCOMPARE(watch.findChild<console::watch::CausesPane*>()->causes(), 0);  // a partial history would look like an incident
         const auto advises = [&] {
             const auto labels = desk.findChild<console::desk::AdvicePane*>()->findChildren<QLabel*>();
             return std::none_of(labels.begin(), labels.end(), [&](const QLabel* label) {
@@ -113,7 +113,7 @@ class FeedReadingTest : public QObject {
         QVERIFY(!advises());
         tests::keepPicture(watch.grab().toImage(), QStringLiteral("reading-watch"));
         tests::keepPicture(desk.grab().toImage(), QStringLiteral("reading-desk"));
-        // Nor of the past, as far as it is only what has been told of now.
+        // The same holds for the past, as long as it consists only of the partial replay.
         parts.feed.pause();
         look();
         QVERIFY(tests::passSeconds(parts.context, 1));
@@ -132,7 +132,7 @@ class FeedReadingTest : public QObject {
         QTRY_VERIFY(advises());
     }
 
-    // In a low window one line stands for all queues but one.
+    // In a short window, one line represents all queues but one.
     void the_other_queues_are_not_called_empty_before_everything_is_read() {
         const auto cluster = std::make_shared<TellingCluster>(true);
         console::shell::Parts parts;
@@ -159,8 +159,8 @@ class FeedReadingTest : public QObject {
                      qPrintable(others->accessibleName()));
     }
 
-    // The console stays while its cluster is started anew: what the first half of the past looks like was never a cause.
-    void half_of_a_past_leaves_no_last_cause() {
+    // The console stays open while its cluster restarts. Apparent causes in a partial replay must not be remembered.
+    void a_partial_replay_leaves_no_last_cause() {
         const auto story = tests::decidedNotTold();
         const auto half = story->takeEvents();
         story->restart("T");
@@ -186,7 +186,7 @@ class FeedReadingTest : public QObject {
             QVERIFY2(!label->text().contains(QStringLiteral("Last cause")), qPrintable(label->text()));
     }
 
-    void a_cluster_without_a_past_is_soon_known() {
+    void a_cluster_without_history_is_ready_quickly() {
         for (const bool says : {true, false}) {
             const auto cluster = std::make_shared<TellingCluster>(says);
             console::feed::Feed feed;
@@ -199,7 +199,7 @@ class FeedReadingTest : public QObject {
     }
 
     // The newest event of an idle cluster is some seconds old. That does not make the console late.
-    void a_past_of_a_few_seconds_is_no_delay() {
+    void an_idle_cluster_is_not_reported_as_delayed() {
         const auto cluster = std::make_shared<TellingCluster>(true);
         console::feed::Feed feed;
         feed.attach(cluster);

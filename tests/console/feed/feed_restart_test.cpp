@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// The daemon was started anew and has told nobody of yesterday: the console finds it on disk.
+// A restarted daemon does not replay yesterday's events, so the console finds them on disk.
 #include <QtTest>
 
 #include "feed/stream/feed.h"
@@ -12,7 +12,7 @@ using console::feed::Feed;
 
 namespace {
 
-// A console on the cluster, for as long as it lives.
+// A console that is connected to the cluster for the lifetime of this object.
 struct RestartedConsole {
     explicit RestartedConsole(tests::LiveCluster& cluster) {
         feed.attach(std::shared_ptr<client::OperatorClient>(std::shared_ptr<void>(), &cluster.client()));

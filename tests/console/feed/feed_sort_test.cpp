@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A click on a column's head puts a list in its order, a second one turns it around, a third gives the list's own order back.
+// A click on a column header sorts the list, a second click reverses it, and a third restores the default order.
 #include <QHeaderView>
 #include <QSettings>
 
@@ -34,7 +34,7 @@ class FeedSortTest : public QObject {
     }
     void cleanup() { m_parts.reset(); }
 
-    void clicks_on_a_head_of_the_payments() {
+    void header_clicks_sort_the_payments() {
         using M = console::watch::PaymentsModel;
         console::watch::PaymentsPane pane(m_parts->context);
         pane.resize(1368, 500);
@@ -54,11 +54,10 @@ class FeedSortTest : public QObject {
         press(M::Amount);
         QTRY_COMPARE(shown(), own);
         press(M::Reference);
-        QTRY_COMPARE(shown(),
-                     (QStringList{QStringLiteral("A-1"), QStringLiteral("b-1"), QStringLiteral("C-1")}));  // as people sort letters
+        QTRY_COMPARE(shown(), (QStringList{QStringLiteral("A-1"), QStringLiteral("b-1"), QStringLiteral("C-1")}));  // case-insensitive
     }
 
-    void what_the_desk_found_stands_in_the_order_of_its_amounts() {
+    void desk_search_results_sort_by_amount() {
         using M = console::desk::QueueModel;
         M queue(m_parts->context, nullptr);
         queue.setFilter(QStringLiteral("amount>1"));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Two people decide, and are told of each other wherever they are in the console: that somebody asks, and what the answer was.
+// Approvers are notified of a request, and the requester of the answer, in every view of the console.
 #include <QPushButton>
 #include <QSignalSpy>
 
@@ -30,7 +30,7 @@ client::OrderRequest orderOf(const base::Xid& xid, events::OrderKind action, con
     return order;
 }
 
-// T is gone before it decided, and above 100 EUR a forced outcome takes two.
+// T crashed before deciding, and a forced outcome above 100 EUR needs approval.
 base::Xid inDoubt(client::OperatorClient& client, const std::string& reference) {
     const view::UserChange second{view::UserChange::Change::second, {}, {10000, base::Currency::of("EUR")}, "Ana Ruiz", "", "once"};
     if (!client.change_users(second).ok() || !client.add_fault("crash before force COMMIT at T", "test").ok()) return {};
@@ -65,12 +65,12 @@ class ShellApprovalNotifierTest : public QObject {
             QVERIFY2(news->text().contains(QLatin1String(part)), qPrintable(news->text()));
         console.shoot(QStringLiteral("request-news"));
 
-        // Read once it is away, and a new start shows what is open still.
+        // A dismissed notification counts as read. A restart shows the requests that are still open.
         for (auto* button : news->findChildren<QPushButton*>())
             if (button->accessibleName() == QStringLiteral("Dismiss")) QTest::mouseClick(button, Qt::LeftButton);
         QVERIFY(tests::passSeconds(console.context(), 2));
         QVERIFY(!news->isVisible());
-        console.window().speak(console::shell::Language::Chinese);  // all parts are built anew
+        console.window().speak(console::shell::Language::Chinese);  // rebuilds all widgets
         QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))) && news->text().contains(QStringLiteral("TWO-1")));
         console.window().speak(console::shell::Language::English);
         QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))) &&
@@ -80,7 +80,7 @@ class ShellApprovalNotifierTest : public QObject {
         QCOMPARE(console.context().selection->xid(), xid);
         QVERIFY(!news->isVisible());
 
-        // Ben sits here now: what he asked for is no question to him, and its answer is news.
+        // Ben is now the user. He is not notified of his own request, but of its answer.
         console.context().session->setPerson(QStringLiteral("Ben Roth"), console::feed::Role::Owner);
         QTRY_VERIFY(!QSettings().allKeys().filter(QStringLiteral("asked/")).isEmpty());
         console.go(6);
@@ -91,7 +91,7 @@ class ShellApprovalNotifierTest : public QObject {
                  qPrintable(news->text()));
     }
 
-    void who_has_the_payment_open_needs_no_line_that_says_so() {
+    void opening_the_payment_dismisses_its_notification() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         auto& client = console.client();
@@ -101,12 +101,12 @@ class ShellApprovalNotifierTest : public QObject {
         console.go(5);
         Notice* news = nullptr;
         QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))) && news->isVisible());
-        console.context().navigator->openPayment(QStringLiteral("desk"), xid);  // not by way of the line
+        console.context().navigator->openPayment(QStringLiteral("desk"), xid);  // not through the notification
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("requestBox")));
         QTRY_VERIFY(!news->isVisible());
     }
 
-    // They may look elsewhere when it comes: the request is announced, and the key leads to it for as long as it waits.
+    // The user may be looking elsewhere, so the request is announced, and the shortcut opens it for as long as it is pending.
     void a_user_who_has_the_payment_open_is_notified_of_a_new_request() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
@@ -130,7 +130,7 @@ class ShellApprovalNotifierTest : public QObject {
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("requestBox")));
     }
 
-    void what_was_answered_while_the_console_was_closed_is_reported_at_its_next_start() {
+    void an_answer_given_while_the_console_was_closed_is_reported_at_its_next_start() {
         QSettings().clear();
         tests::FedCluster fed;
         QVERIFY(fed.start());
@@ -165,7 +165,7 @@ class ShellApprovalNotifierTest : public QObject {
         QTRY_VERIFY(news.notice()->isVisibleTo(&window));
     }
 
-    void what_was_asked_for_in_a_terminal_and_answered_before_the_console_opened_is_reported_once() {
+    void an_earlier_answer_to_a_command_line_request_is_reported_once() {
         QSettings().clear();
         tests::FedCluster fed;
         QVERIFY(fed.start());
@@ -193,7 +193,7 @@ class ShellApprovalNotifierTest : public QObject {
                  qPrintable(text));
     }
 
-    // T is away, so that the cluster is asked for older requests at each start.
+    // T is down, so the cluster is queried for older requests at each start.
     void an_older_answer_is_reported_once_while_a_newer_request_for_the_same_payment_stands() {
         QSettings().clear();
         tests::FedCluster fed;

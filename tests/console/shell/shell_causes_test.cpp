@@ -16,7 +16,7 @@ using namespace indoubt;
 
 namespace {
 
-// Of 2 payments somebody has forced the outcome, 3 wait for B and 4 for C.
+// Two payments have a forced outcome, three wait for B, and four wait for C.
 bool three_causes(tests::ConsoleUnderTest& console) {
     auto& client = console.client();
     for (const char* reference : {"FORCED-1", "FORCED-2"}) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Ctrl+K finds a command by its name in either language, whichever the console speaks, and by what people call it. Enter runs what acts on
-// a node, a fault or money by its name alone.
+// Ctrl+K finds a command by its name in either language and by its synonyms. For commands that act on a node, a fault or money, Enter
+// requires the command's own name.
 #include <QListView>
 #include <QScopeGuard>
 
@@ -17,7 +17,7 @@ using console::shell::Language;
 
 namespace {
 
-// All commands of a console as if each were possible now: whether a node is up or a file is open decides nothing here.
+// Offers all commands of a console, regardless of whether a node is up or a file is open.
 class AllPossible : public console::widgets::PaletteProvider {
   public:
     explicit AllPossible(const console::feed::Context& context) : m_commands(context) {}
@@ -42,7 +42,7 @@ bool actsAtOnce(const QString& id) {
     return false;
 }
 
-// Each word that people use for a command, and each two that stand side by side: "full screen".
+// Each synonym of a command, and each pair of adjacent ones, such as "full screen".
 QStringList allSynonyms(const console::feed::CommandRegistry& commands) {
     QStringList all;
     for (const auto& command : commands.list()) {
@@ -73,7 +73,7 @@ class ShellFoundTest : public QObject {
     }
 
   private slots:
-    void each_command_is_found_in_both_languages_and_by_what_people_call_it() {
+    void each_command_is_found_in_both_languages_and_by_its_synonyms() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QStringList wrong;
@@ -112,7 +112,7 @@ class ShellFoundTest : public QObject {
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
     }
 
-    // Reading them takes too long for whoever types: there is no wait, and what is found then is listed by itself.
+    // Loading the names is too slow to do while the user types. The search does not wait, and lists further matches when they arrive.
     void the_names_in_the_other_language_come_from_a_worker() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
@@ -127,7 +127,7 @@ class ShellFoundTest : public QObject {
         QVERIFY(known());
     }
 
-    void enter_runs_what_acts_by_its_own_name_alone() {
+    void enter_runs_an_action_only_by_its_own_name() {
         tests::ConsoleUnderTest console(false);
         const auto back = qScopeGuard([&] { console.window().speak(Language::English); });
         QStringList wrong;
@@ -148,7 +148,7 @@ class ShellFoundTest : public QObject {
                 QTest::keyClick(palette.findChild<QLineEdit*>(QStringLiteral("palette.query")), Qt::Key_Return);
                 return commands.chosen;
             };
-            // Both names of a command are its own.
+            // The name in either language counts as the command's own.
             QTRY_COMPARE(taken(QStringLiteral("suspend T")), QStringLiteral("node.pause.T"));
             QTRY_COMPARE(taken(QStringLiteral("挂起 T")), QStringLiteral("node.pause.T"));
             for (const char* typed : {"freeze", "暂停", "冻结", "halt"})

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which stretch the report of an incident proposes, by what was told of nodes and links.
+// The time range that an incident report proposes, based on node and link events.
 #include "events/alert_names.h"
 #include "events/notes.h"
 #include "shell/reports/incident_span.h"
@@ -35,7 +35,7 @@ class ShellIncidentTest : public QObject {
         return span ? QStringLiteral("%1-%2").arg(span->from_hlc / 1'000'000'000).arg(span->until_hlc / 1'000'000'000)
                     : QStringLiteral("none");
     }
-    // T and B write down that a payment begins, or how it ends.
+    // T and B log the start or the outcome of a payment.
     static void tell(view::View& newest, int second, std::uint64_t payment, bool ends) {
         const auto number = static_cast<std::uint64_t>(second) * 10 + payment;
         for (const char* node : {"T", "B"}) {
@@ -71,8 +71,8 @@ class ShellIncidentTest : public QObject {
         QCOMPARE(proposed(marks, 2000), QStringLiteral("1200-1216"));
     }
 
-    // C and T were back long before the link was whole.
-    void an_incident_ends_with_the_last_thing_that_was_wrong() {
+    // C and T were up long before the link was restored.
+    void an_incident_ends_with_its_last_problem() {
         const std::vector marks{mark(1007, EventKind::crash, "C"),
                                 mark(1013, EventKind::crash, "T"),
                                 mark(1014, EventKind::fault_on, "B", 1, "cut T to B"),
@@ -84,7 +84,7 @@ class ShellIncidentTest : public QObject {
         QCOMPARE(proposed(marks, 1000), QStringLiteral("none"));
     }
 
-    void what_comes_after_some_quiet_is_another_incident() {
+    void a_problem_after_a_quiet_period_is_another_incident() {
         const std::vector marks{mark(1000, EventKind::crash, "T"),   mark(1060, EventKind::restart, "T"),
                                 mark(1070, EventKind::suspend, "B"), mark(1080, EventKind::resume, "B"),
                                 mark(1120, EventKind::crash, "C"),   mark(1130, EventKind::restart, "C")};
@@ -92,7 +92,7 @@ class ShellIncidentTest : public QObject {
         QCOMPARE(proposed(marks, 1100), QStringLiteral("1000-1080"));
     }
 
-    // An old one that nobody has mended yet does not take in all that was wrong since.
+    // An old unrepaired cause does not absorb all later problems.
     void the_incident_of_an_alert_begins_with_what_led_to_it() {
         const std::int64_t s = 1'000'000'000;
         const std::vector<console::shell::Trouble> troubles{
@@ -102,7 +102,7 @@ class ShellIncidentTest : public QObject {
         QCOMPARE(span.until_hlc, 2300 * s);
     }
 
-    // It rang minutes after B was slow, a link was cut and T had crashed: the report began ten seconds before it.
+    // The alert fired minutes after B was slow, a link was cut and T crashed. The report must include these causes.
     void the_incident_of_a_rule_is_what_it_fired_for() {
         const std::int64_t s = 1'000'000'000;
         std::vector<console::shell::Trouble> troubles{{100 * s, 200 * s}, {1000 * s, 1300 * s}, {1290 * s, 1400 * s}, {1410 * s, 1590 * s}};
@@ -114,12 +114,12 @@ class ShellIncidentTest : public QObject {
         QCOMPARE(ofRule(1450, 1500), QStringLiteral("1000-1590"));
         troubles.push_back({1650 * s, 1660 * s});  // after some quiet
         QCOMPARE(ofRule(1700, 1800), QStringLiteral("1000-1800"));
-        QCOMPARE(ofRule(9000, 9100), QStringLiteral("9000-9100"));  // it rings for something else
-        troubles = {{100 * s, 9100 * s}, {8900 * s, 8950 * s}};     // a node is down since this morning
+        QCOMPARE(ofRule(9000, 9100), QStringLiteral("9000-9100"));  // it fires for another reason
+        troubles = {{100 * s, 9100 * s}, {8900 * s, 8950 * s}};     // a node has been down since the morning
         QCOMPARE(ofRule(9000, 9100), QStringLiteral("8900-9100"));
     }
 
-    // Each payment took 3.5 s, and none of them long.
+    // Each payment took 3.5 s, and no single one was stuck for long.
     void a_slow_node_is_an_incident() {
         view::View newest;
         newest.fold(mark(3999, EventKind::restart, "T"));
@@ -160,8 +160,8 @@ class ShellIncidentTest : public QObject {
         QVERIFY(waits.front().until_hlc / 1'000'000'000 > 4030);
     }
 
-    // B did not hear of a decision for a minute, and no node went down for that.
-    void a_long_wait_that_is_over_is_an_incident() {
+    // B did not receive a decision for a minute, although no node was down.
+    void a_long_wait_that_has_ended_is_an_incident() {
         view::View newest;
         for (const bool ends : {false, true}) {
             tell(newest, ends ? 4060 : 4000, 1, ends);
@@ -175,8 +175,8 @@ class ShellIncidentTest : public QObject {
         }
     }
 
-    // It was proposed until ten seconds after B was back: payments still waited, and what people did for them was missing.
-    void an_incident_goes_on_until_its_payments_are_settled() {
+    // The range must not end ten seconds after B is back, or it would omit waiting payments and the actions taken on them.
+    void an_incident_lasts_until_its_payments_are_resolved() {
         constexpr std::int64_t s = 1'000'000'000;
         view::View newest;
         for (const std::uint64_t payment : {1, 2}) tell(newest, 4000, payment, false);
@@ -201,17 +201,17 @@ class ShellIncidentTest : public QObject {
         };
         remark(4090);
         QCOMPARE(until(), 4090);
-        events::Event answer = mark(4300, EventKind::receive, "T");  // nobody has ordered that
+        events::Event answer = mark(4300, EventKind::receive, "T");  // not an operator action
         answer.incarnation = 1;
         answer.seq = 43000;
         answer.xid = {base::NodeId::of("T"), 1, 1};
         newest.fold(answer);
         QCOMPARE(until(), 4090);
         remark(9000);
-        QCOMPARE(until(), 4034);  // that was for something else
+        QCOMPARE(until(), 4034);  // that action was unrelated
     }
 
-    // It rings until nothing that it counts is left in the minutes that it looks at.
+    // An alert fires until the payments that it counts have left its window.
     void an_incident_goes_on_until_no_rule_fires_for_it() {
         constexpr std::int64_t s = 1'000'000'000;
         view::EventStore store;
@@ -240,7 +240,7 @@ class ShellIncidentTest : public QObject {
         QCOMPARE(until(), 4200);
     }
 
-    void what_lasts_ends_now_and_a_prepared_fault_is_no_incident() {
+    void an_ongoing_incident_ends_now_and_an_armed_fault_is_no_incident() {
         std::vector marks{mark(1000, EventKind::crash, "T")};
         view::View newest;
         newest.fold(marks.front());

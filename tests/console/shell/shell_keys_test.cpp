@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// The Desk without a mouse: Tab, F6, Enter and Ctrl+K reach what a click does.
+// The Desk without a mouse: Tab, F6, Enter and Ctrl+K reach everything that a click does.
 #include <QClipboard>
 #include <QFocusFrame>
 #include <QListView>
@@ -28,7 +28,7 @@ QString focused() {
     return focus ? focus->objectName() : QStringLiteral("nothing");
 }
 
-// T is gone before it decided; every branch is in doubt.
+// T crashed before deciding, so every branch is in doubt.
 base::Xid in_doubt_at_the_desk(tests::ConsoleUnderTest& console, const std::string& reference) {
     if (!console.client().add_fault("crash before force COMMIT at T", "test").ok()) return {};
     const auto paid = console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::none);
@@ -40,7 +40,7 @@ base::Xid in_doubt_at_the_desk(tests::ConsoleUnderTest& console, const std::stri
     return paid->xid;
 }
 
-// Ana asks to force it, and somebody else sits here.
+// Ana requests a forced outcome, and another user is at this console.
 bool ask_for_a_second_person(tests::ConsoleUnderTest& console, const base::Xid& xid) {
     const view::UserChange second{view::UserChange::Change::second, {}, {10000, base::Currency::of("EUR")}, "Ana Ruiz", "", "once"};
     if (!console.client().change_users(second).ok()) return false;
@@ -57,7 +57,7 @@ bool ask_for_a_second_person(tests::ConsoleUnderTest& console, const base::Xid& 
 
 void press(Qt::Key key) { QTest::keyClick(QApplication::focusWidget(), key); }
 
-// Ctrl+K, the words, Enter. False: that would run nothing.
+// Presses Ctrl+K, types the words and presses Enter. Returns false if that would run nothing.
 bool run_from_the_palette(tests::ConsoleUnderTest& console, const QString& words) {
     console.keys(Qt::Key_K, Qt::ControlModifier);
     auto* query = QApplication::focusWidget();
@@ -68,19 +68,19 @@ bool run_from_the_palette(tests::ConsoleUnderTest& console, const QString& words
     return chosen;
 }
 
-// Tab until the focus stands there. False: it never does.
+// Presses Tab until that widget has the focus. Returns false if it never does.
 bool tab_to(const char* name) {
     for (int steps = 0; steps < 200 && focused() != QLatin1String(name); ++steps) press(Qt::Key_Tab);
     return focused() == QLatin1String(name);
 }
 
-// A dialog of that name has come up, and the keys go there.
+// Whether a dialog of that name is open and has the keyboard focus.
 bool in_dialog(const char* name) {
     return QTest::qWaitFor(
         [name] { return QApplication::focusWidget() && QApplication::focusWidget()->window()->objectName() == QLatin1String(name); }, 5000);
 }
 
-// T has decided and B does not hear it: whatever is chosen can safely be ended.
+// T has decided, but B does not receive the decisions, so any selection can be resolved safely.
 bool several_undelivered(tests::ConsoleUnderTest& console, int count) {
     if (!console.client().add_fault("drop COMMIT from T to B always", "test").ok()) return false;
     for (int i = 0; i < count; ++i)
@@ -90,7 +90,7 @@ bool several_undelivered(tests::ConsoleUnderTest& console, int count) {
         [&] { return console.feed().newest().counters(console.feed().liveHlc()).stuck == static_cast<std::uint64_t>(count); }, 15'000);
 }
 
-// Whoever looks at it sees that the keys go there, and not only the program knows.
+// Whether the widget visibly indicates that it has the focus.
 bool shows_its_focus(QWidget& window, QWidget& widget) {
     const auto drawn = [&] {
         return window.grab(QRect(widget.mapTo(&window, QPoint(0, 0)), widget.size()).adjusted(-4, -4, 4, 4)).toImage();
@@ -103,7 +103,7 @@ bool shows_its_focus(QWidget& window, QWidget& widget) {
     return with != without;
 }
 
-// What Tab comes to, from here round to here again.
+// The widgets that Tab visits in one full cycle.
 QStringList round_by_tab() {
     QStringList passed;
     const QPointer<QWidget> begin = QApplication::focusWidget();
@@ -119,9 +119,9 @@ QStringList round_by_tab() {
 class ShellKeysTest : public QObject {
     Q_OBJECT
   private slots:
-    void cleanupTestCase() { QSettings().clear(); }  // the Desk of the next test lists all
+    void cleanupTestCase() { QSettings().clear(); }  // so that the next test's Desk lists all payments
 
-    void tab_and_f6_come_to_a_request_and_to_a_forced_outcome() {
+    void tab_and_f6_reach_a_request_and_a_forced_outcome() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const auto xid = in_doubt_at_the_desk(console, "KEYS-1");
@@ -131,7 +131,7 @@ class ShellKeysTest : public QObject {
         QVERIFY(why);
         QCOMPARE(why->whyNot(), QStringLiteral("it has no pending approval request"));
         QString menu;
-        QTimer popup;  // it holds up whoever opens it
+        QTimer popup;  // opening the popup blocks the caller
         connect(&popup, &QTimer::timeout, this, [&] {
             if (auto* open = QApplication::activePopupWidget()) menu = open->objectName(), open->close();
         });
@@ -143,8 +143,8 @@ class ShellKeysTest : public QObject {
         QVERIFY(ask_for_a_second_person(console, xid));
         QTRY_VERIFY(console.find<QPushButton>(QStringLiteral("approve")));
 
-        // To force an outcome is never the main button: the step that forces nothing is. The keys begin at the answer that somebody waits
-        // for, and that opens a question first.
+        // The main button is never a forced outcome, but the step that forces nothing. The focus starts on the pending approval, which asks
+        // for confirmation first.
         const auto main_buttons = [&] {
             QStringList names;
             for (const auto* button : console.find<QWidget>(QStringLiteral("advicePane"))->findChildren<QPushButton*>())
@@ -174,7 +174,7 @@ class ShellKeysTest : public QObject {
             QTest::keyClick(confirm->window(), Qt::Key_Escape);
             QTRY_VERIFY(!console.find<QPushButton>(QStringLiteral("answerConfirm")));
         }
-        // Answered: its buttons go, and Enter does not press the next step in their place.
+        // Once the request is answered, its buttons disappear, and Enter does not press the next step instead.
         console.find<QPushButton>(QStringLiteral("decline"))->setFocus();
         QVERIFY(console.type(QStringLiteral("answerReason"), QStringLiteral("not yet")));
         QVERIFY(console.press(QStringLiteral("answerConfirm")));
@@ -183,7 +183,7 @@ class ShellKeysTest : public QObject {
         QVERIFY(!console.window().focusWidget()->objectName().startsWith(QStringLiteral("act.")));
     }
 
-    // From the list of payments to the end, by keys alone; those that are pressed by accident do nothing.
+    // From the list of payments to the forced outcome by keyboard alone. Accidental key presses do nothing.
     void an_outcome_is_forced_without_a_mouse() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
@@ -192,7 +192,7 @@ class ShellKeysTest : public QObject {
         QTRY_VERIFY(console.find<QPushButton>(QStringLiteral("forceLink")));
         console.find<QWidget>(QStringLiteral("queueTable"))->setFocus(Qt::TabFocusReason);
         QVERIFY(tab_to("forceLink"));
-        QTimer chooses;  // the menu holds up whoever opens it
+        QTimer chooses;  // opening the menu blocks the caller
         connect(&chooses, &QTimer::timeout, this, [] {
             auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
             if (!menu) return;
@@ -204,7 +204,7 @@ class ShellKeysTest : public QObject {
         press(Qt::Key_Return);
         chooses.stop();
         QVERIFY(in_dialog("forceDialog"));
-        QCOMPARE(focused(), QStringLiteral("forceReason"));  // else the first space would press the button that closes it
+        QCOMPARE(focused(), QStringLiteral("forceReason"));  // otherwise the first space would press the close button
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("the coordinator is lost"));
         const QSignalSpy sent(console.context().executor, &console::feed::Executor::started);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return, Qt::ControlModifier);  // too early
@@ -227,7 +227,7 @@ class ShellKeysTest : public QObject {
         QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("forceDialog")));
     }
 
-    void a_second_person_approves_without_a_mouse() {
+    void a_request_is_approved_without_a_mouse() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const auto xid = in_doubt_at_the_desk(console, "KEYS-7");
@@ -267,7 +267,7 @@ class ShellKeysTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(button("act.6") && button("act.6")->isEnabled(), 10'000);  // ask C to refuse
         button("act.6")->setFocus(Qt::TabFocusReason);
         press(Qt::Key_Return);
-        QTRY_COMPARE_WITH_TIMEOUT(focused(), QStringLiteral("act.4"), 10'000);  // deliver what that has proved
+        QTRY_COMPARE_WITH_TIMEOUT(focused(), QStringLiteral("act.4"), 10'000);  // deliver the decision that the refusal proves
         const auto* focusFrame = console.window().findChild<QFocusFrame*>();
         QVERIFY(focusFrame && focusFrame->isVisible() && focusFrame->widget() == button("act.4"));
         press(Qt::Key_Return);
@@ -278,7 +278,7 @@ class ShellKeysTest : public QObject {
         QVERIFY2(focused() != QStringLiteral("copyCustomer"), "the next Enter would copy something");
     }
 
-    void a_cause_that_is_healed_leaves_the_focus_at_the_desk() {
+    void clearing_a_cause_leaves_the_focus_on_the_desk() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.client().add_fault("hold COMMIT from T to B always", "test").ok());
@@ -294,8 +294,8 @@ class ShellKeysTest : public QObject {
         QCOMPARE(focused(), QStringLiteral("queueTable"));
     }
 
-    // "The payment" is one of them that nobody pointed at.
-    void keys_for_the_payment_mean_all_that_are_shown_together() {
+    // With several payments selected, a shortcut must not act on an arbitrary one of them.
+    void payment_shortcuts_apply_to_the_whole_selection() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive() && several_undelivered(console, 3));
         console.go(2);
@@ -322,8 +322,8 @@ class ShellKeysTest : public QObject {
         QTRY_VERIFY(commands.find(QStringLiteral("payment.note"))->whyNot().isEmpty());
     }
 
-    // The pane of a selection: nothing is passed over, all of it in the order in which one reads it.
-    void tab_comes_to_all_that_can_be_done_with_many_payments() {
+    // In the pane of a selection, Tab visits every control in reading order.
+    void tab_reaches_every_bulk_action() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive() && several_undelivered(console, 3));
         console.go(2);
@@ -350,8 +350,8 @@ class ShellKeysTest : public QObject {
                 QVERIFY2(passed.contains(control->objectName()), qPrintable(control->objectName()));
     }
 
-    // Whoever leaves the tabs of a payment means what stands below them, and not a button in the next pane.
-    void tab_passes_the_parts_of_a_payment_as_they_are_read() {
+    // Tab moves from a payment's tabs to the content below them, not to a button in the next pane.
+    void tab_visits_the_parts_of_a_payment_in_reading_order() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(!in_doubt_at_the_desk(console, "KEYS-10").empty());
@@ -367,7 +367,7 @@ class ShellKeysTest : public QObject {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab, Qt::ShiftModifier);
             QCOMPARE(focused(), QStringLiteral("readAgain"));
         }
-        // From pane to pane, and in each of them from line to line.
+        // From pane to pane, and from line to line within each.
         page->setFocus(Qt::TabFocusReason);
         QStringList panes;
         QWidget *pane = nullptr, *before = nullptr;
@@ -447,7 +447,7 @@ class ShellKeysTest : public QObject {
             const auto* focusFrame = console.window().findChild<QFocusFrame*>();
             QVERIFY(focusFrame && focusFrame->isVisible() && focusFrame->widget() == to);
         }
-        // Round and round, whatever else is pressed on the way.
+        // The cycle continues whatever else is pressed in between.
         page->setCurrentIndex(page->count() - 1);
         for (const char* next : {"caseTab", "historyTable", "queueTable", "act.2", "caseTab", "historyTable", "queueTable", "act.2"}) {
             console.keys(Qt::Key_F6, {});

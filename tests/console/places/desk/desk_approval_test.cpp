@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Two people at the Desk: one asks to force an outcome, the other finds it in a queue of its own, and approves it.
+// Four-eyes approval at the Desk: one operator requests a forced outcome, and another finds it in a separate queue and approves it.
 #include <QAbstractButton>
 #include <QLabel>
 #include <QLayout>
@@ -62,7 +62,7 @@ struct Seat {
     console::desk::DeskPlace desk{parts.context};
 };
 
-// A payment of 120.00 EUR whose branches are all in doubt, where above 100.00 EUR it takes two people. Empty: it did not come to that.
+// A payment of 120.00 EUR with all branches in doubt, and an approval threshold of 100.00 EUR. Empty if the setup failed.
 base::Xid in_doubt_above_the_amount(tests::LiveCluster& cluster, const std::string& reference) {
     if (!cluster.start().ok()) return {};
     auto& client = cluster.client();
@@ -76,7 +76,7 @@ base::Xid in_doubt_above_the_amount(tests::LiveCluster& cluster, const std::stri
     return found.ok() && cluster.until(*found, all_in_doubt) ? *found : base::Xid();
 }
 
-// A client with a token of their own; null: it did not come to that.
+// A client with the user's own token. Null if the setup failed.
 std::shared_ptr<client::OperatorClient> add_person(tests::LiveCluster& cluster, const view::Person& person) {
     const std::string file = cluster.path() + "-" + person.name.substr(0, 3) + ".token";
     const auto token = cluster.client().change_users({view::UserChange::Change::add, person, {}, "Mara", "", person.name});
@@ -85,13 +85,13 @@ std::shared_ptr<client::OperatorClient> add_person(tests::LiveCluster& cluster, 
     return made ? std::shared_ptr<client::OperatorClient>(std::move(*made)) : nullptr;
 }
 
-bool set_limit(tests::LiveCluster& cluster, std::int64_t minor) {  // below 0: none
+bool set_limit(tests::LiveCluster& cluster, std::int64_t minor) {  // negative: no threshold
     return cluster.client()
         .change_users({view::UserChange::Change::second, {}, {minor, base::Currency::of("EUR")}, "Mara", "", console::feed::newKey()})
         .ok();
 }
 
-// Filled in, and open for as long as it is looked at.
+// The dialog, filled in and open for the lifetime of this object.
 struct OpenForce {
     OpenForce(Seat& seat, const base::Xid& xid) : dialog(seat.parts.context, xid, {NodeId::of("A"), events::Outcome::abort}, nullptr) {
         dialog.setAttribute(Qt::WA_DeleteOnClose, false);
@@ -115,7 +115,7 @@ class DeskApprovalTest : public QObject {
   private slots:
     void init() { QSettings().clear(); }
 
-    void what_one_person_asks_for_another_approves() {
+    void one_operator_requests_and_another_approves() {
         tests::LiveCluster cluster;
         const base::Xid xid = in_doubt_above_the_amount(cluster, "TWO");
         QVERIFY(!xid.empty());
@@ -137,7 +137,7 @@ class DeskApprovalTest : public QObject {
         QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.to_approve(); }));
         auto* approve = seat.find<QPushButton>("approve");
         QTRY_VERIFY(seat.find<QWidget>("requestBox")->isVisible());
-        QVERIFY(queue->isHidden());      // what she asks for herself is nothing that she could approve
+        QVERIFY(queue->isHidden());      // she cannot approve her own request
         QVERIFY(!approve->isVisible());  // she asked for it herself
         const QString note = seat.find<QLabel>("requestNote")->text();
         QVERIFY2(note.startsWith(QStringLiteral("You cannot approve your own request")), qPrintable(note));
@@ -147,12 +147,12 @@ class DeskApprovalTest : public QObject {
         QTRY_VERIFY(approve->isVisible() && approve->isEnabled());
         QTRY_VERIFY(!queue->isHidden());
         const auto* box = seat.find<console::desk::RequestBox>("requestBox");
-        QCOMPARE(box->nextStep(), approve);  // whoever opened the request came for it, and no key is to start T
-        QVERIFY(box->hasSaferStep());        // T can be started here, and that forces nothing: it is the main button
+        QCOMPARE(box->nextStep(), approve);  // the user opened the request to answer it, so no key may start T
+        QVERIFY(box->hasSaferStep());        // starting T forces nothing, so it is the main button
         auto& session = seat.parts.session;
         session.setCluster(session.environment(), session.cluster(), false);
         seat.desk.activate();
-        QTRY_VERIFY(!box->hasSaferStep());  // to read a log, or to be told, settles nothing
+        QTRY_VERIFY(!box->hasSaferStep());  // reading a log or waiting for a notification resolves nothing
         QCOMPARE(box->nextStep(), approve);
         session.setCluster(session.environment(), session.cluster(), true);
         const QString words = seat.find<QLabel>("requestWords")->text();
@@ -180,7 +180,7 @@ class DeskApprovalTest : public QObject {
         QCOMPARE(forced->request->ended_by, std::string("Ben Roth"));
         QTRY_VERIFY(queue->isHidden());
     }
-    // Ben has read "ROLLBACK at A": he never forces what Ana asks for since.
+    // Ben has read "ROLLBACK at A". His approval must not apply to a later request from Ana.
     void an_approval_is_of_the_request_that_was_read_and_of_no_later_one() {
         tests::LiveCluster cluster;
         const base::Xid xid = in_doubt_above_the_amount(cluster, "OTHER");
@@ -219,13 +219,13 @@ class DeskApprovalTest : public QObject {
         QVERIFY2(words.join(u'\n').contains(QStringLiteral("replaced by a newer one")), qPrintable(words.join(u'\n')));
         QVERIFY(cluster.show(xid)->branch(NodeId::of("A"))->in_doubt());
 
-        // She takes it back herself: nobody has declined anything.
+        // She withdraws it herself, which is not shown as declined.
         QVERIFY(ana(events::OrderKind::decline_request).ok());
         const auto* title = seat.find<QLabel>("requestTitle");
         QTRY_COMPARE(title->text(), QStringLiteral("Ana Ruiz withdrew the request to force COMMIT at Hafenbank."));
     }
-    // She withdrew one request and made another: once that is approved, "withdrawn" no longer stands beside what was forced.
-    void what_was_said_of_one_request_goes_with_the_next() {
+    // She withdrew one request and made another. Once that is approved, "withdrawn" is no longer shown beside the forced outcome.
+    void the_status_of_a_request_is_cleared_by_the_next() {
         tests::LiveCluster cluster;
         const base::Xid xid = in_doubt_above_the_amount(cluster, "AGAIN");
         QVERIFY(!xid.empty());
@@ -261,7 +261,7 @@ class DeskApprovalTest : public QObject {
             seat.sees(xid, [](const view::Transaction& t) { return t.branch(NodeId::of("A"))->heuristic == events::Heuristic::rollback; }));
         QVERIFY2(!result->isVisible(), qPrintable(result->text()));
     }
-    // Whoever presses the button knows that it only asks, and whom; what came of it is said once, and has room.
+    // The dialog says that it only requests approval, and from whom. The result is shown once and in full.
     void forcing_above_the_set_amount_announces_that_approval_is_requested() {
         tests::LiveCluster cluster;
         QVERIFY(cluster.start().ok());
@@ -296,7 +296,7 @@ class DeskApprovalTest : public QObject {
         QTRY_VERIFY(dialog.actButton()->isEnabled());
         QTest::mouseClick(dialog.actButton(), Qt::LeftButton);
         QVERIFY2(words().contains(QStringLiteral("Requesting approval")), qPrintable(words()));  // nothing is carried out
-        // The usual way, and no failure: the window goes, and it is said who answers, and how long the request holds.
+        // The normal case, not a failure: the dialog closes, and the approvers and the request's expiry are shown.
         QTRY_VERIFY(!dialog.isVisible());
         QCOMPARE(notices.size(), 1);
         const QString notice = notices[0][0].toString();
@@ -310,8 +310,8 @@ class DeskApprovalTest : public QObject {
         QTRY_VERIFY(seat.find<QLabel>("requestTitle")->text().contains(QStringLiteral("You requested approval")));
         QVERIFY(seat.find<QLabel>("requestWords")->text().contains(QStringLiteral("Expires if this evidence changes")));
     }
-    // The console has read people and limits when it connected; what counts is how they are when somebody forces an outcome.
-    void a_limit_that_is_gone_or_new_is_known_before_an_outcome_is_forced() {
+    // The console read users and thresholds when it connected, but their values at the time of forcing apply.
+    void a_changed_threshold_is_known_before_an_outcome_is_forced() {
         tests::LiveCluster cluster;
         const base::Xid xid = in_doubt_above_the_amount(cluster, "LIMIT");
         QVERIFY(!xid.empty());
@@ -324,7 +324,7 @@ class DeskApprovalTest : public QObject {
         QCOMPARE(open.dialog.actButton()->text(), QStringLiteral("Force ROLLBACK"));
         QVERIFY2(!open.words().contains(QStringLiteral("four-eyes approval")), qPrintable(open.words()));
 
-        // While the reason was written it has changed again: that is said, and nothing is ordered yet.
+        // The threshold changed again while the reason was typed. The dialog reports that and sends nothing yet.
         QVERIFY(set_limit(cluster, 10000));
         QTest::mouseClick(open.dialog.actButton(), Qt::LeftButton);
         QTRY_COMPARE(open.dialog.actButton()->text(), QStringLiteral("Request ROLLBACK"));
@@ -340,7 +340,7 @@ class DeskApprovalTest : public QObject {
         QTest::mouseClick(open.dialog.actButton(), Qt::LeftButton);
         QVERIFY(cluster.until(xid, [](const view::Transaction& t) { return !t.branch(NodeId::of("A"))->in_doubt(); }));
     }
-    void who_is_given_the_right_to_approve_may_do_so_without_a_new_start() {
+    void a_new_approver_can_approve_without_a_restart() {
         tests::LiveCluster cluster;
         const base::Xid xid = in_doubt_above_the_amount(cluster, "RIGHT");
         QVERIFY(!xid.empty());
@@ -361,8 +361,8 @@ class DeskApprovalTest : public QObject {
             cluster.client().change_users({view::UserChange::Change::set, {"Ben Roth", true, true, false}, {}, "Mara", "", "right"}).ok());
         QTRY_VERIFY_WITH_TIMEOUT(approve->isEnabled(), 30'000);
     }
-    // Who approves has last looked at what is theirs, and nobody claims what waits for a second person.
-    void who_approves_sees_the_order_that_is_asked_for_one_amount_and_why_it_lapsed() {
+    // The approver last used the "Mine" filter, and payments that await approval are not claimed.
+    void the_approver_sees_the_requested_action_one_amount_and_why_it_expired() {
         tests::LiveCluster cluster;
         const base::Xid xid = in_doubt_above_the_amount(cluster, "SHOP");
         QVERIFY(!xid.empty());
@@ -405,7 +405,7 @@ class DeskApprovalTest : public QObject {
         for (int row = 0; row < history->rowCount(); ++row) orders << history->index(row, 3).data().toString();
         QVERIFY2(orders.contains(QStringLiteral("request expired")), qPrintable(orders.join(u'\n')));
     }
-    void whoever_may_only_look_finds_the_buttons_off_and_why() {
+    void a_viewer_sees_disabled_buttons_with_the_reason() {
         tests::LiveCluster cluster;
         QVERIFY(cluster.start().ok());
         const auto paid = cluster.client().submit(tests::story_payment("LOOK"), std::nullopt, client::Wait::applied);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who may approve a forced outcome: any one of several, and none of them passes for the owner.
+// Any one of several approvers can approve a forced outcome, and none of them is presented as the owner.
 #include "places/desk/request_box.h"
 #include "support/test_main.h"
 
@@ -8,14 +8,14 @@ using namespace indoubt;
 class DeskApproversTest : public QObject {
     Q_OBJECT
   private slots:
-    void any_one_of_them_is_enough_data() {
+    void any_one_approver_is_enough_data() {
         QTest::addColumn<QStringList>("names");
         QTest::addColumn<QString>("text");
         QTest::newRow("nobody else") << QStringList{"Ana Ruiz"} << "the cluster owner";
         QTest::newRow("one") << QStringList{"Ana Ruiz", "Ben Roth"} << "Ben Roth or the cluster owner";
         QTest::newRow("two") << QStringList{"Ana Ruiz", "Ben Roth", "Cem Kaya"} << "Ben Roth, Cem Kaya or the cluster owner";
     }
-    void any_one_of_them_is_enough() {
+    void any_one_approver_is_enough() {
         QFETCH(QStringList, names);
         QFETCH(QString, text);
         view::Users people;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where no order helps before somebody is back, the Desk has a button for each who has to come back, and not only for the first.
+// If no action helps until nodes are back up, the Desk has a button for each of these nodes, not only for the first.
 #include <QDateTime>
 #include <QPushButton>
 #include <QSettings>
@@ -25,7 +25,7 @@ class DeskBringBackTest : public QObject {
 
     static constexpr std::int64_t second = 1'000'000'000;
 
-    // COMMIT is decided and known to all but C, of two others nobody knows. C is suspended, and T down.
+    // One COMMIT is decided and known to all but C. The outcome of two other payments is unknown. C is suspended, and T is down.
     static Script bothAreAway() {
         Script s(false);
         s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
@@ -51,7 +51,7 @@ class DeskBringBackTest : public QObject {
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
     void init() { QSettings().clear(); }
 
-    void many_payments_offer_everybody_whom_they_wait_for() {
+    void a_selection_offers_every_node_that_it_waits_for() {
         Surroundings all;
         all.executor->setClient(std::make_shared<FakeCluster>());
         const Script s = bothAreAway();
@@ -72,7 +72,7 @@ class DeskBringBackTest : public QObject {
         QTest::mouseClick(find("C"), Qt::LeftButton);
         QCOMPARE(asked.size(), 1);
         QCOMPARE(asked.first().first().toString(), QStringLiteral("node.resume.C"));
-        // Somebody aims at T's button when C is back: it stays where it is.
+        // The pointer is on T's button when C resumes. The button must not move.
         pane->setAttribute(Qt::WA_UnderMouse);
         find("T")->parentWidget()->setAttribute(Qt::WA_UnderMouse);
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);  // the advice above it may not be laid out yet
@@ -86,7 +86,7 @@ class DeskBringBackTest : public QObject {
         all.executor->setClient(nullptr);
     }
 
-    void one_payment_offers_everybody_who_may_know() {
+    void one_payment_offers_every_node_that_may_know_the_decision() {
         const Script s = bothAreAway();
         const view::View view = fold(s.log);
         const auto payment = view.find(s.xid(4));
@@ -97,7 +97,7 @@ class DeskBringBackTest : public QObject {
             return all;
         };
         QCOMPARE(labels(true), (QStringList{QStringLiteral("Restart T"), QStringLiteral("Resume C")}));
-        QCOMPARE(labels(false), QStringList());  // nobody does it from here in production
+        QCOMPARE(labels(false), QStringList());  // not offered in production
     }
 };
 

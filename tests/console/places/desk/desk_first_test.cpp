@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Two people at one payment, and somebody who waits for its coordinator: each is told what the other, or the coordinator, has done.
+// An operator is notified when another operator has acted first on a payment, or when the awaited coordinator is back.
 #include <QLabel>
 #include <QPushButton>
 #include <QSettings>
@@ -20,7 +20,7 @@ class DeskFirstTest : public QObject {
   private slots:
     void init() { QSettings().clear(); }
 
-    void who_comes_second_with_the_same_order_reads_who_was_first() {
+    void the_second_operator_with_the_same_action_sees_who_was_first() {
         tests::FedCluster fed;
         QVERIFY(fed.start());
         auto& client = fed.cluster().client();
@@ -56,7 +56,7 @@ class DeskFirstTest : public QObject {
         tests::FedCluster fed;
         QVERIFY(fed.start());
         auto& client = fed.cluster().client();
-        // Also when T is back B hears nothing: the payment is not settled by that.
+        // B receives nothing even after T restarts, so the restart does not resolve the payment.
         QVERIFY(client.add_fault("crash before force COMMIT at T", "test").ok());
         (void)client.submit(tests::story_payment("WAITS"), std::nullopt, client::Wait::decided);
         const auto xid = client.resolve_reference("WAITS");
@@ -77,7 +77,7 @@ class DeskFirstTest : public QObject {
         QTRY_VERIFY(!reported.isEmpty());
         const QString text = reported[0][0].toString();
         QVERIFY2(text.contains(QStringLiteral("is responding again")) && text.contains(QStringLiteral("WAITS")), qPrintable(text));
-        QVERIFY(fed.session().watches(*xid));  // and it is told when it is settled
+        QVERIFY(fed.session().watches(*xid));  // a notification follows when it is resolved
     }
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// A payment that ends while somebody is about to press a button for it: the next Enter does no harm, and Tab goes on from there.
+// If a payment finishes just before the user presses its button, the next Enter does nothing, and Tab continues from there.
 #include <QClipboard>
 #include <QPushButton>
 
@@ -16,8 +16,8 @@ class DeskFocusTest : public QObject {
     static QString focused() { return QApplication::focusWidget() ? QApplication::focusWidget()->objectName() : QStringLiteral("nothing"); }
 
   private slots:
-    // The focus went on to Copy, and Enter copied.
-    void enter_does_nothing_when_the_payment_has_settled_by_itself() {
+    // The focus must not move to Copy, where Enter would overwrite the clipboard.
+    void enter_does_nothing_when_the_payment_has_finished_by_itself() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.client().add_fault("drop COMMIT from T to B always", "test").ok());
@@ -39,8 +39,8 @@ class DeskFocusTest : public QObject {
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         QVERIFY2(console.find<QWidget>(QStringLiteral("advicePane"))->isAncestorOf(QApplication::focusWidget()), qPrintable(focused()));
     }
-    // Who has written down what the customer was told goes on by key from there.
-    void after_telling_the_customer_the_keys_go_on_beside_it() {
+    // After recording that the customer was informed, keyboard navigation continues from there.
+    void the_focus_stays_nearby_after_informing_the_customer() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.client().add_fault("drop COMMIT from T to B always", "test").ok());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Desk's words for payments of which a branch was forced: what may go wrong, what did, and what makes it good.
+// The Desk's text for payments with a forced branch: the risk, the damage and the repair.
 #include <QtTest>
 
 #include "console/places/desk/desk_read.h"
@@ -46,7 +46,7 @@ class DeskForcedTest : public QObject {
         QVERIFY2(words.contains(QStringLiteral("DE1 is not debited")) && words.contains(QStringLiteral("are credited")), qPrintable(words));
     }
 
-    void a_commit_forced_at_the_debtor_may_take_and_not_give() {
+    void a_commit_forced_at_the_debtor_may_debit_without_a_credit() {
         auto made = undetermined();
         const DeskRead read(*made);
         const auto what = desk::whatIf(read.view, *read.payment, force("A", Outcome::commit));
@@ -71,8 +71,8 @@ class DeskForcedTest : public QObject {
                  qPrintable(checked.text));
     }
 
-    // T may bring an ABORT, and then what was forced is damage.
-    void nothing_that_can_make_damage_of_it_is_the_first_step() {
+    // T may deliver ABORT, which would turn the forced outcome into heuristic damage.
+    void the_first_step_never_risks_heuristic_damage() {
         auto made = undetermined();
         DeskRead read(*made);
         QCOMPARE(read.words().actions.front().act, Act::Restart);
@@ -110,12 +110,12 @@ class DeskForcedTest : public QObject {
         QVERIFY2(taken.contains(QStringLiteral("has been debited")) && !taken.contains(QStringLiteral("reserved")), qPrintable(taken));
     }
 
-    void what_was_forced_against_a_proved_decision_is_said_with_its_amount_before_the_branch_hears_it() {
+    void damage_is_shown_with_its_amount_before_the_branch_receives_the_decision() {
         auto made = decidedNotTold();
         DeskRead read(*made);
         made->order("A", DeskCase::Order::ForceRollback);
         read.more(*made);
-        QVERIFY(!read.payment->damage);  // A has not heard of the COMMIT
+        QVERIFY(!read.payment->damage);  // A has not received the COMMIT
         const auto said = [&] {
             const auto words = read.words();
             return words.title + QStringLiteral(" | ") + words.reason.plain() + QStringLiteral(" | ") + words.customer;
@@ -126,14 +126,14 @@ class DeskForcedTest : public QObject {
         QVERIFY2(
             !said().contains(QStringLiteral("is confirmed")) && said().contains(QStringLiteral("posted part of this payment incorrectly")),
             qPrintable(said()));
-        QVERIFY(has(read.words(), Act::Deliver));  // the others still only need to be told
+        QVERIFY(has(read.words(), Act::Deliver));  // the other branches only need the decision delivered
         QCOMPARE(desk::evidenceRows(read.view, *read.payment, read.view.last_hlc(), feed::Session())[1].cells[4].text,
                  QStringLiteral("contradicts the decision"));
         QVERIFY(!read.checked(Action::force_rollback, "A").good);
         made->order("B", DeskCase::Order::ForceCommit);
         made->order("C", DeskCase::Order::ForceCommit);
         read.more(*made);
-        QCOMPARE(read.advice().verdict, Verdict::settled);  // nobody is left to tell
+        QCOMPARE(read.advice().verdict, Verdict::settled);  // no branch still needs the decision
         QVERIFY2(said().startsWith(QStringLiteral("Heuristic damage")) && said().contains(QStringLiteral("120.00 EUR at risk")),
                  qPrintable(said()));
     }
@@ -147,7 +147,7 @@ class DeskForcedTest : public QObject {
         QVERIFY(advice::forced_against(read.view, *read.payment).branches.empty());
     }
 
-    void a_forced_rollback_against_a_commit_is_damage_and_is_forgotten_by_order() {
+    void a_forced_rollback_against_a_commit_is_damage_until_an_operator_forgets_it() {
         auto made = decidedNotTold();
         DeskRead read(*made);
         made->order("A", DeskCase::Order::ForceRollback);

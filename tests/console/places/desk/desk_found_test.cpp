@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What somebody looks for at the Desk: the list reaches all of it as they scroll, says how many match, and "All" means all.
+// Search at the Desk: scrolling reaches every match, the matches are counted, and "All" selects all of them.
 #include <QAbstractItemModelTester>
 #include <QClipboard>
 #include <QScrollBar>
@@ -86,7 +86,7 @@ class DeskFoundTest : public QObject {
         QCOMPARE(model.index(model.rowCount() - 1, QueueModel::Reference).data().toString(), QStringLiteral("OLD-1"));
     }
 
-    void the_first_of_a_column_is_the_first_of_all() {
+    void sorting_by_a_column_covers_all_matches() {
         QueueModel model(m_parts->context, nullptr);
         const auto first = [&] { return model.index(0, QueueModel::Reference).data().toString(); };
         model.setFilter(QStringLiteral("amount>1"));
@@ -98,8 +98,8 @@ class DeskFoundTest : public QObject {
         QTRY_COMPARE(first(), QStringLiteral("OLD-99"));
     }
 
-    // A hand on the list holds its rows; what follows below moves none.
-    void a_held_list_goes_on_below() {
+    // The list is frozen under the pointer. Rows appended below move no existing row.
+    void a_frozen_list_still_loads_rows_below() {
         QueueModel model(m_parts->context, nullptr);
         model.setFilter(QStringLiteral("amount>1"));
         QTRY_VERIFY(model.settled());
@@ -145,8 +145,8 @@ class DeskFoundTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(pane.words("deskQueueEmpty"), QStringLiteral("No results."), 30'000);
     }
 
-    // Another customer's payment stayed open beside it, until Enter was pressed twice.
-    void the_only_one_that_is_found_is_opened() {
+    // Another customer's payment must not stay open beside the result.
+    void a_single_match_is_opened() {
         Desk pane(m_parts->context);
         const auto& open = [this]() -> const base::Xid& { return m_parts->selection.xid(); };
         m_parts->selection.selectPayment(m_script.xid(reported + 1));
@@ -213,8 +213,8 @@ class DeskFoundTest : public QObject {
         QCOMPARE(pane.chosen, before);
     }
 
-    // Else orders would go to payments that the list does not show.
-    void all_of_one_search_are_not_mixed_with_those_of_the_next() {
+    // Otherwise actions would apply to payments that the list does not show.
+    void the_selection_of_one_search_does_not_carry_over_to_the_next() {
         Desk pane(m_parts->context);
         leaveInDoubt(reported + shown + 1, 30);
         pane.setFilter(QStringLiteral("is:stuck"));
@@ -225,7 +225,7 @@ class DeskFoundTest : public QObject {
         QVERIFY(pane.chosen.empty());
         QTRY_VERIFY(pane.model()->settled() && pane.model()->rowCount() == 5);
         QVERIFY(pane.chosen.empty());
-        // Nor those of a queue, where another's payments are listed.
+        // The same holds for a queue that lists another user's payments.
         pane.setFilter({});
         QTRY_COMPARE((pane.refresh(), pane.model()->rowCount()), 30);
         pane.chooseAll();
@@ -235,7 +235,7 @@ class DeskFoundTest : public QObject {
         QVERIFY(pane.chosen.empty());
     }
 
-    void what_matches_no_longer_is_neither_counted_nor_chosen() {
+    void payments_that_no_longer_match_are_neither_counted_nor_selected() {
         Desk pane(m_parts->context);
         const auto xids = leaveInDoubt(reported + shown + 1, 30);
         pane.setFilter(QStringLiteral("is:stuck"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who may abort at the coordinator reads that it gives up by itself, and when.
+// Where the Desk offers an abort at the coordinator, it also says when the coordinator will time out by itself.
 #include <QLabel>
 #include <QPushButton>
 #include <QSettings>
@@ -37,7 +37,7 @@ class DeskGivesUpTest : public QObject {
             feed::setVoteTime(*session, 12'000);
             auto made = collecting();
             payments.push_back(made->xid());
-            made->fault("T", "hold YES from C to T");  // each is for one vote
+            made->fault("T", "hold YES from C to T");  // each fault holds one vote
             made->pay("INV-2043");
             payments.push_back(made->xid());
             made->passMs(1000);
@@ -51,7 +51,7 @@ class DeskGivesUpTest : public QObject {
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
     void init() { QSettings().clear(); }
 
-    void beside_the_button_for_one_payment_and_in_its_dialog() {
+    void the_timeout_is_shown_for_one_payment_and_in_its_dialog() {
         Collecting at;
         desk::AdvicePane pane(at.context(), nullptr);
         pane.resize(260, 900);
@@ -69,7 +69,7 @@ class DeskGivesUpTest : public QObject {
                  qPrintable(wordsOf(dialog)));
     }
 
-    void beside_the_button_for_many_payments_and_in_its_dialog() {
+    void the_timeout_is_shown_for_many_payments_and_in_their_dialog() {
         Collecting at;
         desk::ManyPane pane(at.context(), nullptr);
         pane.resize(1000, 800);
@@ -88,7 +88,7 @@ class DeskGivesUpTest : public QObject {
         QVERIFY2(says(dialog), qPrintable(wordsOf(dialog)));
     }
 
-    void without_a_time_none_is_claimed() {
+    void an_unknown_timeout_is_not_shown() {
         Collecting at;
         feed::setVoteTime(*at.session, 0);
         QVERIFY(feed::givesUpText(*at.session).contains(QStringLiteral("when the vote timeout expires")));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// A shift begins and ends on the Desk: what is mine, what nobody has, and a claim that goes to somebody else with a remark.
+// Shift handover at the Desk: own claims, unclaimed payments, and passing on a claim with a remark.
 #include <QLabel>
 #include <QPushButton>
 #include <QSettings>
@@ -23,7 +23,7 @@ class DeskHandOverTest : public QObject {
     Q_OBJECT
 
     static constexpr std::int64_t second = 1'000'000'000;
-    static constexpr QSize small{1208, 648};  // what a window of 1280 x 720 leaves for a place
+    static constexpr QSize small{1208, 648};  // the size of a view in a window of 1280 x 720
     const std::string m_longNote =
         "The customer called twice, the second time with her bank on the line. They see the hold on her account since this morning and "
         "cannot release it themselves. She needs the money before the shop closes at six, and has been promised a call at half past "
@@ -52,7 +52,7 @@ class DeskHandOverTest : public QObject {
     static widgets::SegmentedControl* whose(const desk::DeskPlace& place) {
         return place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
     }
-    // The button beside the claim, its dialog and a remark.
+    // Presses the button beside the claim and enters a remark in its dialog.
     static bool handOver(const desk::DeskPlace& place, const QString& does, const QString& remark) {
         auto* button = place.findChild<QPushButton*>(QStringLiteral("claim"));
         if (!QTest::qWaitFor([&] { return button->isEnabled() && button->text() == does; }, 5000)) return false;
@@ -60,7 +60,7 @@ class DeskHandOverTest : public QObject {
         auto* dialog = place.findChild<desk::HandOverDialog*>();
         if (!dialog) return false;
         if (!tests::cutTexts(*dialog).isEmpty()) return false;
-        QTest::keyClicks(dialog->focusWidget(), remark);  // who types at once writes the remark
+        QTest::keyClicks(dialog->focusWidget(), remark);  // the remark field has the initial focus
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
         return true;
     }
@@ -75,7 +75,7 @@ class DeskHandOverTest : public QObject {
         return m_fed.cluster().client().order(request).ok();
     }
 
-    // Once the console has heard of it.
+    // Selects the payment once the console has received the note.
     bool selectNoted(const desk::DeskPlace& place, const base::Xid& xid, const char* reference) {
         if (!QTest::qWaitFor([&] { return m_fed.feed().view().find(xid) != nullptr; }, 10'000)) return false;
         m_fed.selection().selectPayment(xid);
@@ -89,7 +89,7 @@ class DeskHandOverTest : public QObject {
         QSettings().clear();
         QVERIFY(m_fed.start());
     }
-    void cleanupTestCase() { QSettings().clear(); }  // the Desk of the next test lists all
+    void cleanupTestCase() { QSettings().clear(); }  // so that the next test's Desk lists all payments
 
     void a_shift_sees_what_is_its_own_and_hands_it_over() {
         QVERIFY(m_fed.cluster().client().add_fault("drop COMMIT from T to B always", "Ana").ok());
@@ -120,7 +120,7 @@ class DeskHandOverTest : public QObject {
         QCOMPARE(references(place), (QStringList{"LATER", "WHENEVER"}));
 
         m_fed.selection().selectPayment(next);
-        QTRY_VERIFY_WITH_TIMEOUT(m_fed.feed().liveHlc() - claimed > 3 * second, 10'000);  // two who claim at once do not both have it
+        QTRY_VERIFY_WITH_TIMEOUT(m_fed.feed().liveHlc() - claimed > 3 * second, 10'000);  // concurrent claims must not both succeed
         QVERIFY(handOver(place, QStringLiteral("Take over"), QStringLiteral("Ben is at lunch")));
         QTRY_COMPARE(chip->text(), QStringLiteral("claimed by you"));
         QCOMPARE(chip->toolTip(), QStringLiteral("taken over from ben: Ben is at lunch"));
@@ -132,7 +132,7 @@ class DeskHandOverTest : public QObject {
         QCOMPARE(whose(again)->currentIndex(), 2);
     }
 
-    void a_payment_is_claimed_and_released_by_the_names_of_these_acts() {
+    void a_payment_is_claimed_and_released_by_command_name() {
         desk::DeskPlace place(m_fed.context());
         place.resize(1224, 640);
         place.show();
@@ -143,7 +143,7 @@ class DeskHandOverTest : public QObject {
         QVERIFY(free.ok());
         m_fed.selection().selectPayment(*free);
         auto& commands = *m_fed.context().commands;
-        QVERIFY(!commands.run(QStringLiteral("payment.release")) && !commands.run(QStringLiteral("payment.take")));  // nobody has it
+        QVERIFY(!commands.run(QStringLiteral("payment.release")) && !commands.run(QStringLiteral("payment.take")));  // unclaimed
         QVERIFY(commands.run(QStringLiteral("payment.claim")));
         auto* chip = place.findChild<widgets::Chip*>(QStringLiteral("claimedBy"));
         QTRY_COMPARE(chip->text(), QStringLiteral("claimed by you"));
@@ -156,8 +156,8 @@ class DeskHandOverTest : public QObject {
         QTRY_VERIFY(chip->text().startsWith(QStringLiteral("released by")));
     }
 
-    // A short remark moves nothing; a long one wraps; a claim without words leaves it there.
-    void whoever_opens_the_payment_reads_the_latest_remark_in_full() {
+    // A short remark does not change the layout, a long one wraps, and a claim without a remark keeps the previous one.
+    void an_opened_payment_shows_the_latest_remark_in_full() {
         desk::DeskPlace place(m_fed.context());
         place.resize(1224, 640);
         place.show();
@@ -202,7 +202,7 @@ class DeskHandOverTest : public QObject {
         QTRY_COMPARE(place.findChild<widgets::Chip*>(QStringLiteral("claimedBy"))->text(), QStringLiteral("released by Mia"));
     }
 
-    // All that is mine, with one remark.
+    // Hands over all own claims with one remark.
     void a_shift_ends_with_one_button() {
         desk::DeskPlace place(m_fed.context());
         place.resize(1224, 640);
@@ -228,7 +228,7 @@ class DeskHandOverTest : public QObject {
         QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(owned(), std::uint64_t{0}, 10'000);
 
-        // The next morning Mine is still chosen, and nothing is.
+        // The next morning "Mine" is still selected, but the user has no claims.
         QTRY_COMPARE(whose(place)->label(1), QStringLiteral("Mine"));
         place.hide();  // otherwise it selects a payment again
         QSettings().setValue(QStringLiteral("desk/whose"), int(desk::Whose::Mine));
@@ -241,8 +241,8 @@ class DeskHandOverTest : public QObject {
         QTRY_COMPARE(whose(next)->currentIndex(), int(desk::Whose::All));  // once the service has answered
         QCOMPARE(references(next).size(), 3);
         QVERIFY(!m_fed.selection().xid().empty());
-        QCOMPARE(QSettings().value(QStringLiteral("desk/whose")).toInt(), int(desk::Whose::Mine));  // as somebody chose it
-        // Whoever asks for Mine now is told that there is none, also when they come back to the Desk.
+        QCOMPARE(QSettings().value(QStringLiteral("desk/whose")).toInt(), int(desk::Whose::Mine));  // the user's choice is kept
+        // Choosing "Mine" now shows that there are none, also after returning to the Desk.
         m_fed.selection().clear();
         whose(next)->setCurrentIndex(int(desk::Whose::Mine));
         emit m_fed.feed().secondPassed();
@@ -251,8 +251,8 @@ class DeskHandOverTest : public QObject {
         QCOMPARE(whose(next)->currentIndex(), int(desk::Whose::Mine));
     }
 
-    // Orders are for the selected payment: the Desk puts no other in its place.
-    void a_settled_payment_stays_selected_though_nothing_is_mine() {
+    // Actions apply to the selected payment, so the Desk must not select another one instead.
+    void a_resolved_payment_stays_selected_when_mine_is_empty() {
         const auto refused =
             m_fed.cluster().client().submit(tests::story_payment("REFUSED", 900'000'000, 10), std::nullopt, client::Wait::applied);
         QVERIFY(refused.ok());
@@ -267,8 +267,8 @@ class DeskHandOverTest : public QObject {
         QCOMPARE(place.findChild<QLabel*>(QStringLiteral("caseReference"))->text(), QStringLiteral("REFUSED"));
     }
 
-    // Whatever queue is open; and who looks at one of them goes on with that.
-    void mine_are_all_that_somebody_has_claimed() {
+    // This holds whichever queue is open, and a selected payment among them stays selected.
+    void mine_lists_all_claims_of_the_user() {
         desk::DeskPlace place(m_fed.context());
         place.resize(1224, 828);
         place.show();
@@ -293,8 +293,8 @@ class DeskHandOverTest : public QObject {
         QVERIFY(damage->isChecked() && references(place).isEmpty());
     }
 
-    // What a colleague has written is read in full, also by keyboard and in a small window.
-    void the_keys_come_to_a_long_note_and_all_of_it_is_in_sight() {
+    // A colleague's note can be read in full, also with the keyboard and in a small window.
+    void a_long_note_is_reachable_by_keyboard_and_fully_visible() {
         QVERIFY(m_fed.cluster().client().add_fault("drop COMMIT from T to A always", "Ana").ok());
         const auto paid = m_fed.cluster().client().submit(tests::story_payment("NOTED", 100, 10), std::nullopt, client::Wait::decided);
         QVERIFY(paid.ok());
@@ -325,7 +325,7 @@ class DeskHandOverTest : public QObject {
         QTRY_COMPARE(whole->visibleRegion().boundingRect().size(), whole->size());
     }
 
-    // Else the remark of whoever hands over hides what matters.
+    // Otherwise the handover remark would hide the note.
     void the_head_shows_the_last_note_too() {
         m_fed.feed().wantTrace(m_xid);
         desk::DeskPlace place(m_fed.context());

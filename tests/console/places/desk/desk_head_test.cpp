@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The head of a payment on the Desk against what stands beside it: what was forced, and how long it has been blocked.
+// A payment's header on the Desk agrees with the panes beside it about forced outcomes and the time blocked.
 #include <QDateTime>
 #include <QtTest>
 
@@ -25,8 +25,8 @@ class DeskHeadTest : public QObject {
   private slots:
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
 
-    // "forced: mixed", and nobody can force that.
-    void what_was_forced_is_called_by_its_name() {
+    // "forced: mixed" must not appear, because mixed is not an outcome that can be forced.
+    void the_header_names_the_forced_outcome() {
         Script s(false);
         s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
         s.start();
@@ -47,7 +47,7 @@ class DeskHeadTest : public QObject {
         QCOMPARE(chip->parentWidget()->findChild<widgets::StateChip*>()->text(), QStringLiteral("blocked"));  // A and C still are
     }
 
-    // "heuristic 19 s" of what somebody had forced 2 s before, and "aborting 22 s" of what was decided 12 s ago.
+    // The durations of "heuristic" and "aborting" count from the force and from the decision, not from the start of the payment.
     void a_state_is_counted_from_when_it_began() {
         for (const bool forced : {false, true}) {
             Script s;
@@ -61,8 +61,8 @@ class DeskHeadTest : public QObject {
         }
     }
 
-    // In doubt for 15 s, and then T went down: "blocked 35 s" stood above lanes that said 20 s.
-    void a_payment_is_blocked_for_one_length() {
+    // In doubt for 15 s before T went down. The header must not say "blocked 35 s" above lanes that say 20 s.
+    void header_and_lanes_show_the_same_time_blocked() {
         Script s(false);
         s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
         s.start();

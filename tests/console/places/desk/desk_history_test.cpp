@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// What people wrote on a payment stands in the Desk's History, also when the cluster and the console were started anew since.
+// Notes on a payment appear in the Desk's History, also after the cluster and the console have restarted.
 #include <QSettings>
 #include <QTableView>
 
@@ -17,14 +17,15 @@ using namespace indoubt;
 
 namespace {
 
-// As a new console shows it: who, where, what and why. When is left out, for the record is written a moment after the order is taken.
+// The history as a new console shows it: who, where, what and why. The time is omitted, because the record is written slightly after the
+// action is accepted.
 QStringList historyOf(tests::LiveCluster& cluster, const base::Xid& xid) {
     console::shell::Parts parts;
     console::desk::DeskPlace desk(parts.context);
     parts.feed.attach(std::shared_ptr<client::OperatorClient>(std::shared_ptr<void>(), &cluster.client()));
     const auto detach = qScopeGuard([&] { parts.feed.detach(); });
     if (!QTest::qWaitFor([&] { return parts.feed.newest().account_count() >= 5 && !parts.feed.reading(); }, 15'000)) return {"never read"};
-    parts.feed.wantTrace(xid);  // as whoever opens it does
+    parts.feed.wantTrace(xid);  // as opening the payment does
     desk.show();
     parts.selection.selectPayment(xid);
     const auto* table = desk.findChild<QTableView*>(QStringLiteral("historyTable"));
@@ -83,8 +84,8 @@ class DeskHistoryTest : public QObject {
         QCOMPARE(historyOf(cluster, paid->xid), before);
     }
 
-    // The node tells the order, and then its record; the request itself says when it lapsed and who had asked.
-    void a_request_that_has_lapsed_is_one_line() {
+    // The node reports the action and then its record. The request itself has the expiry time and the requester.
+    void an_expired_request_is_one_line() {
         console::shell::Parts parts;
         view::ForceRequest request;
         request.asked_by = "Ana Ruiz";
@@ -114,9 +115,10 @@ class DeskHistoryTest : public QObject {
         QCOMPARE(rows.size(), 1);
         QCOMPARE(rows.front().cells[1].text, QStringLiteral("Ana Ruiz"));
         tell(events::with_facts(
-            {}, {.kind = events::NoteKind::expiry, .expiry = {50, "T is up again"}}));  // an earlier request: nothing else tells of its end
+            // an earlier request, whose expiry is shown nowhere else
+            {}, {.kind = events::NoteKind::expiry, .expiry = {50, "T is up again"}}));
         QCOMPARE(console::desk::historyRows(reported, parts.session, &request).size(), 2);
-        request.end = view::ForceRequest::End::declined;  // withdrawn since: that it had lapsed only this line tells
+        request.end = view::ForceRequest::End::declined;  // withdrawn since, so only this line shows that it had expired
         QCOMPARE(console::desk::historyRows(reported, parts.session, &request).size(), 2);
     }
     void why_it_expired_is_shown_in_chinese_too() {

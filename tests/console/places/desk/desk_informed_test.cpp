@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Desk says what the customer was told, once somebody has written it down there.
+// The Desk shows how the customer was informed once an operator has recorded it.
 #include <QLabel>
 #include <QPushButton>
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Many payments are ended faster than the console hears of it: progress, and then one result. What is over is not offered once more.
+// A bulk action finishes payments faster than their events reach the console. The Desk shows progress and then one result, and does not
+// offer the action again for finished payments.
 #include <QFocusFrame>
 #include <QPushButton>
 #include <atomic>
@@ -32,7 +33,7 @@ class QuickCluster : public tests::FakeCluster {
     const view::View m_view;
 };
 
-// Whether a button of the advice could have been pressed since.
+// Records whether any advice button became available.
 class Offers : public QObject {
   public:
     explicit Offers(QPushButton* button) : QObject(button) { button->installEventFilter(this); }
@@ -69,7 +70,7 @@ class DeskManyCalmTest : public QObject {
         }
         m_cluster = std::make_shared<QuickCluster>(m_script.log);
         m_parts = std::make_unique<shell::Parts>();
-        m_now = m_script.now + 3600'000'000'000;  // it stands still: nothing is given up because this computer is busy
+        m_now = m_script.now + 3600'000'000'000;  // the clock is stopped, so that a busy machine causes no timeout
         m_parts->feed.setWallClock([this] { return m_now.load(); });
         m_parts->executor.setClient(m_cluster);
         tell();
@@ -86,12 +87,12 @@ class DeskManyCalmTest : public QObject {
         m_made.clear();
     }
 
-    void what_is_ended_is_not_offered_once_more_before_the_console_hears_of_it() {
+    void finished_payments_are_not_offered_again_before_their_events_arrive() {
         const QPointer<Offers> since = new Offers(button());
         QTest::mouseClick(button(), Qt::LeftButton);
         QTRY_VERIFY(m_cluster->taken == payments && m_parts->executor.ordersToGo() == 0);
         QVERIFY(!button()->isEnabled());
-        QTest::mouseDClick(button(), Qt::LeftButton);  // whoever is impatient
+        QTest::mouseDClick(button(), Qt::LeftButton);  // an impatient double click
         int offered = since->count;
         for (int i = 0; i < payments; ++i) {
             m_script.all_committed(m_xids[static_cast<std::size_t>(i)], m_made[static_cast<std::size_t>(i)], false);
@@ -106,8 +107,8 @@ class DeskManyCalmTest : public QObject {
         QCOMPARE(m_cluster->taken, payments);
     }
 
-    // They were told, and one of them does not do it.
-    void what_still_waits_after_that_is_offered_again() {
+    // The decision was delivered, but one payment does not apply it.
+    void payments_that_still_wait_are_offered_again() {
         QTest::mouseClick(button(), Qt::LeftButton);
         QTRY_VERIFY(m_cluster->taken == payments && m_parts->executor.ordersToGo() == 0);
         QVERIFY(!button()->isEnabled());
@@ -116,7 +117,7 @@ class DeskManyCalmTest : public QObject {
         QCOMPARE(result(), QStringLiteral("Commit: 3 of 3 done."));
     }
 
-    // Somebody aims at it, and the words above it say more by now.
+    // The pointer is on the button while the text above it grows.
     void the_button_keeps_its_place_when_a_payment_ends_by_itself() {
         const auto top = [this] { return button()->mapTo(m_pane.get(), QPoint()).y(); };
         auto* words = m_pane->findChild<widgets::TextLabel*>(QStringLiteral("manyAdvice"));
@@ -134,7 +135,7 @@ class DeskManyCalmTest : public QObject {
         QCOMPARE(top(), before);
     }
 
-    void whoever_orders_by_key_sees_where_the_keys_go_then() {
+    void the_focus_is_visible_after_an_action_by_keyboard() {
         m_pane->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_pane.get()));
         button()->setFocus(Qt::TabFocusReason);
@@ -145,8 +146,8 @@ class DeskManyCalmTest : public QObject {
         QVERIFY(focusFrame && focusFrame->isVisible() && focusFrame->widget() == focus);
     }
 
-    // "Nothing can be done about all of them together" stood above "2 of 2 done", for a colleague had claimed the third.
-    void what_was_done_is_not_denied_for_one_that_a_colleague_has() {
+    // "Nothing can be done about all of them together" must not appear above "2 of 2 done" when a colleague has claimed the third.
+    void a_payment_claimed_by_a_colleague_does_not_contradict_the_result() {
         batch::Summary summary({std::nullopt, "ana"});
         feed::ManyOrders::Results came;
         for (int i = 0; i < payments; ++i) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
-// Many payments that wait for the same: one summary on the Desk, one button, a result for each. On a live cluster.
+// Bulk actions on a live cluster: payments with the same cause get one summary, one button, and a result each.
 #include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
@@ -30,7 +30,7 @@ using namespace indoubt::console;
 class DeskManyTest : public QObject {
     Q_OBJECT
 
-    // B does not hear what T has decided.
+    // B does not receive T's decisions.
     static bool getStuck(tests::FedCluster& fed, int count) {
         auto& client = fed.cluster().client();
         if (!client.add_fault("drop COMMIT from T to B always", "Ana")) return false;
@@ -52,7 +52,7 @@ class DeskManyTest : public QObject {
         for (const auto& cause : view.causes(fed.feed().liveHlc()))
             for (const auto& xid : cause.payments)
                 if (const auto payment = view.find(xid); payment && payment->decision_on_disk)
-                    all.insert(xid);  // what the console has heard by then
+                    all.insert(xid);  // only those whose decision the console has received
         return all.size();
     }
     static std::uint64_t open(tests::FedCluster& fed) {
@@ -64,7 +64,7 @@ class DeskManyTest : public QObject {
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
     void init() { QSettings().clear(); }
 
-    void a_cause_and_one_button_settle_all_its_payments() {
+    void one_button_resolves_all_payments_of_a_cause() {
         tests::FedCluster fed;
         QVERIFY(fed.start());
         QVERIFY(getStuck(fed, 12));
@@ -75,7 +75,7 @@ class DeskManyTest : public QObject {
         const auto causes = fed.feed().newest().causes(fed.feed().liveHlc());
         QVERIFY(!causes.empty());
         const auto words = feed::wordsOf(fed.feed().newest(), causes.front(), fed.feed().liveHlc(), fed.session());
-        QCOMPARE(words.steps.front().command, QStringLiteral("fault.clear"));  // else the next payments get stuck, too
+        QCOMPARE(words.steps.front().command, QStringLiteral("fault.clear"));  // otherwise later payments get stuck too
         auto* card = place.findChild<widgets::CauseCard*>(QStringLiteral("deskCause.") + feed::keyOf(causes.front()));
         QVERIFY(card);
         QTest::keyClick(card, Qt::Key_Space);
@@ -100,8 +100,8 @@ class DeskManyTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(stuck(fed), std::size_t(0), 20'000);
     }
 
-    // "3 left out: Ben has claimed it", though Cara had one of them.
-    void each_order_for_many_says_how_many_it_left_out_for_which_reason() {
+    // The result must not say "3 left out: Ben has claimed it" when Cara has claimed one of them.
+    void each_bulk_action_counts_skipped_payments_by_reason() {
         tests::FedCluster fed;
         QVERIFY(fed.start());
         QVERIFY(getStuck(fed, 5));
@@ -166,7 +166,7 @@ class DeskManyTest : public QObject {
         QVERIFY(read.wait());
         QCOMPARE(title->text(), QStringLiteral("3 payments"));
 
-        // Taken out with Ctrl, a payment is not the one that is shown.
+        // A payment deselected with Ctrl is not the one displayed.
         click(1, Qt::ControlModifier);
         QCOMPARE(title->text(), QStringLiteral("2 payments"));
         QVERIFY(read.wait());
@@ -178,7 +178,7 @@ class DeskManyTest : public QObject {
         click(2, Qt::ShiftModifier);
         QCOMPARE(title->text(), QStringLiteral("3 payments"));
 
-        // What was offered for the three is not pressed for all five.
+        // A button offered for three payments must not apply to five.
         QPointer<QPushButton> three;
         QTRY_VERIFY((three = place.findChild<QPushButton*>(QStringLiteral("manyAct.0"))) && three->isVisible());
         QCOMPARE(three->text(), QStringLiteral("Commit 3"));
@@ -190,7 +190,7 @@ class DeskManyTest : public QObject {
         QTRY_VERIFY((five = place.findChild<QPushButton*>(QStringLiteral("manyAct.0"))) && five->isVisible());
         QCOMPARE(five->text(), QStringLiteral("Commit 5"));
 
-        // Another search: orders for those of the last one would reach payments that the list does not show.
+        // After a new search, actions on the previous selection would reach payments that the list does not show.
         click(1, {});
         QTRY_VERIFY(!many->isVisible());
         const QString reference = table->model()->index(1, desk::QueueModel::Reference).data().toString();
@@ -202,7 +202,7 @@ class DeskManyTest : public QObject {
         QVERIFY(place.findChild<QPushButton*>(QStringLiteral("deskBack"))->isHidden());
         QVERIFY(!many->isVisible());
 
-        // Whoever opens one of many sees that one, also when it is selected already.
+        // Opening one payment of a selection shows that payment, even if it is already selected.
         connect(fed.context().navigator, &feed::Navigator::paymentRequested, &place,
                 [&](const QString&, const base::Xid& xid) { fed.selection().selectPayment(xid); });  // as the window does
         place.setFilter({});
@@ -218,7 +218,7 @@ class DeskManyTest : public QObject {
             QCOMPARE(table->selectionModel()->selectedRows().front().row(), row);
         }
 
-        // What was done is named: the button above it does something else.
+        // The result names the action, because the button above it now does something else.
         QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("deskAll")), Qt::LeftButton);
         QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("manyClaim")), Qt::LeftButton);
         QTRY_COMPARE_WITH_TIMEOUT(place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"))->text(),
@@ -230,7 +230,7 @@ class DeskManyTest : public QObject {
         QTRY_VERIFY2_WITH_TIMEOUT(claimed->text().startsWith(QStringLiteral("Claim: 0 of 5 done. 5 skipped: ")),
                                   qPrintable(claimed->text()), 20'000);
 
-        // As others see it.
+        // The same pane in the dark theme and in Chinese.
         theme::Theme::installed()->setChoice(theme::ThemeChoice::Dark);
         shell::speak(shell::Language::Chinese);
         desk::DeskPlace chinese(fed.context());
@@ -250,7 +250,7 @@ class DeskManyTest : public QObject {
         QVERIFY2(cut.isEmpty(), qPrintable(cut.join(u'\n')));
     }
 
-    // Whoever stops it knows for how many it was done, and goes on with the others.
+    // After a stop, the user sees how many payments are done and can continue with the rest.
     void stop_leaves_the_rest_as_it_was_and_a_second_press_goes_on() {
         constexpr int count = 400;
         tests::FedCluster fed;
@@ -298,8 +298,8 @@ class DeskManyTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(open(fed), std::uint64_t(0), 20'000);
     }
 
-    // B's votes are lost, and C only sleeps: what waits for C ends while somebody writes why the rest is aborted.
-    void those_that_end_while_somebody_writes_a_reason_are_no_failures() {
+    // B's votes are lost, and C is only suspended. The payments that wait for C finish while the user types the reason for the abort.
+    void payments_that_finish_while_a_reason_is_typed_are_not_failures() {
         tests::FedCluster fed;
         QVERIFY(fed.start(cluster::TraceLevel::sampled, true));
         auto& client = fed.cluster().client();
@@ -353,7 +353,7 @@ class DeskManyTest : public QObject {
         QTRY_VERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
     }
 
-    // The button of an alert asked for the first 1,000, and again for the same ones.
+    // The alert's button must not fetch only the first 1,000 payments each time.
     void deliver_again_reaches_more_than_a_thousand() {
         constexpr int count = 1200;
         tests::FedCluster fed;
@@ -364,7 +364,7 @@ class DeskManyTest : public QObject {
         QString said;
         connect(fed.context().navigator, &feed::Navigator::noticeRequested, this, [&](const QString& text) { said = text; });
         QVERIFY(fed.context().commands->run(QStringLiteral("cause.deliver")));
-        QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), 60'000);  // whatever it is: what went wrong is not waited for
+        QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), 60'000);  // accept any message, so that a failure does not wait for the timeout
         QCOMPARE(said, QStringLiteral("Delivered the decisions for 1,200 payments."));
         QTRY_COMPARE_WITH_TIMEOUT(open(fed), std::uint64_t(0), 20'000);
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// After a press on the Desk: the card of a cause and the advice tell what is so now, where the hand still lies.
+// After a click on the Desk, the cause card and the advice show the current state, although the pointer is still over them.
 #include <QApplication>
 #include <QDateTime>
 #include <QLabel>
@@ -39,7 +39,7 @@ class DeskPressedTest : public QObject {
 
     static constexpr std::int64_t second = 1'000'000'000;
 
-    // T goes down before C has heard of a COMMIT; it comes back, and C goes down by then.
+    // T goes down before C receives a COMMIT. By the time T restarts, C is down.
     struct Restarted {
         Restarted() {
             all.executor->setClient(std::make_shared<FakeCluster>());
@@ -94,22 +94,22 @@ class DeskPressedTest : public QObject {
   private slots:
     void initTestCase() {
         theme::Theme::install(*qApp, theme::ThemeChoice::Light);
-        widgets::handRestMs() = 600'000;  // the hand never rests
+        widgets::handRestMs() = 600'000;  // the pointer never counts as idle
     }
     void cleanupTestCase() { widgets::handRestMs() = 3000; }
     void init() { QSettings().clear(); }
 
-    void a_card_that_is_over_does_not_say_that_nothing_waits_while_others_do() {
+    void an_ended_cause_does_not_say_that_nothing_waits_while_others_do() {
         Restarted at;
         QVERIFY(at.speaksOf("node-down.T"));
         at.goOn();
-        QVERIFY(at.speaksOf("node-down.T"));  // nobody has pressed yet: its place is kept
+        QVERIFY(at.speaksOf("node-down.T"));  // not clicked yet, so the card keeps its position
         QVERIFY2(at.words().contains(QStringLiteral("Resolved")), qPrintable(at.words()));
         QVERIFY2(!at.words().contains(QStringLiteral("no payments waiting")) && !at.words().contains(QStringLiteral("No action")),
                  qPrintable(at.words()));
     }
 
-    void a_card_that_was_pressed_makes_room_for_what_waits_by_then() {
+    void a_clicked_card_is_replaced_by_the_current_cause() {
         Restarted at;
         auto* restart = at.card()->actions().value(0);
         QVERIFY(restart && restart->text() == QStringLiteral("Restart T"));
@@ -120,15 +120,15 @@ class DeskPressedTest : public QObject {
         QTRY_VERIFY((at.look(), at.speaksOf("node-down.C")));
     }
 
-    // The pointer lay on "Restart T" for a while, the card of C took that place, and the click restarted C.
-    void a_click_never_gives_another_order_than_the_one_aimed_at_data() {
+    // If C's card replaces T's while the pointer rests on "Restart T", the click must not restart C.
+    void a_click_never_triggers_an_unintended_action_data() {
         QTest::addColumn<bool>("onWatch");
         QTest::newRow("Desk") << false;
         QTest::newRow("Watch") << true;
     }
-    void a_click_never_gives_another_order_than_the_one_aimed_at() {
+    void a_click_never_triggers_an_unintended_action() {
         QFETCH(bool, onWatch);
-        widgets::handRestMs() = 0;  // it has rested for long
+        widgets::handRestMs() = 0;  // the pointer has been idle for a long time
         const auto back = qScopeGuard([] {
             widgets::handRestMs() = 600'000;
             QCursor::setPos(-100, -100);
@@ -151,7 +151,7 @@ class DeskPressedTest : public QObject {
         QSignalSpy said(at.all.navigator.get(), &feed::Navigator::noticeRequested);
         at.look();
         QTest::mouseClick(button("Restart T"), Qt::LeftButton);
-        QCOMPARE(ordered.size(), 1);  // it is the one that was aimed at
+        QCOMPARE(ordered.size(), 1);  // the intended action
         ordered.clear();
 
         at.goOn();
@@ -159,20 +159,20 @@ class DeskPressedTest : public QObject {
         at.look();
         QPushButton* other = button("Restart C");
         QVERIFY(other);
-        const QPoint there = other->mapFromGlobal(aim + QPoint(1, 0));  // a hand shakes
+        const QPoint there = other->mapFromGlobal(aim + QPoint(1, 0));  // slight pointer jitter
         QVERIFY(other->rect().contains(there));
         QTest::mouseClick(other, Qt::LeftButton, {}, there);
         QTest::mouseDClick(other, Qt::LeftButton, {}, there);
         QTest::mouseRelease(other, Qt::LeftButton, {}, there);
         QCOMPARE(ordered.size(), 0);
         QVERIFY(!said.isEmpty() && said.last().at(0).toString().startsWith(QStringLiteral("Click ignored")));
-        QTest::mouseClick(other, Qt::LeftButton, {}, there);  // now it is meant
+        QTest::mouseClick(other, Qt::LeftButton, {}, there);  // this click is intentional
         QCOMPARE(ordered.size(), 1);
         QCOMPARE(ordered.first().at(0).toString(), QStringLiteral("node.restart.C"));
     }
 
-    // B hears no COMMIT, time and again, and C is down. Those that waited for B are settled, and one waits for C.
-    void what_is_settled_does_not_hide_what_waits_for_something_else() {
+    // B repeatedly misses COMMIT, and C is down. The payments that waited for B are resolved, and one waits for C.
+    void resolved_payments_do_not_hide_those_with_another_cause() {
         Script s{false};
         s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000 - 20 * second;
         s.start();
@@ -217,7 +217,7 @@ class DeskPressedTest : public QObject {
         QVERIFY(ofB != causes.end());
         all.context().navigator->openCause(feed::keyOf(*ofB));
         QTRY_COMPARE(text("manyTitle"), QStringLiteral("3 payments"));
-        // One is settled and keeps its row while it is the one that is chosen: "All" does not mean it.
+        // A resolved payment keeps its row while it is selected, but "All" does not include it.
         all.selection->selectPayment(s.xid(2));
         tellB(2);
         s.wait_ns(second / 10);
@@ -238,8 +238,8 @@ class DeskPressedTest : public QObject {
         QVERIFY2(card.contains(QStringLiteral("node-down.C")), qPrintable(card));
     }
 
-    // The link stands at the foot of the advice: its head with the verdict was out of sight.
-    void what_came_of_a_force_is_read_from_the_top() {
+    // The link is at the bottom of the advice, so the verdict at the top must be scrolled back into view.
+    void the_advice_scrolls_to_the_top_after_a_force() {
         auto made = undetermined();
         Surroundings all;
         all.executor->setClient(std::make_shared<FakeCluster>());
@@ -262,7 +262,8 @@ class DeskPressedTest : public QObject {
         link->click();
         auto* dialog = pane.findChild<desk::ForceDialog*>();
         QVERIFY(dialog);
-        for (const char* node : {"A", "B", "C"}) made->order(node, DeskCase::Order::ForceRollback);  // it was the last: the link is off
+        // nothing is left to force, so the link is disabled
+        for (const char* node : {"A", "B", "C"}) made->order(node, DeskCase::Order::ForceRollback);
         all.show({made->takeEvents(), made->xid(), 0});
         emit dialog->carriedOut();
         dialog->close();
@@ -271,7 +272,7 @@ class DeskPressedTest : public QObject {
         QCOMPARE(bar->value(), 0);
     }
 
-    void another_payment_is_read_from_the_top() {
+    void the_advice_scrolls_to_the_top_for_another_payment() {
         auto made = undetermined();
         const base::Xid first = made->xid();
         made->restart("T");

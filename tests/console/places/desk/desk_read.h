@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the Desk reads of a case: advice, words, and what an order would lead to.
+// What the Desk derives from a test case: the advice, its text, and the preview of an action.
 #pragma once
 #include "console/places/desk/desk_cases.h"
 #include "places/desk/advice_words.h"

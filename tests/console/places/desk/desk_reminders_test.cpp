@@ -40,7 +40,7 @@ class DeskRemindersTest : public QObject {
     }
     void cleanupTestCase() { QSettings().clear(); }
 
-    void what_is_mine_stays_after_its_end_until_the_customer_is_informed() {
+    void a_finished_payment_stays_in_mine_until_the_customer_is_informed() {
         tests::FedCluster fed;
         QVERIFY(fed.start());
         auto& client = fed.cluster().client();
@@ -110,8 +110,8 @@ class DeskRemindersTest : public QObject {
         QCOMPARE(reference(place, 0).data().toString(), QStringLiteral("NOW"));
     }
 
-    // Ben had gone home, and his customer stood in no list and in no number of anybody else.
-    void all_has_what_a_colleague_has_yet_to_tell() {
+    // Ben has gone home. His customer must still appear in other users' lists and counts.
+    void all_includes_customers_that_a_colleague_has_yet_to_inform() {
         QSettings().clear();
         tests::FedCluster fed;
         QVERIFY(fed.start());
@@ -141,8 +141,8 @@ class DeskRemindersTest : public QObject {
         QCOMPARE(place.findChild<desk::QueueModel*>()->belonging(), 0);
     }
 
-    // Ana told them to wait for word, and had not claimed the payment: everybody's Desk has it, until somebody has called.
-    void a_customer_who_waits_for_word_is_on_everybodys_desk() {
+    // Ana promised the customer an update without claiming the payment. It is on every user's Desk until the customer is informed.
+    void a_customer_who_awaits_an_update_is_on_every_desk() {
         QSettings().clear();
         tests::FedCluster fed;
         QVERIFY(fed.start());
@@ -177,8 +177,8 @@ class DeskRemindersTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(whose->label(0), QStringLiteral("All"), 15'000);
     }
 
-    // Ana's shift has ended, and the payments after it.
-    void what_was_handed_over_and_has_ended_waits_on_the_colleagues_desk() {
+    // The payments finished after the end of Ana's shift.
+    void finished_payments_that_were_handed_over_wait_on_the_colleagues_desk() {
         QSettings().clear();
         tests::FedCluster fed;
         QVERIFY(fed.start());
@@ -212,7 +212,7 @@ class DeskRemindersTest : public QObject {
         QTRY_VERIFY(
             place.findChild<QLabel*>(QStringLiteral("caseRemark"))->accessibleName().contains(QStringLiteral("she waits for a call")));
 
-        // One of them after the other, or both together.
+        // They can be claimed one at a time or together.
         QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("deskAll")), Qt::LeftButton);
         const auto* words = place.findChild<QLabel*>(QStringLiteral("manyAdvice"));
         QTRY_VERIFY2(words->text().contains(QStringLiteral("some have a reminder")), qPrintable(words->text()));
@@ -302,13 +302,13 @@ class DeskRemindersTest : public QObject {
         QCOMPARE(references.join(u' '), QStringLiteral("OLD-1 OLD-2 OLD-3 OLD-4"));
     }
 
-    // Done with, or for a colleague who calls them tomorrow.
-    void what_has_ended_is_released_together_data() {
+    // Released either as done, or for a colleague who calls the customers tomorrow.
+    void finished_payments_are_released_together_data() {
         QTest::addColumn<QString>("again");
         QTest::newRow("done") << QString();
         QTest::newRow("handed over") << QStringLiteral("tomorrow 9:00");
     }
-    void what_has_ended_is_released_together() {
+    void finished_payments_are_released_together() {
         QFETCH(QString, again);
         QSettings().clear();
         tests::FedCluster fed;

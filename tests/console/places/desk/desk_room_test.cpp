@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Desk on a small screen: its list has room beside whatever is stuck, holds still while somebody aims at a row, and cuts no money.
+// The Desk on a small screen: the list has room beside any causes, does not move under the pointer, and truncates no amounts.
 #include <QDateTime>
 #include <QLabel>
 #include <QPushButton>
@@ -33,7 +33,7 @@ class DeskRoomTest : public QObject {
     Q_OBJECT
 
     static constexpr std::int64_t second = 1'000'000'000;
-    static constexpr QSize small{1208, 648};  // what a window of 1280 x 720 leaves for a place
+    static constexpr QSize small{1208, 648};  // the size of a view in a window of 1280 x 720
 
     struct Desk {
         explicit Desk(Surroundings& all) : place(all.context()) {
@@ -76,7 +76,7 @@ class DeskRoomTest : public QObject {
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
     void init() { QSettings().clear(); }
 
-    void the_list_has_six_rows_beside_causes_that_have_much_to_say() {
+    void the_list_has_six_rows_beside_causes_with_long_text() {
         Script s = manyCurrencies();
         s.suspend(s.C);
         s.wait_ns(3 * second);
@@ -168,7 +168,7 @@ class DeskRoomTest : public QObject {
         QTRY_VERIFY(canvas->exportSize().height() <= canvas->height() + 4);  // The export is as high as all lanes.
     }
 
-    // Ages grow, causes come, change and go: whoever aims at a row hits it.
+    // Rows must not move while ages grow and causes appear, change and disappear.
     void the_list_begins_at_the_same_height_whatever_is_stuck() {
         DeskCase made;
         made.pay("INV-2040");
@@ -204,7 +204,7 @@ class DeskRoomTest : public QObject {
         QVERIFY2(moved.isEmpty(), qPrintable(moved.join(u'\n')));
     }
 
-    // The age has its room from the beginning: the title breaks into lines once, and the buttons below it stay.
+    // Space for the age is reserved from the start, so the title wraps once and the buttons below it do not move.
     void a_card_keeps_its_buttons_in_place_while_it_grows_old() {
         DeskCase made;
         made.fault("T", "crash before force COMMIT at T");
@@ -229,7 +229,7 @@ class DeskRoomTest : public QObject {
         }
     }
 
-    void decimal_points_stand_below_each_other_in_every_currency() {
+    void decimal_points_are_aligned_in_every_currency() {
         const Script s = manyCurrencies();
         Surroundings all;
         all.show(Trace{s.log, {}, 0});
@@ -251,7 +251,7 @@ class DeskRoomTest : public QObject {
         QVERIFY(!desk.table->isColumnHidden(desk::QueueModel::Reference));
     }
 
-    void sums_of_many_payments_are_whole_in_every_currency() {
+    void sums_are_not_truncated_in_any_currency() {
         const Script s = manyCurrencies();
         Surroundings all;
         all.show(Trace{s.log, {}, 0});
@@ -276,7 +276,7 @@ class DeskRoomTest : public QObject {
         shoot(desk.place, QStringLiteral("desk-many-currencies"));
     }
 
-    // At once, not a moment later: what is laid out late is seen to jump, and words stand over a row until then.
+    // The layout must be immediate. A deferred layout jumps visibly, and text overlaps a row until then.
     void the_preview_has_its_height_before_it_is_first_seen() {
         auto made = undetermined();
         Surroundings all;

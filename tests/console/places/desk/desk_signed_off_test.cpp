@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who answers for damage that was forgotten: at each branch whoever forgot it there, whatever is ordered later.
+// Forgotten damage is attributed, at each branch, to the operator who forgot it there, regardless of later actions.
 #include <QtTest>
 
 #include "feed/text/cause_words.h"

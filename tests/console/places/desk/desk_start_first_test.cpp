@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A branch that is down hears no decision: the Desk says whom to start, and what was refused stays to be read.
+// A branch that is down cannot receive a decision. The Desk says which node to start, and keeps the reason for a rejection visible.
 #include <QLabel>
 #include <QPushButton>
 
@@ -52,13 +52,13 @@ class DeskStartFirstTest : public QObject {
         QCOMPARE(words.actions[0].label, QStringLiteral("Restart B"));
         QCOMPARE(words.actions[1].act, Act::Deliver);
         QVERIFY2(words.actions[1].whyNot.contains(QStringLiteral("Start B first")), qPrintable(words.actions[1].whyNot));
-        const auto production = desk::wordsOf(view, *payment, advice, false);  // nobody restarts a node from here
+        const auto production = desk::wordsOf(view, *payment, advice, false);  // restarts are not offered in production
         QCOMPARE(production.actions[0].act, Act::Deliver);
         QCOMPARE(production.actions[0].whyNot, words.actions[1].whyNot);
     }
 
-    // "Deliver" was the main button, and reached nobody.
-    void who_is_suspended_is_resumed_first() {
+    // "Deliver" must not be the main button, because it would reach no node.
+    void a_suspended_node_is_resumed_first() {
         Script s;
         const auto payment = s.payment("INV-2043");
         s.all_yes(s.xid(1), payment);
@@ -74,8 +74,8 @@ class DeskStartFirstTest : public QObject {
         QCOMPARE(advice::next_command(view, *view.find(s.xid(1)), advice), std::string("indoubtctl node resume C"));
     }
 
-    // It was rolled back without C, which had nothing of it: neither C's next crash nor that of any other node brings it back.
-    void a_payment_that_is_over_stays_so_when_a_node_goes_down_later() {
+    // The payment was rolled back without C, which had no record of it. No later crash of any node reopens it.
+    void a_finished_payment_stays_finished_when_a_node_goes_down_later() {
         DeskCase made;
         made.fault("C", "crash before receive PREPARE at C");
         made.pay("INV-2044");
@@ -87,7 +87,7 @@ class DeskStartFirstTest : public QObject {
         };
         const auto judged = [&] { return batch::judge(view, *view.find(first), {std::nullopt, "ana"}); };
         catchUp();
-        // It was up when the payment began: what it did before it went down nobody else can tell. One of many is no better known than one.
+        // C was up when this payment began, so no other node knows what it did before going down. This also holds within a selection.
         QCOMPARE(view.find(first)->state, view::PaymentState::aborted);
         QCOMPARE(advice::advise(view, *view.find(first)).verdict, commit::Verdict::safe_to_roll_back);
         QVERIFY(judged().left == batch::Left::out_of_reach);
@@ -109,8 +109,8 @@ class DeskStartFirstTest : public QObject {
             QVERIFY2(!row.cells[4].text.contains(QStringLiteral("vote unknown")), qPrintable(row.cells[4].text));
     }
 
-    // C waited for a lock when the others ended it: its part leaves no record, and is over all the same.
-    void a_branch_that_waited_for_a_lock_has_nothing_of_what_is_over() {
+    // C was waiting for a lock when the payment ended. Its branch leaves no record but is finished.
+    void a_branch_that_waited_for_a_lock_holds_nothing_once_the_payment_ends() {
         Script s;
         const auto payment = s.payment("INV-2046");
         const auto xid = s.xid(1);
@@ -140,7 +140,7 @@ class DeskStartFirstTest : public QObject {
         QCOMPARE(rows[1].cells[3].text, QStringLiteral("REFUSED: insufficient funds"));
     }
 
-    // Its YES was under way to the disk: it may come back with it.
+    // Its YES was being written, so it may be on disk after the restart.
     void what_a_node_was_writing_when_it_went_down_may_be_on_its_disk() {
         Script s;
         const auto payment = s.payment("INV-2047");
@@ -155,7 +155,7 @@ class DeskStartFirstTest : public QObject {
         prepared.xid = xid;
         prepared.payment = payment;
         s.append(s.C, prepared);
-        Script suspended = s;  // a node that stands still has it as much
+        Script suspended = s;  // the same holds for a suspended node
         suspended.suspend(s.C);
         const view::View still = fold(suspended.log);
         QCOMPARE(advice::advise(still, *still.find(xid)).to_tell, std::vector{s.C});
@@ -165,7 +165,7 @@ class DeskStartFirstTest : public QObject {
             return advice::advise(view, *view.find(xid)).to_tell;
         };
         QCOMPARE(toTell(), std::vector{s.C});
-        events::Record note;  // what somebody writes about the payment meanwhile tells nothing of C
+        events::Record note;  // a note on the payment says nothing about C
         note.kind = events::RecordKind::order;
         note.forced = true;
         note.xid = xid;
@@ -173,12 +173,12 @@ class DeskStartFirstTest : public QObject {
         s.append(s.T, note);
         s.sync(s.T);
         QCOMPARE(toTell(), std::vector{s.C});
-        s.restart(s.C);  // without it
+        s.restart(s.C);  // without the record
         QVERIFY(toTell().empty());
     }
 
-    // C was down before the payment began: it has not voted, so nobody can have decided COMMIT.
-    void who_was_down_before_a_payment_began_has_not_voted() {
+    // C was down before the payment began, so it has not voted and COMMIT cannot have been decided.
+    void a_node_that_was_down_before_a_payment_began_has_not_voted() {
         DeskCase made;
         made.fault("C", "crash before receive PREPARE at C");
         made.pay("INV-2048");
@@ -207,8 +207,8 @@ class DeskStartFirstTest : public QObject {
             QVERIFY2(!row.cells[4].text.contains(QStringLiteral("vote unknown")), qPrintable(row.cells[4].text));
     }
 
-    // A suspended node reads nothing: no more can it have voted.
-    void who_was_suspended_before_a_payment_began_has_not_voted() {
+    // A suspended node receives nothing, so it cannot have voted either.
+    void a_node_that_was_suspended_before_a_payment_began_has_not_voted() {
         Script s;
         s.suspend(s.C);
         s.wait_ns(1'000'000'000);
@@ -227,7 +227,7 @@ class DeskStartFirstTest : public QObject {
         QCOMPARE(rows.last().cells[2].text, QStringLiteral("has not voted"));
     }
 
-    // The payer's bank went down while it was asked: it may have the amount on hold.
+    // The payer's bank went down during PREPARE, so it may have the amount on hold.
     void an_amount_that_may_be_on_hold_is_not_reported_as_released() {
         DeskCase made;
         made.fault("A", "crash before receive PREPARE at A");
@@ -242,8 +242,8 @@ class DeskStartFirstTest : public QObject {
                  qPrintable(words));
     }
 
-    // Payments at the door leave no event, and "no payments waiting" hid them.
-    void a_coordinator_that_is_down_is_said_to_turn_payments_away() {
+    // Payments rejected on submission leave no event, so "no payments waiting" would hide them.
+    void a_coordinator_that_is_down_is_said_to_reject_new_payments() {
         auto made = undetermined();
         view::View view;
         const auto catchUp = [&] {
@@ -262,7 +262,7 @@ class DeskStartFirstTest : public QObject {
         QCOMPARE(size(cause), QStringLiteral("no payments waiting"));
     }
 
-    void why_an_order_was_refused_stays_until_the_payment_moves_on() {
+    void the_reason_for_a_rejection_stays_until_the_payment_changes() {
         auto made = decidedNotTold();
         Surroundings around;
         around.executor->setClient(std::make_shared<RefusesOrders>());
@@ -276,7 +276,7 @@ class DeskStartFirstTest : public QObject {
         QTRY_VERIFY2(result->text().contains(QStringLiteral("start it first")), qPrintable(result->text()));
         made->passMs(3000);  // the branches ask again, and nothing changes
         around.show({made->takeEvents(), made->xid(), 0});
-        pane.setWatching(false);  // reads all anew
+        pane.setWatching(false);  // forces a full reload
         QVERIFY2(result->isVisible() && result->text().contains(QStringLiteral("start it first")), qPrintable(result->text()));
         around.executor->setClient(nullptr);
     }

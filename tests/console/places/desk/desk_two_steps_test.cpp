@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where nobody can be ended before a branch refuses, the first step is said to be the first, and the second stands where the first stood.
+// If payments can be resolved only after a branch refuses, the first step is labelled as such, and the second step takes its position.
 #include <QPointer>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -89,7 +89,7 @@ struct ThreeToRefuse {
     }
     void tell() {
         parts.feed.inject(std::exchange(s.log, {}));
-        now += 20'000'000'000;  // by then the console has heard of it, or never will
+        now += 20'000'000'000;  // by then the console has received the events, or never will
     }
 };
 
@@ -130,8 +130,8 @@ class DeskTwoStepsTest : public QObject {
         for (const auto* button : restarts()) QVERIFY(place(button).top() > clicked.bottom());
     }
 
-    // They ended by themselves after the first step: what is left to do is for another payment, and has a button of its own.
-    void an_order_for_other_payments_does_not_come_under_the_hand() {
+    // The payments finished by themselves after the first step. The remaining action is for another payment and gets its own button.
+    void an_action_for_other_payments_does_not_appear_under_the_pointer() {
         ThreeToRefuse at;
         for (std::uint64_t i = 1; i <= ThreeToRefuse::payments; ++i) at.xids.push_back(at.inDoubt(i));
         const base::Xid other = at.inDoubt(9);

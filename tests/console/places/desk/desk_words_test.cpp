@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Desk's own sentences, read at many moments of random lives: none contradicts what the checkers know of the same life, its future
-// included. WordsAndChecksTest does the same for the fold, the advisor and what customers are told.
+// Reads the Desk's text at many points in random runs. No sentence may contradict what the checkers know about the run, including its
+// future. WordsAndChecksTest does the same for the fold, the advisor and customer messages.
 #include "engine/commit/machine.h"
 #include "places/desk/advice_words.h"
 #include "support/test_main.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
-// A payment file in the console, from the drop to the status report: shown before it pays, paid once.
+// A payment file in the console, from drag and drop to the status report. It is previewed first and paid once.
 #include <QDir>
 #include <QHeaderView>
 
@@ -42,7 +42,7 @@ class PayFileTest : public QObject {
         QVERIFY2(tests::cellOf(console, QStringLiteral("Bill W-3"), FileRows::Why).contains(QStringLiteral("AC01")),
                  qPrintable(tests::cellOf(console, QStringLiteral("Bill W-3"), FileRows::Why)));
         QCOMPARE(payButton(console)->text(), QStringLiteral("Pay 2 now"));
-        QCOMPARE(console.feed().newest().size(), std::size_t{0});  // looking pays nothing
+        QCOMPARE(console.feed().newest().size(), std::size_t{0});  // the preview pays nothing
 
         QVERIFY(console.press(QStringLiteral("file.pay")));
         QVERIFY(untilDone(console));
@@ -54,7 +54,7 @@ class PayFileTest : public QObject {
         QVERIFY(untilReady(console));
         QCOMPARE(tests::kindsOf(console), (QStringList{"Not paid 1", "Already paid 2"}));
         QVERIFY(!payButton(console)->isEnabled());
-        // The earlier payment stands beside the row, and a click leads to it.
+        // The row links to the earlier payment.
         QVERIFY(tests::cellOf(console, QStringLiteral("Bill W-2"), FileRows::Earlier).startsWith(QStringLiteral("Bill W-2, ")));
         auto* table = console.find<QTableView>(QStringLiteral("fileTable"));
         const auto last = table->model()->index(table->model()->rowCount() - 1, FileRows::Earlier);
@@ -63,7 +63,7 @@ class PayFileTest : public QObject {
         QCOMPARE(console.feed().newest().find(console.context().selection->xid())->payment->refs.end_to_end_id, std::string("W-2"));
     }
 
-    void the_order_of_a_column_holds_under_each_head() {
+    void the_sort_order_applies_within_each_group() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         tests::PaymentFiles files;
@@ -87,13 +87,13 @@ class PayFileTest : public QObject {
         QCOMPARE(references(), QStringLiteral(",Bill W-3,,Bill W-1,Bill W-2,Bill W-4"));
         table->setCurrentIndex(table->model()->index(4, 0));
         clickHead();
-        QCOMPARE(references(), QStringLiteral(",Bill W-3,,Bill W-1,Bill W-2,Bill W-4"));  // the window's thread puts nothing in order
+        QCOMPARE(references(), QStringLiteral(",Bill W-3,,Bill W-1,Bill W-2,Bill W-4"));  // the GUI thread does not sort
         QTRY_COMPARE(references(), QStringLiteral(",Bill W-3,,Bill W-1,Bill W-4,Bill W-2"));
         QCOMPARE(table->currentIndex().siblingAtColumn(FileRows::Reference).data().toString(), QStringLiteral("Bill W-2"));
         clickHead();
         QTRY_COMPARE(references(), QStringLiteral(",Bill W-3,,Bill W-2,Bill W-4,Bill W-1"));
         QCOMPARE(table->currentIndex().siblingAtColumn(FileRows::Reference).data().toString(), QStringLiteral("Bill W-2"));
-        // What comes of the rows stands in that order, too; a third click leads back to the file's.
+        // The results keep that order, and a third click restores the order of the file.
         QVERIFY(console.press(QStringLiteral("file.pay")) && untilDone(console));
         QTRY_COMPARE(references(), QStringLiteral(",Bill W-3,,Bill W-2,Bill W-4,Bill W-1"));
         clickHead();
@@ -127,7 +127,7 @@ class PayFileTest : public QObject {
                      std::int64_t{248'000 - 1'000 - 1'100 - 1'100});
     }
 
-    void what_is_dated_ahead_is_kept_until_then_and_kept_once() {
+    void a_future_dated_row_is_scheduled_once() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         tests::PaymentFiles files;
@@ -158,7 +158,7 @@ class PayFileTest : public QObject {
         QVERIFY(!payButton(console)->isEnabled());
     }
 
-    void accounts_of_new_payees_are_opened_where_the_person_wants_it() {
+    void accounts_of_new_payees_are_opened_on_request() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         tests::PaymentFiles files;
@@ -173,7 +173,7 @@ class PayFileTest : public QObject {
         QVERIFY(console.press(QStringLiteral("file.accounts")));
         QTRY_COMPARE(tests::kindsOf(console), (QStringList{"To be paid now 2"}));
         QCOMPARE(payButton(console)->text(), QStringLiteral("Pay 2 now, open 1 account"));
-        QVERIFY(account().empty());  // nothing is opened before
+        QVERIFY(account().empty());  // no account is opened before paying
         QVERIFY(console.press(QStringLiteral("file.pay")) && untilDone(console));
         QCOMPARE(tests::kindsOf(console), (QStringList{"Paid 2"}));
         QTRY_VERIFY(account().size() == 1 && account().front().posted_minor == 500);
@@ -187,7 +187,7 @@ class PayFileTest : public QObject {
         QCOMPARE(console::imports::payWords(doing), QStringLiteral("Pay 3 now, try 2 more"));
     }
 
-    void what_is_no_payment_file_pays_nothing_and_says_why() {
+    void an_invalid_file_pays_nothing_and_gives_the_reason() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         tests::PaymentFiles files;
@@ -208,7 +208,7 @@ class PayFileTest : public QObject {
         QVERIFY(console.find<console::widgets::SegmentedControl>(QStringLiteral("watchPages"))->label(2).isEmpty());
     }
 
-    void several_files_are_looked_at_one_after_another() {
+    void several_files_are_previewed_one_after_another() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         tests::PaymentFiles files;
@@ -223,7 +223,7 @@ class PayFileTest : public QObject {
         QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("filePage")));
     }
 
-    void the_past_can_be_looked_at_and_nothing_is_paid_in_it() {
+    void nothing_is_paid_while_the_past_is_shown() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         tests::PaymentFiles files;
@@ -238,7 +238,7 @@ class PayFileTest : public QObject {
         QTRY_VERIFY(payButton(console)->isEnabled());
     }
 
-    void a_file_that_is_being_paid_can_be_stopped_and_outlives_another_language() {
+    void a_running_import_can_be_stopped_and_survives_a_language_change() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         tests::PaymentFiles files;
@@ -262,14 +262,14 @@ class PayFileTest : public QObject {
         QCOMPARE(number(kinds[0]) + number(kinds[1]), 12'000);
         QTRY_COMPARE(console.feed().newest().account(base::NodeId::of("A"), tests::maras_account)->posted_minor,
                      std::int64_t{248'000 - number(kinds[1])});
-        // What was not begun can be, and nothing else.
+        // Only the rows that were not started can be paid now.
         QVERIFY(console.press(QStringLiteral("file.again")) && untilReady(console));
         QCOMPARE(tests::kindsOf(console),
                  (QStringList{kinds[1].replace(QStringLiteral("Paid"), QStringLiteral("Already paid")),
                               kinds[0].replace(QStringLiteral("Not submitted"), QStringLiteral("To be paid now"))}));
     }
 
-    void the_status_report_is_saved_where_the_person_wants_it() {
+    void the_status_report_is_saved_at_the_chosen_path() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         tests::PaymentFiles files;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payment files for the console's tests: written, dropped on a window as another program does it, and read off the page.
+// Helpers for console tests that write payment files, drop them on a window, and read the resulting page.
 #pragma once
 #include <QDropEvent>
 #include <QFile>
@@ -43,7 +43,7 @@ class PaymentFiles {
     QTemporaryDir m_directory;
 };
 
-// True: the window took it.
+// Returns true if the window accepted the drop.
 inline bool dropOn(QWidget& window, const QList<QUrl>& urls, QPoint at = {200, 300}) {
     QMimeData mime;
     mime.setUrls(urls);
@@ -60,7 +60,7 @@ inline bool dropOn(QWidget& window, const QList<QUrl>& urls, QPoint at = {200, 3
     return drop.isAccepted() && drop.dropAction() == Qt::CopyAction;
 }
 
-// The heads over the rows, each with its count: "To be paid now 2".
+// The group headings, each with its count: "To be paid now 2".
 inline QStringList kindsOf(ConsoleUnderTest& console) {
     QStringList kinds;
     auto* table = console.find<console::widgets::DataTable>(QStringLiteral("fileTable"));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// A payment file with every kind of row, and the payments that wait for their day: in both themes, both languages and every size no text
-// is cut and no list has to scroll sideways. With INDOUBT_SHOTS the pictures are kept.
+// A payment file with every kind of row, and the scheduled payments. In both themes, both languages and every size, no text is truncated
+// and no list scrolls horizontally. INDOUBT_SHOTS saves the screenshots.
 #include <QScrollBar>
 
 #include "console/places/imports/pay_files.h"
@@ -46,7 +46,7 @@ class PayPicturesTest : public QObject {
   private slots:
     void cleanup() { console::shell::speak(Language::English); }
 
-    void a_file_is_whole_in_both_themes_and_languages_at_every_size() {
+    void no_text_is_truncated_in_any_theme_language_or_size() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         tests::PaymentFiles files;

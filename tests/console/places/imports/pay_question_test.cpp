@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// What a payment file leaves open is asked with both readings in full, and the answer is what is then paid.
+// For an ambiguous payment file, the console shows both readings in full and pays the chosen one.
 #include "console/places/imports/pay_files.h"
 #include "places/imports/file_run.h"
 #include "support/live_cluster.h"

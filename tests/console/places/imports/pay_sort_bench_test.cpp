@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=600 serial
-// A payment file of 100,000 rows (INDOUBT_PAYMENTS: so many) is put in order by its columns. How long the window's thread works at a
-// stretch meanwhile is judged, and how long it takes is printed.
+// Sorts a payment file of 100,000 rows (or INDOUBT_PAYMENTS) by its columns. The test checks how long the GUI thread is blocked, and prints
+// the total time.
 #include <QHeaderView>
 
 #include "console/places/imports/pay_files.h"
@@ -16,13 +16,13 @@ class PaySortBenchTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void the_window_stays_free_while_a_hundred_thousand_rows_are_put_in_order() {
+    void the_window_stays_responsive_while_sorting_a_hundred_thousand_rows() {
         const int rows = qEnvironmentVariableIsSet("INDOUBT_PAYMENTS") ? qEnvironmentVariableIntValue("INDOUBT_PAYMENTS") : 100'000;
         constexpr double free_ms = 16;
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QList<QStringList> payments;
-        for (int i = 0; i < rows; ++i)  // in no order that a column has
+        for (int i = 0; i < rows; ++i)  // not sorted by any column
             payments << QStringList{QStringLiteral("P-%1").arg(i * 7919LL % rows), QLatin1String(tests::velo),
                                     QStringLiteral("%1.%2").arg(i % 97).arg(10 + i % 89)};
         tests::PaymentFiles files;
@@ -48,7 +48,7 @@ class PaySortBenchTest : public QObject {
             QTest::mouseClick(header->viewport(), Qt::LeftButton, {}, {header->sectionViewportPosition(column) + 20, 10});
             QTRY_VERIFY_WITH_TIMEOUT(arranged > 0, 60'000);
             const qint64 took = clock.elapsed();
-            QTest::qWait(200);  // until it is drawn, and the thread was knocked at again
+            QTest::qWait(200);  // until it is painted and the thread has been probed again
             const auto busy = stats->summary();
             qInfo("%s: in order after %lld ms; the window's thread worked %.1f ms at a stretch, and was away for %.1f ms",
                   qPrintable(table->model()->headerData(column, Qt::Horizontal).toString()), took, busy.cpuWorstMs, busy.worstMs);

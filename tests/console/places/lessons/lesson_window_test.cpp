@@ -131,7 +131,7 @@ class LessonWindowTest : public QObject {
         for (const auto& text : tests::paintedTexts(*m_window)) texts << text.text;
         return texts.join(u' ').simplified();
     }
-    // What the back row could not read.
+    // Text that would be illegible from the back of a room.
     static QStringList illegible(QWidget& window) {
         QStringList problems = tests::spoiltTexts(window) + tests::cutTexts(window);
         for (const auto& text : tests::paintedTexts(window))

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// The page Audit of the Log: who did what, when and why, as a person finds, sorts, filters and exports it.
+// The Log's Audit page: finding, sorting, filtering and exporting operator actions.
 #include <QAbstractItemModelTester>
 #include <QHeaderView>
 #include <QSettings>
@@ -21,7 +21,7 @@ namespace {
 
 const auto auditTable = QStringLiteral("auditTable");
 
-// Orders `from` to `to`, the newest first; those of one press are for a payment each.
+// Operator actions `from` to `to`, newest first. Those of one bulk action each have their own payment.
 client::OrderList given(std::uint64_t from, std::uint64_t to, const char* press, bool more) {
     client::OrderList list;
     for (std::uint64_t i = to; i >= from; --i) {
@@ -71,7 +71,7 @@ class LogAuditTest : public QObject {
         QCOMPARE(grown->orders.back().lsn, std::uint64_t{6});
     }
 
-    void an_empty_page_says_what_it_is_for_and_orders_appear_as_they_are_given() {
+    void an_empty_page_explains_itself_and_new_actions_appear() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         console.context().navigator->run(QStringLiteral("log.audit"));
@@ -91,11 +91,11 @@ class LogAuditTest : public QObject {
         QTRY_COMPARE(column(table, 1), (QStringList{"cem", "ben", "ana"}));
         QCOMPARE(column(table, 2), (QStringList{"restart node B", "claim", "note"}));
         QCOMPARE(column(table, 3), (QStringList{QString(), "INV-7", "INV-7"}));
-        QCOMPARE(column(table, 6), (QStringList{"B", "T", "T"}));  // whom it was done to, whoever wrote it down
+        QCOMPARE(column(table, 6), (QStringList{"B", "T", "T"}));  // the target node, regardless of which node logged it
         QCOMPARE(column(table, 7), (QStringList{"done", "done", "done"}));
         console.shoot(QStringLiteral("audit"));
 
-        // Sorted by a click on a head, and the other way by another.
+        // A click on a header sorts, and a second click reverses the order.
         const auto press = [&](int section) {
             auto* head = table->horizontalHeader();
             QTest::mouseClick(head->viewport(), Qt::LeftButton, {}, {head->sectionViewportPosition(section) + 20, head->height() / 2});
@@ -111,7 +111,7 @@ class LogAuditTest : public QObject {
         QTest::keyClick(field, Qt::Key_Return);
         QTRY_COMPARE(column(table, 1), QStringList{"ana"});
 
-        // What somebody typed is no formula in the file.
+        // User text must not become a formula in the file.
         QTemporaryDir directory;
         const QString path = directory.filePath(QStringLiteral("audit.csv"));
         console.window().findChild<console::log::AuditPage*>()->exportTo(path);
@@ -137,7 +137,7 @@ class LogAuditTest : public QObject {
         QTRY_VERIFY(!table->isVisible());  // the timeline is in front
     }
 
-    void one_press_on_many_payments_is_one_row_that_opens() {
+    void a_bulk_action_is_one_expandable_row() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         for (const char* reference : {"MANY-1", "MANY-2", "MANY-3"}) {
@@ -174,8 +174,8 @@ class LogAuditTest : public QObject {
         QCOMPARE(file.readAll().count("the shop was told"), 3);
     }
 
-    // Whoever comes back to the page is told the newest 200 orders. What lies between them and the list is asked for then.
-    void orders_that_were_given_meanwhile_leave_no_gap() {
+    // Returning to the page loads the newest 200 actions. The gap between them and the existing list is then fetched.
+    void actions_taken_meanwhile_leave_no_gap() {
         using namespace console::log;
         const auto before = auditJoined({}, given(1, 100, "", false), false, {});
         const auto back = auditJoined(*before, given(2'901, 3'100, "k", true), false, {});
@@ -184,12 +184,12 @@ class LogAuditTest : public QObject {
         const auto whole = auditJoined(*back, given(1, 2'901, "k", false), true, {});
         QCOMPARE(whole->orders.size(), std::size_t{3'100});
         QVERIFY(!whole->more);
-        const auto joined = auditJoined(*before, given(100, 299, "", true), false, {});  // nothing lies between
+        const auto joined = auditJoined(*before, given(100, 299, "", true), false, {});  // no gap
         QCOMPARE(joined->orders.size(), std::size_t{299});
         QVERIFY(!joined->more);
     }
 
-    void numbers_under_the_hand_are_those_of_rows() {
+    void counts_match_the_rows_while_the_list_is_frozen() {
         using namespace console::log;
         auto first = given(1, 3, "k", false);
         for (auto& order : first.orders) order.result = "not settled yet";
@@ -240,14 +240,14 @@ class LogAuditTest : public QObject {
         QTRY_COMPARE(waiting, 1);
         model->setHeld(false);
         QTRY_COMPARE(table->model()->rowCount(), 4);
-        // Closed while the rows are put into another order: it is closed after that, too.
+        // A row that is collapsed during a sort stays collapsed.
         model->setSort({});
         for (int row = 0; row < model->rowCount(); ++row)
             if (model->isHead(row)) model->toggle(row);
         QTRY_COMPARE(model->rowCount(), 2);
     }
 
-    void who_pays_by_hand_is_named_and_generated_payments_are_not() {
+    void manual_payments_name_their_user_and_generated_ones_do_not() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         console.context().navigator->run(QStringLiteral("open.lab.faults"));
@@ -259,7 +259,7 @@ class LogAuditTest : public QObject {
         QCOMPARE(column(table, 1), QStringList{QString::fromStdString(console.context().session->actor())});
         QCOMPARE(column(table, 2), QStringList{"pay"});
 
-        // And while the page is looked at.
+        // The same holds while the page is visible.
         QVERIFY(console.client().submit(tests::story_payment("GENERATED-1", 12000), std::nullopt, client::Wait::applied).ok());
         auto payment = tests::story_payment("INV-9", 12000);
         payment.by = "cem";
@@ -288,7 +288,7 @@ class LogAuditTest : public QObject {
         QCOMPARE(column(table, 3).value(0), QStringLiteral("INV-10"));
     }
 
-    // Whoever presses Pay in the story or begins a drill pays by hand, too.
+    // Pressing Pay in the tour or starting a drill also counts as a manual payment.
     void the_first_payment_and_a_drill_name_who_began_them() {
         tests::ConsoleUnderTest console(true);
         QVERIFY(console.untilLive());
@@ -326,7 +326,7 @@ class LogAuditTest : public QObject {
         }
     }
 
-    void what_was_done_is_read_to_its_end() {
+    void the_action_text_is_shown_in_full() {
         tests::ConsoleUnderTest console(false, console::theme::ThemeChoice::Light, {1280, 720});
         QVERIFY(console.untilLive());
         QVERIFY(console.client().add_fault("crash before send COMMIT at T", "cem").ok());

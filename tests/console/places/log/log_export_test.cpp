@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Log's events as a table: of a moment in the past it ends where the list does.
+// Exporting the Log's events as a table. For a past time, the export ends where the list does.
 #include <QClipboard>
 #include <QGuiApplication>
 
@@ -14,7 +14,7 @@ using namespace indoubt::console;
 class LogExportTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_came_after_the_moment_that_is_shown_is_not_saved() {
+    void events_after_the_displayed_time_are_not_saved() {
         tests::FedCluster fed;
         QVERIFY(fed.start());
         QVERIFY(fed.untilKnown(fed.pay("INV-1")));
@@ -24,7 +24,7 @@ class LogExportTest : public QObject {
         const auto saved = [&] {
             pane.setFilter(QStringLiteral("ref:INV"));
             std::string all;
-            // The list is still being made: the logs are asked.
+            // The list is still loading from the logs.
             const bool asks = pane.counting();
             const auto missing =
                 pane.asTable().rows(&fed.cluster().client(), {}, [&](const view::CsvCells& cells) { all += view::csv_row(cells) + "\n"; });
@@ -37,7 +37,7 @@ class LogExportTest : public QObject {
         QVERIFY2(now.contains(QStringLiteral("INV-1")) && now.contains(QStringLiteral("INV-2")), qPrintable(now));
     }
 
-    void what_is_copied_has_whole_ids_and_cells_of_their_own_for_day_amount_and_currency() {
+    void copied_rows_have_full_ids_and_separate_cells_for_day_amount_and_currency() {
         tests::FedCluster fed;
         QVERIFY(fed.start());
         const base::Xid xid = fed.pay("INV-1");

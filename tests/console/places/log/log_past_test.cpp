@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Log's filter over the whole history: above what memory has found the list goes on with what only the cluster has on disk.
+// The Log's filter covers the whole history. Above the matches in memory, the list continues with those on the cluster's disks.
 #include <QAbstractItemModelTester>
 #include <QHeaderView>
 #include <QLabel>
@@ -19,7 +19,7 @@ using namespace indoubt::console;
 
 class LogPastTest : public QObject {
     Q_OBJECT
-    static constexpr std::uint64_t payments = 40, received = 36;  // the console hears of the last four only
+    static constexpr std::uint64_t payments = 40, received = 36;  // the console receives only the last four
 
   private slots:
     void initTestCase() {
@@ -64,7 +64,7 @@ class LogPastTest : public QObject {
         QCOMPARE(m_parts->selection.event(), m_pane->model()->eventAt(0).ref());
     }
 
-    void another_filter_and_none_take_what_was_found_away() {
+    void changing_or_clearing_the_filter_discards_the_results() {
         m_pane->setFilter(QStringLiteral("ref:INV-7"));
         QTRY_VERIFY(m_pane->model()->rowCount() > 0);
         m_pane->setFilter(QStringLiteral("ref:INV-nothing"));
@@ -73,7 +73,7 @@ class LogPastTest : public QObject {
         QTRY_COMPARE(static_cast<quint64>(m_pane->model()->rowCount()), m_parts->feed.shownEvents());
     }
 
-    void as_long_as_older_ones_were_not_looked_at_it_counts_the_newest() {
+    void only_the_newest_are_counted_until_older_ones_are_searched() {
         m_cluster->broken = true;
         m_pane->setFilter(QStringLiteral("kind:decide"));
         const auto* counts = m_pane->findChild<QLabel*>(QStringLiteral("logCounts"));
@@ -91,7 +91,7 @@ class LogPastTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(m_pane->model()->rowCount() > 0, 15'000);
     }
 
-    // The first of a column may be among the oldest. In causal order nobody asks for them.
+    // Sorting by a column needs the oldest events too. Causal order does not.
     void the_logs_are_read_no_further_once_the_list_is_not_sorted() {
         m_cluster->stretch = 10;
         m_pane->setFilter(QStringLiteral("kind:append"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Log's events in the order of a column: all that match, whatever is in sight, and back to causal order.
+// Sorting the Log by a column covers all matching events, visible or not, and can return to causal order.
 #include <QAbstractItemModelTester>
 #include <QHeaderView>
 #include <QRegularExpression>
@@ -29,7 +29,7 @@ class LogSortTest : public QObject {
         auto* head = pane.table()->horizontalHeader();
         QTest::mouseClick(head->viewport(), Qt::LeftButton, {}, {head->sectionViewportPosition(column) + 20, head->height() / 2});
     }
-    // What is empty stands last; equal ones stay in causal order.
+    // Empty cells come last, and equal ones stay in causal order.
     static bool isSorted(const QStringList& texts, bool down) {
         for (qsizetype i = 1; i < texts.size(); ++i) {
             const QString &one = texts[i - 1], &next = texts[i];
@@ -45,7 +45,7 @@ class LogSortTest : public QObject {
         const auto at = [this](std::size_t i) { return m_trace.events.begin() + static_cast<std::ptrdiff_t>(i); };
         return {{at(from), at(to)}, {}, 0};
     }
-    // The numbers before a unit or behind a word, of those cells that have one; they stand above all others.
+    // The numbers before a unit or after a word, for the cells that have one. These cells come before all others.
     static std::vector<double> numbers(const QStringList& cells, const QString& pattern) {
         const QRegularExpression number(pattern);
         std::vector<double> found;
@@ -64,12 +64,12 @@ class LogSortTest : public QObject {
         theme::Theme::install(*qApp, theme::ThemeChoice::Light);
         m_trace = tests::busy_trace(60);
     }
-    void a_click_on_a_head_puts_all_events_in_its_order_data() {
+    void a_header_click_sorts_all_events_data() {
         QTest::addColumn<QString>("filter");
         QTest::newRow("all") << QString();
         QTest::newRow("those that match") << QStringLiteral("kind:append");
     }
-    void a_click_on_a_head_puts_all_events_in_its_order() {
+    void a_header_click_sorts_all_events() {
         QFETCH(QString, filter);
         tests::Surroundings s;
         log::LogPane pane(s.context());
@@ -93,7 +93,7 @@ class LogSortTest : public QObject {
             QCOMPARE(column(pane, LogModel::Number), numbers);
         }
     }
-    void a_chosen_event_stays_chosen_and_who_follows_sees_the_newest_last() {
+    void the_selection_is_kept_and_follow_mode_shows_the_newest_last() {
         tests::Surroundings s;
         log::LogPane pane(s.context());
         pane.resize(1368, 828);
@@ -129,7 +129,7 @@ class LogSortTest : public QObject {
         }
     }
 
-    // Events come all the time, and of millions of them a sort takes longer than a second.
+    // Events arrive continuously, and sorting millions of them takes more than a second.
     void a_slow_sort_ends_though_more_events_come() {
         tests::Surroundings s;
         log::LogPane pane(s.context());
@@ -152,10 +152,10 @@ class LogSortTest : public QObject {
         free.set_value();
         QTRY_VERIFY(!shown.empty());
         QVERIFY2(shown.front() > 500 && shown.front() < 800, qPrintable(QString::number(shown.front())));
-        QTRY_COMPARE_WITH_TIMEOUT(pane.model()->rowCount(), 800, 30'000);  // it rests ten times as long as it took
+        QTRY_COMPARE_WITH_TIMEOUT(pane.model()->rowCount(), 800, 30'000);  // it pauses for ten times the duration of the sort
     }
 
-    void what_is_read_stays_under_the_eye_when_more_events_are_sorted_in() {
+    void visible_rows_stay_in_place_when_more_events_are_sorted_in() {
         tests::Surroundings s;
         log::LogPane pane(s.context());
         pane.resize(1368, 828);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The bookings of an account in a console that never saw them: back to its first one, with their payments.
+// A console that never received an account's bookings loads them back to the first one, with their payments.
 #include <span>
 
 #include "client/fake_cluster.h"
@@ -17,7 +17,7 @@ using namespace indoubt::console;
 
 namespace {
 
-// Its logs have all that a script has written, also what nobody was told yet.
+// Its logs have everything that a script has written, including events that were not delivered yet.
 class BookingsCluster : public tests::FakeCluster {
   public:
     explicit BookingsCluster(const tests::Script& script) : m_view(tests::fold(script.log)) {}
@@ -59,7 +59,7 @@ class MoneyHistoryTest : public QObject {
     Q_OBJECT
     static constexpr std::uint64_t open = 2;
 
-    // Its bookings in a console that connects after the first events, and then hears the others.
+    // Checks the bookings in a console that connects after the `first` events and then receives the rest.
     static void compare(const tests::Script& script, std::size_t first) {
         const auto node = script.A;
         const auto late = script.log.begin() + static_cast<std::ptrdiff_t>(first);
@@ -73,7 +73,7 @@ class MoneyHistoryTest : public QObject {
         const view::View then = tests::fold({script.log.begin(), late}), now = tests::fold(script.log);
         const QString all = written(then.postings(node, tests::mara));
         const auto reported = connect(&bookings, &money::Bookings::changed, &bookings, [&] {
-            QVERIFY2(all.endsWith(written(bookings.all())), qPrintable(written(bookings.all())));  // also as far as it was read
+            QVERIFY2(all.endsWith(written(bookings.all())), qPrintable(written(bookings.all())));  // a partial result must be correct too
         });
         bookings.want(100);
         QTRY_VERIFY(bookings.whole());
@@ -87,10 +87,10 @@ class MoneyHistoryTest : public QObject {
     }
 
   private slots:
-    void what_others_booked_since_an_open_payment_did_is_not_left_out() {
+    void bookings_after_that_of_an_open_payment_are_not_omitted() {
         tests::Script s;
         s.commit(s.xid(1), s.payment("OLD-1", 1000));
-        const auto stuck = s.payment("OPEN-2", 2000);  // B and C never hear of its end
+        const auto stuck = s.payment("OPEN-2", 2000);  // B and C never receive its decision
         s.all_yes(s.xid(open), stuck);
         s.decide_commit(s.xid(open));
         s.take_commit(s.xid(open), stuck, s.A, s.send_decision(s.xid(open), s.A, events::MessageKind::commit));
@@ -112,7 +112,7 @@ class MoneyHistoryTest : public QObject {
         compare(s, first);
     }
 
-    void what_the_log_tells_before_it_is_heard_of_stands_once() {
+    void a_booking_read_from_the_log_before_its_event_is_listed_once() {
         tests::Script s;
         s.commit(s.xid(1), s.payment("OLD-1", 1000));
         const auto payment = s.payment("OPEN-2", 2000);
@@ -149,7 +149,7 @@ class MoneyHistoryTest : public QObject {
         QVERIFY(pay("OLD-1") && pay("OLD-2") && pay("OLD-3"));
         cluster.stop();
         auto options = cluster.options();
-        options.retold_events_max = 0;  // as after the start of a large log: what is over is not told again
+        options.retold_events_max = 0;  // as with a large log, finished payments are not replayed
         QVERIFY(cluster.start(options).ok());
 
         shell::Parts parts;
@@ -177,7 +177,7 @@ class MoneyHistoryTest : public QObject {
             QCOMPARE(column("with"), QStringLiteral("Velo Atelier | Velo Atelier | Velo Atelier | at opening"));
             QCOMPARE(column("balance"), QStringLiteral("2,450.00 EUR | 2,460.00 EUR | 2,470.00 EUR | 2,480.00 EUR"));
 
-            // What comes now stands above them.
+            // New bookings appear above them.
             QVERIFY(pay("NEW-1"));
             QTRY_VERIFY_WITH_TIMEOUT(column("reference").startsWith(QStringLiteral("NEW-1 | OLD-3 | OLD-2 | OLD-1")), 15'000);
             QVERIFY(column("balance").startsWith(QStringLiteral("2,440.00 EUR | 2,450.00 EUR")));

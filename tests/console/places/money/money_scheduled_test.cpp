@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Payments that wait for their day: chosen under New payment, listed by day with their sums, withdrawn with a reason.
+// Scheduled payments: created under New payment, listed by date with sums, and withdrawn with a reason.
 #include <QAbstractItemModelTester>
 #include <QDateEdit>
 #include <QDialog>
@@ -41,7 +41,7 @@ class MoneyScheduledTest : public QObject {
         QTRY_VERIFY((empty = console.find<QWidget>(QStringLiteral("parked.empty"))));
         QTest::mouseClick(empty->findChild<QAbstractButton*>(), Qt::LeftButton);
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("newPayment")));
-        // That first step, to its end.
+        // Completes that first step.
         QVERIFY(console.choose(QStringLiteral("newPayment.from"), QStringLiteral("Mara")) &&
                 console.choose(QStringLiteral("newPayment.to"), QStringLiteral("Velo")));
         QVERIFY(console.type(QStringLiteral("newPayment.amount"), QStringLiteral("12.00")) &&
@@ -55,8 +55,8 @@ class MoneyScheduledTest : public QObject {
         QCOMPARE(console.feed().newest().size(), std::size_t{0});
     }
 
-    // A list stands still under the hand; but the rows of now are no rows of then.
-    void a_moment_before_them_shows_none_also_under_the_hand() {
+    // A list freezes under the pointer, but must not keep current rows when a past time is shown.
+    void an_earlier_time_shows_none_even_under_the_pointer() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const auto before = console.feed().totalEvents();
@@ -76,7 +76,7 @@ class MoneyScheduledTest : public QObject {
         QTRY_COMPARE(table->model()->rowCount(), 3);
     }
 
-    void in_the_order_of_a_column_each_names_its_day() {
+    void when_sorted_by_a_column_each_row_shows_its_date() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(park(console, "D-1", 900, 20) && park(console, "D-2", 20000, 10) && park(console, "D-3", 3000, 20));
@@ -110,7 +110,7 @@ class MoneyScheduledTest : public QObject {
         QVERIFY(table->isColumnHidden(Rows::Day));
     }
 
-    void they_stand_by_day_with_their_sums_and_one_is_withdrawn_with_a_reason() {
+    void payments_are_grouped_by_date_with_sums_and_withdrawn_with_a_reason() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(park(console, "D-1", 1000, 20) && park(console, "D-2", 2000, 10) && park(console, "D-3", 3000, 20));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Switches of the chosen account: on record before they move.
+// The settings of the selected account. A switch moves only after the change is logged.
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
@@ -70,7 +70,7 @@ class MoneySettingsTest : public QObject {
         QTRY_VERIFY(row().has_value());
         QCOMPARE(row()->kind, events::AccountKind::wallet);
         QCOMPARE(row()->ceiling_minor, std::int64_t{100'000});
-        const auto second = open("W-1");  // money for the first would go astray
+        const auto second = open("W-1");  // a duplicate would misdirect money meant for the first
         // The answer either closes the dialog or gives its button the reason for the rejection.
         QTRY_VERIFY_WITH_TIMEOUT(!second || !second->actButton()->accessibleDescription().isEmpty(), 10'000);
         QVERIFY(second);
@@ -78,7 +78,7 @@ class MoneySettingsTest : public QObject {
         delete second;
     }
 
-    void a_frozen_account_says_first_what_that_means_and_then_who_did_it() {
+    void a_frozen_account_shows_the_effect_and_then_who_froze_it() {
         money::MoneyPlace place(m_fed.context());
         place.resize(1368, 828);
         place.show();
@@ -111,7 +111,7 @@ class MoneySettingsTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(reported(), 10'000);
     }
 
-    void a_closed_account_gives_what_is_left_to_the_one_that_was_chosen() {
+    void closing_an_account_transfers_its_balance_to_the_chosen_one() {
         money::MoneyPlace place(m_fed.context());
         place.resize(1368, 828);
         place.show();

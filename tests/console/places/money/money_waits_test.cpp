@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who waits behind whose lock, in Money as a list and a picture, and in Watch's list of payments.
+// Lock waits, as a list and a diagram in Money, and in Watch's list of payments.
 #include <QAbstractItemModelTester>
 #include <QLabel>
 #include <QMouseEvent>
@@ -27,7 +27,7 @@ using money::WaitsModel;
 class MoneyWaitsTest : public QObject {
     Q_OBJECT
 
-    // INV-1 is stuck and has Mara's money, which INV-2 and INV-3 wait for; INV-4 came just now and has Tom's, which INV-5 waiting for for.
+    // INV-1 is stuck and locks Mara's account, for which INV-2 and INV-3 wait. INV-4 has just locked Tom's, for which INV-5 waits.
     static tests::Script waits() {
         tests::Script s;
         const auto ask = [&](std::uint64_t i, const std::string& from, std::uint64_t behind) {
@@ -45,7 +45,7 @@ class MoneyWaitsTest : public QObject {
         ask(5, "DE02TOM", 4);
         return s;
     }
-    // HAS-1 has the money of one account, which one payment waits for; HAS-2 that of another, which two wait for; and so on.
+    // HAS-1 locks an account with one waiter, HAS-2 locks another with two waiters, and so on.
     static tests::Script manyAccounts(std::uint64_t accounts) {
         tests::Script s;
         std::uint64_t next = accounts;
@@ -107,7 +107,7 @@ class MoneyWaitsTest : public QObject {
         m_parts.reset();
     }
 
-    void each_queue_stands_in_its_order_behind_who_has_the_lock() {
+    void each_queue_is_listed_in_order_behind_its_lock_holder() {
         shell::Parts& parts = *m_parts;
         auto s = waits();
         parts.feed.inject(std::exchange(s.log, {}));
@@ -124,7 +124,7 @@ class MoneyWaitsTest : public QObject {
         QTRY_COMPARE(cell(1, WaitsModel::Remark), QStringLiteral("behind INV-2"));  // it had named INV-1
     }
 
-    void a_click_on_a_head_sorts_and_a_third_one_gives_the_queues_back() {
+    void a_header_click_sorts_and_a_third_restores_the_queues() {
         shell::Parts& parts = *m_parts;
         parts.feed.inject(waits().log);
         show(parts);
@@ -137,7 +137,7 @@ class MoneyWaitsTest : public QObject {
         QCOMPARE(column(WaitsModel::Reference), names("12345"));
     }
 
-    void the_picture_shows_every_account_that_somebody_waits_for() {
+    void the_diagram_shows_every_account_with_waiters() {
         shell::Parts& parts = *m_parts;
         parts.feed.inject(waits().log);
         show(parts);
@@ -164,7 +164,7 @@ class MoneyWaitsTest : public QObject {
         QTRY_VERIFY(seen(0) && !seen(11));  // once it has its size
         picture->verticalScrollBar()->setValue(picture->verticalScrollBar()->maximum());
         QVERIFY(!seen(0) && seen(11));
-        // Those who have no room in a long line are counted, and the count leads to them.
+        // Waiters that do not fit in a long queue are counted, and the count links to them.
         picture->verticalScrollBar()->setValue(0);
         QVERIFY(picture->linkRect(0, 12).isNull() && !picture->moreRect(0).isNull());
         for (int i = 0; i < 12 && picture->linkRect(0, 12).isNull(); ++i) click(picture->moreRect(0));
@@ -187,13 +187,13 @@ class MoneyWaitsTest : public QObject {
         QCOMPARE(m_table->currentIndex().row(), 4);
     }
 
-    void the_picture_stands_still_under_the_hand() {
+    void the_diagram_freezes_under_the_pointer() {
         shell::Parts& parts = *m_parts;
         auto s = waits();
         parts.feed.inject(std::exchange(s.log, {}));
         show(parts);
         QTRY_COMPARE(picture()->count(), 2);
-        // Straight to it: a tool tip of the test before may still lie above that place.
+        // Sent directly, because a tooltip from the previous test may still cover that position.
         const QPointF at = picture()->linkRect(0, 0).center();
         QMouseEvent move(QEvent::MouseMove, at, picture()->viewport()->mapToGlobal(at), Qt::NoButton, Qt::NoButton, Qt::NoModifier);
         QCoreApplication::sendEvent(picture()->viewport(), &move);
@@ -207,7 +207,7 @@ class MoneyWaitsTest : public QObject {
         QVERIFY2(picture()->asText(0).contains(QStringLiteral(": INV-2 ")), qPrintable(picture()->asText(0)));
     }
 
-    void who_has_a_lock_and_waits_for_another_says_behind_whom() {
+    void a_lock_holder_that_also_waits_names_its_blocker() {
         shell::Parts& parts = *m_parts;
         tests::Script s;
         s.all_yes(s.xid(1), s.payment("INV-1", 1000, 10, "DE02TOM"));
@@ -241,7 +241,7 @@ class MoneyWaitsTest : public QObject {
         QCOMPARE(opened[0][0].toString(), QStringLiteral("timeline"));
     }
 
-    void rows_keep_their_places_under_the_hand() {
+    void rows_do_not_move_under_the_pointer() {
         shell::Parts& parts = *m_parts;
         auto s = waits();
         parts.feed.inject(std::exchange(s.log, {}));
@@ -287,7 +287,7 @@ class MoneyWaitsTest : public QObject {
         parts.feed.detach();
     }
 
-    void the_list_of_payments_says_whom_each_waits_behind() {
+    void the_list_of_payments_names_each_blocker() {
         shell::Parts& parts = *m_parts;
         auto s = waits();
         parts.feed.inject(std::exchange(s.log, {}));

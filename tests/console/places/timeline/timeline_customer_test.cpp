@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A payment that is over is found by Ctrl+K and opens in the Timeline: what to tell the customer is there too.
+// A finished payment found with Ctrl+K opens in the Timeline, which also has the customer message.
 #include <QApplication>
 #include <QClipboard>
 #include <QPushButton>
@@ -36,11 +36,11 @@ class TimelineCustomerTest : public QObject {
         QTest::mouseClick(tell, Qt::LeftButton);
         QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("Your payment was successful."));
         QVERIFY(said.first().first().toString().contains(QStringLiteral("Your payment was successful.")));
-        s.feed->pause();  // what could be said then is not told now
+        s.feed->pause();  // a message for a past state is not offered
         QTRY_VERIFY(!tell->isEnabled());
     }
 
-    // Ctrl+K offered it, opened the Timeline and left the clipboard as it was: somebody else's words went to this customer.
+    // The command must not silently leave the clipboard unchanged, or the previous customer's message could be sent to this one.
     void the_command_says_when_there_is_no_text_for_the_customer() {
         Surroundings s;
         const auto* command = "timeline.customer";

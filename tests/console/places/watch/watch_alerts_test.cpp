@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The alert line: it names who is concerned, it stays acknowledged while its cause lasts, and looking back it says that it tells of now.
+// The alert bar names the affected nodes, stays acknowledged while the cause lasts, and says that it refers to the present while the past
+// is shown.
 #include <QSettings>
 #include <QtTest>
 
@@ -33,8 +34,8 @@ class WatchAlertsTest : public QObject {
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
     void init() { QSettings().clear(); }
 
-    // B does not hear T: one payment after the other is decided and does not reach it in time.
-    void what_was_acknowledged_stays_so_while_payments_come_and_go() {
+    // B receives nothing from T, so one decision after another fails to reach it in time.
+    void an_acknowledgement_lasts_while_payments_come_and_go() {
         DeskCase made;
         made.fault("T", "drop COMMIT from T to B times 30");
         made.pay("INV-2031");
@@ -61,7 +62,7 @@ class WatchAlertsTest : public QObject {
     }
 
     // The console is ended and started again, as after a crash.
-    void what_was_acknowledged_stays_so_after_a_new_start_and_what_comes_anew_does_not() {
+    void an_acknowledgement_survives_a_restart_but_does_not_cover_a_new_cause() {
         auto made = undetermined();
         const Trace notified{made->takeEvents(), made->xid(), 0};
         {
@@ -87,8 +88,8 @@ class WatchAlertsTest : public QObject {
         QTRY_VERIFY2(!watch.alert->isCalm(), qPrintable(watch.alert->text()));
     }
 
-    // One forced outcome stood first for as long as nobody forgot it, with hundreds of stuck payments behind it.
-    void what_holds_up_payments_comes_before_what_was_forced() {
+    // An unforgotten forced outcome must not hide hundreds of stuck payments.
+    void blocking_causes_come_before_forced_outcomes() {
         DeskCase made;
         made.fault("T", "drop COMMIT from T to B times 30");
         made.pay("INV-2031");
@@ -100,7 +101,7 @@ class WatchAlertsTest : public QObject {
         show(all, made);
         Open watch(all);
         QTRY_VERIFY2(watch.alert->text().startsWith(QStringLiteral("Outcomes were forced")), qPrintable(watch.alert->text()));
-        QVERIFY2(!watch.alert->text().contains(QStringLiteral("stuck")), qPrintable(watch.alert->text()));  // it is over
+        QVERIFY2(!watch.alert->text().contains(QStringLiteral("stuck")), qPrintable(watch.alert->text()));  // the cause has ended
         made.fault("T", "drop COMMIT from T to B times 30");
         made.pay("INV-2032");
         made.passMs(5000);
@@ -109,8 +110,8 @@ class WatchAlertsTest : public QObject {
         QTRY_VERIFY2(watch.alert->text().startsWith(QStringLiteral("A decision has not reached B (")), qPrintable(watch.alert->text()));
     }
 
-    // At the end of a long line it was cut off.
-    void that_new_payments_are_turned_away_comes_before_how_many_wait() {
+    // At the end of a long line it would be cut off.
+    void rejection_of_new_payments_is_mentioned_before_the_waiting_count() {
         auto made = undetermined();
         Surroundings all;
         show(all, *made);
@@ -119,7 +120,7 @@ class WatchAlertsTest : public QObject {
                      qPrintable(watch.alert->text()));
     }
 
-    void looking_back_it_tells_of_now_and_names_what_was_wrong_then() {
+    void in_the_past_the_bar_shows_the_present_and_names_the_causes_of_that_time() {
         auto made = undetermined();
         Surroundings all;
         show(all, *made);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The cards of Watch: what is advised first works, and its payments are found by the cause itself.
+// Watch's cause cards: the first advised step works, and a cause's payments can be found by filtering for it.
 #include <QDateTime>
 #include <QLabel>
 #include <QRegularExpression>
@@ -103,8 +103,8 @@ class WatchCausesTest : public QObject {
         QTRY_COMPARE(payments->model()->matching(), quint64{3});
     }
 
-    // Its last payment ended seconds after the link was whole again, and Watch told that time as the end of the cut.
-    void a_cause_that_is_over_ended_when_it_was_repaired() {
+    // The cause ends when the link is restored, not when its last payment finishes some seconds later.
+    void a_cause_ends_at_the_time_of_its_repair() {
         Script s(false);
         s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
         s.start();
@@ -141,7 +141,7 @@ class WatchCausesTest : public QObject {
         QVERIFY2(texts().contains(QStringLiteral("cut from")) && texts().contains(until), qPrintable(until + u'\n' + texts()));
     }
 
-    // In the design's window; when it is first due stands on the last line.
+    // At the design window size. The earliest due time is on the last line.
     void a_long_cause_is_read_without_scrolling() {
         for (const bool down : {true, false}) {
             const Open watch(longCause(down));
@@ -263,7 +263,7 @@ class WatchCausesTest : public QObject {
         }
     }
 
-    // Three buttons were wider than the narrow pane, and the card had the height of a wider one.
+    // Three buttons are wider than the narrow pane, so the card needs more height than in a wide one.
     void a_card_with_three_buttons_is_not_crushed_in_a_narrow_window() {
         Script s = longCause(false);
         s.note(EventKind::fault_on, s.T, {}, rule("drop COMMIT from T to B always"));
@@ -285,7 +285,7 @@ class WatchCausesTest : public QObject {
         }
     }
 
-    // Without a cause no words wrap; the pane is as low as this for a moment whenever another page is in front.
+    // Without a cause, no text wraps. The pane briefly has this height whenever another page is in front.
     void a_pane_without_room_or_causes_asks_for_no_negative_height() {
         QTest::failOnWarning(QRegularExpression(QStringLiteral("Negative sizes")));
         const Script s;
@@ -294,8 +294,8 @@ class WatchCausesTest : public QObject {
         watch.pane->resize(320, 20);
     }
 
-    // A filter that the program has written goes on with a term of one's own, and a mistake in it is no good news.
-    void who_types_on_behind_a_cause_narrows_it() {
+    // The user can add terms to a generated filter, and a mistake in it must not look as if the cause had ended.
+    void adding_terms_to_a_cause_filter_narrows_it() {
         Open watch(longCause());
         QTRY_COMPARE(watch.pane->causes(), 1);
         auto* payments = watch.place.payments();
@@ -319,8 +319,8 @@ class WatchCausesTest : public QObject {
         QTRY_VERIFY(said().contains(QStringLiteral("This cause has not occurred.")));
     }
 
-    // The kind that `alerts --json` tells: with a tick in place of payments somebody would go home.
-    void a_cause_that_is_named_by_its_kind_is_not_over() {
+    // Uses the kind that `alerts --json` prints. A check mark instead of the payments would wrongly suggest that the cause has ended.
+    void filtering_by_kind_does_not_show_a_cause_as_ended() {
         Script s;
         const auto pay = s.payment("INV-1");
         s.all_yes(s.xid(1), pay);
@@ -338,7 +338,7 @@ class WatchCausesTest : public QObject {
         QTRY_COMPARE(watch.place.payments()->model()->matching(), quint64{1});
     }
 
-    // B did not hear a COMMIT, and somebody looked at who waits for it. Then B went down: a tick stood in place of the payment.
+    // B missed a COMMIT, the user filtered for that cause, and then B went down. A check mark must not replace the payment.
     void payments_that_wait_for_another_cause_now_are_one_click_away() {
         Script s(false);
         s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
@@ -366,7 +366,7 @@ class WatchCausesTest : public QObject {
         QTRY_COMPARE(payments->model()->matching(), quint64{1});
     }
 
-    void a_cause_that_nobody_waits_for_is_not_called_over_while_its_fault_is_set() {
+    void a_cause_without_payments_is_not_shown_as_ended_while_its_fault_is_active() {
         Script s;
         s.note(EventKind::fault_on, s.T, {}, rule("drop COMMIT from T to B always"));
         events::Note elsewhere = rule("drop COMMIT from T to C always");
@@ -378,8 +378,8 @@ class WatchCausesTest : public QObject {
         for (const auto node : {s.A, s.C}) s.take_commit(s.xid(1), pay, node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
         s.wait_ns(5 * second);
         s.sync(s.A);
-        s.take_commit(s.xid(1), pay, s.B, s.send_decision(s.xid(1), s.B, events::MessageKind::commit));  // somebody delivered it
-        s.wait_ns(60 * second);  // it would be the same cause again before
+        s.take_commit(s.xid(1), pay, s.B, s.send_decision(s.xid(1), s.B, events::MessageKind::commit));  // an operator delivered it
+        s.wait_ns(60 * second);  // any sooner, it would count as the same cause
         s.sync(s.B);
         Open watch(s);
         watch.place.payments()->setFilter(QStringLiteral("cause:not-delivered.B"));
@@ -389,14 +389,14 @@ class WatchCausesTest : public QObject {
         };
         QTRY_VERIFY(says("This cause no longer affects any payments."));
         QVERIFY(says("Payments may get stuck again. Still active: drop COMMIT from T to B always."));
-        // Of an earlier moment nobody knows whether it is.
+        // For a past time, it is unknown whether the fault is active.
         watch.all.feed->scrubTo(watch.all.feed->totalEvents());
         QTRY_VERIFY(watch.all.feed->isPast());
         QTRY_VERIFY(!says("Payments may get stuck again. Still active: drop COMMIT from T to B always."));
         QVERIFY(says("This cause no longer affected any payments."));
     }
 
-    // What T has decided an order takes to B, whatever the link does. Where T still has to decide, only the link helps.
+    // An operator can deliver T's decisions to B despite the cut link. If T has not decided yet, only restoring the link helps.
     void what_is_advised_first_for_a_cut_link_works() {
         for (const bool decided : {true, false}) {
             Script s;
@@ -421,8 +421,8 @@ class WatchCausesTest : public QObject {
         }
     }
 
-    // To deliver it again helps these payments, and the next ones get stuck as they did.
-    void the_fault_that_takes_the_messages_is_named_and_healed_first() {
+    // Delivering again helps these payments, but later ones would get stuck in the same way.
+    void the_fault_that_drops_the_messages_is_named_and_cleared_first() {
         for (const char* fault : {"drop COMMIT from T to B always", "drop COMMIT to C always"}) {
             Script s;
             s.note(EventKind::fault_on, s.T, {}, rule(fault));
@@ -445,7 +445,7 @@ class WatchCausesTest : public QObject {
         }
     }
 
-    // The click is aimed already: what may be done besides comes behind.
+    // The pointer is already on a button, so additional buttons are added after it.
     void a_button_stays_where_it_was_when_another_one_comes() {
         Script s;
         s.note(EventKind::fault_on, s.T, {}, rule("cut T and B"));
@@ -471,7 +471,7 @@ class WatchCausesTest : public QObject {
         QCOMPARE(watch.buttons(), before + QStringList{QStringLiteral("step.cause.deliver")});
     }
 
-    // A fourth button pushed the last one out of the card.
+    // A fourth button would push the last one out of the card.
     void a_new_button_takes_the_place_of_one_that_helps_no_longer() {
         Script s;
         s.note(EventKind::fault_on, s.T, {}, rule("cut T and B"));
@@ -484,7 +484,7 @@ class WatchCausesTest : public QObject {
         QCOMPARE(watch.buttons(),
                  (QStringList{QStringLiteral("step.cause.deliver"), QStringLiteral("step.fault.clear"), QStringLiteral("step.filter")}));
         const auto had = static_cast<std::ptrdiff_t>(s.log.size());
-        for (const std::uint64_t number : {2, 3, 4}) {  // T never hears B's vote on these: what is decided is the smaller part now
+        for (const std::uint64_t number : {2, 3, 4}) {  // T never receives B's vote on these, so the decided payments are now the minority
             const auto payment = s.payment("INV-" + std::to_string(number));
             s.begin(s.xid(number), payment);
             s.prepare_all(s.xid(number), payment);

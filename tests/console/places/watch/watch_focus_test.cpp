@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Watch by keyboard: when the button under the focus has done its work, the next Enter does no harm, and whoever presses Tab goes on from
-// there.
+// Keyboard use of Watch: after the focused button has done its work, the next Enter does nothing, and Tab continues from there.
 #include <QPushButton>
 
 #include "console/support/story_support.h"
@@ -27,13 +26,13 @@ class WatchFocusTest : public QObject {
     void initTestCase() { console::widgets::handRestMs() = 600'000; }  // however slow this machine is
     void cleanupTestCase() { console::widgets::handRestMs() = 3000; }
 
-    void the_next_enter_does_no_harm_when_a_cause_is_over_data() {
+    void the_next_enter_does_nothing_when_a_cause_has_ended_data() {
         QTest::addColumn<QString>("fault");
         QTest::addColumn<QString>("step");
         QTest::newRow("Remove faults") << QStringLiteral("hold COMMIT from T to B always") << QStringLiteral("step.fault.clear");
         QTest::newRow("Restart T") << QStringLiteral("crash before force COMMIT at T") << QStringLiteral("step.node.restart.T");
     }
-    void the_next_enter_does_no_harm_when_a_cause_is_over() {
+    void the_next_enter_does_nothing_when_a_cause_has_ended() {
         QFETCH(QString, fault);
         QFETCH(QString, step);
         tests::ConsoleUnderTest console(false);
@@ -86,7 +85,7 @@ class WatchFocusTest : public QObject {
         QVERIFY2(!hasFocus(pane), qPrintable(focused()));  // All counters are zero, and therefore hidden.
     }
 
-    // The next alert takes the place of the one that was read.
+    // The next alert replaces the acknowledged one.
     void one_enter_acknowledges_one_alert() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());

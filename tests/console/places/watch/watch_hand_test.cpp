@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Watch under somebody's hand: the list and the buttons of a card hold still, what is over says so, and "Open" finds the payment that is
-// meant.
+// Watch under the pointer: the list and a card's buttons do not move, ended causes are marked, and "Open" finds the intended payment.
 #include <QDateTime>
 #include <QLabel>
 #include <QPushButton>
@@ -38,7 +37,7 @@ class WatchHandTest : public QObject {
             place.activate();
             pane = place.findChild<watch::CausesPane*>();
         }
-        void hear() {  // what has happened since
+        void hear() {  // delivers the events since the last call
             all.show(Trace{{s.log.begin() + heard, s.log.end()}, {}, 0});
             heard = static_cast<std::ptrdiff_t>(s.log.size());
         }
@@ -79,7 +78,7 @@ class WatchHandTest : public QObject {
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
     void init() { QSettings().clear(); }
 
-    void the_list_stands_still_under_the_hand_and_says_how_many_are_new() {
+    void the_list_freezes_under_the_pointer_and_counts_new_payments() {
         Script s = today();
         s.commit(s.xid(1), s.payment("INV-1"));
         Open watch(s);
@@ -122,7 +121,7 @@ class WatchHandTest : public QObject {
         crashUndecided(s, stuck, pay);
         Open watch(s);
         QTRY_COMPARE(watch.pane->causes(), 1);
-        s.wait_ns(20 * second);  // longer than this took to look at: the console's clock runs on from the last event
+        s.wait_ns(20 * second);  // longer than the test has run, because the console's clock advances from the last event
         s.restart(s.T);
         for (const auto node : {s.A, s.B, s.C})
             s.take_abort(stuck, pay, node, s.send_decision(stuck, node, MessageKind::abort, false, true));
@@ -137,8 +136,8 @@ class WatchHandTest : public QObject {
         QCOMPARE(model->xidAt(0), stuck);
     }
 
-    // A node that was slow, and answers quickly again: nobody has to do anything.
-    void what_is_over_says_so_and_asks_for_nothing() {
+    // A slow node has recovered, so no action is needed.
+    void an_ended_cause_is_marked_and_suggests_no_action() {
         Script s = today();
         for (std::uint64_t i = 1; i <= 4; ++i) {
             const auto pay = s.payment("INV-" + std::to_string(i));
@@ -162,7 +161,7 @@ class WatchHandTest : public QObject {
                  qPrintable(alert->text()));
     }
 
-    void what_turned_out_to_be_damage_is_not_called_over() {
+    void a_cause_that_became_damage_is_not_shown_as_ended() {
         Script s = today();
         const auto pay = s.payment("INV-1");
         s.all_yes(s.xid(1), pay);
@@ -171,7 +170,7 @@ class WatchHandTest : public QObject {
         QTRY_COMPARE(watch.pane->causes(), 1);
         watch.place.findChild<QSplitter*>(QStringLiteral("watchSplit"))->setSizes({500, 290});  // room for two cards
         watch.look();
-        watch.card()->parentWidget()->setAttribute(Qt::WA_UnderMouse);  // all the cards stand still
+        watch.card()->parentWidget()->setAttribute(Qt::WA_UnderMouse);  // freezes all cards
         s.decide_commit(s.xid(1));
         s.damage(s.xid(1), s.A, events::Outcome::commit);
         watch.hear();
@@ -182,7 +181,7 @@ class WatchHandTest : public QObject {
         QVERIFY2(!said.contains(QStringLiteral("No action needed")), qPrintable(said));
     }
 
-    void buttons_hold_still_while_somebody_aims_at_the_card() {
+    void buttons_do_not_move_while_the_pointer_is_on_the_card() {
         Script s = today();
         const auto pay = s.payment("INV-1");
         crashUndecided(s, s.xid(1), pay);

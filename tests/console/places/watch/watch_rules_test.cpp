@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// The page Rules of Watch over a live cluster: a rule is written, tried on the past, kept, rings and is removed; and each way is tried, the
-// webhook against a server of the test's own.
+// Watch's Rules page on a live cluster. A rule is written, tested against history, saved, fired and removed. Each notification channel is
+// tested, the webhook against the test's own server.
 #include "alerts/channels/alert_server.h"
 #include "client/api/rule_calls.h"
 #include "console/support/story_support.h"
@@ -19,7 +19,7 @@ using namespace indoubt;
 class WatchRulesTest : public QObject {
     Q_OBJECT
 
-    // By the keyboard, in the head of Watch.
+    // Opens the page by keyboard, from Watch's header.
     static bool openRules(tests::ConsoleUnderTest& console) {
         console.go(1);
         console::widgets::SegmentedControl* pages = nullptr;
@@ -31,7 +31,7 @@ class WatchRulesTest : public QObject {
         QTest::keyClick(pages, Qt::Key_Right);
         return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("rulesPage")) != nullptr; }, 5000);
     }
-    // More than anybody there has: half of these are refused.
+    // Half of these payments exceed the available funds and are rejected.
     static bool payAndBeRefused(tests::ConsoleUnderTest& console) {
         constexpr int payments = 24;
         constexpr std::int64_t too_much = 900'000'000'000;
@@ -40,7 +40,7 @@ class WatchRulesTest : public QObject {
             if (!console.client().submit(payment, std::nullopt, client::Wait::applied).ok()) return false;
         }
         const std::int64_t over = console.client().clock()->now_hlc;
-        constexpr std::int64_t whole_second = 2'000'000'000;  // a rule judges seconds that are over
+        constexpr std::int64_t whole_second = 2'000'000'000;  // a rule evaluates only completed seconds
         return QTest::qWaitFor([&] { return console.feed().liveHlc() > over + whole_second; }, 15000);
     }
     static QAbstractButton* button(tests::ConsoleUnderTest& console, const char* name) {
@@ -48,7 +48,7 @@ class WatchRulesTest : public QObject {
     }
 
   private slots:
-    void a_rule_is_tried_kept_fires_and_is_removed() {
+    void a_rule_is_tested_saved_fired_and_removed() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(payAndBeRefused(console));
@@ -67,7 +67,7 @@ class WatchRulesTest : public QObject {
         QVERIFY2(answer().contains(QStringLiteral("24 payments")), qPrintable(answer()));
         QVERIFY(!console.find<QWidget>(QStringLiteral("trial.stop")));
         console.shoot(QStringLiteral("rules-tried"));
-        QVERIFY(console.client().rules().list()->rules.empty());  // nothing is kept by trying
+        QVERIFY(console.client().rules().list()->rules.empty());  // testing a rule does not save it
         QVERIFY(console.press(QStringLiteral("trial.open")));
         QTRY_VERIFY(console.feed().isPast() && console.find<QWidget>(QStringLiteral("paymentsTable")));
         const auto filter = [&] { return console.find<QLineEdit>(QStringLiteral("paymentsFilter"))->text().trimmed(); };
@@ -113,7 +113,7 @@ class WatchRulesTest : public QObject {
         QVERIFY(console.client().rules().list()->rules.empty());
     }
 
-    void what_cannot_be_a_rule_is_said_before_it_is_kept() {
+    void an_invalid_rule_is_reported_before_it_is_saved() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         console.context().navigator->run(QStringLiteral("rule.new"));
@@ -134,7 +134,7 @@ class WatchRulesTest : public QObject {
         QVERIFY(console.press(QStringLiteral("rule.keep")));
         QTRY_VERIFY(console.row(QStringLiteral("rulesTable"), QStringLiteral("Old")).contains(QStringLiteral("over 10 min")));
 
-        // Another one of that name would take its place in silence.
+        // A second rule with that name would silently replace the first.
         QVERIFY(console.press(QStringLiteral("rules.new")));
         QVERIFY(console.type(QStringLiteral("rule.name"), QStringLiteral("Old")));
         QVERIFY2(!keeps() && note().contains(QStringLiteral("with this name")), qPrintable(note()));
@@ -144,7 +144,7 @@ class WatchRulesTest : public QObject {
         QTRY_VERIFY(console.row(QStringLiteral("rulesTable"), QStringLiteral("Old")).contains(QStringLiteral("over 20 min")));
     }
 
-    void a_suggested_rule_is_tried_first_and_kept_by_one_more_button() {
+    void a_suggested_rule_is_tested_first_and_saved_by_a_second_button() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(openRules(console));
@@ -159,7 +159,7 @@ class WatchRulesTest : public QObject {
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("suggested.refused")) && console.find<QWidget>(QStringLiteral("suggested.took")));
     }
 
-    void the_alerts_of_a_restored_copy_are_let_out_by_a_button() {
+    void a_button_enables_the_notifications_of_a_restored_copy() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.client().rules().set(rules::ChannelsChange{{}, std::vector<std::string>{"ops@example.org"}, true}, {"Mara"}).ok());
@@ -173,7 +173,7 @@ class WatchRulesTest : public QObject {
         QVERIFY(!channels.off && channels.mail.size() == 1);
     }
 
-    // What was found is the answer to what was asked then; and to try something makes no rule of it.
+    // A test result applies only to the rule as it was tested, and testing does not create a rule.
     void a_trial_ends_when_the_rule_is_changed_and_needs_no_name() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
@@ -202,7 +202,7 @@ class WatchRulesTest : public QObject {
         QVERIFY(!button(console, "rule.keep")->isEnabled());
     }
 
-    void each_channel_is_tried_by_a_button_and_says_what_came_of_it() {
+    void each_channel_has_a_test_button_and_shows_the_result() {
         tests::AlertServer server;
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());

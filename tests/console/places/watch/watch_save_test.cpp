@@ -45,7 +45,7 @@ class WatchSaveTest : public QObject {
     }
     void cleanup() { m_parts.reset(); }
 
-    void the_file_holds_what_the_list_has_and_all_that_only_the_logs_know() {
+    void the_file_holds_the_listed_payments_and_those_only_in_the_logs() {
         const QString said = save({});
         QVERIFY2(said.contains(QStringLiteral("340")), qPrintable(said));
         const QStringList rows = lines();
@@ -56,7 +56,7 @@ class WatchSaveTest : public QObject {
         QVERIFY(rows[340].contains(QStringLiteral(",OLD-1,")));
     }
 
-    // A table of any length is written as it is read. Who has the list in another order is told so before.
+    // A table of any length is streamed as it is read. If the list is sorted differently, the dialog says so first.
     void the_dialog_names_the_order_of_the_file_and_not_that_of_the_list() {
         console::watch::PaymentsPane pane(m_parts->context, nullptr);
         pane.resize(1368, 600);
@@ -104,7 +104,7 @@ class WatchSaveTest : public QObject {
         QVERIFY(!QFile::exists(m_path));
     }
 
-    void whoever_stops_it_finds_no_half_file() {
+    void a_cancelled_export_leaves_no_partial_file() {
         m_cluster->slow = true;
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
         console::feed::saveCsv(m_parts->context, &m_window, m_path, console::watch::paymentsTable(m_parts->context, {}));

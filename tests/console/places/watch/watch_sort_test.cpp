@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whoever sorts by a column gets the order of what it shows.
+// Each column sorts by the value that it displays.
 #include "places/watch/payments_model.h"
 #include "support/test_main.h"
 #include "view/filter/payment_query.h"
@@ -20,7 +20,7 @@ class WatchSortTest : public QObject {
         }
     }
 
-    void what_it_waits_behind_sorts_by_that_and_not_by_the_remark() {
+    void the_blocker_column_sorts_by_blocker_and_not_by_remark() {
         auto payment = std::make_shared<events::Payment>();
         payment->remark = "zebra";
         view::Transaction waits;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// What Watch shows of a moment with traffic is what it showed then, though the cluster and the console have started anew since, and hold
-// other payments. What no log tells is not known.
+// Watch shows a past time with traffic as it did then, even after the cluster and the console have restarted and hold other payments.
+// Anything that is in no log is shown as unknown.
 #include <QLabel>
 
 #include "places/watch/cluster_map.h"
@@ -18,10 +18,10 @@ using namespace indoubt::console;
 
 namespace {
 
-constexpr int underWayMost = 100;  // payments on their way
-constexpr int paidThen = 2400;     // more than a stretch of the past holds
+constexpr int underWayMost = 100;  // payments in flight
+constexpr int paidThen = 2400;     // more than one loaded range of history holds
 
-// A console on the cluster, for as long as it lives.
+// A console that is connected to the cluster for the lifetime of this object.
 struct WatchOfThen {
     explicit WatchOfThen(tests::LiveCluster& cluster) {
         const std::shared_ptr<client::OperatorClient> client(std::shared_ptr<void>(), &cluster.client());
@@ -47,7 +47,7 @@ struct WatchOfThen {
     watch::WatchPlace place{parts.context, nullptr};
 };
 
-// Some at a time, as traffic comes: most of them are over when others begin.
+// Pays a few at a time, like real traffic, so that most have finished when later ones begin.
 bool payMany(client::OperatorClient& client, int first, int count) {
     std::atomic<int> paid = 0;
     const auto session = client.submit_session();
@@ -81,7 +81,7 @@ class WatchThenTest : public QObject {
             WatchOfThen live(cluster);
             QVERIFY(payMany(cluster.client(), 1, paidThen));
             QTRY_COMPARE_WITH_TIMEOUT(live.count(), all, 15'000);
-            QTest::qWait(1100);  // a chart leaves out the second under way
+            QTest::qWait(1100);  // a chart omits the current second
             at = live.parts.feed.liveHlc();
             QTest::qWait(10);
             live.parts.feed.scrubToTime(at);
@@ -98,7 +98,7 @@ class WatchThenTest : public QObject {
 
         WatchOfThen anew(cluster);
         QTRY_VERIFY_WITH_TIMEOUT(anew.parts.feed.span().first_hlc != 0 && !anew.parts.feed.reading(), 15'000);
-        // Now it holds a part of them. It says so until it knows how many there are.
+        // The console now holds only some of them, and says so until it knows the total.
         QVERIFY(anew.parts.feed.view().size() < paidThen);
         QVERIFY2(anew.count() == all || anew.count() == QStringLiteral("counting…") || anew.count().endsWith(u'+'),
                  qPrintable(anew.count()));
@@ -111,7 +111,7 @@ class WatchThenTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(anew.parts.feed.isFar() && anew.parts.feed.nowHlc() == at, 15'000);
         QVERIFY(!anew.parts.feed.stretch().first && anew.parts.feed.view().size() < paidThen);
         QTRY_COMPARE(anew.count(), all);
-        // A log tells when a decision was written, and not when the disk had it: at the chart's edge some may stand in another second.
+        // A log has the time when a decision was written, not when it was synced. At the chart's edge, some may fall in another second.
         QTRY_VERIFY2_WITH_TIMEOUT(std::abs(anew.committed() - committed) <= underWayMost, qPrintable(anew.commits()), 5000);
         QTRY_VERIFY2(anew.map().contains(QStringLiteral("fsync ?")), qPrintable(anew.map()));
         QVERIFY2(!anew.map().contains(QStringLiteral("no fsync")), qPrintable(anew.map()));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Watch and a report say of the same cause that the same payments waited for it: also of those that came and went between two looks.
+// Watch and a report count the same payments for a cause, including those that began and ended between two refreshes.
 #include <QDateTime>
 #include <QLabel>
 #include <QPushButton>
@@ -45,7 +45,7 @@ class ScriptedCluster : public RecordedCluster {
 class WatchWaitedTest : public QObject {
     Q_OBJECT
 
-    // B stands still, and votes on this one once it goes on, or never.
+    // B is suspended, and votes on this payment after it resumes, or never.
     static void ask_all(Script& s, std::uint64_t number) {
         const auto pay = s.payment("INV-" + std::to_string(number));
         s.begin(s.xid(number), pay);
@@ -86,7 +86,7 @@ class WatchWaitedTest : public QObject {
         place.activate();
         auto* pane = place.findChild<watch::CausesPane*>();
         QTRY_COMPARE(pane->causes(), 1);
-        // Nobody looks while two more wait and are given up. The last one begins just before B is back, and is quick.
+        // Between two refreshes, two more payments wait and time out. The last one begins just before B resumes and finishes quickly.
         const auto heard = static_cast<std::ptrdiff_t>(s.log.size());
         give_up(s, 1);
         for (const std::uint64_t number : {2, 3}) {
@@ -118,8 +118,8 @@ class WatchWaitedTest : public QObject {
         QCOMPARE(causes->rows[0][3], std::string("3"));
     }
 
-    // Others may have waited for something else at that time: the list beside the number has those that it counts.
-    void the_payments_of_the_last_cause_are_those_that_had_to_do_with_it() {
+    // Other payments may have had another cause at that time. The list contains exactly those that the number counts.
+    void the_last_cause_lists_only_its_own_payments() {
         constexpr std::uint64_t many = 14;
         Script s(false);
         s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
@@ -138,7 +138,7 @@ class WatchWaitedTest : public QObject {
         const auto heard = static_cast<std::ptrdiff_t>(s.log.size());
         for (std::uint64_t number = 1; number <= many; ++number) give_up(s, number);
         s.resume(s.B);
-        // Right after that B is slow once more, and that is another matter.
+        // Right afterwards B is slow again, which is a separate cause.
         ask_all(s, 80);
         s.wait_ns(3 * a_second);
         const auto slow = s.payment("INV-80");
@@ -189,7 +189,7 @@ class WatchWaitedTest : public QObject {
         look();
         QTRY_COMPARE(pane->causes(), 1);
         s.crash(s.C);
-        s.wait_ns(30 * a_second);  // longer than this took to look at: the console's clock runs on from the last event
+        s.wait_ns(30 * a_second);  // longer than the test has run, because the console's clock advances from the last event
         look();
         QTRY_COMPARE(pane->causes(), 2);
         s.resume(s.B);
