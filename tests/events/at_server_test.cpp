@@ -10,7 +10,7 @@ using namespace indoubt::events;
 class AtServerTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_a_server_tells_comes_back_as_it_was() {
+    void a_server_report_survives_a_round_trip() {
         AtServer shop;
         shop.database = "shop";
         shop.owner = "an\towner";
@@ -30,7 +30,7 @@ class AtServerTest : public QObject {
         QVERIFY(!legacy_server_report("a remark of somebody"));
     }
 
-    void its_event_has_one_line_for_people() {
+    void its_event_has_a_one_line_summary() {
         AtServer shop;
         shop.database = "shop";
         shop.tables = {{"orders", 2}};
@@ -42,14 +42,14 @@ class AtServerTest : public QObject {
         QCOMPARE(QString::fromStdString(title(event)), QStringLiteral("note asked the server: 1 locked table, no waiting sessions"));
     }
 
-    void what_nobody_could_look_at_is_not_called_free() {
+    void what_could_not_be_inspected_is_not_reported_as_free() {
         AtServer silent;
         silent.looked = false;
         QVERIFY(text({silent}).starts_with("asked the server: waiting sessions are not reported\n"));
     }
 
     // There may be hundreds, and an event is kept in memory.
-    void a_crowd_of_sessions_is_counted() {
+    void many_sessions_are_only_counted() {
         AtServer shop;
         for (int i = 0; i < 300; ++i) shop.waiters.push_back({std::to_string(i), "ana", "SELECT 1", i});
         const std::string evidence = text({shop});

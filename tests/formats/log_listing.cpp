@@ -27,7 +27,7 @@ void list(std::ostream& out, const events::Record& record) {
     out << "\n";
 }
 
-// As they lie in the file: the program's own way to read them would hide what it does not know.
+// Reads the raw records from the file, because the program's own reader would hide what it does not know.
 base::Result<> list_records(const std::string& database, std::ostream& out) {
     sqlite3* db = nullptr;
     sqlite3_stmt* select = nullptr;

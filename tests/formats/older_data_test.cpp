@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Data directories of earlier versions, kept as they were written (format-fixtures.md): today's program reads every record as it stands,
-// comes to the same balances, and goes on from there as a live cluster.
+// Unmodified data directories of earlier versions (format-fixtures.md). The current program reads every record, computes the same balances,
+// and continues as a live cluster.
 #include <QDirIterator>
 #include <QRegularExpression>
 
@@ -28,13 +28,13 @@ QJsonArray kept_list(const QString& version, const QString& cluster, const QStri
         .toArray();
 }
 
-// What the payments and accounts are, not how long ago or in which words.
+// The fields of payments and accounts that depend on neither the current time nor the wording.
 const QStringList payment_facts{"xid",        "refs",     "debtor",       "creditor", "protocol",     "cooperative",
                                 "state",      "decision", "heuristic",    "damage",   "damage_minor", "compensated",
                                 "held_minor", "votes",    "amount_minor", "currency", "iso_status"};
 const QStringList account_facts{"node", "account", "holder", "currency", "posted_minor", "held_minor", "available_minor", "limit_minor"};
 
-// The first difference; empty: all that was there is there, and the same.
+// The first difference, or empty if every earlier row is present and unchanged.
 QString difference(const QJsonArray& before, const QJsonArray& now, const QStringList& identity, const QStringList& facts) {
     QHash<QString, QJsonObject> found;
     const auto name = [&](const QJsonObject& row) {
@@ -96,7 +96,7 @@ class OlderDataTest : public QObject {
         QCOMPARE(is.size(), was.size());
     }
 
-    // What a version can write is what it has a name for: none is left out of the directories.
+    // The directories contain every kind of record that their version has a name for.
     void every_kind_of_record_is_there_data() {
         QTest::addColumn<QString>("version");
         QTest::addColumn<QStringList>("kinds");
@@ -122,8 +122,8 @@ class OlderDataTest : public QObject {
             QVERIFY2(all.contains(QRegularExpression(QString(" bytes [0-9a-f]{16} %1[ ,]").arg(kind))), qPrintable(kind));
     }
 
-    void it_goes_on_as_a_live_cluster_with_all_its_payments_data() { clusters(); }
-    void it_goes_on_as_a_live_cluster_with_all_its_payments() {
+    void it_continues_as_a_live_cluster_with_all_its_payments_data() { clusters(); }
+    void it_continues_as_a_live_cluster_with_all_its_payments() {
         QFETCH(QString, version);
         QFETCH(QString, cluster);
         Daemon daemon;
@@ -135,8 +135,8 @@ class OlderDataTest : public QObject {
 
         const QJsonArray payments = kept_list(version, cluster, "payments"), accounts = kept_list(version, cluster, "accounts");
         QVERIFY(payments.size() > 1 && accounts.size() > 3);
-        // A key that was used beside the Raft log is known to the manager that led then. Another one begins a payment when the order comes
-        // again, which the payer's bank refuses: that row was not there before.
+        // A key that was used outside the Raft log is known only to the leader of that time. Another replica begins a payment when the
+        // request is repeated, and the payer's bank rejects it, which adds a new row.
         const auto listed = [&] {
             QJsonArray rows;
             for (const auto& row : daemon.json({"tx", "list", "--limit", "100000"}).json().value("transactions").toArray())
@@ -153,12 +153,12 @@ class OlderDataTest : public QObject {
         };
         QTRY_COMPARE_WITH_TIMEOUT(changed(), QString(), 20'000);
         for (const auto& row : daemon.json({"account", "list", "--limit", "100000"}).json().value("accounts").toArray())
-            QCOMPARE(row.toObject().value("alone"), QJsonValue(false));  // to wait for every debit before it is a choice
+            QCOMPARE(row.toObject().value("alone"), QJsonValue(false));  // one debit at a time is opt-in
 
         for (const auto& row : daemon.json({"tx", "list", "--limit", "100000"}).json().value("transactions").toArray())
             QVERIFY2(version.toInt() >= 5 || !row.toObject().contains("by"), "nobody had noted who made it");
 
-        // The same order again is the same payment; a new one is paid.
+        // A repeated request returns the same payment; a new one is paid.
         for (const auto& one : payments) {
             const QString reference = one.toObject().value("refs").toObject().value("reference").toString();
             if (one.toObject().value("state") != "committed" || reference.isEmpty() || reference != reference.toUpper()) continue;
@@ -171,12 +171,12 @@ class OlderDataTest : public QObject {
         QCOMPARE(daemon.json({"tx", "show", "TODAY"}).json().value("by").toString(), "ana");
     }
 
-    void its_accounts_get_bounds_take_cards_and_are_settled_data() {
+    void its_accounts_support_limits_cards_and_settlement_data() {
         QTest::addColumn<QString>("version");
         for (const QString& version : QDir(folder({})).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
             QTest::newRow(qPrintable(version)) << version;
     }
-    void its_accounts_get_bounds_take_cards_and_are_settled() {
+    void its_accounts_support_limits_cards_and_settlement() {
         QFETCH(QString, version);
         Daemon daemon;
         daemon.stop();
@@ -213,7 +213,7 @@ class OlderDataTest : public QObject {
         QVERIFY(balance("C/for-A") > 40'000 && balance("C/for-A") < 50'000);
     }
 
-    void people_their_rules_and_their_orders_are_still_there() {
+    void users_alert_rules_and_operator_actions_are_preserved() {
         Daemon daemon;
         daemon.stop();
         QVERIFY(QDir(daemon.data()).removeRecursively());
@@ -226,7 +226,7 @@ class OlderDataTest : public QObject {
         QTRY_VERIFY(says({"audit", "--json"}, "we are looking into it") && says({"audit", "--json"}, "Ben Roth"));
     }
 
-    // A start needs no record before the snapshot. But the first one of this version reads them all, for what they have paid.
+    // A start needs no record before the snapshot, but the first start of this version reads them all to index what they paid.
     void a_damaged_record_before_the_snapshot_can_be_given_up() {
         using indoubt::storage::Connection;
         Daemon daemon;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Tab key, asked of the shells themselves.
+// Tab completion, tested in the real shells.
 #include <QRegularExpression>
 #include <QTemporaryDir>
 
@@ -58,7 +58,7 @@ class CompletionTest : public QObject {
         if (!has_tool("zsh")) QSKIP("zsh is not installed");
         QFETCH(QString, typed);
         const QStringList words = words_of(typed);
-        // Outside of its line editor zsh completes nothing: what the function hands to it is printed instead.
+        // zsh completes nothing outside its line editor, so the candidates that the function passes to it are printed instead.
         compare(run_tool(
             "zsh",
             {"-f", "-c",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The tree as part of somebody else's: it configures there, links there, and its strictness is its own affair.
+// The tree as a subproject: it configures and links, and does not impose its warning settings on the parent project.
 // ctest: timeout=600
 #include <QTemporaryDir>
 
@@ -31,17 +31,17 @@ class SubprojectTest : public QObject {
                            "target_link_libraries(teller PRIVATE base indoubt_settings)\n"
                            "add_library(counter SHARED counter.cpp)\n"
                            "target_link_libraries(counter PRIVATE base)\n"
-                           "add_executable(branch teller.cpp)\n"  // not built: that its libraries are found is seen when it is configured
+                           "add_executable(branch teller.cpp)\n"  // not built: configuring already shows that its libraries are found
                            "target_link_libraries(branch PRIVATE client cluster)\n")
                 .arg(in_source(""))));
         QVERIFY(write_text(at("bank/counter.cpp"),
                            "#include \"base/money.h\"\n"
                            "std::string told(const indoubt::base::Amount& amount) { return text(amount); }\n"));
-        // Of every compiler that warns at all, with our settings: a variable that nobody uses.
+        // An unused variable, which every compiler warns about with our settings.
         QVERIFY(write_text(at("bank/teller.cpp"), "#include \"base/money.h\"\nint main() { int unused; return 0; }\n"));
     }
 
-    void it_configures_builds_and_stops_at_no_warning() {
+    void it_configures_and_builds_despite_a_warning() {
         const ToolResult configured = configure("plain");
         QVERIFY2(configured.code == 0, configured.text());
         const QString cache = text_of(at("plain/CMakeCache.txt"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Other people's programs, as a user or a packager calls them.
+// Runs external programs as a user or a packager would.
 #pragma once
 #include <QDir>
 #include <QFile>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A page of an account's history is told only if its participant's log could be read.
+// A page of an account's history is returned only if the participant's log could be read.
 #include "service/grpc/handlers.h"
 #include "service/log_host.h"
 #include "support/test_main.h"
@@ -35,8 +35,8 @@ class AccountPagesTest : public QObject {
         QVERIFY(!operators::older_bookings(host, *row, s.now, reply).ok());
     }
 
-    // After a loss: the node took its bookings again from other logs, and somebody opened the account anew. The view began later.
-    void bookings_before_a_new_opening_are_no_part_of_it() {
+    // After a log loss, the node recovered its bookings from other logs and an operator reopened the account. The view began later.
+    void bookings_before_a_reopening_are_not_in_the_history() {
         tests::Script s(false);
         s.account_lines = false;
         s.start();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Alerts have to reach people while the cluster is in trouble: that is what they are for.
+// Alert notifications must be delivered even while the cluster is failing.
 #include "service/alerts/alert_evaluator.h"
 
 #include <arpa/inet.h>
@@ -61,7 +61,7 @@ std::vector<events::Event> expired_scheduled_payment(const std::string& key, std
     return list;
 }
 
-// Takes the call, and never answers.
+// Accepts the connection and never answers.
 class SilentServer {
   public:
     SilentServer() {
@@ -171,7 +171,7 @@ class AlertEvaluatorTest : public QObject {
         QCOMPARE(since_ns(evaluator, 1), second_since_ns);
     }
 
-    void while_no_node_is_up_every_alert_reaches_people() {
+    void every_alert_is_sent_while_all_nodes_are_down() {
         const QTemporaryDir directory;
         const Mailbox mailbox;
         SteppedAlertHost host(directory.path());
@@ -192,7 +192,7 @@ class AlertEvaluatorTest : public QObject {
         QCOMPARE(mailbox.subjects().size(), 2);
     }
 
-    void payments_that_nobody_took_fire_as_refused_also_for_a_rule_that_comes_later() {
+    void unaccepted_payments_fire_as_rejected_even_for_a_rule_added_later() {
         const QTemporaryDir directory;
         SteppedAlertHost host(directory.path());
         AlertEvaluator evaluator(host);
@@ -210,7 +210,7 @@ class AlertEvaluatorTest : public QObject {
         QVERIFY(host.written().contains("T alert: rule later"));
     }
 
-    void a_rule_for_some_payments_asks_who_was_turned_away() {
+    void a_filtered_rule_is_matched_against_rejected_payments() {
         const QTemporaryDir directory;
         SteppedAlertHost host(directory.path());
         AlertEvaluator evaluator(host);
@@ -233,7 +233,7 @@ class AlertEvaluatorTest : public QObject {
         QVERIFY(!host.written().contains("T alert: rule others"));
     }
 
-    void what_had_not_left_before_a_restart_leaves_after_it_and_only_once() {
+    void a_pending_notification_is_sent_once_after_a_restart() {
         const QTemporaryDir directory;
         Mailbox mailbox;
         AlertHost host(directory.path());
@@ -260,7 +260,7 @@ class AlertEvaluatorTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(mailbox.subjects(), (QStringList{"Indoubt: one", "Indoubt: two"}), patience);
     }
 
-    void an_alert_goes_to_the_next_node_when_a_disk_stands_still_and_an_order_does_not() {
+    void on_a_stalled_disk_an_alert_goes_to_the_next_node_but_an_action_does_not() {
         const QTemporaryDir directory;
         AlertHost host(directory.path());
         AlertEvaluator evaluator(host);
@@ -272,7 +272,7 @@ class AlertEvaluatorTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(host.written().mid(1), (QStringList{"T alert: rule one", "A alert: rule one"}), patience);
     }
 
-    void a_repaired_file_is_read_although_nobody_asks() {
+    void a_repaired_file_is_reloaded_without_a_request() {
         const QTemporaryDir directory;
         const Mailbox mailbox;
         AlertHost host(directory.path());
@@ -294,7 +294,7 @@ class AlertEvaluatorTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(mailbox.subjects(), QStringList{"Indoubt: one"}, patience);
     }
 
-    void whoever_stops_does_not_wait_for_a_webhook() {
+    void shutdown_does_not_wait_for_a_webhook() {
         const QTemporaryDir directory;
         const SilentServer server;
         AlertHost host(directory.path());
@@ -328,7 +328,7 @@ class AlertEvaluatorTest : public QObject {
         QCOMPARE(mailbox.subjects(), QStringList{"Indoubt: one"});
     }
 
-    void who_changes_one_address_leaves_the_other_alone() {
+    void changing_one_address_keeps_the_other() {
         const QTemporaryDir directory;
         AlertHost host(directory.path());
         AlertEvaluator evaluator(host);
@@ -340,7 +340,7 @@ class AlertEvaluatorTest : public QObject {
                                               "T set where alerts go: webhook = https://hooks.example.org/...: Mara"}));
     }
 
-    void the_audit_says_all_of_a_rule_and_nothing_that_was_refused() {
+    void the_audit_log_has_the_whole_rule_and_no_rejected_change() {
         const QTemporaryDir directory;
         AlertHost host(directory.path());
         AlertEvaluator evaluator(host);

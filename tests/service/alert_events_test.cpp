@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An alert is an order in a log. Whoever folds events knows it, whether they heard it ring or were told the state long after.
+// An alert is logged like an operator action. Every fold knows it, whether it saw the alert fire or received the state later.
 #include "events/legacy_notes.h"
 #include "events/notes.h"
 #include "service/hub/folded.h"
@@ -43,7 +43,7 @@ class AlertEventsTest : public QObject {
         QVERIFY(!events::alert_of({"ana", "", "", "alert", "17", 0}));
     }
 
-    void an_alert_is_a_cause_until_it_is_over() {
+    void an_alert_is_a_cause_until_it_resolves() {
         view::View view;
         view.fold(delivered({"slow", 5, true, "9 % took longer", "party:mara"}));
         view.fold(delivered({"many refusals", 7, true, "25 % were refused", ""}));
@@ -53,14 +53,14 @@ class AlertEventsTest : public QObject {
         QCOMPARE(slow->id(), std::string("rule.slow.5"));
         QCOMPARE(view::text(view, *slow), std::string("slow: 9 % took longer"));
         QCOMPARE(slow->filter, std::string("party:mara"));
-        view.fold(delivered({"slow", 5, true, "9 % took longer", "party:mara"}));  // said again after a restart
+        view.fold(delivered({"slow", 5, true, "9 % took longer", "party:mara"}));  // repeated after a restart
         QCOMPARE(rule(view.causes(view.last_hlc()), "slow")->id(), std::string("rule.slow.5"));
         view.fold(delivered({"slow", 5, false, "all is well", ""}));
         QVERIFY(!rule(view.causes(view.last_hlc()), "slow") && rule(view.causes(view.last_hlc()), "many refusals"));
     }
 
-    // A disk stood still, so another node was told, too; when that disk goes on, all that it tells is old.
-    void what_a_slow_disk_tells_late_is_no_news() {
+    // A disk stalled, so the alert was also sent to another node. When the disk resumes, its records are stale.
+    void late_records_of_a_slow_disk_are_ignored() {
         view::View view;
         const events::Alert first{"slow", 5, true, "9 % took longer", ""}, second{"slow", 9, true, "12 % took longer", ""};
         view.fold(delivered(first));
@@ -73,8 +73,8 @@ class AlertEventsTest : public QObject {
         QCOMPARE(rule(view.causes(view.last_hlc()), "slow")->id(), std::string("rule.slow.9"));
     }
 
-    // The hub and the keyframes of the history tell a state in place of old events.
-    void a_state_that_is_delivered_again_has_it() {
+    // The hub and the history's keyframes deliver a state instead of old events.
+    void a_redelivered_state_includes_the_alert() {
         operators::Folded folded;
         folded.fold(delivered({"slow", 5, true, "9 % took longer", "party:mara"}));
         folded.fold(delivered({"over", 6, true, "25 % were refused", ""}));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A host for alert rules: a directory for their files, nodes that go down or whose disk stands still, and logs that keep what was written.
-// Mails go to a script of the test's own.
+// A host for alert rules: a directory for their files, nodes that can go down or whose disk can stall, and logs that keep what was written.
+// Mail goes to a test script.
 #pragma once
 #include <QDir>
 #include <QFile>
@@ -49,14 +49,14 @@ class AlertHost : public RecordedHost {
         answer({});
         return base::Ok{};
     }
-    // "A alert: rule one", in the order in which they came to the nodes.
+    // Entries such as "A alert: rule one", in the order in which the nodes received them.
     QStringList written() const {
         std::lock_guard lock(m_logs);
         QStringList all;
         for (const auto& [node, note] : m_notes) all << QString::fromStdString(node.name() + " " + note->action + ": " + note->actor);
         return all;
     }
-    // A payment is over, and so is the second in which it ended.
+    // Finishes a payment, and advances past the second in which it ended.
     void pay(std::uint64_t number) {
         feed(committed(number, "INV-" + std::to_string(number)));
         pass(3'000'000'000);
@@ -71,7 +71,7 @@ class AlertHost : public RecordedHost {
     bool m_all_down = false;
 };
 
-// Stands as `sendmail` in front of PATH for as long as it lives.
+// Puts a fake `sendmail` first in PATH for the lifetime of the object.
 class Mailbox {
   public:
     Mailbox() {
@@ -87,7 +87,7 @@ class Mailbox {
     ~Mailbox() { qputenv("PATH", m_path); }
     void close() { QFile(m_directory.filePath("closed")).open(QIODevice::WriteOnly); }
     void open() { QFile::remove(m_directory.filePath("closed")); }
-    // What they are about, oldest first.
+    // Oldest first.
     QStringList subjects() const {
         QStringList all;
         for (const QString& name : QDir(m_directory.path()).entryList({"*.mail"}, QDir::Files, QDir::Name)) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments whose XIDs look alike when they are short.
+// Payments whose XIDs have the same short form.
 #pragma once
 #include <map>
 #include <string>
@@ -9,7 +9,7 @@
 
 namespace indoubt::tests {
 
-// So many of T's first life, by their counters.
+// Returns the counters of `count` such XIDs in T's first incarnation.
 inline std::vector<std::uint64_t> alike_when_short(std::size_t count) {
     std::map<std::string, std::vector<std::uint64_t>> by_text;
     for (std::uint64_t counter = 1;; ++counter) {

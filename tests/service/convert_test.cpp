@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the service knows of a payment is what its clients show.
+// Clients receive everything that the service knows about a payment.
 #include "client/api/convert.h"
 #include "service/convert/convert.h"
 #include "support/random_fields.h"
@@ -11,7 +11,7 @@ using namespace indoubt;
 
 namespace {
 
-// What a list of fields has otherwise than the schema that other clients read.
+// Finds differences between a field list and the schema that other clients read.
 class AgainstSchema : public events::ByType<AgainstSchema> {
   public:
     explicit AgainstSchema(const google::protobuf::Descriptor* type) : m_type(type) {}
@@ -121,7 +121,7 @@ class ConvertTest : public QObject {
         QVERIFY((!against_schema<v1::Branch, view::Accepted>().empty()));
     }
 
-    void a_service_of_before_is_understood() {
+    void an_older_service_is_understood() {
         v1::Transaction message;
         message.mutable_xid()->set_coordinator("T");
         message.mutable_xid()->set_counter(7);
@@ -138,8 +138,8 @@ class ConvertTest : public QObject {
         QCOMPARE(waits.state(), std::string_view("prepared"));
     }
 
-    // The answer is refused as a whole; half a payment would pass for a whole one.
-    void a_text_that_is_no_utf8_is_no_shorter_payment() {
+    // The whole reply is rejected, because a partial payment would look complete.
+    void invalid_utf8_does_not_truncate_a_payment() {
         view::Transaction transaction;
         transaction.xid = {base::NodeId::of("T"), 1, 7};
         transaction.reason = "caf\xe9";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Somebody corrects a row of a payment file that was paid, and imports the file again: whatever field was added, mended or left out, and
-// whether the row has ids or not, it is not paid a second time without a question. Today is the 20th of December 2026.
+// A user corrects a row of a paid payment file and imports the file again. Whichever field was added, corrected or removed, and with or
+// without ids, the row is not paid again without confirmation. Today is 20 December 2026.
 #include "base/hash.h"
 #include "service/payments/duplicates.h"
 #include "support/test_main.h"
@@ -13,8 +13,8 @@ namespace {
 using Change = void (*)(Payment&);
 struct Correction {
     const char* name;
-    Change before;           // what the first file said; the second says what stands there without it
-    Change after;            // or what the second says
+    Change before;           // applied to the row in the first file only
+    Change after;            // applied to the row in the second file only
     char with_ids, without;  // Paid before, Suspected, New
 };
 constexpr Change no_change = [](Payment&) {};
@@ -65,7 +65,7 @@ events::EarlierPayment was_paid(const Payment& payment, const char* on = "2026-1
     return earlier;
 }
 
-// The same number at another bank is somebody else's account.
+// The same number at another bank is a different account.
 events::EarlierPayment of_the_namesake() {
     Payment payment = corrected_row(true, "M-0", no_change, [](Payment& p) { p.creditor.bic = "BOFAUS3N", p.refs.reference = "Rent"; });
     payment.refs.end_to_end_id = "E-0";
@@ -90,11 +90,11 @@ QString letters_of(const std::vector<Payment>& file, std::vector<events::Earlier
 class CorrectionsTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_corrected_row_is_known_again_data() {
+    void a_corrected_row_is_recognised_data() {
         QTest::addColumn<int>("at");
         for (std::size_t i = 0; i < corrections().size(); ++i) QTest::newRow(corrections()[i].name) << static_cast<int>(i);
     }
-    void a_corrected_row_is_known_again() {
+    void a_corrected_row_is_recognised() {
         QFETCH(int, at);
         const Correction& one = corrections()[static_cast<std::size_t>(at)];
         for (const bool ids : {true, false}) {
@@ -135,7 +135,7 @@ class CorrectionsTest : public QObject {
                  QString("S"));
     }
 
-    void what_was_paid_by_hand_without_a_word_is_no_row_of_a_file() {
+    void a_manual_payment_without_a_reference_matches_no_row_of_a_file() {
         Payment by_hand = corrected_row(
             false, "", [](Payment& p) { p.refs.reference.clear(); }, no_change);
         by_hand.refs.file.clear();
@@ -143,7 +143,7 @@ class CorrectionsTest : public QObject {
         QCOMPARE(letters_of({corrected_row(true, "M-1", no_change, no_change)}, {was_paid(by_hand)}), QString("N"));
     }
 
-    // Without ids the reference alone names an invoice. That it was mended shows in the rest of the file.
+    // Without ids, only the reference identifies an invoice. The other rows of the file show that it was corrected.
     void a_reference_that_was_repaired_without_ids_is_known_by_the_other_rows() {
         const Change typo = [](Payment& p) { p.refs.reference = "Invioce 17"; };
         const Change other = [](Payment& p) { p.refs.reference = "Invoice 3", p.amount.minor = 500; };
@@ -152,7 +152,7 @@ class CorrectionsTest : public QObject {
         QCOMPARE(letters_of({corrected_row(false, "M-2", no_change, no_change), corrected_row(false, "M-2", other, no_change)}, made),
                  QString("SS"));
         QCOMPARE(letters_of({corrected_row(false, "M-2", no_change, no_change)}, made),
-                 QString("N"));  // another invoice, for all that is known
+                 QString("N"));  // a different invoice, as far as is known
         QCOMPARE(letters_of({corrected_row(false, "M-1", no_change, no_change)}, made), QString("S"));
         QCOMPARE(letters_of({corrected_row(true, "M-2", no_change, no_change)}, {was_paid(corrected_row(true, "M-1", typo, no_change))}),
                  QString("P"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Imports that run at once, older clients, and logs that cannot tell: what becomes of each row. The host only pretends to pay.
+// The result of each row with concurrent imports, older clients and unavailable logs. The host only simulates payments.
 #include "service/payments/duplicate_detector.h"
 
 #include <future>
@@ -29,7 +29,7 @@ class Bank : public tests::FakeHost {
         if (payer == down) return base::unavailable("node B is down");
         return in_the_log;
     }
-    // In the order in which they came. The log tells of them once the branch has written it down, which may be later.
+    // Decides in the order of submission. The log shows a payment once the branch has logged it, which may be later.
     void decide(Outcome outcome) {
         std::vector<Open> open;
         {
@@ -71,7 +71,7 @@ events::PaymentPtr invoice(const std::string& id, const std::string& file = "fir
     payment->refs.reference = "Invoice 17";
     payment->refs.file = payment->refs.message_id = file;
     payment->idempotency_key = file + id;
-    payment->execution_date = "2023-11-14";  // today, as the host has it
+    payment->execution_date = "2023-11-14";  // the host's current date
     payment->debtor.account = "DE24900000010000990001";
     payment->creditor.account = "LU479990000000990002";
     payment->amount = {10000, euro};
@@ -93,7 +93,7 @@ events::EarlierPayment earlier(const events::PaymentPtr& payment, const Bank& ba
         {base::NodeId::of("T"), 1, counter}, events::likeness_of(*payment), payment->refs.file, events::day_of_ns(bank.now_ns()), decided};
 }
 
-// As whoever keeps it writes down that it waits, and that it does no more.
+// The record with which a node logs that a payment is scheduled, or is no longer scheduled.
 events::Event scheduled(const events::PaymentPtr& payment, events::ParkedEnd end = events::ParkedEnd::none) {
     auto record = std::make_shared<events::Record>();
     record->kind = end == events::ParkedEnd::none ? events::RecordKind::scheduled : events::RecordKind::scheduled_over;
@@ -114,7 +114,7 @@ events::Event scheduled(const events::PaymentPtr& payment, events::ParkedEnd end
     return event;
 }
 
-// As the payer's bank and the coordinator write down that it was paid.
+// The records with which the payer's bank and the coordinator log the commit.
 std::vector<events::Event> committed(const events::PaymentPtr& payment) {
     std::vector<events::Event> written;
     for (const bool coordinator : {false, true}) {
@@ -135,7 +135,7 @@ std::vector<events::Event> committed(const events::PaymentPtr& payment) {
     return written;
 }
 
-// What each row was told, in order, a word each.
+// The result of each row, in order, as one word each.
 class ProgressLog {
   public:
     FileRow row(events::PaymentPtr payment, bool allow = false) {
@@ -179,7 +179,7 @@ using Rows = std::vector<FileRow>;  // in braces, for arguments are evaluated in
 class DuplicateDetectorTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_whole_file_is_judged_before_any_of_it_is_paid() {
+    void a_whole_file_is_checked_before_any_of_it_is_paid() {
         Bank bank;
         DuplicateDetector duplicate_detector = detector_for(bank);
         bank.in_the_log = {earlier(invoice("E-2"), bank, 900)};
@@ -195,7 +195,7 @@ class DuplicateDetectorTest : public QObject {
         duplicate_detector.stop();
     }
 
-    void what_waits_for_its_day_is_not_taken_a_second_time() {
+    void a_scheduled_payment_is_not_accepted_twice() {
         Bank bank;
         DuplicateDetector duplicate_detector = detector_for(bank);
         const auto due_soon = [](const std::string& id, const std::string& file) {
@@ -212,7 +212,7 @@ class DuplicateDetectorTest : public QObject {
         duplicate_detector.stop();
     }
 
-    void what_was_withdrawn_is_taken_again_only_where_it_is_allowed() {
+    void a_withdrawn_payment_is_accepted_again_only_if_allowed() {
         Bank bank;
         DuplicateDetector duplicate_detector = detector_for(bank);
         const auto rent = [](const std::string& file) {
@@ -234,7 +234,7 @@ class DuplicateDetectorTest : public QObject {
             QTRY_COMPARE(older.words(), QString("suspected"));
             QCOMPARE(bank.open(), QString());
         }
-        ProgressLog delivered;  // today, three days before the day of the withdrawn one
+        ProgressLog delivered;  // today, three days before the execution date of the withdrawn payment
         duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-1"))});
         QTRY_COMPARE(delivered.words(), QString("suspected"));
         duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-1"), true)});
@@ -244,8 +244,8 @@ class DuplicateDetectorTest : public QObject {
         duplicate_detector.stop();
     }
 
-    // A list is corrected, and imported again: the row is paid now, and what it corrects was paid too.
-    void whoever_corrects_an_amount_hears_of_the_payment_that_stands() {
+    // A corrected list is imported again. The row is paid, although the payment that it corrects was paid too.
+    void a_corrected_amount_reports_the_earlier_payment() {
         Bank bank;
         DuplicateDetector duplicate_detector = detector_for(bank);
         const auto of = [](const char* reference, std::int64_t minor, const char* day, const char* file) {
@@ -274,7 +274,7 @@ class DuplicateDetectorTest : public QObject {
                  QString("new: in addition to 200.00 EUR for the same account and reference, scheduled for 2023-11-28. Cancel that payment "
                          "if this one replaces it"));
         QCOMPARE(delivered({of("Invoice 18", 5700, "2023-11-14", "corrected.csv")}), QString("new: "));
-        // The earlier payment is that of another row, and not replaced.
+        // The earlier payment belongs to another row, so it is not replaced.
         QCOMPARE(delivered({of("Invoice 17", 7500, "2023-11-14", "longer.csv"), of("Invoice 17", 5700, "2023-11-14", "longer.csv")}),
                  QString("before new: "));
         duplicate_detector.stop();
@@ -288,9 +288,10 @@ class DuplicateDetectorTest : public QObject {
         ProgressLog delivered;
         duplicate_detector.pay(import, Rows{delivered.row(invoice("E-1", "second.csv"))});
         QTRY_COMPARE(delivered.words(), QString("before"));
-        duplicate_detector.pay(import, Rows{delivered.row(invoice("E-2", "second.csv"))});  // that payment has answered
+        duplicate_detector.pay(import, Rows{delivered.row(invoice("E-2", "second.csv"))});  // the earlier payment has already matched a row
         QTRY_COMPARE(bank.open(), QString("E-2"));
-        duplicate_detector.pay(import, Rows{delivered.row(invoice("E-3", "second.csv"))});  // nor is the import's own held against it
+        // the import's own payments do not count as duplicates
+        duplicate_detector.pay(import, Rows{delivered.row(invoice("E-3", "second.csv"))});
         QTRY_COMPARE(bank.open(), QString("E-2 E-3"));
         bank.decide(Outcome::commit);
         QTRY_COMPARE(delivered.words(), QString("before paid paid"));
@@ -308,13 +309,13 @@ class DuplicateDetectorTest : public QObject {
         QTRY_COMPARE(bank.open(), QString("E-9"));
         duplicate_detector.pay(
             duplicate_detector.begin(),
-            Rows{delivered.row(invoice("E-1", "third.csv"), true)});  // it waits for the one under way, and is then no suspicion
+            Rows{delivered.row(invoice("E-1", "third.csv"), true)});  // it waits for the payment in progress, and is then not suspected
         bank.decide(Outcome::commit);
         QTRY_COMPARE(delivered.words(), QString("suspected paid before"));
         duplicate_detector.stop();
     }
 
-    // Both were judged before either has paid anything.
+    // Both imports are checked before either has paid anything.
     void of_two_imports_of_the_same_at_once_one_pays_data() {
         QTest::addColumn<bool>("commits");
         QTest::addColumn<QString>("second");
@@ -354,13 +355,13 @@ class DuplicateDetectorTest : public QObject {
         QTRY_COMPARE(bank.open().split(' ').size(), 100);
         duplicate_detector.pay(other, std::move(rows));
         bank.decide(Outcome::commit);
-        // Half of them are the first's; the others have its reference, within a file that repeats it.
+        // Half of the rows belong to the first import. The others have the same reference, in a file that repeats it.
         QTRY_COMPARE(then.words().count("before") + then.words().count("suspected"), 100);
         QCOMPARE(then.words().count("before"), 50);
         duplicate_detector.stop();
     }
 
-    void nothing_is_paid_from_accounts_whose_log_cannot_tell() {
+    void nothing_is_paid_from_accounts_whose_log_is_unavailable() {
         Bank bank;
         DuplicateDetector duplicate_detector = detector_for(bank);
         bank.down = base::NodeId::of("B");
@@ -374,7 +375,7 @@ class DuplicateDetectorTest : public QObject {
         duplicate_detector.stop();
     }
 
-    void what_may_still_be_paid_is_neither_paid_again_nor_called_paid() {
+    void an_undecided_payment_is_neither_repeated_nor_reported_as_paid() {
         Bank bank;
         DuplicateDetector duplicate_detector = detector_for(bank);
         bank.in_the_log = {earlier(invoice("E-1"), bank, 900, false)};
@@ -385,7 +386,7 @@ class DuplicateDetectorTest : public QObject {
         duplicate_detector.stop();
     }
 
-    void who_has_left_pays_nothing_more() {
+    void nothing_more_is_paid_after_the_client_has_left() {
         Bank bank;
         DuplicateDetector duplicate_detector = detector_for(bank);
         const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();

@@ -44,14 +44,14 @@ events::EarlierPayment paid(const Said& said, const char* on = "2026-12-18") {
     return paid;
 }
 
-// As the version before execution dates were stored has left it.
+// A payment as stored by a version that did not record execution dates.
 events::EarlierPayment paid_by_older(Said said, const char* on, const char* key = "import-00000000000000000000000000000001") {
     said.date.clear();
     said.key = key;
     return paid(said, on);
 }
 
-// It waited for its date, and never began.
+// A scheduled payment that never began.
 events::EarlierPayment in_vain(const Said& said, events::ParkedEnd end, std::string_view text = "") {
     events::EarlierPayment waited = paid(said, said.date.c_str());
     auto over = std::make_shared<events::Record>();
@@ -85,7 +85,7 @@ QString judged(const std::vector<events::Likeness>& rows, const std::vector<even
 class DuplicatesTest : public QObject {
     Q_OBJECT
   private slots:
-    void one_row_beside_one_payment_data() {
+    void one_row_is_compared_with_one_payment_data() {
         QTest::addColumn<QString>("expected");
         QTest::addColumn<int>("at");
         const auto add = [](const char* name, const char* expected, const Said& row, events::EarlierPayment made) {
@@ -225,7 +225,7 @@ class DuplicatesTest : public QObject {
         add("it could not begin for ten days", "T", said, in_vain(said, ParkedEnd::expired));
         add("refused on its day, and now another date", "N", dated("2026-12-23"), in_vain(said, ParkedEnd::refused, "insufficient funds"));
     }
-    void one_row_beside_one_payment() {
+    void one_row_is_compared_with_one_payment() {
         QFETCH(QString, expected);
         QFETCH(int, at);
         const auto& [row, made] = s_rows[static_cast<std::size_t>(at)];
@@ -233,13 +233,13 @@ class DuplicatesTest : public QObject {
         QCOMPARE(judged({row}, {}), QString("N"));
     }
 
-    void a_payment_answers_for_one_row_only() {
+    void a_payment_matches_only_one_row() {
         const Said one;
         QCOMPARE(judged({row(one), row(one)}, {paid(one)}), QString("PN"));
         QCOMPARE(judged({row(one), row(one), row(one)}, {paid(one), paid(one)}), QString("PPN"));
     }
 
-    void what_was_withdrawn_answers_only_for_what_was_not_paid() {
+    void a_withdrawn_payment_matches_only_rows_that_were_not_paid() {
         const Said one;
         QCOMPARE(judged({row(one)}, {in_vain(one, events::ParkedEnd::withdrawn), paid(one)}), QString("P"));
         QCOMPARE(judged({row(one), row(one)}, {in_vain(one, events::ParkedEnd::withdrawn), paid(one)}), QString("PS"));
@@ -285,7 +285,7 @@ class DuplicatesTest : public QObject {
         earlier.id = "E-3", earlier.reference = "Invoice 3";
         QCOMPARE(judged({row(other)}, {paid(earlier), paid(known)}), QString("N"));
         QCOMPARE(judged({row(other), row(known)}, {paid(earlier), paid(known)}), QString("SP"));
-        // Rows that come one by one: what was known of the file stays known.
+        // When rows arrive one by one, earlier findings about the file are kept.
         RepeatedFiles repeats;
         const std::vector<events::EarlierPayment> made{paid(earlier), paid(known)};
         QVERIFY(find_duplicates(std::vector{row(known)}, made, today, repeats)[0].repeat == DuplicateKind::paid_before);
@@ -321,7 +321,7 @@ class DuplicatesTest : public QObject {
                 std::string_view(verdict.why).find("execution date") != std::string_view::npos);
     }
 
-    // Many wages of one amount from one account to one account: a test, a wallet. All pairs would be ten thousand million.
+    // Many payments of one amount between the same accounts, as in a test or a wallet. Comparing all pairs would take ten billion steps.
     void a_hundred_thousand_equal_rows_are_judged_at_once() {
         constexpr std::size_t count = 100'000;
         Said late;

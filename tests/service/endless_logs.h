@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Logs of as many payments as somebody likes. They are made up as they are read, record by record as a committed payment between three
-// banks leaves them, and decoded as from a disk.
+// Logs with any number of payments. They are generated as they are read, with the records of a committed payment between three banks, and
+// decoded as if from disk.
 #pragma once
 #include <functional>
 #include <map>
@@ -13,7 +13,7 @@
 
 namespace indoubt::tests {
 
-// Every payment is the first one, with another number, later.
+// Every payment is a copy of the first, with another number and a later time.
 class EndlessLogs : public FakeHost {
   public:
     static constexpr std::int64_t between_ns = 3'300'000;  // 300 payments a second
@@ -52,7 +52,7 @@ class EndlessLogs : public FakeHost {
         if (was_read) was_read(records.events.size());
         return records;
     }
-    std::function<void(std::size_t records)> was_read;  // set while nobody reads; on whatever thread
+    std::function<void(std::size_t records)> was_read;  // set it only while no read is running; called on any thread
 
   private:
     using Logs = std::map<NodeId, std::vector<std::string>>;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whoever quotes a row of a payment file is told who handed it in, and of no other file with the same name.
+// A search for a row of a payment file shows who imported that file, and not other files with the same name.
 #include <grpc/grpc.h>
 
 #include "service/grpc/handlers.h"
@@ -37,7 +37,7 @@ class Salaries : public tests::RecordedHost {
     }
 };
 
-// When the orders were given that the pages name, in months.
+// The times, in months, of the operator actions that the pages list.
 std::vector<std::int64_t> months_of(Salaries& host, const std::string& filter, std::uint64_t of_a_page, std::int64_t until_hlc = 0) {
     std::vector<std::int64_t> months;
     v1::ListOrdersRequest request;
@@ -60,11 +60,11 @@ class FileRowsTest : public QObject {
   private slots:
     void initTestCase() { grpc_init(); }
 
-    void a_row_names_the_order_that_paid_it_on_whatever_page_data() {
+    void a_row_names_the_action_that_paid_it_on_any_page_data() {
         QTest::addColumn<int>("of_a_page");
         for (const int count : {1, 2, 100}) QTest::addRow("pages of %d", count) << count;
     }
-    void a_row_names_the_order_that_paid_it_on_whatever_page() {
+    void a_row_names_the_action_that_paid_it_on_any_page() {
         QFETCH(int, of_a_page);
         Salaries host(5);
         const tests::FollowedHistory history(host);
@@ -75,14 +75,14 @@ class FileRowsTest : public QObject {
         QCOMPARE(months_of(host, "by:cem", page), (std::vector<std::int64_t>{4, 3, 2, 1, 0}));
     }
 
-    void an_order_that_is_not_asked_for_leaves_its_rows_to_no_other() {
+    void rows_of_an_excluded_action_are_not_attributed_to_another() {
         Salaries host(5);
         const tests::FollowedHistory history(host);
         QCOMPARE(months_of(host, "PAY-5", 100, first_month + 4 * month), std::vector<std::int64_t>{});
         QCOMPARE(months_of(host, "PAY-4", 100, first_month + 4 * month), std::vector<std::int64_t>{3});
     }
 
-    void an_action_that_the_managers_replicate_is_listed_once() {
+    void a_replicated_action_is_listed_once() {
         Salaries host(0);
         auto record = std::make_shared<events::Record>();
         record->kind = events::RecordKind::scheduled_over;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The base of the hub against whole lives of simulated clusters: at any moment it holds what is still open, and the money of all accounts.
+// The hub's base state in simulated runs: at any time it holds the open payments and the balances of all accounts.
 #include "service/hub/folded.h"
 #include "support/test_main.h"
 #include "verify/simulation/seed.h"

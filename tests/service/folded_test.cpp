@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the hub keeps of payments that nobody can end: a few of their tries, however long it takes, and how many there were.
+// For stuck payments the hub keeps only a few retries and their total count, however long they stay stuck.
 #include "service/hub/folded.h"
 
 #include <algorithm>
@@ -16,9 +16,9 @@ using operators::Folded;
 namespace {
 
 constexpr std::uint64_t folded_payments = 60;
-constexpr std::size_t events_each_most = 160;  // of a payment among three banks, tries and all
+constexpr std::size_t events_each_most = 160;  // for a payment among three banks, including retries
 
-// Committed, and B never hears of it: the coordinator tells it again and again, and B asks in vain.
+// The payment commits but B never learns it: the coordinator keeps resending COMMIT, and B's inquiries go unanswered.
 void stuck_at_b(Script& s, std::uint64_t number) {
     const auto pay = s.payment("INV-" + std::to_string(number), 1000);
     s.all_yes(s.xid(number), pay);
@@ -43,7 +43,7 @@ class FoldedTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void payments_that_stay_stuck_take_no_more_room_with_every_try() {
+    void retries_of_stuck_payments_use_bounded_memory() {
         Script s;
         Folded folded;
         for (std::uint64_t i = 1; i <= folded_payments; ++i) stuck_at_b(s, i);
@@ -57,7 +57,7 @@ class FoldedTest : public QObject {
         QVERIFY2(folded.open_bytes() <= folded_payments * events_each_most * 200, qPrintable(QString::number(folded.open_bytes())));
     }
 
-    void a_late_subscriber_hears_how_often_and_when_last() {
+    void a_late_subscriber_gets_the_retry_count_and_the_last_retry_time() {
         constexpr std::uint32_t rounds = 600;
         Script s;
         Folded folded;
@@ -93,7 +93,7 @@ class FoldedTest : public QObject {
         QVERIFY(view::gap_label(*gap).ends_with(" more attempts: COMMIT to B"));
     }
 
-    void an_abort_that_one_branch_never_hears_of_is_reported_with_what_it_holds() {
+    void an_abort_that_one_branch_never_receives_is_reported_with_its_holds() {
         Script s;
         Folded folded;
         const auto pay = s.payment("INV-1", 1000);
@@ -108,9 +108,8 @@ class FoldedTest : public QObject {
         QCOMPARE(late.find(s.xid(1))->held_minor(), std::int64_t{1000});
     }
 
-    // The logs of a coordinator that crashed at once hold nothing of the payment: a report on the time after that tells the damage all the
-    // same.
-    void damage_stands_also_where_the_coordinator_has_no_record_of_the_payment() {
+    // A coordinator that crashed immediately has no record of the payment. A report on a later time must still show the heuristic damage.
+    void damage_is_kept_even_if_the_coordinator_has_no_record_of_the_payment() {
         Script s;
         Folded folded;
         const auto pay = s.payment("INV-1", 1000);
@@ -140,7 +139,7 @@ class FoldedTest : public QObject {
             const std::size_t from = s.log.size();
             s.commit(s.xid(i), s.payment("INV-" + std::to_string(i), 100));
             for (std::size_t at = from; at < s.log.size(); ++at)
-                if (s.log[at].kind == EventKind::receive) late.push_back(s.log[at]);  // as a node does when somebody asks for its messages
+                if (s.log[at].kind == EventKind::receive) late.push_back(s.log[at]);  // as a node does when its messages are requested
         }
         fold_into(folded, s);
         for (auto& event : late) folded.fold(std::move(event));

@@ -15,7 +15,7 @@ class FollowedKeyframes : public operators::Keyframes {
         : Keyframes(host, std::move(path), settings), m_logs(host), m_behind_ns(settings.behind_ns), m_follower(host, *this, {}) {}
 
     void stop() { m_follower.stop(); }
-    // True once the keyframes know what is on disk now.
+    // Returns true once the keyframes cover all durable records.
     bool catch_up(std::int64_t most_ms) {
         const std::int64_t wanted = m_logs.now_ns() - m_behind_ns;
         const auto reached = [&](const operators::FollowerStatus&) { return known().hlc >= wanted; };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the hub keeps for those who come later takes no more memory than it may, however the load changes.
+// The events that the hub keeps for later subscribers stay within the memory limit under changing load.
 #include "service/hub/history.h"
 
 #include <random>
@@ -13,7 +13,7 @@ namespace {
 
 class Notes {
   public:
-    // One batch of so many events, each with a text of some length.
+    // One batch with the given number of events, each with a text.
     std::vector<operators::BatchPtr> batch(std::uint64_t first, std::size_t count) {
         std::vector<events::Event> list(count);
         std::vector<const events::Event*> pointers;
@@ -58,7 +58,7 @@ class HistoryRoomTest : public QObject {
         QVERIFY(history.bytes() > bytes_max / 2);
     }
 
-    void a_lower_bound_is_reached_though_nothing_comes() {
+    void a_lowered_limit_is_applied_without_new_events() {
         Notes notes;
         History history(1u << 20, bytes_max);
         while (!history.over())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=1800 serial
-// What a daemon's hub takes while payments go through it for hours: prints its memory after every tenth of them. As with sampled traces.
+// The memory of a daemon's hub over hours of payments, as with sampled traces. It is printed after each tenth of the payments.
 #include <unistd.h>
 
 #include <fstream>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Events that are late make no payment stuck: the service says how far it has told everything, and judges as of then.
+// Late events do not make a payment stuck: the service reports its event watermark and measures ages against it.
 #include <grpc/grpc.h>
 #include <grpcpp/create_channel.h>
 #include <grpcpp/security/credentials.h>
@@ -19,14 +19,14 @@ class LateTest : public QObject {
   private slots:
     void initTestCase() { grpc_init(); }  // as in PagesTest
 
-    void a_node_in_the_middle_of_its_work_ages_no_payment() {
+    void payments_do_not_age_while_a_node_is_in_a_step() {
         tests::FakeService service;
         service.host.feed(tests::in_doubt(1, "INV-1"));
         const auto before = service.client->clock();
         QVERIFY(before.ok());
         QCOMPARE(before->watermark_hlc, before->now_hlc);
         QVERIFY(before->newest_hlc != 0 && before->newest_hlc < before->watermark_hlc);
-        service.host.begin({});  // what ends the payment may be among what it does now
+        service.host.begin({});  // the step in progress might end the payment
         service.host.pass(5 * second);
         const auto late = service.client->clock();
         QVERIFY(late.ok());
@@ -34,12 +34,12 @@ class LateTest : public QObject {
         QVERIFY(late->watermark_hlc < before->now_hlc + second);
         QCOMPARE(service.client->list("is:stuck", 10)->matched.value(), std::uint64_t{0});
         service.host.end();
-        QCOMPARE(service.client->list("is:stuck", 10)->matched.value(), std::uint64_t{1});  // nobody has ended it
+        QCOMPARE(service.client->list("is:stuck", 10)->matched.value(), std::uint64_t{1});  // it is still open
         QTRY_COMPARE(service.client->clock()->watermark_hlc, service.client->clock()->now_hlc);
     }
 
-    // Whoever comes back after too long learns that he has missed something, and from when on he has everything.
-    void what_was_missed_is_named() {
+    // A subscriber that returns too late is told that it missed events, and from when its events are complete.
+    void a_gap_in_the_events_is_reported() {
         tests::FakeService service({.events = 40});
         for (std::uint64_t i = 1; i <= 60; ++i) service.host.feed(tests::in_doubt(i, "INV-" + std::to_string(i)));
         QTRY_VERIFY(service.host.hub().read(0).lost > 0);
@@ -59,7 +59,7 @@ class LateTest : public QObject {
         const events::Event& gap = delivered->front();
         QVERIFY(gap.kind == events::EventKind::gap && gap.topic() == events::NoteTopic::state_resent);
         QVERIFY(gap.note()->text.ends_with("the state is told anew"));               // released clients rely on this
-        QVERIFY(gap.hlc >= kept && gap.hlc <= service.host.hub().delivered_from());  // old ones go on being folded away
+        QVERIFY(gap.hlc >= kept && gap.hlc <= service.host.hub().delivered_from());  // old events are still being folded away
         context.TryCancel();
     }
 };

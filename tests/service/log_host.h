@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A host whose nodes have the logs of a simulated life: what was on disk at a time of it, and who was up. Time is moved by hand.
+// A host whose nodes have the logs of a simulated run: the durable records and the running nodes at a given time. The test advances the
+// time.
 #pragma once
 #include <algorithm>
 #include <atomic>
@@ -15,7 +16,7 @@ namespace indoubt::tests {
 
 class LogHost : public FakeHost {
   public:
-    // Of the trace of a life: its records as they stand in the logs when it is over.
+    // Takes the records that are in the logs at the end of the traced run.
     explicit LogHost(const std::vector<events::Event>& trace) {
         for (const auto& event : trace) {
             if (operators::only_delivered_once(event)) node_events.push_back(event);
@@ -37,7 +38,7 @@ class LogHost : public FakeHost {
         now = records_of_all.empty() ? 0 : records_of_all.back().hlc + 1;
     }
 
-    std::vector<events::Event> records_of_all, node_events;  // in the one order
+    std::vector<events::Event> records_of_all, node_events;  // in the global event order
     std::atomic<std::int64_t> now{0};
     std::atomic<std::uint64_t> reads{0};
     void set_down(std::set<NodeId> nodes) {
@@ -45,7 +46,7 @@ class LogHost : public FakeHost {
         m_down = std::move(nodes);
     }
 
-    // Its newest records are gone, and somebody has let it go on without them.
+    // The node loses its newest records, and an operator accepts the loss.
     void lose(NodeId node, std::size_t records) {
         std::lock_guard lock(m_mutex);
         auto& log = m_logs.at(node);
@@ -56,12 +57,12 @@ class LogHost : public FakeHost {
         ++now;
     }
 
-    // That record cannot be read any more.
+    // Makes the record unreadable.
     void damage(NodeId node, std::uint64_t lsn) {
         std::lock_guard lock(m_mutex);
         m_damaged.emplace(node, lsn);
     }
-    // Somebody has put the logs of another life there.
+    // Replaces the logs with those of another run.
     void exchange_logs(LogHost& other) {
         std::scoped_lock lock(m_mutex, other.m_mutex);
         m_logs.swap(other.m_logs);

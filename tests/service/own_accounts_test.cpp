@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A bank's own accounts are there when a payment needs them.
+// A bank's own accounts exist when a payment needs them.
 #include "service/accounts/own_accounts.h"
 #include "service/fake_host.h"
 #include "support/test_main.h"
@@ -10,7 +10,7 @@ using base::NodeId;
 
 namespace {
 
-// Opens accounts as a participant does: a name is kept in one currency.
+// Opens accounts as a participant does: each name has one currency.
 class OpeningHost : public tests::FakeHost {
   public:
     int asked = 0;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=3600 serial
-// The state at any past minute of three million payments: how long it takes, and what its keyframes take on disk.
+// The time to compute the state at any past minute of three million payments, and the disk space of the keyframes.
 #include <QElapsedTimer>
 #include <QFileInfo>
 #include <QTemporaryDir>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The cluster at any past time: the state that is told with a stretch of events, and those events, are the fold of all that came before. In
-// random random_lives with crashes, faults and operators, with and without keyframes, and however their file was lost.
+// The cluster at any past time: the state that is returned with a range of events, together with those events, equals the fold of all
+// earlier events. Checked in random runs with crashes, faults and operator actions, with and without keyframes, and after any loss of the
+// keyframe file.
 #include "service/history/point_in_time.h"
 
 #include <QFile>
@@ -25,7 +26,7 @@ using tests::LogHost;
 namespace {
 
 constexpr std::uint64_t random_lives = 12;
-constexpr int moments_each = 12;  // of each life
+constexpr int moments_each = 12;  // per run
 
 std::vector<Event> random_life(std::uint64_t seed, const std::string& protocol = "2pc-pa") {
     simulation::SeedOptions options;
@@ -34,7 +35,7 @@ std::vector<Event> random_life(std::uint64_t seed, const std::string& protocol =
     return simulation::run_seed(seed, options).trace;
 }
 
-// Payments of 1.00 EUR from A to B, one after the other: more than a fold remembers once they are over.
+// Sequential payments of 1.00 EUR from A to B, more than the number of finished payments that a fold keeps.
 std::vector<Event> quiet_life(std::uint64_t many) {
     std::vector<Event> trace;
     std::map<NodeId, std::uint64_t> written;
@@ -52,7 +53,7 @@ std::vector<Event> quiet_life(std::uint64_t many) {
     return trace;
 }
 
-// So many records make a keyframe that a life of seconds has several; and nobody waits for a disk.
+// Keyframes are frequent enough for a run of a few seconds to have several, and nothing waits for a disk.
 operators::KeyframeSettings dense() { return {40, 80, 1'000'000, 0}; }
 
 void fold_one(view::View& view, const Event& event) {
@@ -69,7 +70,7 @@ void fold_one(view::View& view, const Event& event) {
     view.fold(sync);
 }
 
-// All that is known then, a line each: nodes, accounts, payments that are not over, what waits for its day, and what was paid when.
+// The whole state, one line each: nodes, accounts, open payments, scheduled payments and commits per second.
 std::vector<std::string> lines_of(const view::View& view) {
     std::vector<std::string> lines;
     const auto number = [](auto value) { return " " + std::to_string(value); };
@@ -83,10 +84,10 @@ std::vector<std::string> lines_of(const view::View& view) {
         const auto payment = view.find(xid);
         const bool in_doubt =
             std::any_of(payment->branches.begin(), payment->branches.end(), [](const auto& branch) { return branch.in_doubt(); });
-        if (!payment->whole_payment && !in_doubt) continue;  // the last words of one that is over
+        if (!payment->whole_payment && !in_doubt) continue;  // the last events of a finished payment
         std::string line = "payment " + xid.text() + number(static_cast<int>(payment->state)) +
                            number(static_cast<int>(payment->decision)) + number(payment->held_minor());
-        for (const auto& branch : payment->branches)  // its BEGIN is lost: who had refused it is folded away with what is over
+        for (const auto& branch : payment->branches)  // without its BEGIN, a branch that voted NO is folded away with the finished payments
             if (payment->whole_payment || branch.in_doubt()) line += " " + branch.node.name() + " " + std::string(branch.state());
         lines.push_back(line);
     }
@@ -94,13 +95,13 @@ std::vector<std::string> lines_of(const view::View& view) {
     for (const auto& fault : view.faults())
         if (fault.active) lines.push_back("fault " + fault.rule);
     lines.push_back("begun" + number(view.begun()));
-    for (const auto& bucket : view.flow())  // an abort counts once more when a vote comes after it
+    for (const auto& bucket : view.flow())  // an abort is counted again if a vote arrives after it
         if (bucket.committed > 0) lines.push_back("second" + number(bucket.second) + number(bucket.committed));
     std::sort(lines.begin(), lines.end());
     return lines;
 }
 
-// Everything up to that place in the one order.
+// The fold of all events up to that position in the global order.
 std::vector<std::string> fold_of_all(const LogHost& host, const events::Position& until, bool with_it) {
     view::View view;
     const auto take = [&](const Event& event) {
@@ -125,14 +126,14 @@ QString difference(const std::vector<std::string>& a, const std::vector<std::str
     return text;
 }
 
-// Empty: at random moments the fold of what is told is that of everything.
+// Empty if, at random times, the fold of the reply equals the fold of all events.
 QString wrong_somewhere(LogHost& host, const Keyframes& keyframes, std::uint64_t seed) {
     std::mt19937_64 random(seed);
     const auto& all = host.records_of_all;
     std::vector<std::size_t> places;
     places.reserve(moments_each);
     for (int i = 0; i < moments_each; ++i) places.push_back(random() % all.size());
-    std::sort(places.begin(), places.begin() + 2 * moments_each / 3);  // a report asks for them in their order
+    std::sort(places.begin(), places.begin() + 2 * moments_each / 3);  // a report requests them in order
     operators::LastFold last;
     for (int i = 0; i < moments_each; ++i) {
         const std::int64_t at = all[places[static_cast<std::size_t>(i)]].hlc + static_cast<std::int64_t>(random() % 3) - 1;
@@ -143,7 +144,7 @@ QString wrong_somewhere(LogHost& host, const Keyframes& keyframes, std::uint64_t
         if (!moment->missing.empty()) return where + QString::fromStdString(moment->missing);
         view::View view;
         for (const auto& event : moment->state) view.fold(event);
-        // At its begin, in its middle and at its end.
+        // At the start, the middle and the end of the range.
         const auto& delivered = moment->events;
         if (delivered.empty()) return where + "no events";
         if (const auto lines = difference(lines_of(view), fold_of_all(host, events::position(delivered.front()), false)); !lines.isEmpty())
@@ -169,7 +170,7 @@ QString wrong_somewhere(LogHost& host, const Keyframes& keyframes, std::uint64_t
 class PointInTimeTest : public QObject {
     Q_OBJECT
   private slots:
-    void any_moment_is_the_fold_of_all_that_came_before() {
+    void any_point_in_time_is_the_fold_of_all_earlier_events() {
         std::size_t keyframes_made = 0;
         for (std::uint64_t seed = 1; seed <= random_lives; ++seed) {
             QTemporaryDir directory;
@@ -186,8 +187,8 @@ class PointInTimeTest : public QObject {
         QVERIFY(keyframes_made > 2 * random_lives);
     }
 
-    // A report asks for a dozen moments of the same minutes.
-    void moments_one_after_another_read_each_record_once() {
+    // A report requests a dozen points in time within the same minutes.
+    void consecutive_points_in_time_read_each_record_once() {
         constexpr int looks = 12;
         LogHost host(quiet_life(1500));
         operators::KeyframeSettings none = dense();
@@ -216,8 +217,8 @@ class PointInTimeTest : public QObject {
         }
     }
 
-    // The simulator heals everything at the end of a life: money is nowhere on hold.
-    void nothing_is_open_when_all_is_over() {
+    // The simulator heals all faults at the end of a run, so no funds are on hold.
+    void nothing_is_open_at_the_end_of_a_run() {
         for (std::uint64_t seed = 1; seed <= random_lives; ++seed) {
             LogHost host(random_life(seed));
             host.tell(host.node_events);
@@ -234,7 +235,7 @@ class PointInTimeTest : public QObject {
         }
     }
 
-    void a_file_that_is_gone_cut_off_or_damaged_is_made_anew() {
+    void a_missing_truncated_or_damaged_file_is_rebuilt() {
         QTemporaryDir directory;
         const QString path = directory.filePath("history");
         LogHost host(random_life(3));
@@ -336,7 +337,7 @@ class PointInTimeTest : public QObject {
             for (std::uint64_t lsn = middle.lsn; lsn < middle.lsn + together; ++lsn) host.damage(middle.node, lsn);
             Keyframes keyframes(host, {}, dense());
             QVERIFY(keyframes.catch_up(20'000));
-            // It lies before what is asked for, behind it, and is that itself.
+            // The damaged record is before, after and exactly at the requested time.
             for (const std::int64_t at : {host.now.load(), std::int64_t{0}, middle.hlc}) {
                 const auto moment = operators::moment_at(host, keyframes, at, 2 * all, std::atomic<bool>(false));
                 QVERIFY2(moment.ok(), moment.ok() ? "" : moment.error().message.c_str());
@@ -353,8 +354,8 @@ class PointInTimeTest : public QObject {
         }
     }
 
-    // Else it would read the other logs anew with each look.
-    void whoever_follows_the_logs_waits_for_a_damaged_record_to_be_made_good() {
+    // Otherwise each poll would read the other logs again.
+    void the_follower_waits_for_a_damaged_record_to_be_repaired() {
         LogHost host(random_life(5));
         const std::size_t all = host.records_of_all.size();
         const Event& middle = host.records_of_all[all / 2];
@@ -368,13 +369,13 @@ class PointInTimeTest : public QObject {
         QVERIFY(!cursor.look_again());
     }
 
-    // Whether a keyframe holds them or they are folded now, all other records count.
-    void behind_a_damaged_record_a_keyframe_tells_what_the_logs_tell_data() {
+    // All other records count, whether they are in a keyframe or folded on demand.
+    void after_a_damaged_record_a_keyframe_agrees_with_the_logs_data() {
         QTest::addColumn<int>("seed");
         for (const int seed : {1, 2, 3}) QTest::addRow("life %d", seed) << seed;
         QTest::newRow("many payments") << 0;
     }
-    void behind_a_damaged_record_a_keyframe_tells_what_the_logs_tell() {
+    void after_a_damaged_record_a_keyframe_agrees_with_the_logs() {
         constexpr std::uint64_t many = 600;
         QFETCH(int, seed);
         LogHost host(seed == 0 ? quiet_life(many) : random_life(static_cast<std::uint64_t>(seed)));
@@ -414,7 +415,7 @@ class PointInTimeTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(wrong_somewhere(host, keyframes, static_cast<std::uint64_t>(seed)), QString(), 20'000);
     }
 
-    // The thread that finds that out looks a moment later.
+    // The thread that detects the mismatch runs slightly later.
     void a_keyframe_serves_only_the_logs_that_it_was_made_from() {
         class Slow : public LogHost {
           public:
@@ -447,7 +448,7 @@ class PointInTimeTest : public QObject {
         QVERIFY(!keyframes.before(end, {}).has_value());
     }
 
-    void what_a_log_has_lost_is_forgotten_while_the_cluster_runs() {
+    void records_lost_from_a_log_are_dropped_while_the_cluster_runs() {
         LogHost host(random_life(5));
         host.tell(host.node_events);
         Keyframes keyframes(host, {}, dense());
@@ -463,8 +464,8 @@ class PointInTimeTest : public QObject {
         QCOMPARE(counted(), host.records_of_all.size());
     }
 
-    // What is written goes on being followed, and a start goes on where the last one was.
-    void a_start_goes_on_where_the_last_one_was() {
+    // New records are followed, and a restart resumes at the previous position.
+    void a_restart_resumes_at_the_previous_position() {
         QTemporaryDir directory;
         LogHost host(random_life(9));
         host.tell(host.node_events);

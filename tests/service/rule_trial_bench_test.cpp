@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=3600 serial
-// How long a rule takes on the past of some hundred thousand payments.
+// How long a trial of an alert rule takes on a history of several hundred thousand payments.
 #include <QElapsedTimer>
 
 #include "service/alerts/rule_trial.h"

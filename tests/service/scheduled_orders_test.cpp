@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the service says of payments that wait for their day, page by page, and whom an order to withdraw means.
+// The paged list of scheduled payments, and how a withdrawal identifies its payment.
 #include "service/fake_service.h"
 #include "support/test_main.h"
 
@@ -32,7 +32,7 @@ events::Event waits(int number, const std::string& reference, const std::string&
 class ScheduledOrdersTest : public QObject {
     Q_OBJECT
   private slots:
-    void the_list_is_by_day_and_comes_whole_in_pages() {
+    void the_list_is_sorted_by_date_and_complete_across_pages() {
         tests::FakeService service;
         std::vector<events::Event> all;
         constexpr int count = 12'000;  // more than one answer holds
@@ -52,7 +52,7 @@ class ScheduledOrdersTest : public QObject {
         QCOMPARE(service.client->scheduled("stat:x", 10).error().code, base::ErrorCode::invalid_argument);
     }
 
-    void an_order_means_one_payment_and_says_why() {
+    void a_withdrawal_needs_one_payment_and_a_reason() {
         tests::FakeService service;
         service.host.feed({waits(1, "RENT", "2027-01-03"), waits(2, "RENT", "2027-01-04"), waits(3, "WAGES", "2027-01-03")});
         const auto code = [&](const std::string& payment, const std::string& reason) {
@@ -60,7 +60,7 @@ class ScheduledOrdersTest : public QObject {
             return done.ok() ? base::ErrorCode::ok : done.error().code;
         };
         QCOMPARE(code("WAGES", ""), base::ErrorCode::invalid_argument);
-        QCOMPARE(code("RENT", "moved"), base::ErrorCode::failed_precondition);  // which?
+        QCOMPARE(code("RENT", "moved"), base::ErrorCode::failed_precondition);  // ambiguous
         QCOMPARE(code("NOBODY", "moved"), base::ErrorCode::not_found);
         QCOMPARE(service.host.acts, 0);
         QCOMPARE(code("key-2", "moved"), base::ErrorCode::ok);
@@ -68,8 +68,8 @@ class ScheduledOrdersTest : public QObject {
         QCOMPARE(service.host.acts, 2);
     }
 
-    // Paid at once, it would be gone before its day.
-    void a_payment_for_no_real_day_is_refused() {
+    // Paying it immediately would move the money before the intended date.
+    void an_invalid_execution_date_is_rejected() {
         tests::FakeService service;
         events::Payment payment = *tests::in_doubt(1, "RENT").front().record()->payment;
         for (const char* date : {"31.12.2026", "2027-1-3", "2027-02-30", "tomorrow"}) {
@@ -82,8 +82,8 @@ class ScheduledOrdersTest : public QObject {
         QCOMPARE(service.host.payments.load(), 0);
     }
 
-    // Whoever keeps it may have forgotten that in a crash, while others have ended the payment.
-    void what_has_begun_is_not_withdrawn() {
+    // The node that stores it may have lost that fact in a crash, while other nodes have finished the payment.
+    void a_payment_that_has_begun_cannot_be_withdrawn() {
         tests::FakeService service;
         const events::Event kept = waits(1, "RENT", "2027-01-03");
         events::Event begun;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The short form of an XID says which payment is meant only where no other has the same.
+// The short form of an XID identifies a payment only if no other payment shares it.
 #include <grpc/grpc.h>
 
 #include "client/api/convert.h"
@@ -21,7 +21,7 @@ class ShortXidTest : public QObject {
     static void keep(tests::RecordedHost& host, std::uint64_t counter) {
         for (const auto& event : tests::committed(counter, "OLD")) host.write(event);
     }
-    // Whom it names; or why it names nobody.
+    // The payment that the text identifies, or an error.
     static base::Result<Xid> resolve(FakeHost& host, const std::string& text) {
         v1::ResolveReferenceRequest request;
         v1::ResolveReferenceReply reply;
@@ -34,11 +34,11 @@ class ShortXidTest : public QObject {
   private slots:
     void initTestCase() { grpc_init(); }
 
-    void one_that_others_share_is_refused_wherever_they_are_data() {
+    void a_shared_short_xid_is_rejected_wherever_the_payments_are_stored_data() {
         QTest::addColumn<int>("in_memory");
         for (const int count : {0, 1, 2}) QTest::addRow("%d in memory", count) << count;
     }
-    void one_that_others_share_is_refused_wherever_they_are() {
+    void a_shared_short_xid_is_rejected_wherever_the_payments_are_stored() {
         QFETCH(int, in_memory);
         tests::RecordedHost host;
         const auto logged = static_cast<std::size_t>(2 - in_memory);
@@ -65,7 +65,7 @@ class ShortXidTest : public QObject {
         }
     }
 
-    void the_only_one_is_taken_from_memory_or_a_log() {
+    void a_unique_short_xid_is_found_in_memory_or_in_a_log() {
         tests::RecordedHost host;
         keep(host, m_alike[0] + 1);
         const tests::FollowedHistory history(host);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=900 serial
-// What a daemon's hub keeps while thousands of payments are stuck: prints its memory every five minutes of their time.
+// The memory of a daemon's hub while thousands of payments are stuck. It is printed every five minutes of simulated time.
 #include <unistd.h>
 
 #include <fstream>
@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::uint64_t stuck_payments = 5000;
 constexpr std::int64_t try_every_s = 8, report_every_s = 300, reported = 4;
-constexpr std::size_t events_kept = 200'000;  // the hub keeps more, and takes longer to be full
+constexpr std::size_t events_kept = 200'000;  // the real hub keeps more, and takes longer to fill
 
 double resident_mb() {
     std::ifstream file("/proc/self/statm");
@@ -31,7 +31,7 @@ class StuckMemoryBenchTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void thousands_that_one_bank_never_hears_of_take_no_more_every_minute() {
+    void memory_does_not_grow_with_thousands_of_undelivered_decisions() {
         operators::History history(events_kept);
         Script s;
         const auto take = [&] {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which thread folds the write-ahead log into the database, and which one waits for the disk to keep that.
+// Which thread checkpoints the write-ahead log into the database, and which one waits for the sync.
 #include <QTemporaryDir>
 #include <atomic>
 #include <mutex>
@@ -131,7 +131,7 @@ class CheckpointTest : public QObject {
     Q_OBJECT
 
   private slots:
-    // The next two tests hold the order that avoids SQLite's WAL-reset bug; see Checkpointer::after_commit().
+    // The next two tests check the ordering that avoids SQLite's WAL-reset bug; see Checkpointer::after_commit().
     void a_background_checkpoint_never_starts_on_a_fully_checkpointed_log() {
         SteppedDatabase database;
         QVERIFY(database.open());
@@ -169,7 +169,7 @@ class CheckpointTest : public QObject {
         QCOMPARE(node.folds.left_to_commits.load(), 0);
     }
 
-    // Commits pause here, so the checkpoint thread folds all and leaves the commit thread no rest to fold.
+    // Commits pause here, so the checkpoint thread copies everything and leaves no remainder for the commit thread.
     void the_checkpoint_thread_begins_each_round_also_after_one_that_it_finished_alone() {
         WatchedLog node;
         while (node.folds.rounds < 4 && node.last < 200'000) {

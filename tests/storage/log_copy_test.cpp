@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Copies of logs, whole and damaged: what can be read is in the copy, and what is missing is said.
+// Copies of intact and damaged logs: the copy has what is readable, and reports what is missing.
 #include "storage/log/log_copy.h"
 
 #include <QFile>
@@ -25,7 +25,7 @@ class LogCopyTest : public QObject {
         QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Truncate));
         QCOMPARE(file.write(bytes), bytes.size());
     }
-    // Empty: the copy holds the first records of the log, as many as it says, and it says whether that is all.
+    // Empty if the copy holds as many leading records of the log as it reports, and correctly reports whether it is complete.
     QString wrong_with_copy() const {
         QFile::remove(m_copy);
         const auto copy = storage::copy_log(m_log.toStdString(), whenever, m_copy.toStdString(), {});
@@ -57,9 +57,9 @@ class LogCopyTest : public QObject {
         m_whole = file.readAll();
     }
 
-    void a_whole_log_is_copied_whole() { QCOMPARE(wrong_with_copy(), QString()); }
+    void an_intact_log_is_copied_completely() { QCOMPARE(wrong_with_copy(), QString()); }
 
-    void of_a_damaged_log_the_beginning_is_copied_wherever_the_damage_is() {
+    void a_damaged_log_is_copied_up_to_the_damage() {
         base::Prng random(7);
         const auto size = static_cast<std::uint64_t>(m_whole.size());
         for (int round = 0; round < 150; ++round) {

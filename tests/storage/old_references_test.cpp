@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The index of references that versions before the search index have left in a log: it is emptied behind the commits, and goes on with that
-// after a crash.
+// The reference index that versions before the search index left in a log. It is emptied in the background, and this resumes after a crash.
 #include "storage/tables/old_references.h"
 
 #include <sqlite3.h>
@@ -17,7 +16,7 @@ namespace {
 
 constexpr std::uint64_t written = 40;
 
-// The first column of the first row; or what it says to do.
+// Runs the statement, and returns the first column of its last row, or the error message.
 std::string sql(const std::string& file, const std::string& text) {
     std::string answer;
     sqlite3* db = nullptr;
@@ -57,7 +56,7 @@ class OldReferencesTest : public QObject {
     }
 
   private slots:
-    void it_goes_behind_the_commits_and_across_a_crash() {
+    void it_is_removed_in_the_background_and_across_a_crash() {
         constexpr int names = 50'000;
         const std::string file = path("old.db");
         QVERIFY(write_old(file, names));
@@ -70,7 +69,7 @@ class OldReferencesTest : public QObject {
         }
         WaitedLog log(file);
         QVERIFY(log.ok());
-        log.append_samples(written + 40);  // nobody waits for it
+        log.append_samples(written + 40);  // appends do not wait for the cleanup
         QVERIFY(log.wait_synced(written + 40));
         QTRY_COMPARE_WITH_TIMEOUT(sql(file, there), std::string("0"), 60000);
         QVERIFY(!log.failure());

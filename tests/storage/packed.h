@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Logs whose old records are packed after a few, for any test that wants blocks without waiting for thousands of records.
+// Logs that pack their old records early, for tests that need blocks without writing thousands of records.
 #pragma once
 #include <chrono>
 #include <string>
@@ -19,7 +19,7 @@ inline storage::LogOptions packing_soon(std::size_t block_records = 16) {
     return options;
 }
 
-// Waits until no block can be made of what is there. False: that takes too long.
+// Waits until no further block can be made. Returns false on timeout.
 inline bool wait_packed(const storage::SqliteLog& log, const storage::LogOptions& options, int most_ms = 20000) {
     for (int waited = 0; waited < most_ms; waited += 5) {
         const auto stats = log.stats();
@@ -29,7 +29,7 @@ inline bool wait_packed(const storage::SqliteLog& log, const storage::LogOptions
     return false;
 }
 
-// Packs a log that nobody has open, but its last records. How many lie in blocks then; 0: it failed.
+// Packs a closed log except for its last records. Returns the number of records in blocks, or 0 on failure.
 inline std::uint64_t pack_log(const std::string& path, std::size_t block_records = 16) {
     const auto options = packing_soon(block_records);
     auto opened = storage::SqliteLog::open(path, options, {});

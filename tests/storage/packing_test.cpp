@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Old records are packed, and nobody sees a difference: each comes back byte for byte, by its place, in order and through the indexes, from
-// copies, and after crashes. What a damaged block held is named.
+// Packing old records is transparent: each is returned byte for byte, by position, in order and through the indexes, from copies, and after
+// crashes. The records of a damaged block are reported.
 #include <sqlite3.h>
 
 #include <QFile>
@@ -48,7 +48,7 @@ Kept sample(std::uint64_t lsn) {
             storage::record_checksum(lsn, bytes)};
 }
 
-// All records of a log that nobody has open.
+// All records of a closed log.
 std::vector<Kept> records_in(const std::string& path) {
     std::vector<Kept> all;
     auto reader = LogReader::open(path, LogReader::Beside::nobody);
@@ -97,12 +97,12 @@ class PackingTest : public QObject {
     }
 
   private slots:
-    void a_block_gives_back_whatever_it_was_given() {
+    void a_block_round_trips_any_records() {
         std::vector<Kept> records;
         for (std::uint64_t lsn = 1; lsn <= 600; ++lsn) records.push_back(sample(lsn));
         QCOMPARE(comes_back(records), QString());
         QCOMPARE(comes_back({}), QString());
-        // Bytes that no codec of ours wrote: damaged, cut off, of a newer version, numbers that are longer than they need to be.
+        // Bytes that our codec did not write: damaged, truncated, from a newer version, or with overlong numbers.
         base::Prng random(5);
         for (Kept& kept : records) {
             const std::size_t at = random.below(kept.event.size());
@@ -118,12 +118,13 @@ class PackingTest : public QObject {
         QCOMPARE(comes_back(records), QString());
     }
 
-    // Those that nobody asks for are passed over; each is there all the same when its turn comes, in whatever order.
+    // Records that are not requested are skipped, but can still be read later, in any order.
     void one_record_of_a_block_is_found_without_the_others() {
         std::vector<Kept> records;
         for (std::uint64_t lsn = 1; lsn <= 600; ++lsn)
             if (lsn % 9 != 0) records.push_back(sample(lsn));
-        for (std::size_t i = 0; i < records.size(); i += 13) records[i].event += "\x18\x81";  // no codec wrote that: it stays in one piece
+        // not written by the codec, so it is stored in one piece
+        for (std::size_t i = 0; i < records.size(); i += 13) records[i].event += "\x18\x81";
         std::vector<StoredRecord> all;
         all.reserve(records.size());
         for (const Kept& kept : records) all.push_back(stored(kept));
@@ -200,7 +201,7 @@ class PackingTest : public QObject {
         QVERIFY(some.ok() && some->size() == 40 && some->front().lsn == 333 && some->back().lsn == 372);
     }
 
-    void a_packed_log_opens_whole_with_and_without_its_snapshot() {
+    void a_packed_log_opens_with_and_without_its_snapshot() {
         const std::string file = packed("whole.db");
         QVERIFY(!file.empty());
         QVERIFY(sql(file, "SELECT count(*) FROM records") < 30);
@@ -250,7 +251,7 @@ class PackingTest : public QObject {
         }
     }
 
-    void indexes_can_be_made_anew_from_blocks() {
+    void indexes_can_be_rebuilt_from_blocks() {
         const std::string file = packed("anew.db");
         QVERIFY(!file.empty());
         QCOMPARE(sql(file, "DELETE FROM by_xid; DELETE FROM by_account; UPDATE indexed SET lsn = 0"), -1);
@@ -273,11 +274,11 @@ class PackingTest : public QObject {
             QVERIFY(cut.ok() && cut->damage.empty());
             QCOMPARE(cut->last_lsn, last);
             QVERIFY(records_in(part) == std::vector<Kept>(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(last)));
-            QCOMPARE(sql(part, "SELECT max(lsn) FROM records"), std::int64_t(last));  // how far a log goes is seen there
+            QCOMPARE(sql(part, "SELECT max(lsn) FROM records"), std::int64_t(last));  // the table shows where the log ends
         }
     }
 
-    void what_a_damaged_block_held_is_named_and_the_rest_is_delivered() {
+    void the_records_of_a_damaged_block_are_reported_and_the_rest_is_delivered() {
         const std::string file = packed("hurt.db");
         QVERIFY(!file.empty());
         QCOMPARE(sql(file, "UPDATE blocks SET bytes = substr(bytes, 1, 50) || x'00ff' || substr(bytes, 53) WHERE last_lsn = 160"), -1);
@@ -293,7 +294,7 @@ class PackingTest : public QObject {
         const auto copy = storage::copy_log(file, std::numeric_limits<std::int64_t>::max(), path("rest.db"), {});
         QVERIFY(copy.ok() && !copy->damage.empty());
         QCOMPARE(copy->last_lsn, 144u);
-        // Without its snapshot a start needs it; somebody may decide to go on with what is before.
+        // Without a snapshot, a start needs the block. An operator may choose to continue with the records before it.
         QVERIFY(!WaitedLog(file).ok());
         storage::LogOptions options;
         options.accept_loss = true;
@@ -313,12 +314,12 @@ class PackingTest : public QObject {
             options.index_quiet_ms = 60'000;
             WaitedLog log(file, options);
             QVERIFY(log.ok());
-            QCOMPARE(sql(file, damage), -1);  // now, for a start would have seen it
+            QCOMPARE(sql(file, damage), -1);  // after the start, which would have detected it
             QCOMPARE(log.log().catch_up(5000), accepted);
             QVERIFY(!log.failure());
             QCOMPARE(log.log().payment(sample_record(401)->xid)->events.size() >= 3, accepted);
             log.log().close();
-            QCOMPARE(sql(file, damage), -1);  // whole again
+            QCOMPARE(sql(file, damage), -1);  // undoes the damage
         }
     }
 
@@ -342,7 +343,7 @@ class PackingTest : public QObject {
         QVERIFY(blocks > 0);
     }
 
-    // A block that the first version with blocks made of all those records. What is in users' blocks is nowhere else.
+    // A block of all those records, written by the first version that had blocks. Users' packed records exist nowhere else.
     void blocks_of_earlier_versions_stay_readable() {
         std::vector<Kept> records;
         for (const char* cluster : {"acceptors", "one-coordinator", "three-managers", "waiting"}) {

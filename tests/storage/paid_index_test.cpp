@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The index of what was paid: it forgets nothing, answers for sure or not yet, and is on disk before a snapshot leaves it out.
+// The index of paid keys: it never loses a key, answers either with certainty or "not yet", and is durable before a snapshot omits the
+// keys.
 #include <sqlite3.h>
 
 #include <QTemporaryDir>
@@ -104,7 +105,7 @@ class PaidIndexTest : public QObject {
         QVERIFY(filter.bytes() < keys * 4);
     }
 
-    void what_was_handed_over_is_known_for_good() {
+    void a_key_that_was_added_is_kept_permanently() {
         const QString path = fresh();
         {
             PaidLog log(path);
@@ -132,7 +133,7 @@ class PaidIndexTest : public QObject {
         QCOMPARE(read, std::size_t{5000});
     }
 
-    void what_a_key_paid_for_may_be_learned_later_and_who_paid_stays() {
+    void the_details_of_a_key_may_be_added_later_and_its_payment_stays() {
         PaidLog log(fresh());
         const auto one = [](ports::Paid entry) { return std::make_shared<const std::vector<ports::Paid>>(1, entry); };
         ports::Paid other = paid(1, 9);
@@ -166,7 +167,7 @@ class PaidIndexTest : public QObject {
         }
     }
 
-    // Its records are read behind the commits; a key that the index does not know is no new one before that is done.
+    // Its records are indexed in the background. Until that is done, an unknown key is not reported as new.
     void an_older_file_is_read_for_what_it_has_paid_before_a_key_is_reported_as_new() {
         const QString path = fresh();
         {

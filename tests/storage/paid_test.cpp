@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The index of what was paid: complete, exact, and never of what was not paid.
+// The index of paid payments is complete and exact, and never contains a payment that was not paid.
 #include <sqlite3.h>
 
 #include <QTemporaryDir>
@@ -69,7 +69,7 @@ class Books {
         write(prepare(payment, day), RecordKind::decision, Outcome::commit);
     }
 
-    // The end-to-end ids of what the row could repeat; in brackets what is not decided.
+    // The end-to-end ids of the payments that the row could duplicate. Undecided ones are in brackets.
     QString like(const events::Payment& row) {
         if (m_log.log().stats().synced_lsn < m_lsn && !m_log.wait_synced(m_lsn)) return "not synced";
         if (!m_log.log().catch_up(20'000)) return "not indexed";
@@ -109,7 +109,7 @@ class PaidTest : public QObject {
     std::string path(const char* name) const { return (m_directory.path() + "/" + name).toStdString(); }
 
   private slots:
-    void only_what_was_paid_between_these_accounts_with_this_amount_is_found() {
+    void only_payments_with_the_same_accounts_and_amount_are_found() {
         Books books(path("paid.db"));
         books.pay(invoice("PAID"));
         books.pay(invoice("LESS", "2026-12-18", 9999));
@@ -120,7 +120,7 @@ class PaidTest : public QObject {
         QCOMPARE(books.like(invoice("ROW", "2026-12-18", 1)), QString());
     }
 
-    void what_is_months_away_is_found_where_no_date_tells_it_apart() {
+    void a_payment_months_apart_is_found_if_no_date_distinguishes_it() {
         Books books(path("dates.db"));
         books.pay(invoice("WAGES", "2026-10-20"), today - 61);
         books.pay(invoice("RENT", ""), today - 61);
@@ -139,7 +139,7 @@ class PaidTest : public QObject {
         older.idempotency_key = "import-ffffffffffffffffffffffffffffffff";
         books.pay(nameless, today - 61);
         books.pay(older, today - 61);
-        QCOMPARE(books.like(nameless), QString(""));  // its id is none, which is how it is listed
+        QCOMPARE(books.like(nameless), QString(""));  // it has no id, so it is listed as empty
         QCOMPARE(books.like(invoice("ROW", "")), QString());
         events::Payment again = invoice("NOTPROVIDED", "2010-11-25");
         again.idempotency_key = events::dated_key(older.idempotency_key, again.execution_date);
@@ -162,7 +162,7 @@ class PaidTest : public QObject {
         QCOMPARE(books.like(invoice("ROW")), QString("KEPT"));
     }
 
-    void what_is_undecided_is_so_after_a_restart_too() {
+    void an_undecided_payment_stays_undecided_after_a_restart() {
         base::Xid xid;
         {
             Books books(path("restart.db"));
@@ -176,8 +176,8 @@ class PaidTest : public QObject {
         QCOMPARE(books.like(invoice("ROW")), QString("OPEN PAID"));
     }
 
-    // What was lost with a part of the log is booked again, on the proof of others (events/losses.h): there is no other record of it.
-    void what_is_booked_again_after_a_loss_counts_with_its_own_day() {
+    // A payment lost with part of the log is booked again on the evidence of other nodes (events/losses.h), and has no other record.
+    void a_payment_rebooked_after_a_loss_keeps_its_own_date() {
         Books books(path("lost.db"));
         books.book_again(invoice("LOST", ""), today - 61);
         QCOMPARE(books.like(invoice("LOST", "")), QString("LOST"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a finished payment takes on disk, over the logs of all four nodes: its records as they lie packed, indexes apart.
+// The disk space of a finished payment across the logs of all four nodes: its packed records, without indexes.
 #include <sqlite3.h>
 
 #include <QTemporaryDir>
@@ -15,13 +15,13 @@ using tests::HandCluster;
 namespace {
 
 constexpr int payments_drawn = 20'000, written_together = 1000, accounts_of_each = 300;
-constexpr double bytes_most = 700;  // of a payment
+constexpr double bytes_most = 700;  // per payment
 constexpr const char* names_drawn[] = {"Mara Lindholm", "Velo Atelier", "Kestrel Pay",  "Sakura Import", "Al Noor",    "Jonas Weber",
                                        "Aino Virtanen", "Chloe Martin", "Pedro Santos", "Ewa Nowak",     "Luca Conti", "Nadia Haddad"};
 
 std::string account_number(const char* country, int number) { return country + std::to_string(37'900'000'010'000'000 + number * 7'919); }
 
-// No two are alike in reference, amount, time and who pays whom.
+// Each payment has a different reference, amount, time, payer and payee.
 events::PaymentPtr drawn(int number, base::Prng& random) {
     auto payment = std::make_shared<events::Payment>(*HandCluster::payment("INV-" + std::to_string(100'000 + number)));
     const auto one = [&](const char* country) { return account_number(country, static_cast<int>(random.below(accounts_of_each))); };
@@ -37,7 +37,7 @@ events::PaymentPtr drawn(int number, base::Prng& random) {
     return payment;
 }
 
-// Of the records alone, in the table and in blocks; below zero: it cannot be asked.
+// The size of the records alone, in the table and in blocks. Negative if the query fails.
 std::int64_t bytes_of_records(const std::string& file) {
     sqlite3* db = nullptr;
     std::int64_t bytes = -1;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Fills any struct that has a list of fields with random values, so that property tests see every member and every kind. Each value is
-// one that the codec takes.
+// Fills any struct that has a field list with random values, so that property tests cover every member and every kind. The codec accepts
+// each value.
 #pragma once
 #include "base/limits.h"
 #include "base/prng.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is special about an account: in words, in the fold, and for whoever looks for it.
+// An account's special settings: in its description, in the fold and in searches.
 #include "view/fold/accounts/account_line.h"
 #include "support/test_main.h"
 #include "view/filter/account_words.h"
@@ -30,7 +30,7 @@ class AccountLineTest : public QObject {
     }
 
   private slots:
-    void words_tell_what_is_special_and_nothing_else() {
+    void the_description_lists_only_special_settings() {
         events::AccountLine line{"A-1", "Mara", Currency::of("EUR"), 0, -1};
         QCOMPARE(view::settings_words(line), std::string("debits wait only where money is short"));
         line.state = AccountState::frozen;
@@ -38,7 +38,7 @@ class AccountLineTest : public QObject {
         line.day_limit_minor = 20'000;
         QCOMPARE(view::settings_words(line), std::string("frozen; credit line 500.00 EUR; pays at most 200.00 EUR a day"));
     }
-    void a_row_has_all_that_its_records_say_and_gives_it_back() {
+    void a_row_round_trips_all_fields_of_its_records() {
         tests::Script script;
         append(script, events::RecordKind::account, wallet());
         events::AccountLine changed = wallet();
@@ -50,7 +50,7 @@ class AccountLineTest : public QObject {
         QVERIFY(row && view::line_of(*row) == changed);
         QCOMPARE(row->available_minor(), std::int64_t{10'700});
     }
-    void another_name_finds_the_account_that_has_it_now() {
+    void an_alias_finds_the_account_that_has_it_now() {
         tests::Script script;
         append(script, events::RecordKind::account, wallet());
         QCOMPARE(view::accounts_of(tests::fold(script.log), {}, "card:4471").size(), std::size_t{1});
@@ -61,7 +61,7 @@ class AccountLineTest : public QObject {
         QVERIFY(view::accounts_of(tests::fold(script.log), {}, "card:4471").empty());
         QCOMPARE(view::accounts_of(tests::fold(script.log), {}, "phone:+4940123").size(), std::size_t{1});
     }
-    void lists_can_be_asked_for_a_state_and_a_kind() {
+    void lists_can_be_filtered_by_state_and_kind() {
         view::AccountRow row;
         row.node = base::NodeId::of("A");
         row.account = "W-1";

@@ -29,7 +29,7 @@ class AccountWordsTest : public QObject {
         QCOMPARE(view::AccountWords(typed.toStdString()).fit(row), found);
     }
 
-    void the_terms_of_all_lists_ask_of_an_account() {
+    void the_common_filter_terms_apply_to_accounts() {
         view::AccountRow row;
         row.node = base::NodeId::of("B");
         row.account = "LU289990000000471200";
@@ -49,7 +49,7 @@ class AccountWordsTest : public QObject {
             QVERIFY2(!view::AccountWords(typed).problem().empty(), typed);
     }
 
-    void what_is_masked_is_not_found_by_what_is_not_shown() {
+    void a_masked_account_is_not_found_by_its_hidden_part() {
         view::AccountRow row;
         row.account = "LU289990000000471200";
         const std::string shown = events::mask_account(row.account);

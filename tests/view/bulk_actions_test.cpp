@@ -26,7 +26,7 @@ GivenOrder deliver(std::uint64_t payment, const char* node, const std::string& p
 class BulkActionsTest : public QObject {
     Q_OBJECT
   private slots:
-    void many_payments_of_one_press_are_one_with_their_count_and_money() {
+    void a_bulk_action_is_one_entry_with_its_count_and_amount() {
         std::vector<GivenOrder> orders{deliver(1, "B", "k"), deliver(9, "B", ""), deliver(1, "C", "k"), deliver(2, "B", "k", 100)};
         orders.back().result = "without effect";
         const auto bulk_actions = view::bulk_actions_in(orders);
@@ -38,7 +38,7 @@ class BulkActionsTest : public QObject {
         QVERIFY((bulk_actions[1].orders == std::vector<std::uint32_t>{1}));
         QCOMPARE(bulk_actions[1].payments, std::size_t{0});
     }
-    void what_was_refused_is_one_beside_what_was_done() {
+    void rejected_items_are_an_entry_separate_from_the_executed_ones() {
         std::vector<GivenOrder> orders{deliver(1, "B", "k"), deliver(2, "B", "k")};
         for (const std::uint64_t payment : {3, 4}) {
             orders.push_back(deliver(payment, "T", "refused/k"));
@@ -52,7 +52,7 @@ class BulkActionsTest : public QObject {
         QCOMPARE(view::result_of(bulk_actions[1]), std::string("rejected"));
         QCOMPARE(bulk_actions[1].payments, std::size_t{2});
     }
-    void what_is_not_written_down_is_counted_all_the_same() {
+    void items_that_are_not_logged_are_still_counted() {
         std::vector<GivenOrder> orders;
         for (const std::uint64_t payment : {5, 4, 3}) orders.push_back(deliver(payment, "T", "refused/k"));
         for (GivenOrder& order : orders) order.action = "refused: deliver";
@@ -64,8 +64,8 @@ class BulkActionsTest : public QObject {
         QCOMPARE(bulk_actions[0].all, std::size_t{300});
         QCOMPARE(view::subject_of(bulk_actions[0]), std::string("300 payments, 3 listed: 360.00 EUR"));
     }
-    // Of a long press only the last may be written down, or listed.
-    void one_that_says_how_many_there_were_is_no_single_payment() {
+    // Of a large bulk action, only the last item may be logged or listed.
+    void an_item_that_states_a_count_is_not_a_single_payment() {
         std::vector<GivenOrder> orders{deliver(5, "T", "refused/k")};
         orders[0].action = "refused: deliver";
         orders[0].reason = "number 300 of one order for many payments, of which not all are written down: it is over";
@@ -74,7 +74,7 @@ class BulkActionsTest : public QObject {
         QCOMPARE(bulk_actions.size(), std::size_t{1});
         QCOMPARE(view::subject_of(bulk_actions[0]), std::string("300 payments, 1 listed: 120.00 EUR"));
     }
-    void what_a_person_writes_is_no_count() {
+    void a_typed_reason_is_not_read_as_a_count() {
         std::vector<GivenOrder> orders{deliver(1, "B", "k"), deliver(2, "B", "k")};
         for (GivenOrder& order : orders) order.reason = "number 9000 of one order for many payments, of which I know two";
         for (GivenOrder& order : orders) tests::add_facts(order);
@@ -84,7 +84,7 @@ class BulkActionsTest : public QObject {
         orders.pop_back();
         QCOMPARE(view::bulk_actions_in(orders)[0].payments, std::size_t{0});
     }
-    void one_payment_stays_as_its_orders_are() {
+    void actions_on_a_single_payment_are_not_grouped() {
         const auto bulk_actions = view::bulk_actions_in({deliver(1, "B", "k"), deliver(1, "C", "k")});
         QCOMPARE(bulk_actions.size(), std::size_t{2});
         QCOMPARE(bulk_actions[1].payments, std::size_t{0});

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments by what they wait for: cause:ID, or how the id begins.
+// Filtering payments by what they wait for: cause:ID, or a prefix of the id.
 #include "events/notes.h"
 #include "support/test_main.h"
 #include "view/filter/filter.h"
@@ -20,7 +20,7 @@ events::Note cut(const std::string& text) {
     return note;
 }
 
-// Two wait for B, which cannot be heard; the third has nothing to do with that: C, whose vote it needs, says nothing.
+// Two payments wait for B, whose messages do not arrive. The third is unrelated: it waits for the vote of C, which is silent.
 struct Waiting : Script {
     Waiting() {
         note(EventKind::fault_on, T, {}, cut("cut B to T"));
@@ -65,7 +65,7 @@ class CauseFilterTest : public QObject {
                     counted += QString::number(i);
             QCOMPARE(s.found("cause:" + cause.id(), view), counted);
             QCOMPARE(s.found("cause:" + cause.place(), view), counted);
-            QCOMPARE(s.found("cause:" + cause.place() + ".1700000000000000001", view), QString());  // another one, there and long ago
+            QCOMPARE(s.found("cause:" + cause.place() + ".1700000000000000001", view), QString());  // an earlier cause at the same place
         }
         QCOMPARE(s.found("cause:cut-link.B.T"), QStringLiteral("12"));
         QCOMPARE(s.found("cause:CUT-LINK"), QStringLiteral("12"));
@@ -73,14 +73,14 @@ class CauseFilterTest : public QObject {
         QCOMPARE(s.found("cause:node-down"), QString());
     }
 
-    void what_no_cause_is_called_is_a_mistake() {
+    void an_unknown_cause_is_an_error() {
         const Waiting s;
         for (const char* wrong : {"cut", "no-answer.Aamount>5", "cut-link.B.T.1700000000000000001.amount>5"})
             QVERIFY2(s.found(std::string("cause:") + wrong).contains(QStringLiteral("unknown cause \"%1\"").arg(QLatin1String(wrong))),
                      wrong);
     }
 
-    // `alerts --json` names the kind beside the id, which begins in another way.
+    // `alerts --json` shows the kind beside the id, whose prefix is different.
     void a_cause_is_found_by_its_kind_too() {
         for (const bool commits : {true, false}) {
             Script s;
@@ -130,7 +130,7 @@ class CauseFilterTest : public QObject {
         QCOMPARE(s.found(typed.substr(0, completion.from) + completion.candidates[0].text, view), QStringLiteral("12"));
     }
 
-    void it_finds_nothing_once_the_cause_is_over() {
+    void it_finds_nothing_once_the_cause_has_ended() {
         Waiting s;
         for (std::uint64_t i = 1; i <= 2; ++i) {
             const auto pay = s.payment("INV-" + std::to_string(i));
@@ -140,8 +140,8 @@ class CauseFilterTest : public QObject {
         QCOMPARE(s.found("cause:cut-link.B.T"), QString());
     }
 
-    // By its id and until when it lasted, also long after and where only the logs know the payments.
-    void a_cause_that_is_over_finds_those_that_waited_for_it() {
+    // It is found by its id and its end time, even long afterwards and if the payments are only in the logs.
+    void an_ended_cause_finds_the_payments_that_waited_for_it() {
         Script s;
         const auto pay = [&](std::uint64_t number, std::int64_t wait_ns) {
             const auto payment = s.payment("INV-" + std::to_string(number));
@@ -153,7 +153,7 @@ class CauseFilterTest : public QObject {
             s.decide_commit(s.xid(number));
             s.all_committed(s.xid(number), payment, false);
         };
-        pay(1, 3 * second);  // slow, and over when B stands still
+        pay(1, 3 * second);  // slow, but finished by the time B stalls
         s.suspend(s.B);
         const std::int64_t since = s.now;
         pay(2, 3 * second);
@@ -180,14 +180,14 @@ class CauseFilterTest : public QObject {
         QCOMPARE(found("cause:" + view::ended_id(cause, s.now)), QStringLiteral("23"));
         cause.node = base::NodeId::of("D");
         QCOMPARE(found("cause:" + view::ended_id(cause, s.now)), QString());
-        cause.kind = view::Cause::Kind::lock_wait;  // no payment tells afterwards that it waited there
+        cause.kind = view::Cause::Kind::lock_wait;  // a lock wait leaves no trace in a finished payment
         QVERIFY(found("cause:" + view::ended_id(cause, s.now)).contains(QStringLiteral("unknown cause")));
     }
 
-    void it_is_completed_with_what_is_wrong_now() {
+    void completion_offers_the_current_causes() {
         const Waiting s;
         Script later = s;
-        later.sync(later.A);  // a view knows the time by its newest event
+        later.sync(later.A);  // a view takes the time from its newest event
         const view::View view = fold(later.log);
         const auto completion = view::complete_filter("cause:", 6, &view);
         const auto link = std::find_if(completion.candidates.begin(), completion.candidates.end(),
@@ -196,8 +196,8 @@ class CauseFilterTest : public QObject {
         QCOMPARE(link->description, std::string("the link from B to T is cut: T receives no messages from B"));
     }
 
-    // Under presumed abort nobody confirms an ABORT, and whoever missed it holds the money until it has asked.
-    void a_decision_that_a_branch_has_not_heard_is_counted_whichever_it_is() {
+    // Under presumed abort an ABORT is not acknowledged, and a branch that missed it holds the funds until it inquires.
+    void an_undelivered_decision_is_counted_for_either_outcome() {
         for (const bool commits : {true, false}) {
             Script s;
             const auto pay = s.payment("INV-1");
@@ -220,8 +220,8 @@ class CauseFilterTest : public QObject {
         }
     }
 
-    // B never voted and T has given up on it: that T cannot tell B anything holds nobody up. A has not heard the ABORT.
-    void a_link_to_a_branch_that_has_nothing_to_hear_is_not_blamed() {
+    // B never voted and T has timed out, so the broken link from T to B delays nothing. A has not received the ABORT.
+    void a_link_to_a_branch_that_needs_no_message_is_not_blamed() {
         Script s;
         s.note(EventKind::fault_on, s.T, {}, cut("cut T to B"));
         const auto pay = s.payment("INV-1");

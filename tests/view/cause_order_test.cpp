@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which cause stands first: what holds up most payments, then rules that ring, then what hurts nobody. And what a cause says of its
-// payments: what else they wait for, how they end, and whether a node is silent.
+// The order of causes: first those that delay most payments, then firing alerts, then harmless ones. Also what a cause says about its
+// payments: what else they wait for, how they will end, and whether a node is silent.
 #include "events/notes.h"
 #include "support/test_main.h"
 #include "view/fold/causes/cause_text.h"
@@ -61,7 +61,7 @@ class CauseOrderTest : public QObject {
     }
 
   private slots:
-    void what_holds_up_most_payments_stands_first() {
+    void the_cause_that_delays_most_payments_is_first() {
         QCOMPARE(order_of(two_causes_at_once()), (QStringList{QStringLiteral("cut-link.T.B"), QStringLiteral("node-down.C")}));
     }
 
@@ -76,7 +76,7 @@ class CauseOrderTest : public QObject {
         QCOMPARE(view::waits_besides(fold(s.log), down).payments, std::size_t(0));
     }
 
-    // The card of the link names C, and whoever asks for that cause is led to the link's.
+    // The link's card names C, and a query for C's cause also leads to the link's.
     void payments_are_found_from_the_second_cause_that_they_wait_for() {
         const Script s = two_causes_at_once();
         const auto also = view::also_wait(fold(s.log), "node-down.C", s.now);
@@ -86,8 +86,8 @@ class CauseOrderTest : public QObject {
         QCOMPARE(view::also_wait(fold(s.log), "cut-link.T.B", s.now).listed.front(), std::string("cut-link.T.B"));
     }
 
-    // Damage of last week waits for nobody; the advisor's evidence has it.
-    void what_is_over_does_not_wait_for_a_node_that_is_down() {
+    // Old heuristic damage waits for no node; the advisor's evidence shows it.
+    void a_finished_payment_does_not_wait_for_a_node_that_is_down() {
         Script s;
         const auto pay = s.payment("INV-1");
         s.all_yes(s.xid(1), pay);
@@ -101,8 +101,8 @@ class CauseOrderTest : public QObject {
         QCOMPARE(view::also_wait(fold(s.log), "node-down.T", s.now).payments, std::size_t(0));
     }
 
-    // B lacks a COMMIT. Who heals a fault that takes other messages has not helped it.
-    void a_fault_is_behind_a_cause_if_it_takes_what_is_missing() {
+    // B lacks a COMMIT. Removing a fault that drops other messages would not help it.
+    void a_fault_explains_a_cause_if_it_drops_the_missing_message() {
         const auto is_behind = [](const char* fault) {
             Script s;
             const auto pay = s.payment("INV-1");
@@ -126,8 +126,8 @@ class CauseOrderTest : public QObject {
         QVERIFY(!is_behind("drop COMMIT from T to A always"));
     }
 
-    // T is back and aborts them: C has said nothing, and nobody waits for it then.
-    void who_has_not_voted_is_not_waited_for_once_the_coordinator_is_back() {
+    // T restarts and aborts them, so they no longer wait for C, which never voted.
+    void a_missing_vote_is_not_awaited_after_the_coordinator_restarts() {
         Script s;
         s.crash(s.C);
         vote_at_A_only(s, 1);
@@ -138,8 +138,8 @@ class CauseOrderTest : public QObject {
         QCOMPARE(view::waits_besides(fold(s.log), down).payments, std::size_t(0));
     }
 
-    // PREPARE and votes are sent once. One payment was decided before, and B is told of it again.
-    void a_link_that_is_whole_again_brings_no_lost_vote_back() {
+    // PREPARE and votes are sent only once. One payment was decided earlier, and its decision is resent to B.
+    void a_healed_link_does_not_bring_back_a_lost_vote() {
         Script s;
         s.note(EventKind::fault_on, s.T, {}, cut());
         s.all_yes(s.xid(1), s.payment("INV-1"));
@@ -154,7 +154,7 @@ class CauseOrderTest : public QObject {
         QCOMPARE(view::still_collected(fold(s.log), link), std::size_t(2));
     }
 
-    void one_lost_vote_is_no_silence_of_a_node_that_answers() {
+    void one_lost_vote_does_not_make_a_responding_node_silent() {
         Script s;
         const auto pay = s.payment("INV-1");
         s.begin(s.xid(1), pay);
@@ -188,8 +188,8 @@ class CauseOrderTest : public QObject {
         QCOMPARE(cause_at(s, "no-answer.A").kind, Cause::Kind::no_answer);
     }
 
-    // Nobody asked B for three minutes: at the first payment that waits for it again it is as slow as before, and not silent.
-    void who_was_slow_before_the_coordinator_went_is_slow_when_it_is_back() {
+    // B got no request for three minutes. When a payment next waits for it, it is reported as slow, as before, and not as silent.
+    void a_slow_node_is_still_slow_after_a_coordinator_outage() {
         Script s;
         const auto late_at_B = [&s](const base::Xid& xid) {
             const auto pay = s.payment("INV-" + std::to_string(xid.counter));
@@ -215,7 +215,7 @@ class CauseOrderTest : public QObject {
         QVERIFY2(slow.late, view::text(fold(s.log), slow).c_str());
     }
 
-    void a_rule_stands_between_what_holds_up_payments_and_what_hurts_nobody() {
+    void an_alert_ranks_between_delaying_and_harmless_causes() {
         Script s;
         s.crash(s.C);
         fire_alert(s);
@@ -230,8 +230,8 @@ class CauseOrderTest : public QObject {
         QCOMPARE(order_of(s), (QStringList{down, rule}));
     }
 
-    // C and T are down: the payments that C has yet to be told of are listed under T, which alone has the outcome.
-    void who_is_waited_for_beside_another_is_not_said_to_keep_nobody() {
+    // C and T are down. The payments whose decision C still needs are listed under T, which alone knows the outcome.
+    void a_node_awaited_together_with_another_is_not_called_harmless() {
         Script s;
         const auto pay = s.payment("INV-1");
         s.all_yes(s.xid(1), pay);
@@ -243,15 +243,15 @@ class CauseOrderTest : public QObject {
             return false;
         };
         s.wait_ns(3'000'000'000);
-        QVERIFY(!besides("node-down.C"));  // it lists the payment itself
+        QVERIFY(!besides("node-down.C"));  // C's own cause lists the payment
         s.crash(s.T);
         s.wait_ns(3'000'000'000);
         QVERIFY(besides("node-down.C"));
         QVERIFY(!besides("node-down.T"));
     }
 
-    // The least urgent of those that keep money on hold, against a rule that has rung for longer.
-    void a_forced_outcome_stands_before_a_rule() {
+    // The least urgent cause that keeps funds on hold, compared with an alert that has been firing for longer.
+    void a_forced_outcome_ranks_before_an_alert() {
         Script s;
         fire_alert(s);
         const auto pay = s.payment("INV-1");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is said to be wrong against what really was: random lives of a cluster under steady traffic, in which nodes crash, freeze and grow
-// slow and links are cut, told to the fold or not, one after the other and at the same time.
+// Compares the reported causes with the real faults in random runs under steady traffic. Nodes crash, freeze and slow down and links are
+// cut, in sequence or together, with or without an event that announces it to the fold.
 #include <map>
 #include <memory>
 #include <set>
@@ -22,7 +22,7 @@ using view::View;
 
 constexpr std::int64_t ms = 1'000'000, second = 1000 * ms;
 constexpr std::int64_t traffic_until = 110 * second, heal_at = 110 * second, over_at = 150 * second;
-// What was left behind is tried again within so long, and an alert that came back is kept for so long after that.
+// Leftover work is retried within this time, and an alert that fired again is kept for this time afterwards.
 constexpr std::int64_t aftermath = 30 * second;
 
 enum class Kind { crash, suspend, cut, cut_both, silent_cut, slow };
@@ -30,11 +30,11 @@ constexpr const char* words[] = {"crash", "suspend", "cut", "cut both ways", "cu
 
 struct Trouble {
     Kind kind;
-    NodeId node, peer;  // a cut: what `node` sends to `peer` is lost; else only `node`
+    NodeId node, peer;  // for a cut, messages from `node` to `peer` are lost; other faults use only `node`
     std::int64_t from, until;
     std::uint64_t rule = 0;
     bool on = false;
-    NodeId participant = {};  // whose it is, seen from the coordinator
+    NodeId participant = {};  // the affected participant, as seen from the coordinator
     std::string text() const {
         return std::string(words[static_cast<int>(kind)]) + " " + node.name() + (peer.empty() ? "" : " to " + peer.name()) + " " +
                std::to_string(from / second) + " to " + std::to_string(until / second) + " s";
@@ -166,7 +166,7 @@ static std::string all_of(const Life& life) {
     return text;
 }
 
-// Whether this is what the cause speaks of.
+// Whether the cause refers to this fault.
 static bool means(const Cause& cause, const Trouble& trouble) {
     switch (cause.kind) {
         case Cause::Kind::node_down:
@@ -185,7 +185,7 @@ static bool means(const Cause& cause, const Trouble& trouble) {
     }
 }
 
-// Two participants that T does not reach, each for a reason of its own, look like a T that reaches nobody.
+// Two participants that T cannot reach for separate reasons look like a T that cannot reach any.
 static bool means_several(const Cause& cause, const Life& life) {
     std::set<NodeId> troubled;
     for (const Trouble& trouble : life.troubles)
@@ -193,14 +193,14 @@ static bool means_several(const Cause& cause, const Life& life) {
     return cause.kind == Cause::Kind::no_answer && cause.node == NodeId::of("T") && troubled.size() > 1;
 }
 
-// The payments that a card counts are those that a list of its payments finds.
+// A card must count the same payments that its list finds.
 static std::string miscounted(const View& view, const Cause& cause, std::int64_t now_hlc) {
     std::size_t found = 0;
     for (std::size_t i = 0; i < view.size(); ++i) found += view.waits_for(view.at(i), cause.id(), now_hlc) ? 1 : 0;
     return found == cause.payments.size() ? std::string() : ", and a list finds " + std::to_string(found);
 }
 
-// What broke has its very time. What only payments tell of begins with the first payment that it holds up.
+// An announced fault has its exact time. One that is inferred from payments begins with the first payment that it delays.
 static bool begins_with(const Cause& cause, const Trouble& trouble) {
     constexpr std::int64_t slack = 200 * ms;
     const std::int64_t since = cause.since_hlc - simulation::epoch_ns;
@@ -209,13 +209,13 @@ static bool begins_with(const Cause& cause, const Trouble& trouble) {
     return since >= trouble.from - slack && since <= (delivered ? trouble.from + slack : trouble.until + aftermath);
 }
 
-// What is found wrong in a life; empty: nothing.
+// The defects found in a run; empty if there are none.
 struct Findings {
     std::string nobody_broke_it, jumps, left_over, contradicted, misplaced, miscounted, misdated;
     std::set<Cause::Kind> seen;
 };
 
-// As a client knows it that has no fold: who is away, and which links are cut.
+// What a client without a fold knows: which nodes are down and which links are cut.
 static view::Broken broken_in(const View& view) {
     view::Broken broken;
     for (const auto& node : view.nodes()) broken.lives.emplace_back(node.node, node.incarnation);
@@ -225,7 +225,7 @@ static view::Broken broken_in(const View& view) {
     return broken;
 }
 
-// What is said of one payment of this cause names another one, or somebody who is done with the payment; empty: neither.
+// Empty unless the description of one of this cause's payments names another cause, or a node that has finished the payment.
 static std::string contradiction(const View& view, const view::Broken& broken, const Cause& cause) {
     const bool node = cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended;
     if (cause.repaired_hlc != 0 || (!node && cause.kind != Cause::Kind::cut_link)) return {};
@@ -241,12 +241,12 @@ static std::string contradiction(const View& view, const view::Broken& broken, c
     return {};
 }
 
-// From the first moment at which a cause was listed to the last one.
+// The first and the last time at which a cause was listed.
 struct Listed {
     std::int64_t first = 0, last = 0;
 };
 
-// Asked at any moment of the life about any cause of it, of the past and of the future. `listed`: by its id and by its place.
+// Queries any past or future cause of the run at any time. `listed` is keyed by id and by place.
 static std::string misplaced(const std::vector<std::pair<std::int64_t, View>>& moments, const std::map<std::string, Listed>& listed) {
     constexpr std::int64_t returns_within = 20 * second;
     for (const auto& [now, view] : moments)
@@ -257,7 +257,7 @@ static std::string misplaced(const std::vector<std::pair<std::int64_t, View>>& m
                                    std::to_string((when.last - simulation::epoch_ns) / ms);
             if (now >= when.first && standing == view::Standing::not_begun) return "not begun after it did: " + at;
             const bool one = named.find_first_of("0123456789") != std::string::npos;
-            if (!one) continue;  // of the same place there may be several, too short to be seen here
+            if (!one) continue;  // the same place may have several causes that are too short to be seen here
             if (now < when.first && standing == view::Standing::over) return "over before it began: " + at;
             if (now >= when.first && now <= when.last && standing != view::Standing::lasts) return "over while it lasts: " + at;
             if (now > when.last + returns_within && standing != view::Standing::over) return "not over: " + at;
@@ -270,7 +270,7 @@ static Findings look_at(std::uint64_t seed) {
     std::map<std::string, Listed> listed;
     Life life(seed);
     Findings found;
-    std::map<std::string, std::set<std::string>> ids;  // of what is wrong where, in which trouble
+    std::map<std::string, std::set<std::string>> ids;  // the ids for each kind, place and fault
     std::map<std::string, int> turns;                  // how often it was raised there
     std::set<std::string> last;
     const auto note = [&](std::string& where, const Cause& cause, const std::string& more = {}) {
@@ -339,7 +339,7 @@ class CausesLifeTest : public QObject {
         for (const Findings& life : m_lives) QVERIFY2(life.misdated.empty(), life.misdated.c_str());
     }
 
-    void what_is_said_of_one_payment_names_the_cause_that_counts_it() {
+    void a_payments_description_names_the_cause_that_counts_it() {
         for (const Findings& life : m_lives) QVERIFY2(life.contradicted.empty(), life.contradicted.c_str());
     }
 
@@ -347,15 +347,15 @@ class CausesLifeTest : public QObject {
         for (const Findings& life : m_lives) QVERIFY2(life.miscounted.empty(), life.miscounted.c_str());
     }
 
-    void a_cause_keeps_its_identity_while_it_lasts_and_does_not_come_and_go() {
+    void a_cause_keeps_its_id_while_it_lasts_and_does_not_flap() {
         for (const Findings& life : m_lives) QVERIFY2(life.jumps.empty(), life.jumps.c_str());
     }
 
-    void a_cause_has_begun_lasts_or_is_over_by_one_rule_at_every_moment() {
+    void one_rule_decides_at_any_time_whether_a_cause_has_begun_or_ended() {
         for (const Findings& life : m_lives) QVERIFY2(life.misplaced.empty(), life.misplaced.c_str());
     }
 
-    void nothing_is_wrong_once_all_is_healed_and_has_caught_up() {
+    void no_cause_remains_once_all_is_healed_and_has_caught_up() {
         for (const Findings& life : m_lives) QVERIFY2(life.left_over.empty(), life.left_over.c_str());
     }
 };

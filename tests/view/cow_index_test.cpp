@@ -15,7 +15,7 @@ namespace {
 
 using PlainIndex = std::map<std::uint64_t, std::uint64_t>;  // value -> hash
 
-// Few hashes for many values: some share theirs.
+// Maps several values to the same hash.
 std::uint64_t shared_hash(std::uint64_t value) { return (value / 3 + 1) * 0x9e3779b97f4a7c15; }
 
 bool holds_the_same(const CowIndex& index, const PlainIndex& plain, std::uint64_t values) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments, accounts and events as rows for spreadsheets: a cell for each thing, whole ids, no formulas.
+// Payments, accounts and events as spreadsheet rows: one value per cell, complete ids and no formulas.
 #include "view/export/csv_tables.h"
 
 #include "support/test_main.h"

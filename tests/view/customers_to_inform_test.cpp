@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A payment is over for the banks before it is for its customer: whoever has claimed it has it until they have told them.
+// A claimed payment stays with its operator after it finishes, until they have informed the customer.
 #include "events/notes.h"
 #include "support/test_main.h"
 #include "support/typed_note.h"
@@ -70,26 +70,26 @@ class CustomersToInformTest : public QObject {
     void a_claimed_payment_waits_after_its_end_until_the_customer_is_informed() {
         Claimed at;
         at.order("ana", "claim");
-        at.order("ana", "note", informed);  // that it is not settled yet, says the Desk then
+        at.order("ana", "note", informed);  // at this point the Desk's text says that the payment is still pending
         QVERIFY(at.to_tell().empty());
         at.commit();
         at.order("ana", "note", "the shop called");
         QCOMPARE(at.to_tell(), std::vector{at.xid});
         QVERIFY(!at.view.find(at.xid)->open());
-        QVERIFY(at.view.causes(at.s.now).empty());  // nothing is wrong with it
+        QVERIFY(at.view.causes(at.s.now).empty());  // it raises no cause
         const auto filter = view::Filter::parse("claimed:me is:to-tell");
         QVERIFY(filter.ok());
         view::FilterContext context;
         context.actor = "ana";
         QVERIFY(filter->matches(*at.view.find(at.xid), context));
         QVERIFY(at.matches("is:reminder is:reminder-due not is:look-again", "ana"));
-        at.order("ben", "claim");  // who takes it over has not told them yet
+        at.order("ben", "claim");  // a takeover does not inform the customer
         QCOMPARE(at.to_tell(), std::vector{at.xid});
         at.order("ben", "note", informed);
         QVERIFY(at.to_tell().empty());
         QVERIFY(!at.view.find(at.xid) || !at.view.find(at.xid)->to_tell());
     }
-    void who_releases_it_has_no_call_to_make() {
+    void releasing_the_claim_ends_the_duty_to_inform() {
         Claimed at;
         at.order("ana", "claim");
         at.commit();
@@ -97,7 +97,7 @@ class CustomersToInformTest : public QObject {
         at.order("ana", "release claim", "her bank calls her");
         QVERIFY(at.to_tell().empty());
     }
-    void what_was_handed_over_waits_after_its_end_for_whoever_takes_it() {
+    void a_handed_over_payment_waits_after_its_end_for_a_new_owner() {
         Claimed at;
         at.order("ana", "claim");
         at.order("ana", "release claim", "Ben takes it, her customer waits for a call");
@@ -112,20 +112,20 @@ class CustomersToInformTest : public QObject {
         QCOMPARE(at.to_look_at(), std::vector{at.xid});
         QCOMPARE(at.to_tell(), std::vector{at.xid});
         QVERIFY(at.matches("claimed:me is:look-again", "ben"));
-        at.order("ben", "release claim", "she knows");  // done: he had it when it was over
+        at.order("ben", "release claim", "she knows");  // done, because he held the claim after the payment finished
         QVERIFY(at.to_look_at().empty() && at.to_tell().empty());
     }
-    void a_note_is_enough_then() {
+    void a_note_after_the_end_clears_the_handover() {
         Claimed at;
         at.order("ana", "claim");
         at.order("ana", "release claim", "Ben takes it");
-        at.order("zoe", "note", "the shop called");  // it is not over yet
+        at.order("zoe", "note", "the shop called");  // the payment is still open
         at.commit();
         QCOMPARE(at.to_look_at(), std::vector{at.xid});
         at.order("ben", "note", informed);
         QVERIFY(at.to_look_at().empty());
     }
-    void who_has_it_by_its_end_was_found() {
+    void a_claim_before_the_end_completes_the_handover() {
         Claimed at;
         at.order("ana", "claim");
         at.order("ana", "release claim", "Ben takes it");
@@ -141,8 +141,8 @@ class CustomersToInformTest : public QObject {
         at.commit();
         QVERIFY(at.to_look_at().empty());
     }
-    // A remark may say itself when to look again, or that nobody needs to.
-    void the_time_that_a_remark_names_stands() {
+    // A note can set its own reminder, or clear it.
+    void an_explicit_reminder_takes_precedence() {
         for (const std::int64_t again : {std::int64_t{3'600'000'000'000}, events::OperatorNote::look_no_more}) {
             Claimed at;
             at.order("ana", "claim");
@@ -151,12 +151,12 @@ class CustomersToInformTest : public QObject {
             at.commit();
             QCOMPARE(at.to_look_at().size(), std::size_t(again > 0 ? 1 : 0));
             if (again > 0) QCOMPARE(at.view.find(at.xid)->look_again_ns, when);
-            QVERIFY(!at.matches("is:look-again", "ben"));  // that time is ahead
+            QVERIFY(!at.matches("is:look-again", "ben"));  // the reminder is not due yet
             QVERIFY(!at.matches("is:reminder-due", "ben"));
         }
     }
-    // A log that was away may tell what people wrote behind all that the other nodes did.
-    void it_does_not_matter_when_the_orders_are_heard_of() {
+    // The log of a node that was down may deliver operators' notes after all events of the other nodes.
+    void the_arrival_order_of_actions_does_not_matter() {
         for (const bool taken : {false, true}) {
             Claimed at;
             const std::size_t first = at.s.log.size();
@@ -171,7 +171,7 @@ class CustomersToInformTest : public QObject {
             QCOMPARE(at.to_tell().size(), std::size_t(taken ? 1 : 0));
         }
     }
-    // "Please do not pay again until we confirm": whoever was told so waits for that, whoever has the payment.
+    // A customer who was told "Please do not pay again until we confirm" waits for that confirmation, whoever holds the claim.
     void a_customer_who_was_informed_before_the_end_waits_for_the_outcome_data() {
         QTest::addColumn<QStringList>("claims");
         QTest::newRow("never claimed") << QStringList();
@@ -187,7 +187,7 @@ class CustomersToInformTest : public QObject {
         QCOMPARE(at.to_tell(), std::vector{at.xid});
         QVERIFY(at.matches("claimed:none is:to-tell", "ben"));
         at.order("ben", "claim");
-        at.order("ben", "release claim");  // has told them nothing
+        at.order("ben", "release claim");  // he has not informed the customer
         QCOMPARE(at.to_tell(), std::vector{at.xid});
         at.order("ben", "note", informed);
         QVERIFY(at.to_tell().empty());
@@ -217,7 +217,7 @@ class CustomersToInformTest : public QObject {
             QVERIFY(!at.view.find(at.xid));
         }
     }
-    void what_nobody_has_claimed_ends_with_its_end() {
+    void an_unclaimed_payment_needs_nothing_after_its_end() {
         Claimed at;
         at.order("ana", "note", "the shop called");
         at.commit();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments by who works on them.
+// Filtering payments by who has claimed them.
 #include "support/test_main.h"
 #include "view/filter/filter.h"
 
@@ -8,7 +8,7 @@ using view::Filter;
 
 namespace {
 
-// Whose payments a filter finds, of these people and nobody.
+// The owners of the payments that a filter matches, among these users and the unclaimed payment.
 QString claimed_by_whom(const std::string& text, std::string_view actor,
                         std::initializer_list<const char*> people = {"ana", "ben", "Mariana", ""}) {
     const auto filter = Filter::parse(text);
@@ -29,7 +29,7 @@ QString claimed_by_whom(const std::string& text, std::string_view actor,
 class FilterClaimedTest : public QObject {
     Q_OBJECT
   private slots:
-    void it_finds_what_somebody_works_on_data() {
+    void it_finds_the_claims_of_a_user_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("found");
         const auto row = [](const char* text, const char* found) { QTest::newRow(text) << QString::fromUtf8(text) << QString(found); };
@@ -39,7 +39,7 @@ class FilterClaimedTest : public QObject {
         row("claimed:me,none", "ana -");
         row("-claimed:none", "ana ben Mariana");
         row("claimed:*", "ana ben Mariana");
-        row("claimed:ana", "ana");  // and not whoever has it in their name
+        row("claimed:ana", "ana");  // does not match users whose names only contain it
         row("claimed:Ben", "ben");
         row("claimed:*ana", "ana Mariana");
         row("claimed:mari*", "Mariana");
@@ -49,13 +49,13 @@ class FilterClaimedTest : public QObject {
         row("认领：ben", "ben");
         row("认领人:none", "-");
     }
-    void it_finds_what_somebody_works_on() {
+    void it_finds_the_claims_of_a_user() {
         QFETCH(QString, text);
         QFETCH(QString, found);
         const std::string typed = text.toStdString();
         QCOMPARE(claimed_by_whom(typed, "ana"), found);
         QCOMPARE(claimed_by_whom(Filter::parse(typed)->to_text(), "ana"), found);
-        // The service does not know who asks: it is told.
+        // The service does not know the current user, so the client puts the name into the filter.
         QCOMPARE(claimed_by_whom(view::filter_naming(typed, "ana"), ""), found);
     }
     void a_part_of_a_name_is_enough_and_quotes_mean_one_person_data() {
@@ -92,7 +92,7 @@ class FilterClaimedTest : public QObject {
                  std::string("is:open (claimed:ben,\"Ana Ruiz\" or me)"));
         QCOMPARE(view::filter_naming("claimed:me", ""), std::string("claimed:me"));
     }
-    void what_would_find_nothing_is_refused_with_what_was_meant() {
+    void a_filter_that_cannot_match_is_rejected_with_a_suggestion() {
         for (const auto& [text, says] : {std::pair{"claimed:nobody", "claimed:none"},
                                          {"claimed:mine", "claimed:me"},
                                          {"claimed>ana", "claimed is a text"},

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The filter language as people type it, on their keyboards and from what they have copied: each text means what its plain form means,
-// or is refused with the cause.
+// The filter language as users type or paste it. Each text either equals its plain form or is rejected with the cause.
 #include "base/prng.h"
 #include "support/test_main.h"
 #include "view/filter/filter.h"
@@ -18,7 +17,7 @@ class FilterTypedTest : public QObject {
         const auto row = [](const char* typed, const char* plain) {
             QTest::newRow(typed) << QString::fromUtf8(typed) << QString::fromUtf8(plain);
         };
-        // Units behind a blank, in front, as a sign
+        // Units after a space, as a prefix, or as a symbol
         row("amount>1000 EUR", "amount>1000EUR");
         row("amount > 1000 EUR", "amount>1000EUR");
         row("amount>1000 eur is:open", "amount>1000EUR is:open");
@@ -54,7 +53,7 @@ class FilterTypedTest : public QObject {
         row("amount:100 to 200", "amount:100..200");
         row("waiting>1,000", "waiting>1000");
         row("waiting:0,1", "waiting:0,1");
-        // Signs of other languages and programs
+        // Operators from other languages and programs
         row("state=blocked", "state:blocked");
         row("state == blocked", "state:blocked");
         row("state!=blocked", "not state:blocked");
@@ -101,9 +100,9 @@ class FilterTypedTest : public QObject {
         QCOMPARE(QString::fromStdString(filter->to_text()), QString::fromStdString(wanted->to_text()));
     }
 
-    void what_is_wrong_has_its_cause_data() {
+    void an_error_states_its_cause_data() {
         QTest::addColumn<QString>("typed");
-        QTest::addColumn<int>("character");  // from 1, as people count
+        QTest::addColumn<int>("character");  // 1-based
         QTest::addColumn<QString>("says");
         const auto row = [](const char* typed, int character, const char* says) {
             QTest::newRow(typed) << QString::fromUtf8(typed) << character << QString::fromUtf8(says);
@@ -130,7 +129,7 @@ class FilterTypedTest : public QObject {
         row("party:\u201cVelo", 7, "missing closing quote");
         row("> 1000", 1, "a field is missing before");
     }
-    void what_is_wrong_has_its_cause() {
+    void an_error_states_its_cause() {
         QFETCH(QString, typed);
         QFETCH(int, character);
         QFETCH(QString, says);
@@ -141,7 +140,7 @@ class FilterTypedTest : public QObject {
         QVERIFY2(message.startsWith(QStringLiteral("filter, character %1: ").arg(character)), qPrintable(message));
     }
 
-    // Whatever stands on a keyboard: no text breaks the language, and what it understands it writes down so that it means the same.
+    // No keyboard input breaks the parser, and an accepted filter is printed in a form with the same meaning.
     void any_typing_is_understood_or_refused() {
         const std::vector<std::string> pieces = {"state",  "amount", "age",    "at",      "currency", "iban",   "waiting", "is",   ":",
                                                  "=",      ">",      "<",      "!=",      " ",        "  ",     ",",       ".",    "..",

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A YES binds from the moment it is on disk: until then a crash may take it back, and no screen shows it as given.
+// A YES vote is binding once it is durable. Until then a crash can lose it, and no screen shows it as cast.
 #include <map>
 
 #include "support/test_main.h"
@@ -16,13 +16,13 @@ using view::View;
 
 namespace {
 
-// Told from the events alone: which branches have their PREPARED on disk.
+// Derives from the events alone which branches have a durable PREPARED record.
 class OnDisk {
   public:
     void see(const events::Event& event) {
         if (event.kind == EventKind::append && event.record()->kind == RecordKind::prepared) m_written[{event.xid, event.node}] = event.lsn;
         if (event.kind == EventKind::sync) m_synced[event.node] = event.lsn;
-        if (event.kind == EventKind::restart) {  // a write that a crash interrupted may have landed: the restart says up to where
+        if (event.kind == EventKind::restart) {  // a write interrupted by a crash may be durable; the restart event says up to where
             m_synced[event.node] = event.lsn;
             std::erase_if(m_written, [&](const auto& one) { return one.first.second == event.node && one.second > event.lsn; });
         }
@@ -69,8 +69,8 @@ class FoldVotesTest : public QObject {
         QVERIFY(disk.has(xid, s.A));
     }
 
-    void in_random_lives_no_yes_is_shown_before_it_is_on_disk_data() { family_rows(true); }
-    void in_random_lives_no_yes_is_shown_before_it_is_on_disk() {
+    void in_random_runs_no_yes_is_shown_before_it_is_on_disk_data() { family_rows(true); }
+    void in_random_runs_no_yes_is_shown_before_it_is_on_disk() {
         QFETCH(QByteArray, protocol);
         std::size_t shown = 0, not_yet = 0;
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that wait for the locks of others: who waits behind whom, as those end.
+// Payments that wait for the locks of others, and how the waits change as those finish.
 #include "support/test_main.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/view.h"
@@ -13,7 +13,7 @@ using view::View;
 class FoldWaitsTest : public QObject {
     Q_OBJECT
   private slots:
-    void who_waits_behind_whom_is_known() {
+    void a_waiter_names_the_payment_that_it_waits_for() {
         Script s;
         const auto first = s.xid(1), second = s.xid(2), third = s.xid(3);
         const auto pay = s.payment("INV-1");
@@ -41,7 +41,7 @@ class FoldWaitsTest : public QObject {
         QCOMPARE(view.waiting_behind(second), std::vector<base::Xid>{third});
     }
 
-    void who_waits_for_several_waits_for_those_who_are_left() {
+    void a_waiter_on_several_payments_waits_for_the_remaining_ones() {
         Script s;
         const auto first = s.xid(1), second = s.xid(2), third = s.xid(3);
         const auto pay = s.payment("INV-1");

@@ -45,7 +45,7 @@ struct Asked {
         s.sync(node);
     }
     void approval_expiry(std::int64_t asked_hlc,
-                         const std::string& changed) {  // as a node writes any order down: the event, then its record
+                         const std::string& changed) {  // as a node logs any operator action: the event, then its record
         events::Record record;
         record.kind = RecordKind::order;
         record.forced = true;
@@ -66,7 +66,7 @@ struct Asked {
 class ForceRequestTest : public QObject {
     Q_OBJECT
   private slots:
-    void it_holds_who_asks_for_what_and_on_what_it_rests() {
+    void it_records_the_requester_the_outcome_and_the_facts() {
         Asked asked;
         const ForceRequest request = asked.request();
         QVERIFY(!request.commit);
@@ -78,14 +78,14 @@ class ForceRequestTest : public QObject {
         QVERIFY(request.facts.evidence == view::evidence_of(*now.find(asked.xid), now.nodes()));
         QVERIFY(request.stands());
     }
-    void notes_claims_and_refused_orders_are_no_facts() {
+    void notes_claims_and_rejected_actions_do_not_change_the_facts() {
         Asked asked;
         for (const char* action : {"note", "claim", "retry"}) asked.order(asked.s.B, "ben", action);
         asked.order(asked.s.B, "ana", "refused: approve");
         QVERIFY(asked.request().stands());
         QCOMPARE(asked.view().find(asked.xid)->order->action, std::string("retry"));
     }
-    void a_fact_that_it_rests_on_makes_it_lapse_data() {
+    void a_changed_fact_invalidates_it_data() {
         QTest::addColumn<int>("what");
         QTest::addColumn<QString>("changed");
         QTest::newRow("who was out of reach is back") << 0 << "T came back";
@@ -94,7 +94,7 @@ class ForceRequestTest : public QObject {
         QTest::newRow("who could be asked has gone down") << 3 << "C went down";
         QTest::newRow("who could be asked stands still") << 4 << "C was suspended";
     }
-    void a_fact_that_it_rests_on_makes_it_lapse() {
+    void a_changed_fact_invalidates_it() {
         QFETCH(int, what);
         QFETCH(QString, changed);
         Asked asked;
@@ -116,19 +116,19 @@ class ForceRequestTest : public QObject {
         QCOMPARE(QString::fromStdString(request.changed), changed);
         QVERIFY(request.changed_hlc > request.asked_hlc);
     }
-    void who_comes_back_and_goes_again_has_changed_all_the_same() {
+    void a_node_that_restarts_and_fails_again_counts_as_a_change() {
         Asked asked;
         asked.s.restart(asked.s.T);
         asked.s.crash(asked.s.T);
         QVERIFY(!asked.request().stands());
     }
-    // Whoever asked has been told that it is off.
-    void it_stays_lapsed_when_all_can_be_asked_again_as_before_data() {
+    // The requester has already been told that the request is invalid.
+    void it_stays_invalid_when_all_nodes_are_reachable_again_data() {
         QTest::addColumn<bool>("crashes");
         QTest::newRow("after a crash") << true;
         QTest::newRow("after a pause") << false;
     }
-    void it_stays_lapsed_when_all_can_be_asked_again_as_before() {
+    void it_stays_invalid_when_all_nodes_are_reachable_again() {
         QFETCH(bool, crashes);
         Asked asked;
         crashes ? asked.s.crash(asked.s.C) : asked.s.suspend(asked.s.C);
@@ -137,29 +137,29 @@ class ForceRequestTest : public QObject {
         crashes ? asked.s.restart(asked.s.C) : asked.s.resume(asked.s.C);
         QVERIFY(asked.request() == invalidated);
         asked.order(asked.s.A, "ana", "ask to force ROLLBACK at A", asked.facts());
-        QVERIFY(asked.request().stands());  // who still wants it has asked again
+        QVERIFY(asked.request().stands());  // a new request is valid
     }
-    // After a restart of the whole cluster nobody knows any more that C was down.
-    void a_lapse_that_is_written_down_lasts_whatever_the_facts_are() {
+    // After a restart of the whole cluster, no node remembers that C was down.
+    void a_logged_invalidation_holds_regardless_of_the_facts() {
         Asked asked;
-        asked.approval_expiry(asked.request().asked_hlc, "C is down");  // as it was written once: by now C may be up
+        asked.approval_expiry(asked.request().asked_hlc, "C is down");  // the logged reason; C may be up by now
         const ForceRequest invalidated = asked.request();
         QVERIFY(!invalidated.stands());
         QCOMPARE(invalidated.changed, std::string("C went down"));
-        QCOMPARE(asked.view().find(asked.xid)->order->actor, std::string("ana"));  // the cluster is nobody who orders
+        QCOMPARE(asked.view().find(asked.xid)->order->actor, std::string("ana"));  // the cluster does not count as an actor
         asked.s.crash(asked.s.B);
         QVERIFY(asked.request() == invalidated);
         asked.order(asked.s.A, "ana", "ask to force ROLLBACK at A", asked.facts());
         QVERIFY(asked.request().stands());
-        asked.approval_expiry(invalidated.asked_hlc, "C is down");  // told late, of the request before
+        asked.approval_expiry(invalidated.asked_hlc, "C is down");  // a late record about the previous request
         QVERIFY(asked.request().stands());
     }
-    void a_vote_that_was_not_yet_there_makes_it_lapse() {
+    void a_new_vote_invalidates_it() {
         Asked asked;
         asked.order(asked.s.A, "ana", "ask to force ROLLBACK", "A prepared, B prepared");
         QCOMPARE(asked.request().changed, std::string("C prepared"));
     }
-    void the_second_persons_word_ends_it() {
+    void the_approvers_answer_ends_it() {
         for (const auto kind : {events::OrderKind::approve_request, events::OrderKind::decline_request}) {
             Asked asked;
             asked.order(asked.s.B, "ben", std::string(events::word(kind)));
@@ -170,7 +170,7 @@ class ForceRequestTest : public QObject {
             QCOMPARE(request.ended_by, std::string("ben"));
         }
     }
-    void lists_find_what_waits_for_a_second_person() {
+    void lists_find_requests_that_await_approval() {
         Asked asked;
         const auto filter = view::Filter::parse("is:to-approve");
         QVERIFY(filter);

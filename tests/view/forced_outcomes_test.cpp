@@ -30,8 +30,8 @@ class ForcedOutcomesTest : public QObject {
     }
 
   private slots:
-    // "An operator forced mixed" named something that nobody can force.
-    void one_forced_commit_is_called_that_whatever_the_others_did() {
+    // The text must not say "An operator forced mixed", because that outcome cannot be forced.
+    void a_forced_commit_is_named_as_such_whatever_the_other_branches_did() {
         const auto tx = ended({{BranchPhase::aborted, Heuristic::none},
                                {BranchPhase::committed, Heuristic::commit},
                                {BranchPhase::aborted, Heuristic::none}});
@@ -39,7 +39,7 @@ class ForcedOutcomesTest : public QObject {
         QCOMPARE(view::why(tx, {}), std::string("COMMIT was forced at B; A and C rolled back"));
     }
 
-    void both_outcomes_are_named_with_their_places() {
+    void both_outcomes_are_named_with_their_nodes() {
         const auto tx = ended({{BranchPhase::aborted, Heuristic::rollback},
                                {BranchPhase::committed, Heuristic::commit},
                                {BranchPhase::aborted, Heuristic::rollback}});
@@ -47,7 +47,7 @@ class ForcedOutcomesTest : public QObject {
         QCOMPARE(view::forced_text(tx), std::string("COMMIT was forced at B, and ROLLBACK at A and C"));
     }
 
-    void where_nobody_was_forced_nothing_is_said() {
+    void nothing_is_said_if_no_branch_was_forced() {
         QCOMPARE(view::forced_text(ended({{BranchPhase::committed, Heuristic::none}})), std::string());
     }
 };

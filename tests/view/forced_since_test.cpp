@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Since when outcomes are forced: as the records of those that are listed tell it, whoever folds them and however much came before.
+// The start time of the cause for forced outcomes comes from the records of the listed payments, in any fold and regardless of earlier
+// events.
 #include "support/test_main.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/script.h"
@@ -21,7 +22,7 @@ class ForcedSinceTest : public QObject {
     }
 
   private slots:
-    // The console said "since 14:05", and after a restart "since 14:31".
+    // The start time must not change with a restart.
     void it_does_not_begin_with_a_payment_that_is_forgotten() {
         Script s;
         for (const std::uint64_t number : {1, 2}) s.all_yes(s.xid(number), s.payment("INV-" + std::to_string(number)));
@@ -37,7 +38,7 @@ class ForcedSinceTest : public QObject {
         const auto forced = forcedIn(s.log);
         QCOMPARE(forced.size(), std::size_t{1});
         QVERIFY(forced.front().since_hlc >= before);
-        // Whoever has only what is left of it says the same, and the cause has the same name.
+        // A fold of only the remaining events gives the same time and the same cause id.
         std::vector<events::Event> left = s.log;
         std::erase_if(left, [&](const events::Event& event) { return event.xid == s.xid(1); });
         QCOMPARE(forcedIn(left).front().id(), forced.front().id());
@@ -46,7 +47,7 @@ class ForcedSinceTest : public QObject {
         QCOMPARE(view.standing(forced.front().id(), view.last_hlc()), view::Standing::lasts);
     }
 
-    // Something happens to the second one long after the first: it moved the begin.
+    // A much later event of the second payment must not move the start time.
     void it_begins_with_the_first_that_is_listed() {
         Script s;
         for (const std::uint64_t number : {1, 2}) s.all_yes(s.xid(number), s.payment("INV-" + std::to_string(number)));

@@ -39,7 +39,7 @@ class HeldOrderTest : public QObject {
         QCOMPARE(order({waiting_for("C", 2), waiting_for("B", 1)}, before), QString("BC"));
         QCOMPARE(order({waiting_for("C", 3), waiting_for("B", 1)}, before), QString("CB"));
     }
-    void what_is_new_or_graver_stands_where_it_belongs() {
+    void a_new_or_more_severe_cause_is_sorted_into_place() {
         const std::vector<Cause> before{waiting_for("B", 40), waiting_for("C", 39)};
         QCOMPARE(order({waiting_for("A", 41), waiting_for("B", 40), waiting_for("C", 39)}, before), QString("BCA"));
         QCOMPARE(order({waiting_for("A", 60), waiting_for("C", 40), waiting_for("B", 39)}, before), QString("ABC"));
@@ -48,7 +48,7 @@ class HeldOrderTest : public QObject {
                  QString("CB"));
         QCOMPARE(order({waiting_for("C", 39), waiting_for("B", 0)}, before), QString("CB"));
     }
-    void three_that_waver_keep_still() {
+    void three_fluctuating_causes_keep_their_order() {
         std::vector<Cause> shown{waiting_for("A", 20), waiting_for("B", 20), waiting_for("C", 20)};
         for (std::size_t turn = 0; turn < 50; ++turn) {
             std::vector<Cause> now{waiting_for("A", 20 + turn % 3), waiting_for("B", 20 + turn * 7 % 4),

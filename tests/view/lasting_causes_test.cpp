@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One thing is broken for a while under steady traffic: then one cause is told, always the same one, and it names the place where it broke.
+// One lasting fault under steady traffic is reported as one stable cause that names the faulty node or link.
 #include <functional>
 #include <set>
 
@@ -18,7 +18,7 @@ namespace {
 constexpr std::int64_t lasting_causes_ms = 1'000'000, lasting_causes_second = 1000 * lasting_causes_ms;
 constexpr std::int64_t breaks_at = 5 * lasting_causes_second, healed_at = 35 * lasting_causes_second, over_at = 60 * lasting_causes_second;
 
-// A fault as people type it, or a disk that takes so long for each sync; with neither it is every disk.
+// A fault rule as users type it, or a disk with this sync latency. With neither, every disk is slow.
 struct Broken {
     std::string fault;
     NodeId disk;
@@ -28,8 +28,8 @@ struct Broken {
 
 struct Traffic {
     std::int64_t every_ns = 100 * lasting_causes_ms;
-    int together = 1;    // payments each time
-    int burst = 0;       // and so many more once, right after it broke
+    int together = 1;    // payments per batch
+    int burst = 0;       // additional payments, once, right after the fault begins
     bool alone = false;  // an account takes one payment at a time
 };
 
@@ -109,7 +109,7 @@ class SteadyTraffic {
 class LastingCausesTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_never_arrives_is_not_called_slow_data() {
+    void lost_messages_are_not_reported_as_slowness_data() {
         QTest::addColumn<int>("payment_every_ms");
         QTest::addColumn<QString>("fault");
         QTest::addColumn<QString>("said");
@@ -119,7 +119,7 @@ class LastingCausesTest : public QObject {
         QTest::newRow("little traffic") << 4000 << to_a << not_to_a;
         QTest::newRow("to nobody") << 100 << to_all << QStringLiteral("Coordinator T is up but not responding");
     }
-    void what_never_arrives_is_not_called_slow() {
+    void lost_messages_are_not_reported_as_slowness() {
         QFETCH(int, payment_every_ms);
         QFETCH(QString, fault);
         QFETCH(QString, said);
@@ -141,7 +141,7 @@ class LastingCausesTest : public QObject {
                 last < over_at - 5 * lasting_causes_second);
     }
 
-    void a_slow_place_is_one_cause_data() {
+    void a_slow_node_or_link_is_one_cause_data() {
         QTest::addColumn<QString>("fault");
         QTest::addColumn<QString>("disk");
         QTest::addColumn<int>("sync_ms");
@@ -153,7 +153,7 @@ class LastingCausesTest : public QObject {
         QTest::newRow("the disk of T") << none << QStringLiteral("T") << 1500 << QStringLiteral("T");
         QTest::newRow("a slower disk of T") << none << QStringLiteral("T") << 2300 << QStringLiteral("T");
     }
-    void a_slow_place_is_one_cause() {
+    void a_slow_node_or_link_is_one_cause() {
         QFETCH(QString, fault);
         QFETCH(QString, disk);
         QFETCH(int, sync_ms);
@@ -174,8 +174,8 @@ class LastingCausesTest : public QObject {
         QCOMPARE(ids.size(), std::size_t{1});
     }
 
-    // Nothing is ever stuck, and yet each payment takes a hundred times as long as before.
-    void who_slows_payments_down_is_one_cause_data() {
+    // No payment gets stuck, but each takes a hundred times as long as before.
+    void a_node_that_slows_payments_down_is_one_cause_data() {
         QTest::addColumn<int>("payment_every_ms");
         QTest::addColumn<QString>("fault");
         QTest::addColumn<QString>("disk");
@@ -192,7 +192,7 @@ class LastingCausesTest : public QObject {
         QTest::newRow("much traffic, and the disk of T") << 100 << none << QStringLiteral("T") << nobody;
         QTest::newRow("every disk") << 500 << none << none << nobody;
     }
-    void who_slows_payments_down_is_one_cause() {
+    void a_node_that_slows_payments_down_is_one_cause() {
         QFETCH(int, payment_every_ms);
         QFETCH(QString, fault);
         QFETCH(QString, disk);
@@ -217,7 +217,7 @@ class LastingCausesTest : public QObject {
                  qPrintable(QStringLiteral("%1 to %2 ms").arg(first / lasting_causes_ms).arg(last / lasting_causes_ms)));
     }
 
-    void what_is_a_little_slower_raises_nothing_data() {
+    void a_slight_slowdown_raises_no_cause_data() {
         QTest::addColumn<Broken>("broken");
         QTest::addColumn<Traffic>("traffic");
         const NodeId a = NodeId::of("A");
@@ -230,7 +230,7 @@ class LastingCausesTest : public QObject {
         QTest::newRow("a burst of 200 payments")
             << Broken{{}, {}, 200 * lasting_causes_ms, lasting_causes_second} << Traffic{100 * lasting_causes_ms, 1, 200};
     }
-    void what_is_a_little_slower_raises_nothing() {
+    void a_slight_slowdown_raises_no_cause() {
         QFETCH(Broken, broken);
         QFETCH(Traffic, traffic);
         std::string wrong;
@@ -240,12 +240,12 @@ class LastingCausesTest : public QObject {
         QVERIFY2(wrong.empty(), wrong.c_str());
     }
 
-    void what_is_over_says_so_as_soon_as_that_is_known_data() {
+    void the_end_of_a_cause_is_reported_as_soon_as_it_is_known_data() {
         QTest::addColumn<int>("payment_every_ms");
         QTest::newRow("much traffic") << 100;
         QTest::newRow("little traffic") << 4000;
     }
-    void what_is_over_says_so_as_soon_as_that_is_known() {
+    void the_end_of_a_cause_is_reported_as_soon_as_it_is_known() {
         QFETCH(int, payment_every_ms);
         constexpr std::int64_t delay = 2500 * lasting_causes_ms;
         std::string wrong;
@@ -262,7 +262,7 @@ class LastingCausesTest : public QObject {
                 if (simulation::epoch_ns + now > cause.leaves_hlc) wrong = "it was to leave, " + said;
             });
         QVERIFY2(wrong.empty(), wrong.c_str());
-        // Where always somebody waited, the cause goes with the last of them; else it may come back, and is listed for a while.
+        // If some payment was always waiting, the cause ends with the last one. Otherwise it may recur, so it stays listed for a while.
         QCOMPARE(afterwards,
                  payment_every_ms == 100 ? std::set<std::string>() : std::set<std::string>{"Participant A is responding normally again"});
     }

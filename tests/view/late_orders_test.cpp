@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Each order about a payment is in the log of one node, and a node that was away tells its own late. What people said last counts.
+// Each operator action on a payment is in one node's log, and a node that was down delivers its records late. The most recent action wins.
 #include "events/notes.h"
 #include "support/test_main.h"
 #include "support/typed_note.h"
@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::int64_t an_hour = 3'600'000'000'000;
 
-// What T wrote of people's orders is told when everything else has been.
+// T's records of operator actions are delivered after all other events.
 struct DeliveredLate {
     Script s;
     base::Xid xid = s.xid(1);
@@ -33,14 +33,14 @@ struct DeliveredLate {
         const std::int64_t given = s.log.back().hlc;
         if (node == s.T) {
             late.push_back(s.log.back());
-            late.back().durable = false;  // as logs are told again
+            late.back().durable = false;  // as when a log is replayed
             s.log.pop_back();
         } else {
             s.sync(node);
         }
         return given;
     }
-    // By a console that was open all the time, and drops what it has already.
+    // As seen by a console that stayed open and drops duplicate events.
     view::Transaction seen() const {
         view::History history;
         for (const auto& event : s.log) history.append(event);
@@ -55,7 +55,7 @@ struct DeliveredLate {
 class LateOrdersTest : public QObject {
     Q_OBJECT
   private slots:
-    void who_claimed_it_last_has_it() {
+    void the_latest_claim_wins() {
         DeliveredLate at;
         at.order(at.s.T, "ana", "claim");
         at.order(at.s.A, "ben", "claim", "taken over from ana:\u00a0she is at lunch");
@@ -71,7 +71,7 @@ class LateOrdersTest : public QObject {
         QCOMPARE(at.seen().claimed_by, std::string("ana"));
         QCOMPARE(at.seen().order->actor, std::string("ben"));
     }
-    void the_last_reminder_stands_until_somebody_has_looked() {
+    void the_last_reminder_stays_until_it_is_handled() {
         DeliveredLate at;
         const std::int64_t early = at.s.now + an_hour, late = at.s.now + 3 * an_hour;
         at.order(at.s.T, "ana", "note", "", early);
@@ -85,7 +85,7 @@ class LateOrdersTest : public QObject {
         at.order(at.s.A, "ben", "note", "", events::OperatorNote::look_no_more);
         QCOMPARE(at.seen().look_again_ns, std::int64_t{0});
     }
-    void what_a_colleague_has_taken_is_handed_over_to_nobody() {
+    void a_payment_claimed_by_a_colleague_is_not_shown_as_handed_over() {
         DeliveredLate at;
         at.order(at.s.T, "ana", "claim");
         at.order(at.s.T, "ana", "release claim", "Ben takes it");
@@ -113,7 +113,7 @@ class LateOrdersTest : public QObject {
         const std::int64_t last = at.order(at.s.A, "ben", "note", received);
         QCOMPARE(at.seen().informed_hlc, last);
     }
-    void a_request_that_was_declined_does_not_stand_again() {
+    void a_declined_request_does_not_become_pending_again() {
         DeliveredLate at;
         at.order(at.s.T, "ana", "ask to force ROLLBACK at A");
         QVERIFY(at.seen().request);

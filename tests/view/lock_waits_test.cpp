@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who waits behind whose lock, in what order, and why the first does not let go.
+// Lock queues: the holder, the order of the waiters, and why the holder keeps the lock.
 #include "view/queries/lock_waits.h"
 
 #include <algorithm>
@@ -22,15 +22,15 @@ std::vector<base::Xid> xids(const auto& list) {
     return all;
 }
 
-// A payment of Mara's that has asked for her account.
+// A payment of Mara's that has requested the lock on her account.
 void ask_for_lock(Script& s, const base::Xid& xid, const events::PaymentPtr& pay) {
     s.begin(xid, pay);
     s.prepare_all(xid, pay);
 }
 
-// Empty: what the queues say of this view, it says of each of their payments.
+// Empty if the lock queues agree with the view on each of their payments.
 QString disagreement(const View& view) {
-    std::set<std::pair<base::Xid, base::Xid>> behind;  // who keeps whom waiting
+    std::set<std::pair<base::Xid, base::Xid>> behind;  // pairs of payments in which one blocks the other
     std::size_t waiters = 0, waiting = 0;
     for (const auto& queue : view::lock_queues(view, view.last_hlc())) {
         waiters += queue.waiters.size();
@@ -55,14 +55,14 @@ QString disagreement(const View& view) {
 class LockWaitsTest : public QObject {
     Q_OBJECT
   private slots:
-    void nobody_waits_for_money_that_is_on_hold_alone() {
+    void a_hold_alone_is_not_a_lock_queue() {
         Script s;
         const auto pay = s.payment("INV-1");
         s.all_yes(s.xid(1), pay);
         QVERIFY(view::lock_queues(fold(s.log), s.now).empty());
     }
 
-    void the_first_has_the_lock_and_the_others_stand_as_they_came() {
+    void the_holder_is_first_and_waiters_follow_in_arrival_order() {
         Script s;
         const auto pay = s.payment("INV-1");
         s.all_yes(s.xid(1), pay);
@@ -83,8 +83,8 @@ class LockWaitsTest : public QObject {
         QCOMPARE(queues[0].head()->why, Why::stuck);
     }
 
-    // Those behind have all named the first, which is over.
-    void when_it_is_over_the_next_one_stands_at_the_head() {
+    // All waiters have named the first payment, which has finished.
+    void the_next_payment_heads_the_queue_when_the_holder_finishes() {
         Script s;
         const auto pay = s.payment("INV-1");
         s.all_yes(s.xid(1), pay);
@@ -103,7 +103,7 @@ class LockWaitsTest : public QObject {
         QCOMPARE(xids(queues[0].waiters), std::vector<base::Xid>{s.xid(3)});
     }
 
-    void who_has_not_written_its_vote_yet_is_known_by_name() {
+    void a_holder_that_has_not_logged_its_vote_is_named() {
         Script s;
         const auto pay = s.payment("INV-1");
         for (const std::uint64_t i : {1, 2}) ask_for_lock(s, s.xid(i), pay);
@@ -113,7 +113,7 @@ class LockWaitsTest : public QObject {
         QCOMPARE(queues[0].head()->why, Why::slow);
     }
 
-    void of_several_that_have_it_the_gravest_stands_first() {
+    void of_several_holders_the_most_severe_is_first() {
         Script s;
         const auto pay = s.payment("INV-1");
         s.all_yes(s.xid(1), pay);
@@ -121,7 +121,7 @@ class LockWaitsTest : public QObject {
         s.all_yes(s.xid(2), pay);
         ask_for_lock(s, s.xid(3), pay);
         s.vote_yes(s.xid(3), pay, s.A);
-        s.waits(s.xid(3), s.B, "VELO", {s.xid(2)});  // it has Mara's money, and waits itself
+        s.waits(s.xid(3), s.B, "VELO", {s.xid(2)});  // it holds Mara's funds, and is itself waiting
         ask_for_lock(s, s.xid(4), pay);
         s.waits(s.xid(4), s.A, mara, {s.xid(2), s.xid(3)});
         const auto queues = view::lock_queues(fold(s.log), s.now);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A coordinator loses its log. What still proves its decision is the same for the fold as for an order that delivers it.
+// A coordinator loses its log. The fold and the action that delivers a decision accept the same evidence for it.
 #include "events/compensation.h"
 #include "support/test_main.h"
 #include "view/fold/causes/why.h"
@@ -14,7 +14,7 @@ using tests::Script;
 class LostDecisionTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_branch_that_has_made_its_damage_good_proves_the_decision() {
+    void a_branch_that_has_repaired_its_damage_proves_the_decision() {
         Script s;
         const auto xid = s.xid(1);
         const auto payment = s.payment("INV-1");
@@ -29,7 +29,7 @@ class LostDecisionTest : public QObject {
             lost.restart_at(s.T, before);
             return tests::fold(lost.log);
         };
-        QVERIFY(lose().find(xid)->decision == Outcome::none);  // what was forced proves nothing
+        QVERIFY(lose().find(xid)->decision == Outcome::none);  // a forced outcome proves nothing
 
         events::Record booked;
         booked.kind = events::RecordKind::decision;
@@ -50,7 +50,7 @@ class LostDecisionTest : public QObject {
         QVERIFY(view::decision_record(*known).has_value());
     }
 
-    void a_refusal_that_is_on_disk_settles_it_too() {
+    void a_durable_refusal_also_proves_the_decision() {
         Script s;
         const auto xid = s.xid(1);
         const auto payment = s.payment("INV-1");
@@ -58,7 +58,7 @@ class LostDecisionTest : public QObject {
         s.prepare_all(xid, payment);
         s.vote_no(xid, s.B, events::Refusal::insufficient_funds, "not enough");
         s.crash(s.T);
-        QVERIFY(!view::known_decision(*tests::fold(s.log).find(xid)));  // a crash could still take it back
+        QVERIFY(!view::known_decision(*tests::fold(s.log).find(xid)));  // not durable yet
         s.sync(s.B);
         const auto known = view::known_decision(*tests::fold(s.log).find(xid));
         QVERIFY(known.has_value());
@@ -66,8 +66,8 @@ class LostDecisionTest : public QObject {
         QCOMPARE(known->node, s.B);
     }
 
-    // C never got the PREPARE, and an operator had it refuse while T was down. What T presumes when it is back came after that.
-    void the_refusal_that_came_first_says_why_and_not_the_coordinators_restart() {
+    // C never received PREPARE, and an operator made it refuse while T was down. T's presumed abort after its restart came later.
+    void an_earlier_refusal_is_the_abort_reason_instead_of_the_restart() {
         Script s;
         const auto xid = s.xid(1);
         const auto payment = s.payment("INV-1");
@@ -104,7 +104,7 @@ class LostDecisionTest : public QObject {
         QCOMPARE(reads(), std::string("C voted NO: asked to refuse by ana; RJCT DS02"));
     }
 
-    void a_refusal_that_came_after_the_abort_does_not_say_why() {
+    void a_refusal_after_the_abort_is_not_its_reason() {
         Script s;
         const auto xid = s.xid(1);
         const auto payment = s.payment("INV-1");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a record tells of an order, and the one filter language for orders.
+// How operator actions are read from records, and how the common filter language applies to them.
 #include "view/filter/order_filter.h"
 #include "support/test_main.h"
 #include "support/typed_note.h"
@@ -51,7 +51,7 @@ class OrderFilterTest : public QObject {
         for (const auto& event : m_script.log) m_view.fold(event);
     }
 
-    void orders_of_one_press_know_each_other() {
+    void actions_of_one_bulk_action_are_linked() {
         const base::Xid xid = m_script.xid(1);
         const auto with_key = [&](const std::string& key) {
             auto event = record_of(events::RecordKind::order, "abort", xid);
@@ -68,7 +68,7 @@ class OrderFilterTest : public QObject {
     void only_actions_are_listed_not_their_results() {
         QVERIFY(view::given_order(record_of(events::RecordKind::order, "abort")));
         QVERIFY(view::given_order(record_of(events::RecordKind::lost, "go on without lost records")));
-        QVERIFY(!view::given_order(record_of(events::RecordKind::heuristic, "force commit")));  // its ORDER stands before it
+        QVERIFY(!view::given_order(record_of(events::RecordKind::heuristic, "force commit")));  // its ORDER record precedes it
         auto part = record_of(events::RecordKind::account, "open accounts");
         QVERIFY(view::given_order(part));
         auto first = std::make_shared<events::Record>(*part.record());
@@ -91,7 +91,7 @@ class OrderFilterTest : public QObject {
             event.payload = events::RecordPtr(std::move(record));
             return view::given_order(event);
         };
-        QVERIFY(!received(events::RecordKind::begin));  // traffic, and whoever had an older client
+        QVERIFY(!received(events::RecordKind::begin));  // generated traffic, or a payment from an older client
         payment.by = "ana";
         const auto paid = received(events::RecordKind::begin);
         QVERIFY(paid);
@@ -101,21 +101,21 @@ class OrderFilterTest : public QObject {
         for (const char* text : {"by:ana", "INV-9", "ref:INV-9", "is:mine", "at:10:20", "node:T"}) QVERIFY2(fits(text, *paid), text);
         QVERIFY(!fits("by:ben", *paid));
 
-        payment.execution_date = "2026-12-24";  // told when it was taken, and not again when it begins by itself
+        payment.execution_date = "2026-12-24";  // listed when it is accepted, and not again when it begins
         QVERIFY(!received(events::RecordKind::begin));
         const auto kept = received(events::RecordKind::scheduled);
         QVERIFY(kept);
         QCOMPARE(kept->actor, std::string("ana"));
         QCOMPARE(kept->outcome, std::string("kept until 2026-12-24"));
 
-        payment.refs.file = "payroll.csv";  // one order stands for all its rows
+        payment.refs.file = "payroll.csv";  // one action represents all rows of the file
         QVERIFY(!received(events::RecordKind::scheduled));
         payment.execution_date.clear();
         QVERIFY(!received(events::RecordKind::begin));
     }
 
-    // What is done to a node stands in the log of another, here T's.
-    void an_order_is_of_the_node_that_it_names_data() {
+    // An action on a node is logged by another node, here T.
+    void an_action_belongs_to_the_node_that_it_names_data() {
         QTest::addColumn<QString>("node");
         const auto row = [](const char* action, const char* node) { QTest::newRow(action) << QString::fromLatin1(node); };
         row("restart node A", "A");
@@ -126,12 +126,12 @@ class OrderFilterTest : public QObject {
         row("clear all faults", "");
         row("add person the node B team: act", "");
     }
-    void an_order_is_of_the_node_that_it_names() {
+    void an_action_belongs_to_the_node_that_it_names() {
         QFETCH(QString, node);
         const auto order = view::given_order(record_of(events::RecordKind::order, QTest::currentDataTag()));
         QCOMPARE(QString::fromStdString(view::node_of(*order).name()), node);
         const auto note = view::given_order(record_of(events::RecordKind::order, QTest::currentDataTag(), m_script.xid(1)));
-        QCOMPARE(view::node_of(*note), base::NodeId::of("T"));  // for a payment it is of whoever wrote it down
+        QCOMPARE(view::node_of(*note), base::NodeId::of("T"));  // an action on a payment belongs to the node that logged it
     }
 
     void words_match_the_stored_and_the_displayed_action() {
@@ -140,7 +140,7 @@ class OrderFilterTest : public QObject {
         QVERIFY(fits("parked", order) && fits("\"cancel scheduled\"", order) && !fits("restart", order));
     }
 
-    void a_filter_asks_the_order_and_its_payment() {
+    void a_filter_matches_the_action_and_its_payment() {
         const auto note = view::given_order(record_of(events::RecordKind::order, "note", m_script.xid(1)));
         const auto restart = view::given_order(record_of(events::RecordKind::order, "restart node B"));
         QVERIFY(note && restart);
@@ -155,14 +155,14 @@ class OrderFilterTest : public QObject {
         QVERIFY(!OrderFilter::parse("stat:open").ok());
     }
     // "refused" alone is free text, and finds notes and payments that speak of it.
-    void what_was_refused_is_asked_of_the_order_and_not_of_its_payment() {
+    void is_refused_applies_to_the_action_and_not_to_its_payment() {
         const auto refused = view::given_order(record_of(events::RecordKind::order, "refused: restart node B", m_script.xid(1)));
         const auto alone = view::given_order(record_of(events::RecordKind::order, "refused: restart node B"));
         const auto note = view::given_order(record_of(events::RecordKind::order, "note", m_script.xid(1)));
         for (const char* text : {"is:refused", "is:refused,stuck", "is:refused by:ana", "-is:stuck is:refused"})
             QVERIFY2(fits(text, *refused) && fits(text, *alone) && !fits(text, *note), text);
         QVERIFY(fits("-is:refused", *note) && !fits("-is:refused", *refused));
-        QVERIFY(fits("is:refused,finished", *note));  // its payment is over
+        QVERIFY(fits("is:refused,finished", *note));  // its payment has finished
         const auto of_an_aborted_payment = [&](const char* text) {
             view::Transaction aborted;
             aborted.state = view::PaymentState::aborted;

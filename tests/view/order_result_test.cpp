@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What became of an order: that of a payment which was paid may have been refused all the same.
+// The result of an operator action. An action may have been rejected even though its payment committed.
 #include "view/audit/order_result.h"
 
 #include "events/notes.h"
@@ -75,7 +75,7 @@ class OrderResultTest : public QObject {
         QCOMPARE(at.result(third), QStringLiteral("approved"));
         QCOMPARE(at.result(approval), QStringLiteral("done"));
     }
-    void a_request_that_has_lapsed_stays_so_when_the_next_one_is_approved() {
+    void an_invalidated_request_stays_so_when_the_next_one_is_approved() {
         const std::string wanted = "ask to force ROLLBACK at A";
         Ordered at;
         const auto first = at.order(at.s.A, "ana", wanted);
@@ -90,8 +90,8 @@ class OrderResultTest : public QObject {
         QCOMPARE(at.result(approval), QStringLiteral("without effect"));
         QCOMPARE(at.result(third), QStringLiteral("approved"));
     }
-    // A log cannot be read, or the view has heard of one remark alone.
-    void what_nobody_can_read_is_not_known() {
+    // A log is unreadable, or the view has received only one note.
+    void the_result_is_unknown_if_the_records_are_unavailable() {
         view::GivenOrder order;
         order.xid = Script().xid(1);
         auto remarked = std::make_shared<view::Transaction>();
@@ -111,13 +111,13 @@ class OrderResultTest : public QObject {
         at.order(at.s.A, "ana", "ask to force COMMIT");
         QCOMPARE(view::result_of(first, fold(at.s.log).find(at.xid), none), std::string("not known"));
     }
-    void a_request_whose_facts_have_changed_has_lapsed() {
+    void a_request_whose_facts_have_changed_is_invalidated() {
         Ordered at;
         const auto asked = at.order(at.s.A, "ana", "ask to force COMMIT");
         at.s.restart(at.s.T);
         QCOMPARE(at.result(asked), QStringLiteral("lapsed"));
     }
-    void a_refused_order_is_refused_however_its_payment_ends() {
+    void a_rejected_action_stays_rejected_however_its_payment_ends() {
         Ordered at;
         QCOMPARE(at.result(at.order(at.s.A, "ana", "refused: abort")), QStringLiteral("refused"));
         QCOMPARE(at.result(at.order(at.s.A, "ana", "note")), QStringLiteral("done"));
@@ -134,14 +134,14 @@ class OrderResultTest : public QObject {
         s.decide_commit(s.xid(1));
         QCOMPARE(result(), QStringLiteral("without effect"));
     }
-    void what_concerns_no_payment_says_what_was_set_or_that_it_is_done() {
+    void an_action_without_a_payment_shows_its_setting_or_done() {
         view::GivenOrder order;
         order.action = "restart node B";
         QCOMPARE(view::result_of(order, nullptr, {}), std::string("done"));
         order.action = "set account";
         order.outcome = "one debit at a time";
         QCOMPARE(view::result_of(order, nullptr, {}), order.outcome);
-        QCOMPARE(view::shown_result(order), order.outcome);  // an older service tells no result
+        QCOMPARE(view::shown_result(order), order.outcome);  // an older service sends no result
     }
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that get on, but slowly: when that is a cause, for how long, and whose name it bears.
+// Payments that progress slowly: when that becomes a cause, how long it lasts, and which node it names.
 #include "support/test_main.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/script.h"
@@ -20,7 +20,7 @@ class Payments : public Script {
         for (int i = 0; i < 20; ++i) pay({}, 0);
     }
 
-    // `late` prepares so much later than the others; without a name all of them do. `queued`: for it waits behind a lock until then.
+    // `late` prepares `ns` later than the others; if it is empty, all do. With `queued`, the delay is a lock wait.
     void pay(NodeId late, std::int64_t ns, bool queued = false) {
         const auto id = xid(++m_number);
         const auto what = payment("INV-" + std::to_string(m_number));
@@ -38,7 +38,7 @@ class Payments : public Script {
         for (const NodeId node : {A, B, C}) take_commit(id, what, node, send_decision(id, node, MessageKind::commit));
     }
 
-    // What is said now, and after so long; what is over says nothing.
+    // The description of the cause after `later_ns`. A cause that has ended gives none.
     std::string said(std::int64_t later_ns = 0) const {
         const view::View view = tests::fold(log);
         std::string all;
@@ -56,7 +56,7 @@ class Payments : public Script {
 class PaceTest : public QObject {
     Q_OBJECT
   private slots:
-    // It was raised, went after 15 s, and was raised again by the next.
+    // Otherwise the cause would flap: raised, cleared after 15 s, and raised again by the next slow payment.
     void a_slow_payment_now_and_then_is_no_cause() {
         Payments s;
         for (int i = 0; i < 6; ++i) {
@@ -66,7 +66,7 @@ class PaceTest : public QObject {
         }
     }
 
-    // Whoever holds the lock may be slow, but not the node that keeps the queue.
+    // The lock holder may be slow, but the node with the lock queue is not.
     void a_node_where_payments_queue_is_not_called_slow() {
         Payments s;
         for (int i = 0; i < 6; ++i) {
@@ -90,8 +90,8 @@ class PaceTest : public QObject {
         }
     }
 
-    // Usually they take a tenth of a second: half a second is not slow then, and neither in time.
-    void what_is_half_as_slow_does_not_end_it() {
+    // The usual latency is 0.1 s, so 0.5 s counts as neither slow nor normal.
+    void a_partial_recovery_does_not_end_the_cause() {
         Payments s;
         for (int i = 0; i < 100; ++i) s.pay({}, 100 * ms);
         for (int i = 0; i < 5; ++i) {
@@ -104,7 +104,7 @@ class PaceTest : public QObject {
         QCOMPARE(s.said(), slow);
     }
 
-    void who_falls_silent_is_not_called_slow() {
+    void a_silent_node_is_not_called_slow() {
         Payments s;
         for (int i = 0; i < 5; ++i) {
             s.pay(s.B, 800 * ms);
@@ -116,7 +116,7 @@ class PaceTest : public QObject {
         s.all_yes(id, what);
         s.decide_commit(id);
         for (const NodeId node : {s.A, s.C}) s.take_commit(id, what, node, s.send_decision(id, node, MessageKind::commit));
-        QCOMPARE(s.said(3 * second), std::string("a decision has not reached Banque du Lac"));  // before anything tells of it
+        QCOMPARE(s.said(3 * second), std::string("a decision has not reached Banque du Lac"));  // before any event shows it
         s.wait_ns(3 * second);
         for (int i = 0; i < 3; ++i) {
             s.send_decision(id, s.B, MessageKind::commit, true);
@@ -125,13 +125,13 @@ class PaceTest : public QObject {
         }
     }
 
-    void where_the_time_went_decides_who_is_named_data() {
+    void the_cause_names_the_node_where_the_time_was_spent_data() {
         QTest::addColumn<QString>("late");
         QTest::addColumn<QString>("said");
         QTest::newRow("one") << QStringLiteral("B") << QStringLiteral("Banque du Lac is slow: payments take 80");
         QTest::newRow("all") << QString() << QStringLiteral("slow node not identified: payments take 80");
     }
-    void where_the_time_went_decides_who_is_named() {
+    void the_cause_names_the_node_where_the_time_was_spent() {
         QFETCH(QString, late);
         QFETCH(QString, said);
         Payments s;
@@ -141,7 +141,7 @@ class PaceTest : public QObject {
         }
         QVERIFY2(s.said().starts_with(said.toStdString()), s.said().c_str());
         QCOMPARE(s.said().find(';'), std::string::npos);
-        // Records alone have other times, and tell of no lock: whoever looks back far says nothing.
+        // Records alone have different times and show no lock waits, so a view of the distant past reports nothing.
         for (events::Event& event : s.log)
             if (event.kind == events::EventKind::sync) event.seq = 0;
         QCOMPARE(s.said(), std::string());

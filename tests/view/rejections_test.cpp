@@ -17,7 +17,7 @@ class RejectionsTest : public QObject {
     }
 
   private slots:
-    void a_coordinator_that_is_away_turns_payments_away() {
+    void payments_are_rejected_while_the_coordinator_is_down() {
         Script s;
         s.crash(s.T);
         QCOMPARE(says(s), std::string("Coordinator T is down; new payments are rejected"));
@@ -27,13 +27,13 @@ class RejectionsTest : public QObject {
         QVERIFY2(says(s).ends_with("; new payments are rejected"), says(s).c_str());
     }
 
-    void a_bank_that_is_away_turns_none_away() {
+    void a_bank_that_is_down_causes_no_rejections() {
         Script s;
         s.crash(s.B);
         QVERIFY2(says(s) != "nothing is wrong" && says(s).find("are rejected") == std::string::npos, says(s).c_str());
     }
 
-    void many_events_of_a_long_time_become_few_and_lose_no_payment() {
+    void merging_old_events_keeps_the_number_of_payments() {
         Script s;
         std::vector<events::Event> marks;
         for (std::uint64_t i = 1; i <= 1000; ++i) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// When a payment wants a person next: as somebody has said in a note or a claim, else as the payment itself is due.
+// When a payment next needs attention: at the reminder set in a note or a claim, or else at its own due time.
 #include "support/test_main.h"
 #include "support/typed_note.h"
 #include "view/filter/order_filter.h"
@@ -41,7 +41,7 @@ struct Remarked {
 class ReminderTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_a_person_says_stands_until_somebody_says_otherwise() {
+    void a_reminder_stays_until_it_is_changed() {
         Remarked at;
         QCOMPARE(at.now().look_again_ns, std::int64_t{0});
         const std::int64_t two = at.s.now + 120 * minute, three = at.s.now + 180 * minute;
@@ -49,7 +49,7 @@ class ReminderTest : public QObject {
         QCOMPARE(at.now().next_due_ns(), two);
         at.remark("ana", "note", 0);
         at.remark("ana", "release claim", 0);
-        at.remark("ben", "claim", 0);  // whoever takes over sees it
+        at.remark("ben", "claim", 0);  // the next owner sees it
         QCOMPARE(at.now().claimed_by, std::string("ben"));
         QCOMPARE(at.now().next_due_ns(), two);
         at.remark("ben", "note", three);
@@ -57,8 +57,8 @@ class ReminderTest : public QObject {
         at.remark("ben", "note", events::OperatorNote::look_no_more);
         QCOMPARE(at.now().look_again_ns, std::int64_t{0});
     }
-    // "Call her back once it is settled": the end of the payment is not the end of that.
-    void it_outlasts_the_payment_until_somebody_has_looked() {
+    // "Call her back once it is settled": the reminder outlasts the payment.
+    void a_reminder_outlasts_the_payment_until_it_is_handled() {
         Remarked at;
         view::View view;
         const auto fold = [&] {
@@ -68,7 +68,7 @@ class ReminderTest : public QObject {
         const std::int64_t again = at.s.now + 10 * minute;
         at.remark("ana", "note", again);
         fold();
-        QVERIFY(!view::waits_for_a_person(*view.find(at.xid)));  // it is open, and listed as that
+        QVERIFY(!view::waits_for_a_person(*view.find(at.xid)));  // it is still open, and listed as open
         const auto payment = at.s.payment("INV-2042");
         at.s.decide_commit(at.xid);
         for (const auto node : {at.s.A, at.s.B, at.s.C}) {
@@ -76,21 +76,21 @@ class ReminderTest : public QObject {
             at.s.ack(at.xid, node);
         }
         at.s.end(at.xid);
-        at.remark("ana", "note", 0);  // before the time: it stands
+        at.remark("ana", "note", 0);  // a note before the due time keeps the reminder
         fold();
         QVERIFY(!view.find(at.xid)->open());
         QCOMPARE(view.find(at.xid)->look_again_ns, again);
         QVERIFY(view::waits_for_a_person(*view.find(at.xid)));
-        QVERIFY(view.causes(at.s.now).empty());  // nothing is wrong with it
+        QVERIFY(view.causes(at.s.now).empty());  // it raises no cause
         at.s.wait_ns(20 * minute);
-        at.remark("ben", "claim", 0);  // who takes it on has not done it yet
+        at.remark("ben", "claim", 0);  // a claim does not clear the reminder
         fold();
         QCOMPARE(view.find(at.xid)->look_again_ns, again);
         at.remark("ben", "note", 0);
         fold();
         QCOMPARE(view.find(at.xid)->look_again_ns, std::int64_t{0});
     }
-    void without_it_the_payment_is_due_as_it_was_made() {
+    void without_a_reminder_the_payments_own_due_time_applies() {
         view::Transaction t;
         QCOMPARE(t.next_due_ns(), std::int64_t{0});
         auto payment = std::make_shared<events::Payment>();
@@ -99,10 +99,10 @@ class ReminderTest : public QObject {
         QCOMPARE(t.next_due_ns(), std::int64_t{7});
         t.look_again_ns = 5;
         QCOMPARE(t.next_due_ns(), std::int64_t{5});
-        t.look_again_ns = 9;  // nobody puts off a payment that is due before that
+        t.look_again_ns = 9;  // a reminder does not postpone a payment that is due earlier
         QCOMPARE(t.next_due_ns(), std::int64_t{7});
     }
-    void the_record_keeps_it_and_the_audit_tells_it() {
+    void the_reminder_is_logged_and_shown_in_the_audit_log() {
         Remarked at;
         const std::int64_t two = at.s.now + 120 * minute;
         at.remark("ana", "note", two);
@@ -114,8 +114,8 @@ class ReminderTest : public QObject {
         QCOMPARE(read->record()->order->look_again_ns, two);
         QCOMPARE(view::given_order(*read)->look_again_ns, two);
     }
-    // Each order names the hash of the one before: those of earlier versions must not change.
-    void a_note_without_it_has_the_hash_that_it_had() {
+    // Each operator action includes the hash of the previous one, so the hashes of earlier versions must not change.
+    void a_note_without_a_reminder_keeps_its_hash() {
         events::Record record;
         record.kind = RecordKind::order;
         const auto hash_with = [&](std::int64_t look_again_ns) {

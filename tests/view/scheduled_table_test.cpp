@@ -38,7 +38,7 @@ events::RecordPtr over(const events::RecordPtr& scheduled, ParkedEnd end, std::i
 class ScheduledTableTest : public QObject {
     Q_OBJECT
   private slots:
-    void rows_are_in_the_order_of_their_days() {
+    void rows_are_sorted_by_execution_date() {
         view::ScheduledTable table;
         for (const auto& [key, day] : {std::pair{"b", "2027-01-03"}, {"a", "2027-02-01"}, {"c", "2027-01-02"}})
             QVERIFY(table.take(keeper, waits(key, 1, day, 1), 1));
@@ -57,7 +57,7 @@ class ScheduledTableTest : public QObject {
         QVERIFY(!table.take(replica, stored, 3));
         QVERIFY(table.waiting() == 0 && table.rows().empty());
     }
-    void what_several_replicas_write_down_is_one() {
+    void records_of_several_replicas_make_one_row() {
         view::ScheduledTable table;
         const auto scheduled = waits("k", 7, "2027-01-03", 1, 7), withdrawn = over(scheduled, ParkedEnd::withdrawn, 2);
         QVERIFY(table.take(keeper, scheduled, 1));
@@ -65,7 +65,7 @@ class ScheduledTableTest : public QObject {
         QVERIFY(!table.take(replica, scheduled, 3));
         QVERIFY(!table.take(replica, withdrawn, 3));
         QVERIFY(table.waiting() == 0 && table.find("k")->end() == ParkedEnd::withdrawn);
-        QVERIFY(table.take(keeper, waits("k", 9, "2027-01-04", 4, 9), 4));  // the same payment is taken anew
+        QVERIFY(table.take(keeper, waits("k", 9, "2027-01-04", 4, 9), 4));  // the same payment is scheduled again
         QVERIFY(!table.take(replica, withdrawn, 5));
         QVERIFY(table.waiting() == 1 && table.find("k")->end() == ParkedEnd::none);
     }
@@ -79,18 +79,18 @@ class ScheduledTableTest : public QObject {
             for (int i = 0; i < 4000; ++i, ++number)
                 table.take(keeper, waits("k" + std::to_string(number), number, "2028-01-01", at_ns), 3);
         };
-        others_until(may + 100 * a_day_ns);  // ten days after its day
+        others_until(may + 100 * a_day_ns);  // ten days after its execution date
         QVERIFY(table.find("rent"));
         for (int i = 0; i < 3; ++i) others_until(may + 150 * a_day_ns);
         QVERIFY(!table.find("rent"));
     }
-    void what_waited_at_a_lost_disk_does_not_seem_to_wait() {
+    void a_payment_on_a_lost_disk_is_not_shown_as_waiting() {
         view::ScheduledTable table;
         QVERIFY(table.take(keeper, waits("own", 1, "2027-01-03", 1), 1));
         QVERIFY(table.take(keeper, waits("the group's", 2, "2027-01-03", 1, 2), 1));
         events::Record lost;
         lost.kind = events::RecordKind::lost;
-        QVERIFY(!table.lose(keeper, lost, 2));  // tells only what became of a loss
+        QVERIFY(!table.lose(keeper, lost, 2));  // without spans, it only reports the result of a loss
         lost.spans.emplace_back();
         QVERIFY(table.lose(keeper, lost, 3));
         QVERIFY(table.find("own")->end() == ParkedEnd::refused && !table.find("the group's")->over);
@@ -125,7 +125,7 @@ class ScheduledTableTest : public QObject {
         const auto rows = view.scheduled();
         QCOMPARE(std::count_if(rows.begin(), rows.end(), [](const auto& row) { return row.end() == ParkedEnd::started; }), 1);
     }
-    void what_ended_long_ago_goes_and_what_waits_stays() {
+    void old_finished_rows_are_dropped_and_waiting_ones_stay() {
         view::ScheduledTable table;
         for (int i = 0; i < 4000; ++i) {
             const std::string key = std::to_string(i);

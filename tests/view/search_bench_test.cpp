@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=300 serial
-// What a letter in a search field costs when the view is full: every payment is asked. Printed, and bounded an order above what a quiet
-// machine needs.
+// The cost of one keystroke in a search field when the view is full and every payment is scanned. The time is printed, and limited to ten
+// times what an idle machine needs.
 #include <chrono>
 #include <cstdio>
 
@@ -15,7 +15,7 @@ using namespace indoubt;
 class SearchBenchTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_full_view_is_looked_through_for_what_nobody_has_paid() {
+    void a_search_without_matches_scans_a_full_view() {
         constexpr std::uint64_t payments = 200'000;
         tests::Script s;
         view::View view;

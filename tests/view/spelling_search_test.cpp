@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whoever looks for a name finds it, whichever way it was typed and whichever way it is stored: in search, in filters and among accounts.
+// A name is found however it is typed or stored: in searches, in filters and among accounts.
 #include "support/test_main.h"
 #include "view/filter/account_words.h"
 #include "view/filter/filter.h"
@@ -60,7 +60,7 @@ class SpellingSearchTest : public QObject {
         QCOMPARE(found, std::vector<base::Xid>{xid});
     }
 
-    // Their index has accounts without blanks and hyphens.
+    // The index stores accounts without spaces and hyphens.
     void an_account_is_found_with_or_without_separators_data() {
         QTest::addColumn<QString>("account");
         QTest::addColumn<QString>("typed");

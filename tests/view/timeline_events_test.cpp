@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which events a payment's diagram is made of, and what is told by those that are left of an earlier start of the cluster.
+// Which events make up a payment's diagram, and what it shows for events from before a cluster restart.
 #include "support/test_main.h"
 #include "view/script.h"
 #include "view/store/event_store.h"
@@ -18,7 +18,7 @@ class TimelineEventsTest : public QObject {
     }
 
   private slots:
-    void what_befalls_a_node_after_an_abort_is_no_part_of_it() {
+    void node_events_after_an_abort_are_not_in_the_timeline() {
         Script s;
         const auto xid = s.xid(1);
         const auto pay = s.payment("INV-1");
@@ -49,7 +49,7 @@ class TimelineEventsTest : public QObject {
         QVERIFY(model.events.back().kind == EventKind::order);
     }
 
-    // What is kept of an earlier start of the cluster: records, and that somebody has read them since.
+    // From before a cluster restart only the records remain, and the events of their replay.
     void a_lock_is_held_since_its_record_and_not_since_a_restart_read_it() {
         Script s;
         const auto xid = s.xid(1);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A reader of events tells silence from delay, and how late it is, whatever its own clock says.
+// An event reader distinguishes silence from delay and measures its lag, regardless of its own clock.
 #include "view/fold/watermark_clock.h"
 #include "support/test_main.h"
 
@@ -11,8 +11,8 @@ class WatermarkClockTest : public QObject {
     static constexpr std::int64_t zero = 1'700'000'000 * s;  // the cluster's time when ours is 0
 
   private slots:
-    // Nothing has happened for hours, and nobody is late.
-    void time_goes_on_while_nothing_happens() {
+    // No events for hours, and no lag.
+    void time_advances_without_events() {
         WatermarkClock time;
         QVERIFY(!time.known());
         time.heard(zero - 5 * hour, 0);
@@ -23,11 +23,11 @@ class WatermarkClockTest : public QObject {
         }
     }
 
-    void it_stands_with_the_events_while_more_are_on_their_way() {
+    void time_follows_the_events_while_more_are_in_transit() {
         WatermarkClock time;
         time.heard(zero, 0);
         time.answered({zero, zero, zero}, 0, 0);
-        for (std::int64_t at = 500 * ms; at < 20 * s; at += 500 * ms) {  // half a second of events comes in each second
+        for (std::int64_t at = 500 * ms; at < 20 * s; at += 500 * ms) {  // each second delivers only half a second of events
             time.heard(zero + at / 2, at);
             time.answered({zero + at, zero + at, zero + at}, at, at);
             QVERIFY(time.hlc(at) >= zero + at / 2 && time.hlc(at + 400 * ms) <= zero + std::max(at / 2, s));
@@ -39,7 +39,7 @@ class WatermarkClockTest : public QObject {
         QCOMPARE(time.hlc(21 * s), zero + 21 * s);
     }
 
-    // The first events after a quiet hour are on their way when the question comes.
+    // The first events after a quiet hour are in transit at the time of the query.
     void it_does_not_go_back() {
         WatermarkClock time;
         time.heard(zero - hour, 0);
@@ -66,7 +66,7 @@ class WatermarkClockTest : public QObject {
     }
 
     // The cluster itself may be late with its events.
-    void what_the_cluster_has_not_delivered_is_not_judged() {
+    void time_does_not_pass_the_clusters_watermark() {
         WatermarkClock time;
         time.heard(zero, 0);
         time.answered({zero + 8 * s, zero + s, zero}, 8 * s, 8 * s);
@@ -74,13 +74,13 @@ class WatermarkClockTest : public QObject {
         QCOMPARE(time.late_ns(8 * s), 7 * s);
     }
 
-    // Its clock was read at some time between question and answer: a slow answer does not make a quick one worse.
+    // The cluster's clock was read between request and reply, so a slow reply must not worsen the estimate from a fast one.
     void a_slow_answer_is_no_delay() {
         WatermarkClock time;
         time.answered({zero, zero, 0}, 0, ms);
         time.answered({zero + s, zero + s, 0}, s, 4 * s);
         QVERIFY(std::abs(time.now(4 * s) - (zero + 4 * s)) <= ms);
-        time.answered({zero + hour, zero + hour, 0}, 5 * s, 5 * s + ms);  // this computer has slept
+        time.answered({zero + hour, zero + hour, 0}, 5 * s, 5 * s + ms);  // this computer was suspended
         QCOMPARE(time.now(5 * s + ms), zero + hour);
     }
 };

@@ -16,11 +16,11 @@ std::int64_t an_hour_ahead(std::int64_t) { return 3600; }
 class WrittenDueTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_time_that_is_ahead_is_read_data() {
+    void a_future_time_is_parsed_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("utc");
         const auto row = [](const char* text, const char* utc) { QTest::newRow(text) << QString::fromUtf8(text) << QString(utc); };
-        row("14:00", "2025-12-21T13:00");  // of whoever writes, an hour ahead of UTC
+        row("14:00", "2025-12-21T13:00");  // in the user's zone, UTC+1
         row(" 14:00 ", "2025-12-21T13:00");
         row("tomorrow 9:00", "2025-12-22T08:00");
         row("Tomorrow 09:00", "2025-12-22T08:00");
@@ -36,14 +36,14 @@ class WrittenDueTest : public QObject {
         row("1 h 30 min", "2025-12-21T13:30");
         row("2小时后", "2025-12-21T14:00");
     }
-    void a_time_that_is_ahead_is_read() {
+    void a_future_time_is_parsed() {
         QFETCH(QString, text);
         QFETCH(QString, utc);
         const auto due = view::read_due(text.toStdString(), noon, an_hour_ahead);
         QVERIFY2(due.ok(), due ? "" : due.error().message.c_str());
         QCOMPARE(QString::fromStdString(view::utc_text(*due)).left(16), utc);
     }
-    void what_is_over_or_no_time_is_refused_data() {
+    void a_past_or_invalid_time_is_rejected_data() {
         QTest::addColumn<QString>("why");
         QTest::newRow("11:00") << "is in the past";
         QTest::newRow("2025-12-20T09:00") << "is in the past";
@@ -54,13 +54,13 @@ class WrittenDueTest : public QObject {
         QTest::newRow("0 min") << "invalid reminder time";
         QTest::newRow("") << "invalid reminder time";
     }
-    void what_is_over_or_no_time_is_refused() {
+    void a_past_or_invalid_time_is_rejected() {
         QFETCH(QString, why);
         const auto due = view::read_due(QTest::currentDataTag(), noon, an_hour_ahead);
         QVERIFY(!due.ok());
         QVERIFY2(due.error().message.find(why.toStdString()) != std::string::npos, due.error().message.c_str());
     }
-    void none_takes_it_back() { QCOMPARE(*view::read_due("None", noon, nullptr), events::OperatorNote::look_no_more); }
+    void none_clears_the_reminder() { QCOMPARE(*view::read_due("None", noon, nullptr), events::OperatorNote::look_no_more); }
 };
 
 INDOUBT_TEST(WrittenDueTest);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// For how long the answer to a filter is right: a rule takes no term that depends on when it is asked, and a list asks again.
+// How long a filter's result stays valid. An alert rule accepts no term that depends on the current time, and a list repeats its query.
 #include "view/filter/written_limit.h"
 #include "support/test_main.h"
 #include "view/filter/filter.h"
@@ -9,7 +9,7 @@ using namespace indoubt;
 class WrittenLimitTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_changes_by_itself_is_named_and_what_gets_on_is_asked_again() {
+    void time_dependent_terms_are_named_and_changing_results_are_refreshed() {
         struct Case {
             const char* filter;
             const char* passing;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A time that is printed anywhere finds what it belongs to when it is typed anywhere: in every zone, in every season, and in the hours in
-// which clocks are changed.
+// Any printed time, typed into a filter, finds its event: in every zone, in every season, and during daylight saving changes.
 #include "view/fold/written_time.h"
 
 #include <QtTest>
@@ -84,11 +83,11 @@ class WrittenTimeTest : public QObject {
         if (!text.startsWith("since")) {
             QVERIFY(!finds(text.toStdString(), at + (text.contains('>') ? -1 : 1) * 24 * hour, berlin, now));
         }
-        // Whoever reads it elsewhere is sent instants.
+        // A reader in another zone is sent absolute times.
         QVERIFY(finds(view::filter_in_utc(text.toStdString(), berlin, now), at, tokyo, now));
     }
 
-    void an_hour_that_comes_twice_is_meant_twice_unless_the_zone_is_named() {
+    void a_repeated_hour_matches_twice_unless_the_zone_is_named() {
         const std::int64_t first = autumn_s * second - hour / 2, again = first + hour, later = again + 5 * hour;  // 02:30 and 02:30
         for (const std::int64_t at : {first, again}) {
             QVERIFY(finds("at:02:30", at, berlin, later) && finds("at:2026-10-25T02:30", at, berlin, later));
@@ -99,11 +98,11 @@ class WrittenTimeTest : public QObject {
                 !finds("at:2026-10-25 02:30:00.000 +02:00", again, berlin, later));
         QVERIFY(finds("at:2026-10-25 02:30:00.000 +01:00", again, berlin, later) &&
                 !finds("at:2026-10-25 02:30:00.000 +01:00", first, berlin, later));
-        // What comes after the first 02:30 is since then, though clocks show 02:10.
+        // An event after the first 02:30 matches, although the clock then shows 02:10.
         QVERIFY(finds("since:02:30", first + 2 * hour / 3, berlin, later) && !finds("since:02:30", first - second, berlin, later));
     }
 
-    void an_hour_that_clocks_skip_finds_nothing_and_what_is_since_begins_after_it() {
+    void a_skipped_hour_matches_nothing_and_since_starts_after_it() {
         const std::int64_t change = spring_s * second, later = change + 5 * hour;  // 02:00 becomes 03:00
         for (std::int64_t at = change - 2 * hour; at < change + 2 * hour; at += hour / 4) {
             QVERIFY(!finds("at:02:30", at, berlin, later));
@@ -113,7 +112,7 @@ class WrittenTimeTest : public QObject {
         }
     }
 
-    // The season of the payment counts, not that of whoever looks for it.
+    // The UTC offset at the time of the payment applies, not that at the time of the search.
     void what_was_paid_in_summer_is_found_in_winter() {
         const std::int64_t paid = utc("2026-07-01T10:15:30Z"), now = utc("2026-12-20T09:00:00Z");
         QVERIFY(finds("at:2026-07-01T12:15", paid, berlin, now) && !finds("at:2026-07-01T11:15", paid, berlin, now));
@@ -136,14 +135,14 @@ class WrittenTimeTest : public QObject {
                 QVERIFY2(finds(text, at, berlin, now), text.c_str());
                 const std::string sent = view::filter_in_utc(text, berlin, now);
                 QVERIFY2(finds(sent, at, tokyo, now), sent.c_str());
-                // And nothing else, wherever it is read.
+                // It matches no other time, in any zone.
                 const std::int64_t other = at + static_cast<std::int64_t>(random() % (4 * hour)) - 2 * hour;
                 QVERIFY2(finds(text, other, berlin, now) == finds(sent, other, tokyo, now), (text + " " + sent).c_str());
             }
         }
     }
 
-    void what_is_no_time_of_the_clock_is_sent_as_it_is() {
+    void a_term_that_is_not_a_clock_time_is_sent_unchanged() {
         for (const char* text : {"", "state:blocked age>30s", "since:15m", "at:soon", "\"at:09:00\"", "ref:at:09:00",
                                  "at:2026-11-20T09:00Z", "(at:09:00", "state:waiting"}) {
             const std::string sent = view::filter_in_utc(text, berlin, utc("2026-12-20T09:00:00Z"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The list of attached servers: what can be kept in it, and that no password ever is.
+// The list of attached servers: what it can store, and that it never stores a password.
 #include "xa/databases/attached.h"
 
 #include <QDir>
@@ -17,7 +17,7 @@ class AttachedTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void what_was_attached_is_there_again() {
+    void attached_servers_persist() {
         QTemporaryDir directory;
         const std::string file = directory.filePath("new/databases.json").toStdString();
         auto attached = Attached::read(file);
@@ -46,8 +46,8 @@ class AttachedTest : public QObject {
         }
     }
 
-    // A drill that ends in order takes its entries out; one that is killed cannot.
-    void a_drill_that_was_killed_is_forgotten_and_nothing_else() {
+    // A drill that exits normally removes its entries; one that is killed cannot.
+    void only_the_entries_of_a_killed_drill_are_removed() {
         QTemporaryDir directory;
         const std::string file = directory.filePath("databases.json").toStdString();
         auto running = DrillDirectory::make(), killed = DrillDirectory::make();
@@ -68,7 +68,7 @@ class AttachedTest : public QObject {
         QCOMPARE(again->servers(), (std::vector{drill, own}));
         QCOMPARE(again->decisions(), (std::vector<std::string>{running->path().string() + "/logs", "/srv/unplugged/tmlog"}));
 
-        // As SIGKILL leaves it: the directory is there, and nobody holds its lock.
+        // The state after SIGKILL: the directory exists, but its lock is not held.
         QVERIFY(QDir().mkpath(QString::fromStdString(gone)));
         QFile lock(QString::fromStdString(gone + "/in-use"));
         QVERIFY(lock.open(QIODevice::WriteOnly));
@@ -79,7 +79,7 @@ class AttachedTest : public QObject {
 
     void an_address_with_a_password_is_refused_data() {
         QTest::addColumn<QString>("uri");
-        QTest::addColumn<QString>("said");  // empty: it is taken
+        QTest::addColumn<QString>("said");  // empty if the address is accepted
         const auto row = [](const char* uri, const char* said) { QTest::newRow(uri) << QString(uri) << QString(said); };
         row("postgresql://db1/orders", "");
         row("postgresql://?service=orders", "");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Real servers as administrators reach them: by service and by option file, with several databases, as replicas, with few rights, and
+// Real servers as administrators reach them: by service and by option file, with several databases, as replicas, with few privileges, and
 // hanging.
 #include "xa/databases/attaching.h"
 
@@ -121,7 +121,7 @@ class AttachingTest : public QObject {
         QCOMPARE(try_out(bank, {orders}).same_as, std::string());
     }
 
-    void missing_rights_are_said_with_the_grant_that_helps() {
+    void missing_privileges_are_reported_with_the_required_grant() {
         at_postgres("BEGIN; CREATE TABLE a (n int); PREPARE TRANSACTION 'not mine'");
         const std::string there = "postgresql://low@127.0.0.1:" + std::to_string(m_postgres->port()) + "/postgres";
         const auto postgres = opened(there, "low");
@@ -140,7 +140,7 @@ class AttachingTest : public QObject {
         {
             const auto mariadb = opened(here, "low");
             QVERIFY(says(mariadb->about().warnings, grant));
-            const auto look = mariadb->look();  // without the right to see replication
+            const auto look = mariadb->look();  // without the privilege to see replication
             QVERIFY2(look, look ? "" : look.error().message.c_str());
             const auto held = mariadb->held(look->branches.front());
             QVERIFY(held && !held->known && says(held->missing, grant));
@@ -152,8 +152,8 @@ class AttachingTest : public QObject {
         QVERIFY2(settled.end == Settled::End::done, settled.text.c_str());
     }
 
-    // PostgreSQL shows the session, and neither its query nor since when it runs.
-    void how_long_others_wait_is_not_made_up() {
+    // PostgreSQL shows the session, but neither its query nor its start time.
+    void an_unknown_wait_time_is_not_invented() {
         at_postgres("CREATE TABLE wanted (n int)");
         at_postgres("BEGIN; LOCK TABLE wanted; PREPARE TRANSACTION 'wanted'");
         at_postgres("CREATE USER looker PASSWORD 'low'");
@@ -176,7 +176,7 @@ class AttachingTest : public QObject {
         QVERIFY(says(held.missing, "GRANT pg_read_all_stats TO looker"));
     }
 
-    // The application of the branch's owner may be the manager, and still at it.
+    // A connected application of the branch's owner may be the transaction manager, still at work.
     void a_client_that_is_still_connected_is_reported() {
         at_postgres("BEGIN; CREATE TABLE a (n int); PREPARE TRANSACTION 'held'");
         std::string password;
@@ -200,14 +200,14 @@ class AttachingTest : public QObject {
         at_mariadb({"XA ROLLBACK 'x'"});
     }
 
-    void a_server_that_hangs_is_given_up_data() {
+    void a_hanging_server_times_out_data() {
         QTest::addColumn<QString>("scheme");
         QTest::newRow("PostgreSQL") << "postgresql";
         QTest::newRow("MariaDB") << "mariadb";
     }
-    void a_server_that_hangs_is_given_up() {
+    void a_hanging_server_times_out() {
         QFETCH(QString, scheme);
-        const int silent = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);  // takes the connection and never says a word
+        const int silent = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);  // accepts the connection and never answers
         sockaddr_in address{};
         address.sin_family = AF_INET;
         address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
@@ -222,7 +222,7 @@ class AttachingTest : public QObject {
         QCOMPARE(none.error().code, base::ErrorCode::unavailable);
     }
 
-    // Last: they change the servers for good.
+    // These tests run last, because they change the servers permanently.
     void a_replica_is_distinguished_from_its_primary() {
         at_mariadb({"CHANGE MASTER TO master_host = '127.0.0.1', master_port = 1, master_user = 'x'"});
         const auto mariadb = try_out({"second", m_mariadb->uri(), "test"}, {});

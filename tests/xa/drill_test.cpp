@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a newcomer finds in the drill: each transaction is whole, its manager is known, and the logs beside it tell what to do.
+// What a new user finds in the drill: each transaction is complete, its manager is identified, and the managers' logs show how to resolve
+// it.
 #include <QDir>
 #include <QTemporaryFile>
 #include <QTest>
@@ -18,7 +19,7 @@ class DrillTest : public QObject {
     Q_OBJECT
 
   private slots:
-    // MariaDB removes at its start every temporary table that it finds, also those that another server is working with.
+    // At startup MariaDB removes every temporary table that it finds, including those that another server is using.
     void a_private_server_leaves_the_temporary_tables_of_others_alone() {
         QTemporaryFile table(QDir::temp().filePath(QStringLiteral("#sql-temptable-XXXXXX.MAI")));
         QVERIFY(table.open() && QFile::exists(table.fileName()));  // Qt gives it a name only when asked for one
@@ -27,7 +28,7 @@ class DrillTest : public QObject {
         QVERIFY(QFile::exists(table.fileName()));
     }
 
-    void every_stuck_transaction_is_explained_and_settled() {
+    void every_stuck_transaction_is_explained_and_resolved() {
         auto stuck = drill::Stuck::start();
         QVERIFY2(stuck, stuck ? "" : stuck.error().message.c_str());
         const auto decisions = databases::Decisions::read((*stuck)->logs());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a waiting session asks is shown without its values, however they are quoted and wherever the server has cut it off.
+// The query of a waiting session is shown without its values, however they are quoted and wherever the server truncated it.
 #include "xa/databases/query_values.h"
 
 #include "support/test_main.h"

@@ -82,8 +82,8 @@ class ServersTest : public QObject {
     }
     void cleanupTestCase() { m_servers.stop(); }
 
-    void a_branch_is_listed_and_settled_either_way_data() { server_rows(); }
-    void a_branch_is_listed_and_settled_either_way() {
+    void a_branch_is_listed_and_resolved_either_way_data() { server_rows(); }
+    void a_branch_is_listed_and_resolved_either_way() {
         FETCH_SERVER(db, m_servers);
         const auto at = db.open();
         QCOMPARE(at->about().engine, db.engine);
@@ -112,8 +112,8 @@ class ServersTest : public QObject {
         if (db.mysql()) QCOMPARE(at->about().identity, db.session().value("SELECT @@server_uuid"));
     }
 
-    void any_name_that_the_server_takes_is_settled_data() { server_rows({Engine::postgresql}); }
-    void any_name_that_the_server_takes_is_settled() {
+    void any_name_that_the_server_accepts_is_resolved_data() { server_rows({Engine::postgresql}); }
+    void any_name_that_the_server_accepts_is_resolved() {
         FETCH_SERVER(db, m_servers);
         const auto at = db.open();
         for (const std::string name : {"", "O'Brien; DROP TABLE account", "back\\slash", "line\nbreak", "Überweisung 支付", "'"}) {
@@ -129,8 +129,8 @@ class ServersTest : public QObject {
     }
 
     // MariaDB spells these itself, so the same list checks our spelling for MySQL.
-    void any_xid_that_the_server_takes_is_settled_data() { innodb_rows(); }
-    void any_xid_that_the_server_takes_is_settled() {
+    void any_xid_that_the_server_accepts_is_resolved_data() { innodb_rows(); }
+    void any_xid_that_the_server_accepts_is_resolved() {
         FETCH_SERVER(db, m_servers);
         std::vector<std::string> ids{
             "'plain'",   "'a b','c-d'",     "'a','',0",        "'a','',2147483647",
@@ -147,16 +147,16 @@ class ServersTest : public QObject {
         }
     }
 
-    void a_branch_that_changed_nothing_is_settled_data() { server_rows(); }
-    void a_branch_that_changed_nothing_is_settled() {
+    void a_branch_that_changed_nothing_is_resolved_data() { server_rows(); }
+    void a_branch_that_changed_nothing_is_resolved() {
         FETCH_SERVER(db, m_servers);
         const auto at = db.open();
         db.orphan("'reads'", "SELECT * FROM shop.account");
         VERIFY_END(at->settle(only(*at), Resolution::commit), End::done);
     }
 
-    void many_branches_are_settled_in_one_call_data() { server_rows(); }
-    void many_branches_are_settled_in_one_call() {
+    void many_branches_are_resolved_in_one_call_data() { server_rows(); }
+    void many_branches_are_resolved_in_one_call() {
         FETCH_SERVER(db, m_servers);
         const auto at = db.open();
         std::vector<Branch> branches;
@@ -332,7 +332,7 @@ class ServersTest : public QObject {
         QCOMPARE(at->look()->branches.size(), std::size_t{1});
     }
 
-    // The application hangs between its two phases, and so does everybody who wants the same row.
+    // The application hangs between its two phases, and blocks every session that needs the same row.
     void a_branch_whose_connection_is_open_is_left_alone_data() { innodb_rows(); }
     void a_branch_whose_connection_is_open_is_left_alone() {
         FETCH_SERVER(db, m_servers);
@@ -349,8 +349,8 @@ class ServersTest : public QObject {
         VERIFY_END(settled, End::refused);
     }
 
-    void an_orphan_is_settled_while_another_branch_is_live_data() { innodb_rows(); }
-    void an_orphan_is_settled_while_another_branch_is_live() {
+    void an_orphan_is_resolved_while_another_branch_is_live_data() { innodb_rows(); }
+    void an_orphan_is_resolved_while_another_branch_is_live() {
         FETCH_SERVER(db, m_servers);
         const auto at = db.open();
         const auto before = db.cents();
@@ -363,8 +363,8 @@ class ServersTest : public QObject {
     }
 
     // Pools reset connections all the time, so MariaDB's counter of resets proves nothing here.
-    void an_orphan_is_settled_beside_a_busy_pool_data() { innodb_rows(); }
-    void an_orphan_is_settled_beside_a_busy_pool() {
+    void an_orphan_is_resolved_beside_a_busy_pool_data() { innodb_rows(); }
+    void an_orphan_is_resolved_beside_a_busy_pool() {
         FETCH_SERVER(db, m_servers);
         const auto at = db.open();
         db.session().reset();
@@ -433,8 +433,8 @@ class ServersTest : public QObject {
     }
 
     // An earlier branch with the same XID makes the connection look unrelated, so the statement is sent.
-    void an_ok_without_effect_is_not_called_settled_data() { server_rows({Engine::mariadb}); }
-    void an_ok_without_effect_is_not_called_settled() {
+    void an_ok_without_effect_is_not_reported_as_resolved_data() { server_rows({Engine::mariadb}); }
+    void an_ok_without_effect_is_not_reported_as_resolved() {
         FETCH_SERVER(db, m_servers);
         const auto at = db.open();
         for (const bool alone : {true, false}) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Servers whose password stands in no file: it is asked for once, kept in memory, and a wrong one is not tried again and again.
+// Servers whose password is in no file. It is requested once and kept in memory, and a wrong one is not retried.
 #include "xa/databases/typed_passwords.h"
 
 #include "support/test_main.h"
@@ -41,12 +41,12 @@ class TypedPasswordsTest : public QObject {
         QVERIFY(other.ask("CREATE USER ana@'127.0.0.1' IDENTIFIED BY 'right'"));
     }
 
-    void a_program_that_looks_again_and_again_asks_once_data() {
+    void a_polling_program_asks_once_data() {
         QTest::addColumn<QString>("uri");
         QTest::newRow("PostgreSQL") << QString("postgresql://ana@127.0.0.1:%1/postgres").arg(m_postgres->port());
         QTest::newRow("MariaDB") << QString("mariadb://ana@127.0.0.1:%1").arg(m_mariadb->port());
     }
-    void a_program_that_looks_again_and_again_asks_once() {
+    void a_polling_program_asks_once() {
         QFETCH(QString, uri);
         const std::string at = uri.toStdString();
         auto& typed = TypedPasswords::here();
@@ -59,12 +59,12 @@ class TypedPasswordsTest : public QObject {
         QVERIFY(wanted(at).front().refused.empty());
 
         typed.give(at, "wrong");
-        QCOMPARE(wanted(at).size(), std::size_t{0});  // nobody has tried it yet
+        QCOMPARE(wanted(at).size(), std::size_t{0});  // no connection was attempted yet
         const auto wrong = databases::open({.uri = at});
         QVERIFY(!wrong);
         QCOMPARE(wanted(at).size(), std::size_t{1});
         QVERIFY(!wanted(at).front().refused.empty());
-        QVERIFY(wanted(at).front().refused.find("wrong") == std::string::npos);  // what was typed is repeated nowhere
+        QVERIFY(wanted(at).front().refused.find("wrong") == std::string::npos);  // the typed password is never echoed
 
         typed.give(at, "right");
         const auto right = databases::open({.uri = at});
@@ -76,7 +76,7 @@ class TypedPasswordsTest : public QObject {
         QVERIFY(!databases::open({.uri = at}));
     }
 
-    void a_server_that_has_refused_is_left_alone() {
+    void a_rejected_password_is_not_retried() {
         const std::string at = "mariadb://ana@127.0.0.1:" + std::to_string(m_mariadb->port()) + "/?socket=";
         auto admin = mariadb();
         const auto refusals = [&] {
@@ -88,7 +88,7 @@ class TypedPasswordsTest : public QObject {
         const std::string before = refusals();
         for (int look = 0; look < 5; ++look) QVERIFY(!databases::open({.uri = at}));
         QCOMPARE(refusals(), before);
-        // Whoever asks a person does so at once, and what was typed serves the others.
+        // A caller that can prompt the user does so immediately, and other connections reuse the password.
         QVERIFY(databases::open({.uri = at, .password = [](const std::string&) { return "right"; }}));
         QVERIFY(databases::open({.uri = at}));
     }
@@ -104,7 +104,7 @@ class TypedPasswordsTest : public QObject {
     }
 
     // Its password was changed while this program had a connection.
-    void a_password_that_is_no_longer_right_is_wanted_again() {
+    void a_changed_password_is_requested_again() {
         const std::string at = "mariadb://ana@127.0.0.1:" + std::to_string(m_mariadb->port());
         TypedPasswords::here().give(at, "right");
         auto server = databases::open({.uri = at});

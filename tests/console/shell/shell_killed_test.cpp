@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The console is killed without a warning. What people have written down in it is there again after a new start.
+// The console is killed without warning. What operators recorded in it is still there after a restart.
 #include <QProcess>
 #include <QSettings>
 #include <QStandardPaths>
@@ -24,7 +24,7 @@ constexpr const char* settings_of_killed = "INDOUBT_TEST_SETTINGS_OF_KILLED";
 
 void keepSettingsIn(const QString& directory) { QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, directory); }
 
-// B does not hear T. The same events each time, so it is the same cause.
+// B receives nothing from T. The events are the same each time, so the cause is the same.
 struct WatchWithAlert {
     WatchWithAlert() : place(all.context()) {
         tests::DeskCase made;
@@ -51,7 +51,7 @@ struct WatchWithAlert {
         std::puts("acknowledged");
     }
     std::fflush(stdout);
-    QTest::qWait(120'000);  // nobody kills it where the test itself was ended
+    QTest::qWait(120'000);  // bounds its lifetime if the parent test was killed
     std::exit(EXIT_FAILURE);
 }
 
@@ -68,7 +68,7 @@ class ShellKilledTest : public QObject {
     }
     void cleanup() { keepSettingsIn(QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation)); }
 
-    // Nobody can click in another process, so this one is the test program itself, with the real place and the real settings file.
+    // A test cannot click in another process, so the child is this test program, with the real view and the real settings file.
     void an_alert_stays_acknowledged() {
         const QTemporaryDir directory;
         QProcess killed;
@@ -92,7 +92,7 @@ class ShellKilledTest : public QObject {
         QVERIFY(again.alert->isCalm());
     }
 
-    void notes_and_claims_are_there() {
+    void notes_and_claims_survive_a_kill() {
         const QString program = tests::program("indoubt");
         if (!QFile::exists(program)) QSKIP("the console is not built");
         const QTemporaryDir directory;

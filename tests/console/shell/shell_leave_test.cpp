@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
-// Who closes the window while payments get their orders is asked about them, and then about what stays in doubt.
+// Closing the window during a bulk action asks for confirmation, first about that action and then about the payments that stay in doubt.
 #include <QPushButton>
 #include <QSemaphore>
 
@@ -22,7 +22,7 @@ const auto ofOrders = QStringLiteral("leaveOrdersDialog"), ofCluster = QStringLi
 class ShellLeaveTest : public QObject {
     Q_OBJECT
 
-    // B does not hear what T has decided.
+    // B does not receive T's decision.
     static std::vector<base::Xid> undelivered(tests::ConsoleUnderTest& console, const std::string& name, std::size_t count) {
         std::vector<base::Xid> payments;
         for (std::size_t i = 0; i < count; ++i) {
@@ -35,7 +35,7 @@ class ShellLeaveTest : public QObject {
     }
 
   private slots:
-    void both_questions_are_asked_and_the_first_goes_when_there_is_nothing_left_to_ask() {
+    void closing_asks_both_questions_and_drops_the_first_when_the_action_finishes() {
         constexpr int threads = 10, enough = 100;
         QSemaphore may;
         tests::ConsoleUnderTest console(false);
@@ -45,7 +45,7 @@ class ShellLeaveTest : public QObject {
         const auto let = qScopeGuard([&may] { may.release(enough); });
         console::feed::ManyOrders orders(console.context());
         const auto deliver = [&](const std::vector<base::Xid>& payments, const char* key) {
-            // Every thread is taken, so the orders begin when the test says so.
+            // All threads are occupied, so the actions start only when the test releases them.
             for (int i = 0; i < threads; ++i)
                 executor.background(
                     this, {},
@@ -66,7 +66,7 @@ class ShellLeaveTest : public QObject {
         QTRY_VERIFY(console.find<DialogFrame>(ofOrders));
         QVERIFY(console.window().isVisible());
         may.release(threads);
-        QTRY_VERIFY_WITH_TIMEOUT(!console.find<DialogFrame>(ofOrders), 20'000);  // they have their orders
+        QTRY_VERIFY_WITH_TIMEOUT(!console.find<DialogFrame>(ofOrders), 20'000);  // the bulk action has finished
         QVERIFY(console.window().isVisible());
         QVERIFY(!console.find<DialogFrame>(ofCluster));
         QTRY_COMPARE_WITH_TIMEOUT(console.feed().newest().counters(console.feed().liveHlc()).not_delivered, 0u, 20'000);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=900 serial
-// 5,000 stuck payments, settled from the Desk's summary of them, in a window that watches a daemon. Times are printed, not judged; that
-// each payment has a result, or stands among those that were left out, is.
+// Resolves 5,000 stuck payments from the Desk's summary, in a window connected to a daemon. Times are printed but not checked. The test
+// checks that each payment has a result or is listed as skipped.
 #include <QLabel>
 #include <QPushButton>
 #include <QSettings>
@@ -32,7 +32,7 @@ class ShellManyBenchTest : public QObject {
                 if (one->isVisible()) return one;
         return nullptr;
     }
-    // What fits the filter becomes one selection.
+    // Selects all payments that match the filter.
     void choose(const QString& filter, int payments) const {
         auto* field = find<console::widgets::FilterField>("deskFilter");
         QVERIFY(field);
@@ -50,7 +50,7 @@ class ShellManyBenchTest : public QObject {
             if (auto* one = find<QPushButton>(name); one && one->isEnabled() && one->text().remove(u',') == words) return one;
         return nullptr;
     }
-    // Presses it, waits for the results and adds the seconds.
+    // Presses the button, waits for the results and adds up the elapsed seconds.
     void press(const QString& words, int payments, const QString& reason = {}) {
         QElapsedTimer clock;
         clock.start();
@@ -83,13 +83,13 @@ class ShellManyBenchTest : public QObject {
         qInfo("%s: %.1f s, the summary %.1f s of them; window's thread busy p99 %.1f ms, worst %.1f ms", qPrintable(words), seconds,
               summary, busy.p99Ms, busy.worstMs);
     }
-    // Row by row what the summary says: "Undetermined: 100".
+    // The rows of the summary, such as "Undetermined: 100".
     QStringList verdicts() const {
         QStringList lines;
         if (const auto* table = find<console::widgets::DataTable>("manyVerdicts"))
             for (int row = 0; row < table->model()->rowCount(); ++row) {
                 const auto cell = [&](int column) { return table->model()->index(row, column).data().toString(); };
-                // An empty first cell: the words go on from the row above.
+                // An empty first cell continues the text of the previous row.
                 if (!cell(0).isEmpty()) lines << cell(0) + QStringLiteral(": ") + cell(1).remove(u',');
             }
         lines.sort();
@@ -110,14 +110,14 @@ class ShellManyBenchTest : public QObject {
         m_window->show();
         const auto& feed = *m_window->context().feed;
         QTRY_COMPARE_WITH_TIMEOUT(feed.view().open_transactions().size(), static_cast<std::size_t>(m_stuck.all), 60'000);
-        // Until then the newest of them are not late.
+        // Until then the newest payments are not overdue.
         const auto newest = feed.view().find(feed.view().open_transactions().back());
         QTRY_VERIFY_WITH_TIMEOUT(newest->age_ns(feed.liveHlc()) > 3'000'000'000, 20'000);
         m_window->context().navigator->open(QStringLiteral("desk"));
         m_window->guiStats()->start();
     }
 
-    void five_thousand_in_a_report_of_two_pages() {
+    void five_thousand_payments_fit_in_a_two_page_report() {
         for (const char* command : {"report.incident", "report.shift"}) {
             m_window->guiStats()->clear();
             QElapsedTimer clock;
@@ -150,15 +150,15 @@ class ShellManyBenchTest : public QObject {
         m_window->guiStats()->clear();
     }
 
-    void five_thousand_settled_from_the_desk() {
+    void five_thousand_payments_are_resolved_from_the_desk() {
         const auto& stuck = m_stuck;
-        // T still collects these votes, and can end them itself.
+        // T is still collecting these votes, and can abort the payments itself.
         choose(QStringLiteral("ref:HELD-"), stuck.held);
         if (QTest::currentTestFailed()) return;
         press(QStringLiteral("Abort %1 at the coordinator...").arg(stuck.held), stuck.held, QStringLiteral("bench"));
         if (QTest::currentTestFailed()) return;
 
-        // Without T nobody knows of those whose votes it had not all heard.
+        // While T is down, the outcome is unknown for payments whose votes it had not all received.
         QCOMPARE(stuck.daemon.ctl({"node", "crash", "T"}).code, 0);
         choose(QStringLiteral("is:open"), stuck.all);
         if (QTest::currentTestFailed()) return;
@@ -169,7 +169,7 @@ class ShellManyBenchTest : public QObject {
         QTRY_COMPARE(verdicts(), (QStringList{QStringLiteral("Finished: %1").arg(stuck.all - stuck.late),
                                               QStringLiteral("Undetermined: %1").arg(stuck.late)}));
 
-        // Back again it holds no decision for them: they were never committed.
+        // After its restart T has no decision for them, so they were never committed.
         QCOMPARE(stuck.daemon.ctl({"node", "restart", "T"}).code, 0);
         press(QStringLiteral("Roll back %1").arg(stuck.late), stuck.late);
         if (QTest::currentTestFailed()) return;

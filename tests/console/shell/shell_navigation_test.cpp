@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Ways through the whole window end where they say: a record is chosen in the Log, a step is followed by the lists, the next step of a
-// payment is three keys away.
+// Navigation across the window: a record is selected in the Log, lists follow a step through time, and a payment's next step takes three
+// keys.
 #include <QTableView>
 #include <algorithm>
 #include <limits>
@@ -20,7 +20,7 @@ using namespace indoubt;
 class ShellNavigationTest : public QObject {
     Q_OBJECT
 
-    // T has decided COMMIT, has it on disk, and is gone before anybody heard of it.
+    // T has logged COMMIT and crashes before any participant receives it.
     static base::Xid unreported(tests::ConsoleUnderTest& console, const char* reference) {
         if (!console.client().add_fault("crash after force COMMIT at T", "test").ok()) return {};
         (void)console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::none);
@@ -43,7 +43,7 @@ class ShellNavigationTest : public QObject {
         const auto xid = unreported(console, "INV-7101");
         QVERIFY(!xid.empty());
         auto* log = console.window().findChild<console::log::LogPane*>();
-        log->setFilter(QStringLiteral("kind:crash"));  // of before: it would hide the record
+        log->setFilter(QStringLiteral("kind:crash"));  // an earlier filter, which would hide the record
         console.context().navigator->openPayment(QStringLiteral("desk"), xid);
         QVERIFY(console.press(QStringLiteral("act.7")));
         QTRY_VERIFY(log->isVisible());
@@ -58,7 +58,7 @@ class ShellNavigationTest : public QObject {
         QCOMPARE(log->model()->eventAt(log->table()->currentIndex().row()).ref(), shown.ref());
     }
 
-    void from_the_payment_to_its_delivery_are_three_keys() {
+    void three_keys_deliver_the_decision_of_a_payment() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const auto xid = unreported(console, "INV-7102");
@@ -66,7 +66,7 @@ class ShellNavigationTest : public QObject {
         console.go(2);
         auto* queue = console.find<QTableView>(QStringLiteral("queueTable"));
         QTRY_VERIFY(queue && queue->model()->rowCount() == 1);
-        queue->setFocus(Qt::TabFocusReason);  // at once: nobody waits for the screen
+        queue->setFocus(Qt::TabFocusReason);  // immediately, without waiting for a redraw
         QAbstractButton* next = nullptr;
         QStringList passed;
         for (int keys = 0; keys < 1 && !next; ++keys) {
@@ -82,12 +82,13 @@ class ShellNavigationTest : public QObject {
             return std::all_of(t.branches.begin(), t.branches.end(),
                                [](const view::Branch& b) { return b.phase == view::BranchPhase::committed; });
         }));
-        // Nothing else slides under the finger that pressed it.
+        // The focus must not move to another action button.
         QTRY_VERIFY(!console.find<QAbstractButton>(QStringLiteral("act.4")));
         QVERIFY(QApplication::focusWidget() && !QApplication::focusWidget()->objectName().startsWith(QStringLiteral("act.")));
     }
 
-    // As the sheet of keys says: from the list F6 and Enter take the next step, and F6 alone goes round, whatever was clicked on the way.
+    // As the list of shortcuts says: from the list, F6 and Enter take the next step, and F6 alone cycles the focus regardless of earlier
+    // clicks.
     void the_next_step_is_two_keys_away_from_the_list() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
@@ -114,7 +115,7 @@ class ShellNavigationTest : public QObject {
         }));
     }
 
-    void lists_of_events_follow_who_steps_through_time() {
+    void event_lists_follow_steps_through_time() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const auto paid = console.client().submit(tests::story_payment("INV-7103"), std::nullopt, client::Wait::applied);
@@ -125,14 +126,14 @@ class ShellNavigationTest : public QObject {
         auto* events = console.find<QTableView>(QStringLiteral("timelineEvents"));
         QVERIFY(events);
         for (int step = 0; step < 8; ++step) {
-            // The first step begins at the newest event, and more of them may have come since this looked.
+            // The first step starts from the newest event, and more events may have arrived in the meantime.
             const auto before = step == 0 ? std::numeric_limits<quint64>::max() : console.feed().shownEvents();
             emit bar->stepBackRequested();
             QTRY_VERIFY(console.feed().steps() && console.feed().shownEvents() < before);
             QCOMPARE(selection.event(), console.feed().lastShown());
             QCOMPARE(selection.xid(), paid->xid);
         }
-        QTRY_COMPARE(events->currentIndex().row(), events->model()->rowCount() - 1);  // the last that has happened then
+        QTRY_COMPARE(events->currentIndex().row(), events->model()->rowCount() - 1);  // the last event at that time
         console.go(4);
         auto* log = console.window().findChild<console::log::LogPane*>();
         for (int step = 0; step < 3; ++step) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Who loses a payment to a colleague is told at once, wherever they are, and still after lunch.
+// An operator whose claim a colleague takes over is notified immediately, in any view, and the notification stays until it is read.
 #include <QListWidget>
 #include <QPointer>
 #include <QPushButton>
@@ -28,7 +28,7 @@ using console::widgets::Notice;
 
 namespace {
 
-// One log cannot be asked. What the others tell of releases comes as ever.
+// One log is unreadable. Releases in the other logs are still returned.
 class LogAway : public tests::FakeCluster {
   public:
     base::Result<client::OrderList> orders(const client::OrderQuestion& question) override {
@@ -43,7 +43,7 @@ class LogAway : public tests::FakeCluster {
         const std::lock_guard lock(m_mutex);
         m_released = std::move(order);
     }
-    std::vector<std::int64_t> from() const {  // each question
+    std::vector<std::int64_t> from() const {  // the start time of each query
         const std::lock_guard lock(m_mutex);
         return m_from;
     }
@@ -68,7 +68,7 @@ class ShellNotificationsTest : public QObject {
         request.idempotency_key = console::feed::newKey();
         return client.order(request).ok();
     }
-    // A colleague has it as soon as the cluster lets them: two who claim at once do not both have it.
+    // A colleague takes over the claim as soon as the cluster allows it. Only one of two simultaneous claims succeeds.
     static bool take_over(tests::ConsoleUnderTest& console, const base::Xid& xid, const std::string& remark) {
         return QTest::qWaitFor(
             [&] {
@@ -85,7 +85,7 @@ class ShellNotificationsTest : public QObject {
   private slots:
     void cleanupTestCase() { QSettings().clear(); }
 
-    void payments_that_are_handed_over_together_open_together_and_no_other_news_goes() {
+    void payments_handed_over_together_open_together_and_other_notifications_stay() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         auto& client = console.client();
@@ -109,7 +109,7 @@ class ShellNotificationsTest : public QObject {
             QVERIFY(client.order(release).ok());
         }
         console.go(5);
-        // Who comes later hears of all at once.
+        // A user who arrives later is notified of all of them at once.
         console.context().session->setPerson(QStringLiteral("Cara Lind"), console::feed::Role::Owner);
         console.context().navigator->tell(QStringLiteral("The other one"), other->xid, before);
         Notice* news = nullptr;
@@ -150,9 +150,9 @@ class ShellNotificationsTest : public QObject {
         QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))));
         QVERIFY2(news->text().contains(QStringLiteral("Ben Roth took over NEWS-0 from you: Ana is at lunch")), qPrintable(news->text()));
         QCOMPARE(QApplication::focusWidget(), focus.data());
-        for (const auto* timer : news->findChildren<QTimer*>()) QVERIFY(!timer->isActive());  // it does not go by itself
+        for (const auto* timer : news->findChildren<QTimer*>()) QVERIFY(!timer->isActive());  // it does not time out
 
-        // What else is said stands over it, and the next one joins it.
+        // Other messages appear above it, and the next notification is merged into it.
         console.context().navigator->say(QStringLiteral("The note is in the log."));
         const auto all = console.window().findChildren<Notice*>();
         for (const auto* other : all) QVERIFY(other == news || !other->isVisible() || !other->geometry().intersects(news->geometry()));
@@ -161,7 +161,7 @@ class ShellNotificationsTest : public QObject {
                     news->text().contains(QStringLiteral("NEWS-0")));
         console.shoot(QStringLiteral("news"));
 
-        // All parts of the window are built anew, as at a new start.
+        // All parts of the window are rebuilt, as after a restart.
         console.window().speak(console::shell::Language::Chinese);
         QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))) && news->text().contains(QStringLiteral("NEWS-0")));
         console.window().speak(console::shell::Language::English);
@@ -177,10 +177,10 @@ class ShellNotificationsTest : public QObject {
         QVERIFY(!console.context().commands->run(QStringLiteral("news.open")));
     }
 
-    void what_was_closed_is_found_again_by_the_notifier_and_by_its_name() {
+    void a_closed_notification_is_found_again_by_the_notifier_and_by_name() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        QVERIFY(!console.find<QAbstractButton>(QStringLiteral("band.news")));  // there has been none
+        QVERIFY(!console.find<QAbstractButton>(QStringLiteral("band.news")));  // no notification yet
         const auto paid = console.client().submit(tests::story_payment("NEWS-5"), std::nullopt, client::Wait::applied);
         QVERIFY(paid.ok() && console.until(paid->xid, [](const view::Transaction& t) { return !t.open(); }));
         const QString text = QStringLiteral("Ben Roth released NEWS-5 and mentioned you: <b>Ana</b> calls her");
@@ -189,7 +189,7 @@ class ShellNotificationsTest : public QObject {
         console.keys(Qt::Key_Escape, {});
         QVERIFY(!console.find<Notice>(QStringLiteral("news")));
 
-        // All parts of the window are built anew, as at a new start.
+        // All parts of the window are rebuilt, as after a restart.
         console.window().speak(console::shell::Language::Chinese);
         console.window().speak(console::shell::Language::English);
         QVERIFY(console.untilLive());
@@ -221,13 +221,13 @@ class ShellNotificationsTest : public QObject {
         QTRY_VERIFY(list());
         QTest::keyClick(list(), Qt::Key_Escape);
 
-        // It is hers alone.
+        // Other users do not see her notifications.
         console.context().session->setPerson(QStringLiteral("Cara Lind"), console::feed::Role::Owner);
         QTRY_VERIFY(!console.find<QAbstractButton>(QStringLiteral("band.news")));
     }
 
-    // Whoever has a customer on the phone needs the words for them, and those are on the Desk.
-    void a_search_at_the_desk_for_what_is_over_stays_there() {
+    // An operator with a customer on the phone needs the suggested wording, which is on the Desk.
+    void a_desk_search_for_a_finished_payment_stays_on_the_desk() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const auto paid = console.client().submit(tests::story_payment("OVER-7"), std::nullopt, client::Wait::applied);
@@ -245,7 +245,7 @@ class ShellNotificationsTest : public QObject {
         }
     }
 
-    void much_news_takes_two_lines_covers_nothing_and_goes_with_escape() {
+    void many_notifications_take_two_lines_cover_nothing_and_close_with_escape() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         console.go(2);
@@ -263,7 +263,7 @@ class ShellNotificationsTest : public QObject {
         console.keys(Qt::Key_Escape, {});
         QVERIFY(!news->isVisible());
         QTRY_VERIFY(places->height() > height);
-        // What was not read is not lost.
+        // Unread notifications are kept.
         QVERIFY(console.context().commands->run(QStringLiteral("news.open")));
         QTRY_VERIFY(news->isVisible() && news->text().contains(QStringLiteral("This is 2")));
     }
@@ -305,7 +305,7 @@ class ShellNotificationsTest : public QObject {
             const QString text = textOf(notified);
             QVERIFY2(text.contains(QStringLiteral("Ben Roth released HAND-1 and mentioned you")), qPrintable(text));
         }
-        // While nobody looks another one is released, which is over, and somebody writes a note on it.
+        // While no console is watching, a finished payment is released and a note is added to it.
         QVERIFY(client.clear_faults(std::nullopt, "test").ok());
         const auto over = client.submit(tests::story_payment("HAND-2"), std::nullopt, client::Wait::applied);
         QVERIFY(over.ok() && claim(client, over->xid, "Ben Roth", ""));
@@ -328,8 +328,8 @@ class ShellNotificationsTest : public QObject {
         QCOMPARE(notified.size(), 1);
     }
 
-    // All releases of a week are asked for once a minute then, and the newest ones every few seconds.
-    void a_log_that_is_away_holds_up_no_news() {
+    // The releases of the whole week are then queried once a minute, and the newest ones every few seconds.
+    void an_unreadable_log_does_not_delay_notifications() {
         QSettings().clear();
         tests::FedCluster fed;
         QVERIFY(fed.start());
@@ -360,7 +360,7 @@ class ShellNotificationsTest : public QObject {
         QCOMPARE(notified.size(), 1);
     }
 
-    void what_was_mine_on_one_cluster_is_remembered_while_another_is_open() {
+    void claims_on_one_cluster_are_remembered_while_another_is_open() {
         QSettings().clear();
         tests::FedCluster rhein, elbe;
         QVERIFY(rhein.start() && elbe.start());
@@ -390,7 +390,7 @@ class ShellNotificationsTest : public QObject {
         QVERIFY(textOf(notified).contains(QStringLiteral("Ben Roth took over NEWS-1 from you")));
     }
 
-    void news_waits_for_its_reader_by_cluster_also_when_its_payment_is_out_of_memory() {
+    void notifications_are_kept_per_cluster_even_for_evicted_payments() {
         QSettings().clear();
         tests::FedCluster rhein, elbe;
         QVERIFY(rhein.start() && elbe.start());
@@ -416,7 +416,7 @@ class ShellNotificationsTest : public QObject {
         QSignalSpy opened(rhein.context().navigator, &console::feed::Navigator::paymentRequested);
         QVERIFY(rhein.context().commands->run(QStringLiteral("news.open")));
         QCOMPARE(opened.size(), 1);
-        QCOMPARE(opened[0][0].toString(), QStringLiteral("timeline"));  // which asks the cluster for it
+        QCOMPARE(opened[0][0].toString(), QStringLiteral("timeline"));  // this view fetches the payment from the cluster
         QCOMPARE(opened[0][1].value<base::Xid>(), gone(rhein));
     }
 
@@ -444,7 +444,7 @@ class ShellNotificationsTest : public QObject {
         }
     }
 
-    // Two colleagues share a computer: each has their own news, and what is told again before it was read stands there once.
+    // Two colleagues share a computer. Each has their own notifications, and one that is repeated before it is read appears once.
     void a_notification_waits_for_its_recipient() {
         QSettings().clear();
         tests::FedCluster fed;
@@ -466,7 +466,7 @@ class ShellNotificationsTest : public QObject {
         session.setPerson(ana, role);
         QVERIFY(news.notice()->isVisible() && news.notice()->text().contains(QStringLiteral("for Ana")));
         QVERIFY2(!news.notice()->text().contains(QStringLiteral("for Ben")), qPrintable(news.notice()->text()));
-        // Also while the cluster is away.
+        // This also works while the cluster is disconnected.
         fed.feed().detach();
         session.setPerson(QStringLiteral("Ben Roth"), role);
         QVERIFY2(news.notice()->text().contains(QStringLiteral("for Ben")) && !news.notice()->text().contains(QStringLiteral("for Ana")),

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// At a moment when A was down and a link was cut, no part of the window speaks as if it were now.
+// At a past time when A was down and a link was cut, no part of the window presents that state as current.
 #include <QLabel>
 
 #include "console/support/barriers.h"
@@ -16,7 +16,7 @@ using namespace indoubt;
 class ShellPastTest : public QObject {
     Q_OBJECT
   private slots:
-    void every_part_of_the_window_shows_the_moment_in_view_or_says_that_it_tells_of_now() {
+    void every_part_of_the_window_shows_the_selected_time_or_is_marked_as_live() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         auto& feed = console.feed();
@@ -48,12 +48,12 @@ class ShellPastTest : public QObject {
         QVERIFY2(map.contains(QStringLiteral("A Hafenbank: down")) && map.contains(QStringLiteral("T → B cut")), qPrintable(map));
         const auto* badge = console.find<console::widgets::Chip>(QStringLiteral("invariantsBadge"));
         QVERIFY2(!badge || badge->text().startsWith(QStringLiteral("Now: ")), qPrintable(badge ? badge->text() : QString()));
-        // A place that was not open before comes up as of then as well.
+        // A view that is opened for the first time also shows the past time.
         console.context().navigator->run(QStringLiteral("open.lab.faults"));
         QTRY_VERIFY2(console.row(QStringLiteral("labNodesTable"), QStringLiteral("A")).contains(QStringLiteral("down")),
                      qPrintable(console.row(QStringLiteral("labNodesTable"), QStringLiteral("A"))));
         QTRY_COMPARE(console.find<QPushButton>(QStringLiteral("link.T to B"))->text(), QStringLiteral("cut"));
-        QVERIFY(tests::passSeconds(console.context(), 2));  // the live cluster's own answers have come
+        QVERIFY(tests::passSeconds(console.context(), 2));  // the live cluster's replies have arrived
         QCOMPARE(console.find<QPushButton>(QStringLiteral("link.T to B"))->text(), QStringLiteral("cut"));
 
         feed.setLive();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// Reports from the window: of a payment, of an incident whose ends are dragged on the time bar, of a shift; read, saved, copied, in
-// Chinese.
+// Reports from the window: on a payment, on an incident whose range is dragged on the time bar, and on a shift. They are read, saved,
+// copied and shown in Chinese.
 #include <QAbstractItemView>
 #include <QClipboard>
 #include <QComboBox>
@@ -28,7 +28,7 @@ using console::shell::ReportWindow;
 
 namespace {
 
-// A report takes until it is stopped, or until the cluster is quiet.
+// A report blocks until it is stopped or the cluster is no longer busy.
 class Busy : public tests::FakeCluster {
   public:
     base::Result<summary::RangeSummary> summarise(const summary::Request& request, const std::stop_token& stop) override {
@@ -61,7 +61,7 @@ class ShellReportTest : public QObject {
             [&] { return (window = console.find<ReportWindow>(QStringLiteral("reportWindow"))) && window->report(); }, 20'000);
         return there ? window : nullptr;
     }
-    // T is gone with a decision that nobody knows.
+    // T crashes with a decision that no other node knows.
     static base::Xid stuck(tests::ConsoleUnderTest& console, const std::string& reference) {
         if (!console.client().add_fault("crash before force COMMIT at T", "Ana").ok()) return {};
         const auto reply = console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::none);
@@ -95,7 +95,7 @@ class ShellReportTest : public QObject {
                      qPrintable(shown));
             QVERIFY(console.press(QStringLiteral("reportCopy")));
             QCOMPARE(QApplication::clipboard()->text(), textOf(*window->report()));
-            // The window behind has a place for notices, too, and this one covers it.
+            // The main window also has a notice area, which this window covers.
             const auto* notice = window->findChild<console::widgets::Notice*>(QStringLiteral("reportNotice"));
             QVERIFY(notice && notice->isVisible() && notice->text().contains(QStringLiteral("copied to the clipboard")));
             QVERIFY(!console.find<console::widgets::Notice>(QStringLiteral("notice")));
@@ -128,11 +128,11 @@ class ShellReportTest : public QObject {
             QVERIFY(console.press(QStringLiteral("reportClose")));
             QTRY_VERIFY(!console.find<ReportWindow>(QStringLiteral("reportWindow")));
         }
-        // Whatever leaves the program has account numbers shortened.
+        // Account numbers are masked in everything that is exported.
         const std::string payer = console.feed().view().find(xid)->payment->debtor.account;
         QVERIFY(console.context().session->unmasked() && payer.size() > 10);
         QVERIFY(!QApplication::clipboard()->text().contains(QString::fromStdString(payer)));
-        // What Ctrl+Shift+C copies at once is the same text, as far as the console knows it.
+        // Ctrl+Shift+C immediately copies the same text, as far as the console has the data.
         const auto now = console::feed::reportNow(console.context(), xid);
         QVERIFY(now);
         console.keys(Qt::Key_C, Qt::ControlModifier | Qt::ShiftModifier);
@@ -161,7 +161,7 @@ class ShellReportTest : public QObject {
                  qPrintable(text));
         keep(*window, QStringLiteral("report-incident"));
 
-        // The begin is taken to the middle of the bar, long before anything happened.
+        // Drags the start to the middle of the bar, long before the first event.
         auto* strip = console.find<QWidget>(QStringLiteral("timebar.strip"));
         QVERIFY(strip);
         const QString before = window->findChild<QLineEdit*>(QStringLiteral("reportFrom"))->text();
@@ -180,7 +180,7 @@ class ShellReportTest : public QObject {
         QTRY_VERIFY(window->findChild<QLineEdit*>(QStringLiteral("reportFrom"))->text() != before);
         QVERIFY2(console.feed().isLive(), "the view has not moved");
         QVERIFY(made(console));
-        // The other end goes back to a moment before anything was wrong.
+        // Moves the end back to a time before the incident.
         auto* until = window->findChild<QLineEdit*>(QStringLiteral("reportUntil"));
         const QString began = window->findChild<QLineEdit*>(QStringLiteral("reportFrom"))->text(), ended = until->text();
         int end = strip->width() - 1;
@@ -203,7 +203,7 @@ class ShellReportTest : public QObject {
         emit from->editingFinished();
         QVERIFY(!window->report());
         QVERIFY(window->findChild<QTextBrowser*>()->toPlainText().contains(QStringLiteral("is not a valid time")));
-        // The old time again: that is a question, too.
+        // Entering the previous time again also requests a report.
         from->setText(typed);
         emit from->editingFinished();
         QVERIFY(made(console));
@@ -212,15 +212,15 @@ class ShellReportTest : public QObject {
         QVERIFY(made(console));
         auto* bar = console.window().findChild<console::shell::TimeBarLink*>();
         QVERIFY(bar);
-        QCOMPARE(bar->range(), 60);  // it had to show more
-        // The bar forgets the stretch with its report: there is nothing left to grab.
+        QCOMPARE(bar->range(), 60);  // the bar had to widen its range
+        // Closing the report removes its time range and handles from the bar.
         QVERIFY(grabbed() >= 0);
         QVERIFY(console.press(QStringLiteral("reportClose")));
         QTRY_VERIFY(!console.find<ReportWindow>(QStringLiteral("reportWindow")));
         QCOMPARE(grabbed(), -1);
         QCOMPARE(bar->range(), 15);  // as before
 
-        // Where there is no report, Enter asks again.
+        // If there is no report, Enter requests it again.
         QVERIFY(console.press(QStringLiteral("timebar.report")));
         window = made(console);
         QVERIFY(window);
@@ -234,8 +234,8 @@ class ShellReportTest : public QObject {
         QCOMPARE(asked.size(), 1);
     }
 
-    // Who has seen to one since this morning writes of the one that came now.
-    void what_was_acknowledged_is_not_proposed() {
+    // An operator who has acknowledged an earlier incident wants to report on the new one.
+    void an_acknowledged_incident_is_not_proposed() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         auto* commands = console.window().findChild<console::shell::ReportCommands*>();
@@ -256,7 +256,7 @@ class ShellReportTest : public QObject {
         QCOMPARE(begins(), sinceOf("C"));
     }
 
-    void breakdowns_that_follow_one_another_are_one_incident() {
+    void consecutive_failures_are_one_incident() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const std::int64_t begun = console.feed().liveHlc();
@@ -325,7 +325,7 @@ class ShellReportTest : public QObject {
         QTRY_VERIFY(from->hasFocus());
     }
 
-    // INDOUBT_PAYMENTS=5000 has it told of as many.
+    // Set INDOUBT_PAYMENTS=5000 to report on that many payments.
     void hundreds_of_payments_fit_on_two_pages() {
         const int count = qEnvironmentVariableIsSet("INDOUBT_PAYMENTS") ? qEnvironmentVariableIntValue("INDOUBT_PAYMENTS") : 300;
         tests::ConsoleUnderTest console(false);
@@ -364,7 +364,7 @@ class ShellReportTest : public QObject {
         }
     }
 
-    void in_chinese_nothing_of_it_is_english() {
+    void a_chinese_report_contains_no_english() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         for (int i = 0; i < 20; ++i)  // so that there are charts

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// `--role` chooses the page that a console begins with, and nothing else: what somebody may do their token says.
+// `--role` only chooses the console's start page. Permissions come from the user's token.
 #include <QAbstractButton>
 #include <QSettings>
 
@@ -14,7 +14,7 @@ using namespace indoubt;
 class ShellRoleTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_role_chooses_the_start_page_and_no_right_data() {
+    void a_role_chooses_the_start_page_but_not_the_permissions_data() {
         QTest::addColumn<QString>("role");
         QTest::addColumn<QString>("place");
         QTest::newRow("operator") << "operator"
@@ -24,7 +24,7 @@ class ShellRoleTest : public QObject {
         QTest::newRow("trainer") << "trainer"
                                  << "lab";
     }
-    void a_role_chooses_the_start_page_and_no_right() {
+    void a_role_chooses_the_start_page_but_not_the_permissions() {
         QFETCH(QString, role);
         QFETCH(QString, place);
         QTemporaryDir directory;
@@ -40,7 +40,7 @@ class ShellRoleTest : public QObject {
         const auto front = [&] { return window.findChild<console::shell::PlaceStack*>()->current(); };
         QTRY_COMPARE(front(), place);
         window.context().navigator->run(QStringLiteral("open.lab.faults"));
-        // Each place is there for them, and gives orders.
+        // Every view is available to them and offers its actions.
         for (const auto& [other, button] :
              {std::pair("watch", "watch.pay"), std::pair("lab", "lab.traffic"), std::pair("lab", "lab.pay")}) {
             window.context().navigator->open(QLatin1String(other));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=300
-// Every place in every size that people have, in both languages, with payments that are done, stuck and waiting: no word is cut by an edge
-// or written over another, and what one reads a list for (a state, a reference, an age, an amount) is never shortened.
+// Checks every view at common window sizes, in both languages, with finished, stuck and waiting payments. No text is clipped or overlaps
+// other text, and the key columns of a list (state, reference, age, amount) are never elided.
 #include <QHeaderView>
 #include <QMenu>
 #include <QPushButton>
@@ -37,17 +37,17 @@ struct RoomSize {
     const char* name;
     QSize points;
 };
-// In points, as a window has them: pixels by the system's factor.
+// Window sizes in points: pixels divided by the system's scale factor.
 constexpr RoomSize roomSizes[] = {
     {"1440 x 900", {1440, 900}},         {"1280 x 720", {1280, 720}},
     {"1280 x 720 at 1.25", {1024, 560}}, {"1440 x 900 at 2 as it opens", {1035, 612}},  // what fitZoom() leaves, without frame and title
     {"half of 1440 x 900", {720, 860}},  {"1440 x 900 at 2", {720, 430}},
     {"half of 1280 x 720", {640, 680}}};
 
-// Whether a cell is read at a glance, and half of it may mean something else: a state, a time, an age, an amount, a usual reference.
+// Whether eliding the cell could change its meaning: a state, a time, an age, an amount or a reference of usual length.
 bool mustBeWhole(const QModelIndex& index) {
     using console::widgets::Tone;
-    constexpr qsizetype usual = 16;  // characters; a name or a longer reference is whole in its tool tip
+    constexpr qsizetype usual = 16;  // characters; a name or a longer reference is shown in full in its tooltip
     static const QRegularExpression time(QStringLiteral("^\\D{0,8}\\d{1,2}:\\d{2}"));
     const auto is = [&](int role) { return index.data(role).isValid(); };
     const auto tone = static_cast<Tone>(index.data(console::widgets::ToneRole).toInt());
@@ -59,7 +59,7 @@ bool mustBeWhole(const QModelIndex& index) {
     return tone == Tone::Mono || tone == Tone::MonoMuted || (time.match(text).hasMatch() && text.size() < 2 * usual);
 }
 
-// What is painted with its end left out, though it must be whole or has room.
+// The texts that are elided although they must be complete or have enough space.
 QStringList shortenedTexts(QWidget& window) {
     const auto isShortened = [](const QString& text) { return text.endsWith(u'…') || text.endsWith(QLatin1String("...")); };
     QStringList found;
@@ -83,7 +83,7 @@ QStringList shortenedTexts(QWidget& window) {
     return found;
 }
 
-// Enough for a queue that scrolls, with references, due times and amounts as long as people have them; nobody can settle them.
+// Enough payments for the queue to scroll, with references, due times and amounts of realistic length. They cannot be resolved.
 std::optional<base::Xid> manyStuck(tests::ConsoleUnderTest& console) {
     constexpr unsigned payments = 26;
     constexpr std::int64_t minute = 60'000'000'000;
@@ -122,7 +122,7 @@ class ShellRoomTest : public QObject {
             return wrong.isEmpty();
         };
         QCoreApplication::processEvents();
-        constexpr int soon = 2500;  // what is still being counted or run finds its height when it is done
+        constexpr int soon = 2500;  // a widget that is still counting or running gets its final height when it is done
         (void)QTest::qWaitFor(calm, soon);
         if (qEnvironmentVariableIsSet("INDOUBT_ROOM"))
             console.window().grab().save(
@@ -134,7 +134,7 @@ class ShellRoomTest : public QObject {
     }
 
   private slots:
-    void every_word_has_its_room() {
+    void no_text_is_clipped_elided_or_overlapped() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         for (const char* reference : {"INV-2041", "REFUND-1993-31G"})
@@ -146,7 +146,7 @@ class ShellRoomTest : public QObject {
             console.window().speak(language);
             for (const char* place : {"watch", "desk", "timeline", "log", "money", "lab"}) {
                 console.context().navigator->openPayment(QLatin1String(place), *stuck);
-                QTest::qWait(200);  // each has asked for what it shows, once
+                QTest::qWait(200);  // each view has queried its data once
             }
             for (const RoomSize& size : roomSizes) {
                 console.window().resize(size.points);
@@ -181,12 +181,12 @@ class ShellRoomTest : public QObject {
             }
         }
         console.window().speak(Language::English);
-        for (const auto& one : wrong) qWarning("%s", qPrintable(one));  // a single message would be cut off itself
+        for (const auto& one : wrong) qWarning("%s", qPrintable(one));  // a single long message would be truncated
         QCOMPARE(wrong.size(), 0);
     }
 
-    // A third of each place lay behind the window's edge, with the alert's buttons and what was broken, and the band said "C, T do n...".
-    void half_of_a_screen_has_all_of_watch_timeline_and_log() {
+    // Regression test: a third of each view was outside the window, including the alert's buttons, and the alert text was elided.
+    void watch_timeline_and_log_fit_on_half_a_screen() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const auto stuck = manyStuck(console);
@@ -208,7 +208,7 @@ class ShellRoomTest : public QObject {
         QTRY_VERIFY(saysWho());
     }
 
-    // One row of the queue was left, below causes and queues that were empty.
+    // Regression test: the causes and the empty queues left space for only one row of the queue.
     void the_desk_lists_four_payments_on_a_small_screen() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
@@ -232,7 +232,7 @@ class ShellRoomTest : public QObject {
         QTRY_VERIFY(console.find<QAbstractButton>(QStringLiteral("queue.0")));
     }
 
-    // Beside its card the first run has little room, and tells whose money moves.
+    // The first run has little space beside its card, but must still show the accounts of the payment.
     void the_first_run_names_its_accounts_on_a_small_screen() {
         tests::ConsoleUnderTest console(true);
         QVERIFY(console.untilLive());
@@ -248,7 +248,7 @@ class ShellRoomTest : public QObject {
         QTRY_COMPARE(shortened(), QStringList());
     }
 
-    // At 1.25 a screen of 1280 x 720 has 1024 x 576 points, and the window's frame takes of them.
+    // At a scale of 1.25, a 1280 x 720 screen has 1024 x 576 points, including the window frame.
     void the_first_run_hides_nothing_on_a_small_screen() {
         QStringList wrong;
         for (const Language language : {Language::English, Language::Chinese}) {
@@ -264,7 +264,7 @@ class ShellRoomTest : public QObject {
                                          console.rows(QStringLiteral("storyMoney")).join(u' ').contains(QStringLiteral("119.40")),
                                      15000);
             const auto* page = console.find<QWidget>(QStringLiteral("storyPage"));
-            // What a list is too narrow for may come last: it is looked at with all its rows, once the window has laid them out.
+            // The row that is too wide may come last, so the list is checked once all its rows are laid out.
             const auto look = [&](const char* list, int rows) {
                 const DataTable* shown = nullptr;
                 QTRY_VERIFY2((shown = console.find<DataTable>(QLatin1String(list))) && shown->model()->rowCount() >= rows, list);
@@ -300,8 +300,8 @@ class ShellRoomTest : public QObject {
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
     }
 
-    // Lists are laid out before anybody knows how long a payment will wait.
-    void the_longest_age_is_whole_in_both_languages() {
+    // Lists are laid out before the ages of their payments are known.
+    void the_longest_age_is_not_elided_in_either_language() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         constexpr std::int64_t s = 1'000'000'000;
@@ -321,7 +321,7 @@ class ShellRoomTest : public QObject {
         console.window().speak(Language::English);
     }
 
-    void a_badge_of_any_size_leaves_the_sign_free() {
+    void a_badge_of_any_size_does_not_cover_the_icon() {
         console::widgets::Rail rail;
         rail.addItem(QStringLiteral("watch"), console::theme::Glyph::Watch, QStringLiteral("Watch"));
         rail.addItem(QStringLiteral("desk"), console::theme::Glyph::Desk, QStringLiteral("Desk"));
@@ -352,8 +352,8 @@ class ShellRoomTest : public QObject {
         QVERIFY(page.rect().contains(QRect(retry->mapTo(&page, QPoint(0, 0)), retry->size())));
     }
 
-    // As in a browser: larger, smaller, as usual; and kept for the next start.
-    void everything_grows_and_shrinks_by_its_keys() {
+    // As in a browser: zoom in, zoom out and reset. The zoom is kept for the next start.
+    void the_zoom_keys_scale_the_whole_window() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const QSize before = console.window().size();
@@ -361,7 +361,7 @@ class ShellRoomTest : public QObject {
         console.keys(Qt::Key_Plus, Qt::ControlModifier);
         QCOMPARE(console::shell::zoomPercent(), 110);
         QCOMPARE(QSettings().value(QStringLiteral("view/zoom")).toInt(), 110);
-        QVERIFY(console.window().width() < before.width());  // as many pixels, of larger points
+        QVERIFY(console.window().width() < before.width());  // the same number of pixels, with larger points
         console.keys(Qt::Key_Equal, Qt::ControlModifier);
         QCOMPARE(console::shell::zoomPercent(), 125);
         console.keys(Qt::Key_Minus, Qt::ControlModifier);
@@ -374,8 +374,8 @@ class ShellRoomTest : public QObject {
         QTRY_VERIFY(!console.window().isFullScreen());
     }
 
-    // The test itself: a word that is cut, and one that stands over another, are found wherever they are painted.
-    void spoilt_words_would_be_found() {
+    // Checks the detector itself: clipped and overlapping texts are found wherever they are painted.
+    void clipped_and_overlapping_texts_are_detected() {
         class Canvas : public QWidget {
             void paintEvent(QPaintEvent*) override {
                 QPainter p(this);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// A console that is opened while a cluster runs: it offers that one, and starts another only when told to.
+// A console that is opened while a cluster is running offers that cluster, and starts another only on request.
 #include <QLabel>
 #include <QPushButton>
 
@@ -46,7 +46,7 @@ class ShellRunningTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(window.context().feed->newest().find(paid->xid), 5000);
     }
 
-    void what_runs_is_offered_after_one_that_is_gone() {
+    void a_running_cluster_is_offered_after_one_that_is_gone() {
         tests::LiveCluster cluster;
         QVERIFY(cluster.start());
         console::shell::MainWindow window(asTyped({QStringLiteral("--connect"), QStringLiteral("unix:/nowhere/s"),
@@ -71,7 +71,7 @@ class ShellRunningTest : public QObject {
         QVERIFY(window.host()->info().data_directory != cluster.path());
     }
 
-    void who_asks_for_a_cluster_of_his_own_gets_it() {
+    void a_separate_cluster_is_started_on_request() {
         tests::LiveCluster cluster;
         QVERIFY(cluster.start());
         const QString directory = QString::fromStdString(cluster.path()) + QStringLiteral("-2");

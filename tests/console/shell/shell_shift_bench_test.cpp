@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=3600 serial
-// A shift in little: a daemon, traffic, and a window in which somebody searches all the while. Prints after each tenth what both take of
-// memory and how long the window's thread was busy at a stretch; then how soon a letter has its first results; then, by turns with and
-// without a search, how long payments take.
-//   INDOUBT_SHIFT_SECONDS, INDOUBT_SHIFT_RATE   how long, and how many payments a second
-//   INDOUBT_SHIFT_DATA                          a directory of databases to go on with, such as one with millions of payments
+// A shortened shift: a daemon, traffic, and a window that searches continuously. After each tenth of the run it prints the memory of both
+// processes and how long the UI thread was blocked. It then prints the time from a keystroke to the first results, and the payment latency
+// with and without a search.
+//
+// INDOUBT_SHIFT_SECONDS and INDOUBT_SHIFT_RATE set the duration and the payments per second. INDOUBT_SHIFT_DATA names an existing directory
+// of databases to continue with, such as one with millions of payments.
 #include <QAbstractItemView>
 #include <QSettings>
 #include <QSignalSpy>
@@ -101,7 +102,8 @@ class ShellShiftBenchTest : public QObject {
                 tenth, static_cast<unsigned long long>(feed().totalEvents()), console.back(), daemon.back(), busy.p99Ms, busy.p999Ms,
                 busy.worstMs);
         }
-        QVERIFY(traffic->state() == QProcess::NotRunning || traffic->waitForFinished(180'000));  // it waits for the indexes at its end
+        // the traffic process waits for the indexes before it exits
+        QVERIFY(traffic->state() == QProcess::NotRunning || traffic->waitForFinished(180'000));
         qInfo("%s", traffic->readAllStandardOutput().trimmed().constData());
         openWindow("after this traffic");
         QVERIFY2(console.back() < limitMb && daemon.back() < limitMb, "above the limit");
@@ -136,7 +138,7 @@ class ShellShiftBenchTest : public QObject {
               feed().view().size(), took[took.size() / 2], took.back());
     }
 
-    void payments_are_as_quick_while_somebody_searches() {
+    void a_search_does_not_slow_payments_down() {
         constexpr int clients = 32, rounds = 5;
         constexpr std::uint32_t accountsEach = 5000;
         std::vector<base::NodeId> participants;
@@ -201,7 +203,7 @@ class ShellShiftBenchTest : public QObject {
                1e6;
     }
 
-    // Somebody types, reads for a moment, and types something else.
+    // Simulates a user who types, pauses to read, and types another search.
     void search(int ms) {
         auto* field = m_window->findChild<console::widgets::FilterField*>(QStringLiteral("deskFilter"));
         QVERIFY(field);

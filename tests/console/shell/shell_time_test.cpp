@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Any time can be gone to, as people write it, and the bar spans what somebody chose.
+// The console goes to any time, typed in the usual formats, and the time bar spans the chosen range.
 #include <QImage>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -33,7 +33,7 @@ std::int64_t utc(const char* text) { return view::read_time(text)->covers.from; 
 class ShellTimeTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_time_is_read_as_people_write_it_data() {
+    void a_time_is_parsed_in_the_usual_formats_data() {
         QTest::addColumn<QString>("written");
         QTest::addColumn<QString>("meant");
         const auto row = [](const char* written, const char* meant) {
@@ -41,7 +41,7 @@ class ShellTimeTest : public QObject {
         };
         row("09:15", "2026-12-20T09:15:00Z");
         row("9:15:30", "2026-12-20T09:15:30Z");
-        row("23:50", "2026-12-19T23:50:00Z");  // today it has yet to come
+        row("23:50", "2026-12-19T23:50:00Z");  // today's 23:50 is still in the future
         row("2026-12-18 09:15", "2026-12-18T09:15:00Z");
         row("2026-12-18", "2026-12-18T00:00:00Z");
         row("18 Dec 09:15", "2026-12-18T09:15:00Z");
@@ -52,7 +52,7 @@ class ShellTimeTest : public QObject {
         row("soon", "");
         row("25:99", "");
     }
-    void a_time_is_read_as_people_write_it() {
+    void a_time_is_parsed_in_the_usual_formats() {
         QFETCH(QString, written);
         QFETCH(QString, meant);
         const auto moment = shell::momentOf(written, utc("2026-12-20T12:00:00Z"), feed::Zone::Utc);
@@ -96,13 +96,13 @@ class ShellTimeTest : public QObject {
         const std::int64_t shown = console.feed().nowHlc();
         QVERIFY(ask(QStringLiteral("soon"), Qt::Key_Return));
         QTRY_VERIFY2(console.said().contains(QStringLiteral("\"soon\" is not a valid time")), qPrintable(console.said()));
-        QCOMPARE(console.feed().nowHlc(), shown);  // where one was
+        QCOMPARE(console.feed().nowHlc(), shown);  // the time shown is unchanged
         console.keys(Qt::Key_End, {});
         QVERIFY(console.feed().isLive());
         QTRY_VERIFY(console.feed().view().find(after));
     }
 
-    // As long as records are kept by many: a click on the bar is some hours wide, and the days below it tell where one is.
+    // A common retention period. A click on the bar then covers several hours, and the dates below it show the position.
     void ninety_days_fit_into_the_bar_and_each_can_be_gone_to() {
         tests::Script s;
         for (std::uint64_t i = 1; i <= 9; ++i) {
@@ -123,11 +123,11 @@ class ShellTimeTest : public QObject {
         link.setRange(0);
         const QStringList spoilt = tests::spoiltTexts(bar);
         QVERIFY2(spoilt.isEmpty(), qPrintable(spoilt.join(u'\n')));
-        QStringList months;  // "14 Nov": its digits are written for themselves
+        QStringList months;  // in "14 Nov", the digits are painted separately
         static const QRegularExpression month(QStringLiteral("^ [A-Z][a-z]{2}$"));
         for (const auto& text : tests::paintedTexts(bar))
             if (month.match(text.text).hasMatch()) months << text.text.trimmed();
-        QCOMPARE(months, QStringList({QStringLiteral("Jan"), QStringLiteral("Dec"), QStringLiteral("Nov")}));  // from now on back
+        QCOMPARE(months, QStringList({QStringLiteral("Jan"), QStringLiteral("Dec"), QStringLiteral("Nov")}));  // newest first
         const std::int64_t first = s.log.front().hlc;
         for (std::uint64_t i = 1; i <= 8; ++i) {  // five days after each payment, with the next one five days away
             const double clicked = (static_cast<double>(i) - 0.5) / 9;
@@ -169,7 +169,7 @@ class ShellTimeTest : public QObject {
         QVERIFY(parts.feed.view().find(s.xid(2)) != nullptr);
         QVERIFY(!parts.feed.view().find(s.xid(3)));
         QVERIFY2(bar.accessibleDescription().contains(QStringLiteral("read-only")), qPrintable(bar.accessibleDescription()));
-        // That moment, and not the last one before it at which something happened, hours ago.
+        // The clicked time is shown, not that of the last event hours before it.
         const std::int64_t first = s.log.front().hlc, clicked = first + (s.now - first) * 3 / 10;
         QVERIFY2(std::abs(parts.feed.nowHlc() - clicked) < a_second,
                  qPrintable(QString::number((parts.feed.nowHlc() - clicked) / a_second)));
@@ -212,11 +212,11 @@ class ShellTimeTest : public QObject {
         QVERIFY(!traffic(32, 43));
     }
 
-    // C was down for longer than T, and both were said to be as old as C.
+    // Regression test: C was down for longer than T, but C's time was shown for both.
     void each_node_that_is_down_has_its_own_time() {
         const tests::MiddayZone zone;
         tests::Script s(false);
-        s.now = (QDateTime::currentMSecsSinceEpoch() / 1000 - 60) * a_second;  // of today: no date stands beside it
+        s.now = (QDateTime::currentMSecsSinceEpoch() / 1000 - 60) * a_second;  // today, so no date is shown
         s.start();
         s.commit(s.xid(1), s.payment("INV-1", 1000));
         const std::size_t from = s.log.size();
@@ -240,7 +240,7 @@ class ShellTimeTest : public QObject {
         const QString said = QStringLiteral("C as of %1; T as of %2").arg(time(cWent), time(tWent));
         QTRY_COMPARE(bar.lag(), said);
         for (const auto& text : tests::paintedTexts(bar))
-            QVERIFY2(!text.text.contains(QChar(0x2026)), qPrintable(text.text));  // it has room
+            QVERIFY2(!text.text.contains(QChar(0x2026)), qPrintable(text.text));  // not elided
     }
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// Payers, accounts, references, people and a cluster whose names some program would obey: every place, dialog, tool tip and export shows
-// them to the letter. With INDOUBT_SHOTS the pictures are kept.
+// Payers, accounts, references, users and a cluster have names that could be interpreted as markup, control codes or formulas. Every view,
+// dialog, tooltip and export shows them literally. With INDOUBT_SHOTS the screenshots are kept.
 #include <QClipboard>
 #include <QHeaderView>
 #include <QMenu>
@@ -30,19 +30,19 @@ const QString payer = QStringLiteral("<u>Ana</u> <img src=x> & Co %1 %2 \x1b[2K\
               person = QStringLiteral("<i>Ben</i> & Eve"), wildCluster = QStringLiteral("<u>Rhein</u> & [*] %3"),
               holder = QStringLiteral("<i>Cy</i> & Di %1");
 
-// Marks of theirs in a text that is drawn with marks; ours are others.
+// Whether rich text contains the tags of the test's names. The console uses other tags.
 bool isMarked(const QString& html) {
     static const QRegularExpression marks(QStringLiteral("<(u|img|h1|i)\\b"));
     return html.contains(marks);
 }
 
-// Of a cursor or a writing direction; tabs and line breaks are ours on labels.
+// Whether the text contains an escape or a bidirectional override. The console itself puts tabs and line breaks on labels.
 bool steers(const QString& text) { return text.contains(QChar(0x1b)) || text.contains(QChar(0x202e)); }
 
-// What would be read as more than text, of all that is in front: "QLabel 'x': ...".
+// The visible texts that would be interpreted instead of shown literally, as "QLabel 'x': ...".
 QStringList obeyed(QWidget& top) {
     QStringList found;
-    static const QRegularExpression key(QStringLiteral("(?<!&)& "));  // of a name; keys that we mark have a letter behind it
+    static const QRegularExpression key(QStringLiteral("(?<!&)& "));  // from a name; the console's own mnemonics are followed by a letter
     for (auto* widget : top.findChildren<QWidget*>()) {
         if (!widget->isVisible()) continue;
         const QString where = QStringLiteral("%1 '%2': ").arg(QLatin1String(widget->metaObject()->className()), widget->objectName());
@@ -53,7 +53,7 @@ QStringList obeyed(QWidget& top) {
             if (steers(label->text())) found << where + label->text();
             if (label->buddy() && label->text().contains(key)) found << where + label->text();
         }
-        // These paint their text themselves, to the letter.
+        // These widgets paint their text literally.
         const auto* button = qobject_cast<QAbstractButton*>(widget);
         if (button && !qobject_cast<const console::widgets::Chip*>(button) && button->text().contains(key)) found << where + button->text();
         if (steers(widget->toolTip()) || steers(widget->accessibleName()) || (button && steers(button->text())))
@@ -70,7 +70,7 @@ QStringList obeyed(QWidget& top) {
     return found;
 }
 
-// Everything that can be read there, in one text.
+// All text in the widget, as one string.
 QString readable(QWidget& top) {
     QStringList texts;
     for (auto* widget : top.findChildren<QWidget*>()) {
@@ -108,7 +108,7 @@ QList<QStringList> rowsOfCsv(const QString& text) {
     return rows;
 }
 
-// What Ctrl+C copies of a row, as a spreadsheet takes it.
+// The cells of a row copied with Ctrl+C, as a spreadsheet parses them.
 QStringList cellsOfCopy(const QString& text) {
     QStringList cells = text.split(u'\t');
     for (QString& cell : cells)
@@ -126,7 +126,7 @@ QString typedIn(const QString& cell) {
     return QString::fromStdString(std::string(workload::typed_in_cell(written)));
 }
 
-// The rows that a table copies, against what it shows.
+// Compares the rows that a table copies with those that it shows.
 QStringList misread(const console::widgets::DataTable& table) {
     constexpr int most = 500;
     QStringList wrong;
@@ -174,7 +174,7 @@ class ShellTypedTextTest : public QObject {
     }
 
   private slots:
-    void every_place_dialog_and_export_shows_names_to_the_letter() {
+    void every_view_dialog_and_export_shows_names_literally() {
         tests::ConsoleUnderTest console(false, console::theme::ThemeChoice::Light, {1440, 900}, "2pc-pa", wildCluster);
         QVERIFY(console.untilLive());
         console.context().session->setPerson(person, console::feed::Role::Owner);
@@ -226,7 +226,7 @@ class ShellTypedTextTest : public QObject {
         theListsOf(console);
     }
 
-    void a_text_that_is_obeyed_would_be_found() {
+    void interpreted_text_is_detected() {
         QWidget top;
         auto* label = new QLabel(&top);
         auto* button = new QPushButton(&top);
@@ -262,7 +262,7 @@ class ShellTypedTextTest : public QObject {
         look(QStringLiteral("noteDialog"), heading);
         console.context().navigator->run(QStringLiteral("payment.new"));
         look(QStringLiteral("newPayment"), {});
-        // The menu of what can be forced runs a loop of its own.
+        // The menu of forced outcomes runs its own event loop.
         QTimer::singleShot(500, this, [&console] {
             if (auto* menu = console.find<QMenu>(QStringLiteral("forceMenu"))) {
                 menu->actions().constFirst()->trigger();
@@ -298,7 +298,7 @@ class ShellTypedTextTest : public QObject {
         QVERIFY(console.press(QStringLiteral("file.close")));
     }
 
-    // What each list saves for spreadsheets: nothing that one would compute, and what was typed to the letter.
+    // The CSV export of each list contains no formulas and keeps typed text unchanged.
     void theListsOf(tests::ConsoleUnderTest& console) {
         QTemporaryDir directory;
         const auto save = [&](const char* list, const std::function<bool()>& ask, const QStringList& wanted) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// By keyboard alone: whoever types on behind a button presses no other one, and each act on a payment has a name in the palette.
+// Keyboard use: typing after a button press triggers no other button, and each action on a payment has a command in the palette.
 #include <QPushButton>
 
 #include "console/support/story_support.h"
@@ -13,7 +13,7 @@ using namespace indoubt::console;
 class ShellTypingTest : public QObject {
     Q_OBJECT
 
-    // What has the focus gets them, one by one, as from a keyboard.
+    // Sends the keys one by one to the widget that has the focus.
     static void typeOn(const QString& words) {
         for (const QChar letter : words)
             if (auto* focus = QApplication::focusWidget()) QTest::keyClicks(focus, QString(letter));
@@ -42,7 +42,7 @@ class ShellTypingTest : public QObject {
     }
     void cleanupTestCase() { m_console.reset(); }
 
-    void words_behind_a_claim_do_not_release_it() {
+    void typing_after_a_claim_does_not_release_it() {
         m_console->go(2);
         auto* claim = focused<QPushButton>("claim");
         QVERIFY(claim);
@@ -56,8 +56,8 @@ class ShellTypingTest : public QObject {
         QCOMPARE(m_console->context().selection->xid(), m_xid);
     }
 
-    // The dialog gives the keys back to the button that opened it.
-    void words_behind_a_release_do_not_claim_it_again() {
+    // The dialog returns the focus to the button that opened it.
+    void typing_after_a_release_does_not_claim_it_again() {
         m_console->go(2);
         auto* claim = m_console->find<QPushButton>(QStringLiteral("claim"));
         QTRY_COMPARE(claim->text(), QStringLiteral("Release"));
@@ -75,7 +75,7 @@ class ShellTypingTest : public QObject {
         QVERIFY(!m_console->find<QWidget>(QStringLiteral("handOverDialog")));
     }
 
-    void a_note_is_written_from_the_palette_and_says_when_to_look_again() {
+    void a_note_with_a_reminder_is_written_from_the_palette() {
         m_console->go(3);
         QVERIFY(run("payment.note"));
         auto* confirm = m_console->find<QPushButton>(QStringLiteral("noteConfirm"));
@@ -92,7 +92,7 @@ class ShellTypingTest : public QObject {
     void the_palette_records_that_the_current_user_informed_the_customer() {
         QVERIFY(run("person.ben"));
         QCOMPARE(m_console->context().session->person(), QStringLiteral("Ben Roth"));
-        QVERIFY(!run("person.ben"));  // that is you
+        QVERIFY(!run("person.ben"));  // the current user
         QVERIFY(run("payment.informed"));
         const auto reported = [&] {
             const auto order = payment()->order;
@@ -103,7 +103,7 @@ class ShellTypingTest : public QObject {
         QVERIFY(run("person.ana"));
     }
 
-    void words_behind_a_crash_press_no_other_button() {
+    void typing_after_a_crash_presses_no_other_button() {
         QVERIFY(run("open.lab.faults"));
         auto* crash = focused<QPushButton>("lab.crash");
         QVERIFY(crash);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Above which amount a forced outcome takes two people: found by plain words, read by everybody, set by who may administer.
+// The amount above which a forced outcome needs four-eyes approval. The palette finds the setting, all users can read it, and
+// administrators can change it.
 #include <QLabel>
 #include <QLineEdit>
 #include <QListView>
@@ -22,7 +23,7 @@ class ShellUsersTest : public QObject {
         console.keys(Qt::Key_K, Qt::ControlModifier);
         auto* query = qobject_cast<QLineEdit*>(QApplication::focusWidget());
         if (!query || query->objectName() != QStringLiteral("palette.query")) return false;
-        query->setText(words);  // no key types Chinese
+        query->setText(words);  // key events cannot type Chinese
         QTest::keyClick(query, query->parentWidget()->findChild<QListView*>()->currentIndex().isValid() ? Qt::Key_Return : Qt::Key_Escape);
         return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("peopleDialog")) != nullptr; }, 3000);
     }
@@ -34,7 +35,7 @@ class ShellUsersTest : public QObject {
   private slots:
     void init() { QSettings().clear(); }
 
-    void plain_words_lead_there_and_the_owner_sets_it() {
+    void the_palette_finds_the_approval_threshold_and_the_owner_sets_it() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         for (const char* words : {"second person", "two people", "four eyes", "approval limit", "rights", "双人"}) {
@@ -64,7 +65,7 @@ class ShellUsersTest : public QObject {
         QCOMPARE(orders->orders.front().action, std::string("no second person for EUR"));
     }
 
-    void who_may_not_administer_reads_it_and_why_it_is_off() {
+    void other_users_see_the_threshold_and_why_they_cannot_change_it() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         auto& session = *console.context().session;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// A key that a list, a text or a tree has in every program does the same here, though the window has a use for it elsewhere.
+// The standard keys of lists, text fields and trees work as usual, even where the window also uses them as shortcuts.
 #include <QAbstractSlider>
 #include <QComboBox>
 #include <QShortcut>
@@ -58,12 +58,12 @@ class ShellUsualKeysTest : public QObject {
         }
         QTest::keyClick(table, Qt::Key_Home, Qt::ShiftModifier);
         QCOMPARE(table->selectionModel()->selectedRows().size(), rows);
-        m_console->keys(Qt::Key_End, {});  // to nobody
+        m_console->keys(Qt::Key_End, {});  // handled by the window
         QVERIFY(m_console->feed().isLive());
     }
 
-    void no_key_of_the_window_is_taken_from_whoever_has_the_focus() {
-        // Escape steps and scrolls nothing, and closes the news: an open completion keeps it, and so does the editor of a cell.
+    void no_window_shortcut_takes_a_key_from_the_focused_widget() {
+        // Escape is exempt. It neither moves nor scrolls, and it closes notifications; an open completion or cell editor still receives it.
         std::vector<QKeyCombination> plain;
         for (const auto* shortcut : m_console->window().findChildren<QShortcut*>())
             for (const auto& keys : shortcut->keys())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A payment of yesterday, after the daemon was started anew: a console that never saw it finds it by whatever the customer can quote, in
-// every list, and opens it.
+// A payment from before a restart of the daemon. A console that never saw it finds it in every list, by any detail that the customer can
+// quote, and opens it.
 #include <QScopeGuard>
 #include <algorithm>
 #include <chrono>
@@ -41,7 +41,7 @@ class ShellYesterdayTest : public QObject {
         const std::shared_ptr<client::OperatorClient> client(std::shared_ptr<void>(), &m_cluster.client());
         m_parts = std::make_unique<console::shell::Parts>();
         m_parts->executor.setClient(client);
-        // A window that opens now may still be told of it. This one is not: what it finds it has asked for.
+        // A window that opens now may still receive the payment's events. This one receives none, so it must query for the payment.
         m_not_delivered = std::make_unique<console::shell::Parts>();
         m_not_delivered->executor.setClient(client);
         m_parts->feed.attach(client);
@@ -136,8 +136,8 @@ class ShellYesterdayTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(m_parts->feed.view().find(m_xid) != nullptr, 10000);
     }
 
-    // Its second half is traced, its first is only on record.
-    void a_payment_that_outlived_a_start_is_not_called_all_traced() {
+    // The second half of the payment is traced; the first half has only log records.
+    void a_payment_that_spans_a_restart_is_not_shown_as_fully_traced() {
         tests::LiveCluster cluster;
         QVERIFY(cluster.start().ok());
         base::Xid over, stuck;
@@ -170,15 +170,15 @@ class ShellYesterdayTest : public QObject {
         QVERIFY(counts);
         QTRY_VERIFY2(counts->text().endsWith(QStringLiteral("; only log records before the last cluster start")),
                      qPrintable(counts->text()));
-        // The cluster does know who was down then; it is only not drawn here.
+        // The cluster knows which nodes were down then, but this panel does not draw it.
         panel.showPayment(over);
         QTRY_VERIFY2(counts->text().endsWith(QStringLiteral(", from node logs (no messages, crashes or faults)")),
                      qPrintable(counts->text()));
         parts.feed.detach();
     }
 
-    // People act on a cause: a coordinator that was down is not an account that could not be reached.
-    void what_was_wrong_before_a_start_is_named_as_it_was_then() {
+    // Operators act on the cause, so a coordinator outage must not be reported as an unreachable account.
+    void a_cause_from_before_a_restart_keeps_its_description() {
         tests::LiveCluster cluster;
         QVERIFY(cluster.start().ok());
         const auto causes = [](const console::shell::Parts& parts) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How large everything is drawn when the console opens for the first time: as usual where that has room, else as small as it needs.
+// The zoom at the console's first start: the default if it fits on the screen, otherwise reduced as far as needed.
 #include <QScreen>
 #include <QSettings>
 #include <QtTest>
@@ -18,7 +18,7 @@ class ShellZoomTest : public QObject {
         QSettings().clear();
     }
 
-    void a_small_screen_has_all_of_a_place_data() {
+    void a_whole_view_fits_on_a_small_screen_data() {
         QTest::addColumn<QSize>("room");
         QTest::addColumn<int>("percent");
         QTest::newRow("1440 x 900") << QSize(1440, 900) << 100;
@@ -28,20 +28,20 @@ class ShellZoomTest : public QObject {
         QTest::newRow("a screen on its side") << QSize(900, 1440) << 86;
         QTest::newRow("so small that words would be lost") << QSize(320, 200) << 50;
     }
-    void a_small_screen_has_all_of_a_place() {
+    void a_whole_view_fits_on_a_small_screen() {
         QFETCH(QSize, room);
         QFETCH(int, percent);
         QCOMPARE(fittingPercent(room), percent);
     }
 
     void the_first_window_is_drawn_so_that_it_fits_and_a_choice_is_kept() {
-        const auto room = [] { return QGuiApplication::primaryScreen()->availableSize(); };  // in points, of which there are more then
+        const auto room = [] { return QGuiApplication::primaryScreen()->availableSize(); };  // in points; a smaller zoom gives more of them
         const QSize before = room();
         QVERIFY2(before.width() < 1040, "the screen of this test has room for everything");
         fitZoom();
         QCOMPARE(zoomPercent(), fittingPercent(before));
         QVERIFY2(room().width() >= 1040 && room().height() >= 600, qPrintable(QString::number(room().width())));
-        QVERIFY(!QSettings().contains(QStringLiteral("view/zoom")));  // another screen gets what fits there
+        QVERIFY(!QSettings().contains(QStringLiteral("view/zoom")));  // not saved, so another screen gets its own zoom
 
         changeZoom(0);
         QCOMPARE(zoomPercent(), 100);

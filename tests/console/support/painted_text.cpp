@@ -19,7 +19,7 @@ namespace indoubt::tests {
 
 namespace {
 
-// Draws nothing, and keeps every text with the place that it would have.
+// Draws nothing, but records each text with its position.
 class Listener : public QPaintEngine {
   public:
     explicit Listener(QList<PaintedText>& heard) : QPaintEngine(QPaintEngine::AllFeatures), m_heard(heard) {}
@@ -36,7 +36,8 @@ class Listener : public QPaintEngine {
         PaintedText text;
         text.text = item.text().isEmpty() ? QStringLiteral("(a number)") : item.text();  // digits come as glyphs, without their text
         text.ink =
-            to.mapRect(QRectF(at.x(), at.y() - item.ascent() * 0.75, item.width(), item.ascent() * 0.75));  // as high as a small letter
+            // the height of a lowercase letter
+            to.mapRect(QRectF(at.x(), at.y() - item.ascent() * 0.75, item.width(), item.ascent() * 0.75));
         QRegion clip = systemClip();
         if (painter()->hasClipping()) {
             const QRegion own = to.map(painter()->clipRegion());
@@ -90,7 +91,7 @@ class Ear : public QPaintDevice {
     mutable Listener m_engine;
 };
 
-// A list or a page that scrollsAlong shows parts of its rows at its edges.
+// A list or page that scrolls in this direction shows partial rows at its edges.
 bool scrollsAlong(const QWidget* widget, Qt::Orientation way) {
     for (const QWidget* at = widget; at; at = at->parentWidget())
         if (const auto* area = qobject_cast<const QAbstractScrollArea*>(at)) {
@@ -114,7 +115,7 @@ QString wordsOf(const QWidget* widget) {
     return {};
 }
 
-// Nobody paints what lies wholly outside: these words can only be found by where they are.
+// Text that is entirely outside the window is never painted, so it can only be found by its geometry.
 QStringList textsOutside(const QWidget& window) {
     QStringList outside;
     for (const auto* widget : window.findChildren<QWidget*>()) {
@@ -157,12 +158,12 @@ QList<PaintedText> paintedTexts(QWidget& window) {
 }
 
 QStringList spoiltTexts(QWidget& window) {
-    constexpr double slack = 2.5;  // a side bearing is no word
+    constexpr double slack = 2.5;  // tolerance for a glyph's side bearing
     QStringList spoilt = textsOutside(window);
     const auto texts = paintedTexts(window);
     for (qsizetype i = 0; i < texts.size(); ++i) {
         const PaintedText& one = texts[i];
-        // Digits come without their place, and what shows nowhere at all is looked for above.
+        // Digits have no position, and entirely invisible text is checked above.
         if (one.text.trimmed().isEmpty() || one.ink.isEmpty() || one.seen.isEmpty() || qobject_cast<const QLineEdit*>(one.by)) continue;
         const QRectF seen(one.seen);
         const double sideways = std::max(seen.left() - one.ink.left(), one.ink.right() - seen.right() - 1);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a window writes, word by word, whoever paints it: a label, a cell, a diagram. So a test finds by itself what is cut off by an edge,
-// shortened, or written over something else.
+// Collects every text that a window paints, in labels, cells or diagrams, so that a test can detect text that is clipped, elided or
+// overlapping.
 #pragma once
 #include <QList>
 #include <QRectF>
@@ -13,15 +13,15 @@ namespace indoubt::tests {
 
 struct PaintedText {
     QString text;
-    QRectF ink;  // where it stands, in the window
-    QRect seen;  // what of that place is visible
+    QRectF ink;  // its position in the window
+    QRect seen;  // the visible part of that area
     const QWidget* by = nullptr;
     int pixelSize = 0;  // of its font
 };
 
 QList<PaintedText> paintedTexts(QWidget& window);
 
-// Words that an edge cuts, or leaves out altogether, and words over other words of the same part. What can be scrolled to is none.
+// Texts that are partly or entirely clipped, and texts that overlap others in the same widget. Text that scrolling reveals does not count.
 QStringList spoiltTexts(QWidget& window);
 
 }  // namespace indoubt::tests

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A cluster that tells what it is given, and has all of it on disk: watch() tells the state at `from` and what follows, moment() any
-// stretch.
+// A fake cluster that serves a given log, all of it durable. watch() delivers the state at `from` and the later events; moment() returns
+// any time range.
 #pragma once
 #include <algorithm>
 #include <atomic>
@@ -14,13 +14,14 @@ namespace indoubt::tests {
 
 class PastCluster : public FakeCluster {
   public:
-    // `log` in the one order. Who connects hears of its events before `from` only as state: no payment is open there.
+    // `log` is in the global event order. Subscribers receive the events before `from` only as state; no payment is open at that point.
     PastCluster(std::vector<events::Event> log, std::size_t from) : m_log(std::move(log)), m_from(from) {}
-    std::size_t stretch = 60;          // events of a moment, whatever is asked for
-    std::atomic<bool> broken = false;  // its disks cannot be read
+    std::size_t stretch = 60;          // the number of events that moment() returns, regardless of the request
+    std::atomic<bool> broken = false;  // the logs cannot be read
     std::atomic<int> asked = 0;
-    std::vector<events::Event> marks;                                             // of its history_span()
-    std::function<void(client::EventSink&, std::vector<events::Event>)> halting;  // tells the second half of what follows, when it likes
+    std::vector<events::Event> marks;  // returned by history_span()
+    // if set, it receives the second half of the later events and decides when to deliver them
+    std::function<void(client::EventSink&, std::vector<events::Event>)> halting;
 
     std::unique_ptr<client::Subscription> watch(client::EventSink& sink, std::uint64_t) override {
         sink.events(state());
@@ -62,7 +63,7 @@ class PastCluster : public FakeCluster {
     }
 
   private:
-    // As the hub restates it: what nodes are, and what accounts hold.
+    // The state as the hub delivers it: node states and account balances.
     std::vector<events::Event> state() const {
         view::View view;
         std::vector<events::Event> delivered;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What somebody copies out of a PDF is what stands there: references whole, and every sign. Read with pdftotext (poppler-utils).
+// Text copied from a PDF equals the text shown, including complete references and all symbols. It is read with pdftotext (poppler-utils).
 #include <QApplication>
 #include <QPainter>
 #include <QProcess>
@@ -20,7 +20,7 @@ namespace {
 const std::string uetr = "7f3a91c2-5b1e-4a53-9c41-0e3f5d2b91c2", end_to_end = "E2E/2026-12/KUNDE-0004711-RATE-03-B",
                   reference = "INV-2026-12-0004711";
 
-// As wide as the tables of an incident are: the reference stands between other columns.
+// As wide as the tables of an incident, with the reference between other columns.
 report::Report full_report() {
     report::Report made{"Payment", reference + ", 1,120.00 EUR", {"300 payments of 60.00 EUR had to wait."}, {}, {}};
     made.facts = {{"begun at", base::verbatim("2026-12-21 10:29:21.849 +01:00")},
@@ -95,13 +95,13 @@ class CopiedPdfTest : public QObject {
         QVERIFY2(m_text.count(text) == times, qPrintable(text + QStringLiteral(" in\n") + m_text));
     }
 
-    void signs_and_joined_letters_are_copied() {
+    void symbols_and_ligatures_are_copied() {
         for (const char* text : {"2026-12-21 10:29:21.849 +01:00", "-1,120.00 EUR", "10:29:31.840", "Offizin", "Waffelfluss", "(Banque"})
             QVERIFY2(m_text.contains(QString::fromUtf8(text)), qPrintable(QString::fromUtf8(text) + u'\n' + m_text));
     }
 
     // A timeline, for example.
-    void a_picture_has_its_signs_too() {
+    void symbols_in_a_picture_are_copied_too() {
         QTemporaryDir directory;
         const QString pdf = directory.filePath(QStringLiteral("picture.pdf")), text = QStringLiteral("INV-2042 10:29:31 (-120.00)");
         const auto paint = [&](QPainter& painter, const console::theme::Tokens& tokens) {

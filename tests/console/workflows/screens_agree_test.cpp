@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
-// Two nodes are down, or a link is cut: Watch, the Desk and a selection say the same of the same payments, and count the same ones.
+// With two nodes down or a link cut, Watch, the Desk and a selection describe and count the same payments in the same way.
 #include <QDateTime>
 #include <QLabel>
 #include <QLineEdit>
@@ -45,7 +45,7 @@ class ScreensAgreeTest : public QObject {
         return s;
     }
 
-    // COMMIT is decided and known to all but C; of two others nobody knows. Then C and T go down.
+    // One COMMIT has reached all participants but C, and two other payments have no known outcome. Then C and T go down.
     static Script twoAreDown() {
         Script s = begun();
         const auto decided = s.payment("INV-1");
@@ -60,7 +60,7 @@ class ScreensAgreeTest : public QObject {
         return s;
     }
 
-    // T has decided one payment, and does not hear what B votes on three others.
+    // T has decided one payment, and does not receive B's votes on three others.
     static Script linkIsCut() {
         Script s = begun();
         events::Note rule;
@@ -99,7 +99,8 @@ class ScreensAgreeTest : public QObject {
         QMap<QString, int> found;
         const auto* verdicts = desk.findChild<widgets::DataTable*>(QStringLiteral("manyVerdicts"))->model();
         for (int row = 0; row < verdicts->rowCount(); ++row)
-            if (const QString verdict = verdicts->index(row, 0).data().toString(); !verdict.isEmpty())  // else a reason goes on there
+            // otherwise the row continues a reason
+            if (const QString verdict = verdicts->index(row, 0).data().toString(); !verdict.isEmpty())
                 found[verdict] += verdicts->index(row, 1).data().toInt();
         return found;
     }
@@ -136,7 +137,7 @@ class ScreensAgreeTest : public QObject {
         QVERIFY2(advice.endsWith(QStringLiteral("bring C, T back up.")), qPrintable(advice));
     }
 
-    // Drawing takes its time, and meanwhile more payments are stuck: the badge said 95, the alert 92 and the card 91.
+    // More payments get stuck while the window is drawn. The badge, the alert and the card must still show the same count.
     void parts_that_are_drawn_one_after_the_other_count_the_same() {
         Script s(false);
         s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000 - 6 * second;
@@ -159,7 +160,7 @@ class ScreensAgreeTest : public QObject {
         QTest::qSleep(300);
         QCOMPARE(feed::heldUp(all.feed->newestCauses()), badge);
         QCOMPARE(all.feed->view().counters(all.feed->nowHlc()).stuck, all.feed->newest().counters(all.feed->liveHlc()).stuck);
-        QTRY_VERIFY(feed::heldUp(all.feed->causes()) > badge);  // with the next turn they count anew
+        QTRY_VERIFY(feed::heldUp(all.feed->causes()) > badge);  // they count again in the next turn of the event loop
     }
 
     void the_desk_names_those_that_are_undetermined() {
@@ -173,8 +174,8 @@ class ScreensAgreeTest : public QObject {
         QVERIFY2(!words.contains(QStringLiteral("No forced outcome is needed")), qPrintable(words));
     }
 
-    // The card keeps its place under the hand; the line below it went on to say that C is down.
-    void a_card_that_stands_still_lets_the_others_go() {
+    // The card keeps its position under the pointer, but the row below it must stop saying that C is down.
+    void other_causes_update_while_a_card_is_held_in_place() {
         Script s = begun();
         s.crash(s.T);
         s.crash(s.C);
@@ -198,8 +199,8 @@ class ScreensAgreeTest : public QObject {
         QVERIFY(!saysDown());
     }
 
-    // C is down; then T goes down, too, and holds up more. The pointer was left lying on the causes.
-    void what_holds_up_most_stands_first_also_under_a_hand_that_rests() {
+    // C is down; then T goes down too and delays more payments. The pointer rests on the causes.
+    void the_cause_that_delays_most_payments_is_first_even_under_a_resting_pointer() {
         Script s = begun();
         const auto decided = s.payment("INV-1");
         s.all_yes(s.xid(1), decided);
@@ -248,7 +249,7 @@ class ScreensAgreeTest : public QObject {
         QCOMPARE(first(box), QStringLiteral("node-down.T"));
     }
 
-    // The link T to B is cut while C is down: to heal it frees nobody.
+    // The link from T to B is cut while C is down, so healing the link frees no payment.
     void a_card_says_what_else_its_payments_wait_for() {
         Script s = begun();
         s.crash(s.C);
@@ -271,8 +272,8 @@ class ScreensAgreeTest : public QObject {
         QVERIFY(!said().spare);
     }
 
-    // PREPARE is sent once: they were said to be tried again within seconds, and then were aborted.
-    void a_healed_link_does_not_promise_what_no_vote_will_bring() {
+    // PREPARE is sent only once, so these payments will abort. The card must not promise a retry.
+    void a_healed_link_does_not_promise_a_retry_of_lost_votes() {
         Script s = linkIsCut();
         events::Note rule;
         rule.text = "cut T and B";
@@ -286,7 +287,7 @@ class ScreensAgreeTest : public QObject {
         QCOMPARE(words.remark, QStringLiteral("1 payment is decided; delivery is retried within seconds."));
     }
 
-    // To deliver helps one of four: the link comes first, and then the selection, which has a button for each group.
+    // Delivering the decision helps only one of four payments, so the link comes first, then the selection with a button for each group.
     void a_card_recommends_what_helps_most_of_its_payments() {
         Surroundings all;
         all.show(Trace{linkIsCut().log, {}, 0});
@@ -298,7 +299,7 @@ class ScreensAgreeTest : public QObject {
         QCOMPARE(steps, (QStringList{QStringLiteral("fault.clear"), QString::fromLatin1(feed::settle_at_desk), QString()}));
     }
 
-    // One has waited for three seconds, the other for one, and asked in vain: both wait for T.
+    // One payment has waited for three seconds. The other has waited for one, and its inquiry is unanswered. Both wait for T.
     void the_list_of_a_cause_has_as_many_payments_as_its_card_counts() {
         Script s = begun();
         s.all_yes(s.xid(1), s.payment("INV-1"));
@@ -317,7 +318,7 @@ class ScreensAgreeTest : public QObject {
         QCOMPARE(desk.place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"))->model()->rowCount(), 2);
     }
 
-    void what_is_past_its_time_has_a_queue() {
+    void overdue_payments_have_a_queue() {
         Script s = begun();
         for (const std::uint64_t number : {1, 2}) {
             auto payment = std::make_shared<events::Payment>(*s.payment("INV-" + std::to_string(number)));
@@ -340,8 +341,8 @@ class ScreensAgreeTest : public QObject {
         QCOMPARE(all.selection->xid(), s.xid(2));
     }
 
-    // It is aborted, and stood beside a branch that "may still refuse".
-    void nobody_refuses_what_is_over() {
+    // An aborted payment must not show a branch that "may still refuse".
+    void a_finished_payment_has_no_branch_that_may_still_refuse() {
         Script s = begun();
         const auto pay = s.payment("INV-1");
         s.begin(s.xid(1), pay);
@@ -413,8 +414,8 @@ class ScreensAgreeTest : public QObject {
         QTRY_VERIFY2_WITH_TIMEOUT(bar.lag().contains(both), qPrintable(bar.lag()), 10'000);
     }
 
-    // T collects; then somebody else ends them all.
-    void a_selection_offers_and_asks_nothing_about_what_has_ended() {
+    // T is collecting votes; then another operator ends all the payments.
+    void a_selection_offers_no_action_on_finished_payments() {
         FedCluster fed;
         QVERIFY(fed.start(cluster::TraceLevel::sampled, true));
         auto& client = fed.cluster().client();
@@ -456,7 +457,7 @@ class ScreensAgreeTest : public QObject {
         QCOMPARE(groups(place), (QMap<QString, int>{{QStringLiteral("Finished"), 3}}));
     }
 
-    void what_was_done_is_reported_without_the_dots_of_its_button() {
+    void an_action_is_reported_without_the_ellipsis_of_its_button() {
         FedCluster fed;
         QVERIFY(fed.start(cluster::TraceLevel::sampled, true));
         auto& client = fed.cluster().client();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// A shift with one incident, through the real window: many payments ended at once, the rule that rang, the report, and an outcome that a
-// second person approves. With INDOUBT_SHOTS the pictures are kept.
+// A shift with one incident, through the real window: a bulk action, the alert that fired, the report, and a forced outcome with four-eyes
+// approval. With INDOUBT_SHOTS the screenshots are kept.
 #include <QPushButton>
 #include <QTextBrowser>
 
@@ -20,14 +20,14 @@ class ShiftPicturesTest : public QObject {
     static constexpr std::size_t many = 30;
 
     static view::Counters now(tests::ConsoleUnderTest& console) { return console.feed().newest().counters(console.feed().liveHlc()); }
-    // A morning's payments, until B no longer hears what T decides.
+    // Ordinary payments, until B no longer receives T's decisions.
     static bool getStuck(tests::ConsoleUnderTest& console) {
         console.context().navigator->run(QStringLiteral("traffic.start"));
         const auto paid = [&] { return console.feed().newest().begun() >= 3 * many; };
         if (!QTest::qWaitFor(paid, 60'000) || !console.client().add_fault("drop COMMIT from T to B always", "Ana Ruiz").ok()) return false;
         if (!QTest::qWaitFor([&] { return now(console).not_delivered >= many; }, 60'000)) return false;
         console.context().navigator->run(QStringLiteral("traffic.stop"));
-        // Nothing else is under way: some waited behind the locks of these.
+        // Waits until nothing else is in progress: some payments were waiting for the locks of these.
         return QTest::qWaitFor([&] { return now(console).open == now(console).not_delivered && now(console).stuck == now(console).open; },
                                60'000);
     }
@@ -58,7 +58,7 @@ class ShiftPicturesTest : public QObject {
                                     {"Velo Atelier sells well", "party:Velo", "count>500", 3600, {}}};
         return std::ranges::all_of(some, [&](const auto& rule) { return console.client().rules().set(rule, {"Ana Ruiz"}).ok(); });
     }
-    // Ana asks to force one branch of a payment whose coordinator is gone, and Ben sits here.
+    // Ana requests a forced outcome for one branch of a payment whose coordinator is down. Ben is this console's user.
     static base::Xid askBen(tests::ConsoleUnderTest& console) {
         auto& client = console.client();
         const view::UserChange second{view::UserChange::Change::second, {}, {100000, base::Currency::of("EUR")}, "Ana Ruiz", "", "once"};
@@ -67,7 +67,7 @@ class ShiftPicturesTest : public QObject {
         const auto prepared = [](const view::Transaction& t) {
             return t.branches.size() == 3 && std::ranges::all_of(t.branches, [](const auto& branch) { return branch.in_doubt(); });
         };
-        // T is about to crash then, and would take an order with it.
+        // T is about to crash, and an action sent to it would be lost.
         const auto down = [&] { return console.feed().newest().node(NodeId::of("T"))->state == view::NodeState::down; };
         if (!paid.ok() || !console.until(paid->xid, prepared) || !QTest::qWaitFor(down, 10'000)) return {};
         client::OrderRequest force;
@@ -78,7 +78,7 @@ class ShiftPicturesTest : public QObject {
         force.reason = "T's disk is lost, and Mara needs her money today";
         force.ticket = "CASE-77";
         force.idempotency_key = "ask";
-        if (client.order(force).ok()) return {};  // it takes two
+        if (client.order(force).ok()) return {};  // it needs approval
         console.context().session->setPerson(QStringLiteral("Ben Roth"), console::feed::Role::Operator);
         return console.until(paid->xid, [](const view::Transaction& t) { return t.to_approve(); }) ? paid->xid : base::Xid();
     }
@@ -90,7 +90,7 @@ class ShiftPicturesTest : public QObject {
         QVERIFY(console.untilLive());
         QVERIFY(addRules(console) && getStuck(console) && claimOne(console));
 
-        // Many at once: all but the one that Ben works on.
+        // A bulk action on all payments but the one that Ben has claimed.
         console.go(2);
         QVERIFY(console.press(QStringLiteral("deskAll")));
         QTRY_VERIFY(commits(console));
@@ -101,7 +101,7 @@ class ShiftPicturesTest : public QObject {
         QTRY_COMPARE(cut(console), QStringList());
         console.shoot(QStringLiteral("shift-1-many"));
 
-        // The rule that told of it, and rings as long as one of them is open.
+        // The alert rule that reported it, which fires while any of them is open.
         console.context().navigator->run(QStringLiteral("watch.rules"));
         const auto rule = [&] { return console.row(QStringLiteral("rulesTable"), QStringLiteral("Open for long")); };
         QTRY_VERIFY2_WITH_TIMEOUT(rule().contains(QStringLiteral("| since ")), qPrintable(rule()), 10'000);
@@ -110,7 +110,7 @@ class ShiftPicturesTest : public QObject {
 
         QVERIFY(console.client().clear_faults(std::nullopt, "Ana Ruiz").ok());
 
-        // What is told of it afterwards.
+        // The incident report.
         QVERIFY(console.press(QStringLiteral("timebar.report")));
         console::shell::ReportWindow* report = nullptr;
         QTRY_VERIFY_WITH_TIMEOUT((report = console.find<console::shell::ReportWindow>(QStringLiteral("reportWindow"))) && report->report(),
@@ -121,7 +121,7 @@ class ShiftPicturesTest : public QObject {
         QVERIFY(console.press(QStringLiteral("reportClose")));
     }
 
-    void a_second_person_sees_what_is_asked_and_on_what_evidence() {
+    void an_approver_sees_the_request_and_its_evidence() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const base::Xid xid = askBen(console);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What an account may have and do: floor, ceiling, the limit of a day, and its life from open to closed.
+// The limits of an account (overdraft limit, maximum balance and daily limit), and its states from open to closed.
 #include <random>
 
 #include "engine/ledger/ledger.h"
@@ -89,7 +89,7 @@ class BoundsTest : public QObject {
         for (std::uint64_t number = 1; number <= 3; ++number) commit(ledger, number);
         QCOMPARE(ledger.find("it")->spent_on(monday), std::int64_t{90});
     }
-    void a_credit_line_can_be_used_and_no_more() {
+    void a_credit_line_can_be_used_but_not_exceeded() {
         AccountLine card = line(100);
         card.floor_minor = -500;
         Ledger ledger = with(card);
@@ -101,7 +101,7 @@ class BoundsTest : public QObject {
         QCOMPARE(ledger.find("it")->posted_minor, std::int64_t{-500});
         QCOMPARE(out(ledger, 1).vote, Vote::no);
     }
-    void a_debit_waits_where_money_on_hold_decides_whether_the_credit_line_does() {
+    void a_debit_waits_if_holds_decide_whether_the_credit_line_suffices() {
         AccountLine card = line(0);
         card.floor_minor = -500;
         Ledger ledger = with(card);
@@ -111,7 +111,7 @@ class BoundsTest : public QObject {
         QCOMPARE(m_granted.size(), std::size_t{1});
         QCOMPARE(m_granted[0].verdict.vote, Vote::yes);
     }
-    void a_credit_line_that_is_cut_below_what_is_used_lets_nothing_out_and_everything_in() {
+    void an_exceeded_credit_line_rejects_debits_and_accepts_credits() {
         AccountLine card = line(0);
         card.floor_minor = -500;
         Ledger ledger = with(card);
@@ -120,13 +120,13 @@ class BoundsTest : public QObject {
         AccountLine after = *ledger.line("it");
         after.floor_minor = -100;
         ledger.set("it", after, m_granted);
-        QCOMPARE(m_granted.at(0).verdict.refusal, Refusal::insufficient_funds);  // it need not wait for an answer that is certain
+        QCOMPARE(m_granted.at(0).verdict.refusal, Refusal::insufficient_funds);  // it need not wait, because the answer is certain
         commit(ledger, 1);
         QCOMPARE(ledger.find("it")->posted_minor, std::int64_t{-400});
         QCOMPARE(out(ledger, 1).vote, Vote::no);
         QCOMPARE(in(ledger, 350).vote, Vote::yes);
     }
-    void money_comes_from_outside_without_end() {
+    void funds_from_outside_are_unlimited() {
         AccountLine world = line(0);
         world.kind = AccountKind::outside;
         Ledger ledger = with(world);
@@ -135,12 +135,12 @@ class BoundsTest : public QObject {
         QVERIFY(ledger.find("it")->posted_minor < 0);
         QCOMPARE(out(ledger, std::int64_t{1} << 61).vote, Vote::no);  // more money than there is
     }
-    void a_ceiling_counts_what_is_on_its_way() {
+    void the_maximum_balance_counts_prepared_credits() {
         AccountLine wallet = line(500);
         wallet.ceiling_minor = 1000;
         Ledger ledger = with(wallet);
         QCOMPARE(in(ledger, 400).vote, Vote::yes);
-        QCOMPARE(out(ledger, 500).vote, Vote::yes);  // it may not go, so its room is not free
+        QCOMPARE(out(ledger, 500).vote, Vote::yes);  // the debit may abort, so it frees no room for credits
         const Verdict refused = in(ledger, 101);
         QCOMPARE(refused.refusal, Refusal::over_ceiling);
         QCOMPARE(refused.text,
@@ -150,7 +150,7 @@ class BoundsTest : public QObject {
         commit(ledger, 2);
         QCOMPARE(in(ledger, 900).vote, Vote::yes);
     }
-    void the_limit_of_a_day_counts_what_was_prepared_on_it() {
+    void the_daily_limit_counts_debits_prepared_on_that_day() {
         AccountLine limited = line(100'000);
         limited.day_limit_minor = 1000;
         Ledger ledger = with(limited);
@@ -165,13 +165,13 @@ class BoundsTest : public QObject {
         QCOMPARE(out(ledger, 401).vote, Vote::no);
         QCOMPARE(out(ledger, 400).vote, Vote::yes);
         ledger.begin_day(monday + 1);
-        QCOMPARE(out(ledger, 1000).vote, Vote::yes);  // what is still on hold counts for yesterday
+        QCOMPARE(out(ledger, 1000).vote, Vote::yes);  // existing holds count toward yesterday
         commit(ledger, 5);
         QCOMPARE(out(ledger, 1).vote, Vote::no);
         commit(ledger, 6);
         QCOMPARE(out(ledger, 1).vote, Vote::no);
     }
-    void what_was_spent_is_in_the_lines_and_what_is_on_hold_comes_back_with_its_day() {
+    void daily_spending_is_stored_and_holds_are_restored_with_their_day() {
         AccountLine limited = line(100'000);
         limited.day_limit_minor = 1000;
         Ledger ledger = with(limited);
@@ -182,10 +182,10 @@ class BoundsTest : public QObject {
         again.restore_accounts(ledger.lines());
         again.restore(xid(2), branch(LegKind::debit, 300), ledger.counts_on(xid(2)));
         QVERIFY(again == ledger && again.hash() == ledger.hash());
-        QCOMPARE(out(again, 101).vote, Vote::no);  // also before anybody has said which day it is
+        QCOMPARE(out(again, 101).vote, Vote::no);  // also before the current day is set
         QCOMPARE(out(again, 100).vote, Vote::yes);
     }
-    void a_frozen_account_moves_only_by_what_was_prepared() {
+    void a_frozen_account_completes_only_prepared_payments() {
         Ledger ledger = with(line(1000));
         QCOMPARE(out(ledger, 700).vote, Vote::yes);
         QCOMPARE(out(ledger, 400).vote, Vote::none);
@@ -202,7 +202,7 @@ class BoundsTest : public QObject {
         change(ledger, AccountState::open);
         QCOMPARE(out(ledger, 1).vote, Vote::yes);
     }
-    void a_closing_account_lets_only_all_of_its_money_out() {
+    void a_closing_account_allows_only_a_debit_of_its_whole_balance() {
         Ledger ledger = with(line(1000));
         QCOMPARE(out(ledger, 700).vote, Vote::yes);
         QCOMPARE(in(ledger, 50).vote, Vote::yes);
@@ -224,7 +224,7 @@ class BoundsTest : public QObject {
         QCOMPARE(in(ledger, 1).refusal, Refusal::account_closed);
         QVERIFY(!may(ledger, AccountState::open) && !may(ledger, AccountState::closing));
     }
-    void who_owes_money_cannot_close_the_account() {
+    void an_overdrawn_account_cannot_be_closed() {
         AccountLine card = line(0);
         card.floor_minor = -500;
         Ledger ledger = with(card);
@@ -232,7 +232,7 @@ class BoundsTest : public QObject {
         commit(ledger, 1);
         QVERIFY(!may(ledger, AccountState::closing) && may(ledger, AccountState::frozen));
     }
-    void what_makes_good_a_damaged_branch_is_bound_by_funds_alone() {
+    void a_compensation_is_limited_only_by_funds() {
         AccountLine frozen = line(1000);
         frozen.ceiling_minor = 1000;
         frozen.day_limit_minor = 1;
@@ -243,8 +243,8 @@ class BoundsTest : public QObject {
         QCOMPARE(ledger.hold_owed(xid(3), branch(LegKind::debit, 1900)).vote, Vote::no);
     }
 
-    // Whatever is committed, undone and changed in whatever order: no YES leads out of the bounds as they were at that vote.
-    void no_yes_leads_out_of_bounds() {
+    // For any order of commits, rollbacks and changes, no YES vote violates the limits that applied at that vote.
+    void no_yes_vote_violates_a_limit() {
         std::mt19937_64 prng(7);
         const auto below = [&](std::uint64_t n) { return static_cast<std::int64_t>(prng() % n); };
         for (int life = 0; life < 300; ++life) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A debit waits only where money on hold makes the difference to its answer: the rules at the head of ledger.h.
+// A debit waits only if its vote depends on funds that are on hold. The rules are at the top of ledger.h.
 #include <map>
 #include <random>
 
@@ -61,7 +61,7 @@ class EscrowTest : public QObject {
         QVERIFY(m_granted.empty());
         QVERIFY2(ledger == with(0) && ledger.hash() == with(0).hash(), "nothing is left of them");
     }
-    void a_debit_that_is_covered_only_if_another_is_undone_gets_its_answer_from_that_one() {
+    void a_debit_that_depends_on_another_is_answered_when_that_one_ends() {
         for (const bool commits : {true, false}) {
             m_granted.clear();
             Ledger ledger = with(1000);
@@ -75,15 +75,15 @@ class EscrowTest : public QObject {
             if (commits) QCOMPARE(m_granted[0].verdict.text, std::string("account payer has 3.00 EUR available, 4.00 EUR requested"));
         }
     }
-    void what_no_outcome_could_cover_is_refused_at_once() {
+    void a_debit_that_no_outcome_could_cover_is_rejected_at_once() {
         Ledger ledger = with(1000);
         QCOMPARE(ask(ledger, 1, 700), Vote::yes);
         const Verdict verdict = ledger.prepare(xid(2), debit(1001), m_touched);
         QCOMPARE(verdict.refusal, Refusal::insufficient_funds);
         QVERIFY(!ledger.holds(xid(2)));
     }
-    // A debit that waited for money on its way in could wait in a ring.
-    void money_on_its_way_in_counts_only_once_it_is_there() {
+    // A debit that waited for a prepared credit could deadlock.
+    void an_incoming_credit_counts_only_once_it_is_booked() {
         Ledger ledger = with(100);
         QCOMPARE(ledger.prepare(xid(1), branch({leg(LegKind::credit, 500)}), m_touched).vote, Vote::yes);
         QCOMPARE(ask(ledger, 2, 200), Vote::no);
@@ -98,7 +98,7 @@ class EscrowTest : public QObject {
         ledger.apply(xid(2), m_granted);
         QCOMPARE(granted_text(), std::string("3:yes"));
     }
-    void a_wait_names_all_who_have_the_money() {
+    void a_wait_names_all_payments_that_hold_the_funds() {
         Ledger ledger = with(1000);
         for (std::uint64_t i = 1; i <= 3; ++i) ask(ledger, i, 300);
         const Verdict verdict = ledger.prepare(xid(4), debit(200), m_touched);
@@ -111,7 +111,7 @@ class EscrowTest : public QObject {
         QCOMPARE(late.blocking, std::size_t{500});
     }
 
-    // 300 of 1000 are on hold, and 800 are asked: that waits. Beside 800 there is room for 200.
+    // 300 of 1000 are on hold, so a debit of 800 waits. That leaves 200 for later debits.
     void a_debit_passes_a_waiter_only_where_there_is_enough_for_both() {
         Ledger ledger = with(1000);
         ask(ledger, 1, 300);
@@ -125,7 +125,7 @@ class EscrowTest : public QObject {
         ledger.undo(xid(1), m_granted);
         QCOMPARE(granted_text(), std::string("2:yes"));
     }
-    // Small debits come without end, and so does the money for them.
+    // Small debits keep arriving, and so do the funds for them.
     void a_large_debit_does_not_starve_behind_small_ones() {
         Ledger ledger = with(1000);
         ask(ledger, 1, 100);
@@ -137,7 +137,7 @@ class EscrowTest : public QObject {
             if (ask(ledger, next, 50) == Vote::yes) passed.push_back(next);
         QCOMPARE(passed.size(), std::size_t{4});
         ledger.apply(xid(1), m_granted);
-        ledger.undo(xid(2), m_granted);  // whom it found is decided: 900 are there, and those who passed it have 200
+        ledger.undo(xid(2), m_granted);  // the earlier holds are decided: the balance is 900, and the debits that overtook it hold 200
         QCOMPARE(granted_text(), std::string());
         for (const std::uint64_t one : passed) {
             if (!m_granted.empty()) break;
@@ -149,7 +149,7 @@ class EscrowTest : public QObject {
         QVERIFY(!m_granted.empty() && m_granted[0].xid == xid(3));
         QCOMPARE(m_granted[0].verdict.vote, Vote::yes);
     }
-    void who_waits_only_because_somebody_is_in_front_goes_on_when_that_one_leaves() {
+    void a_debit_queued_behind_a_waiter_proceeds_when_that_waiter_leaves() {
         Ledger ledger = with(1000);
         ask(ledger, 1, 300);
         ask(ledger, 2, 900);
@@ -160,15 +160,15 @@ class EscrowTest : public QObject {
         QCOMPARE(ledger.waiting("payer"), std::size_t{1});
         m_granted.clear();
         ledger.apply(xid(1), m_granted);
-        QCOMPARE(granted_text(), std::string());  // 700 of 700, and 200 of them on hold
+        QCOMPARE(granted_text(), std::string());  // it needs all 700, and 200 are on hold
         ledger.undo(xid(3), m_granted);
         QCOMPARE(granted_text(), std::string("4:yes"));
     }
-    void who_gives_up_says_what_it_waited_for() {
+    void a_timeout_says_what_the_debit_waited_for() {
         Ledger ledger = with(1000);
         ask(ledger, 1, 300);
         QCOMPARE(ask(ledger, 2, 900), Vote::none);
-        QCOMPARE(ask(ledger, 3, 200), Vote::none);  // its money is there, but not beside that of the one in front
+        QCOMPARE(ask(ledger, 3, 200), Vote::none);  // the funds suffice for it alone, but not together with the earlier waiter
         QCOMPARE(ledger.waited(xid(2), 1000).text, std::string("account payer has 7.00 EUR available, 9.00 EUR requested; 3.00 EUR is on "
                                                                "hold for payments that were not decided within 1000 ms"));
         QCOMPARE(ledger.waited(xid(3), 1000).text,
@@ -178,7 +178,7 @@ class EscrowTest : public QObject {
         QCOMPARE(ask(alone, 2, 100), Vote::none);
         QCOMPARE(alone.waited(xid(2), 1000).text, std::string("lock not acquired within 1000 ms"));
         for (const Verdict& verdict : {ledger.waited(xid(2), 1000), ledger.waited(xid(3), 1000), alone.waited(xid(2), 1000)})
-            QVERIFY(verdict.vote == Vote::no && verdict.refusal == Refusal::lock_timeout);  // whoever submits many tries those again
+            QVERIFY(verdict.vote == Vote::no && verdict.refusal == Refusal::lock_timeout);  // a bulk submitter retries these
     }
     void several_legs_of_one_payment_count_together() {
         Ledger ledger = with(1000);
@@ -199,7 +199,7 @@ class EscrowTest : public QObject {
         QCOMPARE(ledger.prepare(xid(2), branch({leg(LegKind::debit, 800), leg(LegKind::debit, 1001, "other")}), m_touched).refusal,
                  Refusal::insufficient_funds);
     }
-    void a_check_neither_waits_nor_keeps_anybody_waiting() {
+    void a_check_neither_waits_nor_blocks_others() {
         Ledger ledger = with(1000);
         ask(ledger, 1, 1000);
         QCOMPARE(ledger.prepare(xid(2), branch({leg(LegKind::check, 5000)}), m_touched).vote, Vote::read_only);
@@ -228,7 +228,7 @@ class EscrowTest : public QObject {
         QCOMPARE(granted_text(), std::string("4:yes 5:yes"));
         QCOMPARE(ledger.find("payer")->posted_minor, std::int64_t{800});
     }
-    void what_makes_good_a_damaged_branch_follows_the_same_rule_and_never_queues() {
+    void a_compensation_follows_the_same_rule_and_never_queues() {
         Ledger ledger = with(1000);
         ask(ledger, 1, 700);
         QCOMPARE(ledger.hold_owed(xid(2), debit(300)).vote, Vote::yes);
@@ -248,14 +248,14 @@ class EscrowTest : public QObject {
         QCOMPARE(forth.hash(), back.hash());
     }
 
-    // Random lives of two accounts beside the plain words of the rule: nobody gets what others may still take, nobody waits without need,
-    // and whoever waits is answered.
-    void random_lives_keep_the_rule_data() {
+    // Random runs on two accounts, checked against the rule: no debit gets funds that others may still take, none waits needlessly, and
+    // every waiter gets an answer.
+    void random_runs_keep_the_rule_data() {
         QTest::addColumn<bool>("alone");
         QTest::newRow("escrow") << false;
         QTest::newRow("alone") << true;
     }
-    void random_lives_keep_the_rule() {
+    void random_runs_keep_the_rule() {
         QFETCH(bool, alone);
         std::mt19937_64 random(17);
         const auto roll = [&](std::int64_t from, std::int64_t to) { return std::uniform_int_distribution<std::int64_t>(from, to)(random); };

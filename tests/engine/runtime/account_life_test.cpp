@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What becomes of an account's bounds and states through a node: on record, over a restart and a snapshot, and from one day to the next.
+// An account's limits and states in a node: in the log, across a restart and a snapshot, and from one day to the next.
 #include "support/hand_cluster.h"
 #include "support/test_main.h"
 
@@ -34,7 +34,7 @@ class AccountLifeTest : public QObject {
         const auto& answer = cluster.answers.back();
         return answer.code == base::ErrorCode::ok ? base::Result<>(base::Ok{}) : base::Error{answer.code, answer.text};
     }
-    // What the payment was refused for; none: it was made.
+    // The reason for the payment's rejection, or none if it committed.
     static Refusal outcome(HandCluster& cluster, const std::string& key, std::int64_t minor) {
         cluster.submit(pay(key, minor));
         cluster.settle();
@@ -46,7 +46,7 @@ class AccountLifeTest : public QObject {
     static const ledger::Account& payer(HandCluster& cluster) { return *cluster.node("A").driver->core().books().ledger().find("DE1"); }
 
   private slots:
-    void a_frozen_account_says_no_until_it_is_open_again_also_after_a_restart() {
+    void a_frozen_account_votes_no_until_it_is_reopened_even_after_a_restart() {
         HandCluster cluster;
         open(cluster);
         QVERIFY(set(cluster, {.state = AccountState::frozen}));
@@ -59,7 +59,7 @@ class AccountLifeTest : public QObject {
         QVERIFY(set(cluster, {.state = AccountState::open}));
         QCOMPARE(outcome(cluster, "FOUR", 100), Refusal::none);
     }
-    void what_is_prepared_ends_as_decided_whatever_becomes_of_the_account() {
+    void a_prepared_payment_ends_as_decided_whatever_the_account_state() {
         HandCluster cluster;
         open(cluster);
         cluster.fault("T", "hold YES from B to T always");
@@ -71,7 +71,7 @@ class AccountLifeTest : public QObject {
         cluster.order("T", cluster.last_submitted(), commit::OrderKind::abort);
         QCOMPARE(payer(cluster).held_minor, std::int64_t{0});
     }
-    void what_was_spent_today_outlasts_a_restart_and_a_snapshot_and_tomorrow_begins_anew() {
+    void daily_spending_survives_a_restart_and_a_snapshot_and_resets_the_next_day() {
         HandCluster cluster;
         open(cluster);
         QVERIFY(set(cluster, {.day_limit_minor = 1'000}));
@@ -107,7 +107,7 @@ class AccountLifeTest : public QObject {
         QCOMPARE(payer(cluster).posted_minor, std::int64_t{9'400});
         QCOMPARE(outcome(cluster, "TWO", 1'000), Refusal::none);
     }
-    void an_account_is_closed_only_when_nothing_is_there_and_for_ever() {
+    void only_an_empty_account_is_closed_and_closing_is_final() {
         HandCluster cluster;
         open(cluster);
         QVERIFY(set(cluster, {.state = AccountState::closing}));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Accounts with one number at several banks, in a participant's books and in what it writes down.
+// Accounts with the same number at several banks, in a participant's books and in its log.
 #include "support/hand_cluster.h"
 #include "support/test_main.h"
 
@@ -67,7 +67,7 @@ class BanksTest : public QObject {
         QCOMPARE(cluster.posted("A", "DE1"), std::int64_t{248000 - 150});
     }
 
-    void the_bank_of_an_account_that_has_none_in_its_name_is_a_setting_that_lasts() {
+    void the_bank_of_an_unqualified_account_is_a_persistent_setting() {
         HandCluster cluster;
         cluster.open_story_accounts();
         open(cluster, {line("", 700)});
@@ -79,7 +79,7 @@ class BanksTest : public QObject {
             node.log.snapshot(node.driver->core().next_lsn() - 1, node.driver->core().snapshot());
             cluster.restart("B", with_snapshot);
         }
-        // Neither bank gets a second account with that number, nor money, before it is said whose this one is.
+        // Until this account's bank is specified, neither bank can open another account with that number or receive money for it.
         open(cluster, {line("CHASUS33")});
         QVERIFY(!at_b(cluster, number + "@CHASUS33"));
         cluster.submit(pay("1", "CHASUS33", 100));

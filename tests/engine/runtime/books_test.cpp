@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The door between the core and money. What the ledger behind it does: tests/ledger.
+// The interface between the core and the ledger. The ledger itself is tested in tests/engine/ledger.
 #include "engine/runtime/books.h"
 #include "support/nodes.h"
 #include "support/test_main.h"
@@ -32,7 +32,7 @@ Books with_accounts(Voter voter = Voter::ledger) {
 class BooksTest : public QObject {
     Q_OBJECT
   private slots:
-    void where_somebody_else_votes_nothing_is_on_hold_before_the_answer() {
+    void with_an_external_vote_nothing_is_held_before_the_answer() {
         Books books = with_accounts(Voter::outside);
         const auto branch = debit({"DE1"}, 400);
         std::vector<ledger::Touch> touched;
@@ -46,7 +46,7 @@ class BooksTest : public QObject {
         books.settle(first, Outcome::commit, nobody);
         QCOMPARE(books.ledger().find("DE1")->posted_minor, std::int64_t{600});
     }
-    void the_ledger_answers_at_once_and_whoever_gives_up_lets_others_on() {
+    void the_ledger_answers_at_once_and_a_timeout_releases_other_waiters() {
         Books books = with_accounts();
         std::vector<ledger::Touch> touched;
         QCOMPARE(books.prepare(first, debit({"DE1"}, 700), touched)->vote, events::Vote::yes);
@@ -57,7 +57,7 @@ class BooksTest : public QObject {
         QVERIFY(!books.ledger().holds(second));
         books.settle(first, Outcome::abort, granted);
         QCOMPARE(books.ledger().find("DE1")->held_minor, std::int64_t{0});
-        QVERIFY(granted.empty());  // nobody waited any more
+        QVERIFY(granted.empty());  // no waiter was left
     }
     void a_snapshot_leaves_out_what_its_other_records_post_again() {
         Books books = with_accounts();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Several debits of one account, through a node: who waits, for whom, and what a restart makes of it. The rule itself: tests/ledger.
+// Several debits of one account in a node: which one waits for which, and what a restart restores. The rule itself is tested in
+// tests/engine/ledger.
 #include <algorithm>
 
 #include "support/hand_cluster.h"
@@ -55,7 +56,7 @@ class DebitsTest : public QObject {
         QCOMPARE(payer(cluster).held_minor, std::int64_t{0});
         QCOMPARE(payer(cluster).posted_minor, std::int64_t{1000});
     }
-    void a_restart_holds_again_what_is_prepared_in_whatever_order_it_is_read() {
+    void a_restart_restores_the_holds_in_any_order_of_records() {
         HandCluster cluster;
         cluster.open("A", "DE1", 1000);
         cluster.open("B", "LU1", 0);
@@ -77,7 +78,7 @@ class DebitsTest : public QObject {
         const runtime::Core back = recovered(log);
         QVERIFY(forth.books().ledger() == back.books().ledger() && forth.books().ledger().hash() == back.books().ledger().hash());
     }
-    void one_debit_at_a_time_is_on_record_and_lets_waiters_go_when_it_ends() {
+    void one_debit_at_a_time_is_logged_and_switching_it_off_releases_waiters() {
         HandCluster cluster;
         cluster.open("A", "DE1", 1000);
         cluster.open("B", "LU1", 0);
@@ -95,7 +96,7 @@ class DebitsTest : public QObject {
         QCOMPARE(record.kind, events::RecordKind::account_set);
         QVERIFY(record.order && record.order->actor == "Ana" && record.order->reason == "a lesson");
         QCOMPARE(set(true).code, base::ErrorCode::ok);
-        QCOMPARE(cluster.node("A").log.durable.size(), written);  // it was so already
+        QCOMPARE(cluster.node("A").log.durable.size(), written);  // the setting is unchanged
         QCOMPARE(set(true, "NOBODY").code, base::ErrorCode::not_found);
         cluster.restart("A");
         QVERIFY(payer(cluster).alone);

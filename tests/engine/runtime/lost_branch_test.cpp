@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A participant that has lost its log: what it may say of payments that only the others still tell of.
+// A participant that has lost its log: what it may answer about payments that only other nodes still have records of.
 #include "engine/runtime/core.h"
 #include "engine/runtime/repair_records.h"
 #include "support/nodes.h"
@@ -16,7 +16,7 @@ namespace {
 
 const base::Currency eur = base::Currency::of("EUR"), jpy = base::Currency::of("JPY");
 
-// B with a new disk; it may have known all payments of T's first life.
+// B with an empty disk. It may have known any payment of T's first incarnation.
 struct Loser {
     CoreConfig config;
     ports::Recovered log;
@@ -40,7 +40,7 @@ struct Loser {
         core.emplace(*Core::recover(config, log, 1, outputs));
         sync();
     }
-    // Whatever was written is on the disk.
+    // Makes all written records durable.
     void sync() {
         for (std::size_t seen = 0; seen < outputs.size();) {
             for (; seen < outputs.size(); ++seen)
@@ -70,7 +70,7 @@ struct Loser {
                 return answer->text;
         return {};
     }
-    // What a start makes of its records, and of a snapshot of them.
+    // Checks the state that a restart recovers from its records, and from a snapshot of them.
     bool remembers() const {
         Outputs ignored;
         CoreConfig again = config;
@@ -85,7 +85,7 @@ struct Loser {
     }
 };
 
-// A is ready to pay so much to an account at B.
+// A has prepared a payment of this amount to an account at B.
 events::RecordPtr in_doubt(std::uint64_t counter, const std::string& account, base::Currency currency) {
     auto payment = std::make_shared<events::Payment>();
     payment->amount = {500, currency};
@@ -115,7 +115,7 @@ events::Message from_coordinator(MessageKind kind, const base::Xid& xid) {
 class LostBranchTest : public QObject {
     Q_OBJECT
   private slots:
-    // B may have said NO, for there was no such account.
+    // B may have voted NO because the account did not exist.
     void a_payment_in_doubt_opens_no_account_and_its_commit_does() {
         Loser b;
         (void)b.step(RepairRecords{1, {in_doubt(7, "NL1", eur), in_doubt(8, "NL2", eur)}});
@@ -133,7 +133,7 @@ class LostBranchTest : public QObject {
         QVERIFY(b.remembers());
     }
 
-    void what_is_in_doubt_holds_an_account_as_soon_as_somebody_opens_it_again() {
+    void an_in_doubt_payment_holds_an_account_as_soon_as_it_is_reopened() {
         Loser b;
         (void)b.step(RepairRecords{1, {in_doubt(7, "NL1", eur)}});
         const std::string why = b.refusal_of(OpenAccounts{2, {{"NL1", "Ana", jpy, 900}}});
@@ -148,7 +148,7 @@ class LostBranchTest : public QObject {
         QVERIFY(b.remembers());
     }
 
-    void nobody_commits_a_payment_in_a_currency_that_its_account_is_not_kept_in() {
+    void a_payment_in_another_currency_than_its_account_is_not_committed() {
         Loser b;
         (void)b.step(RepairRecords{1, {in_doubt(7, "NL1", eur), in_doubt(8, "NL1", jpy)}});
         (void)b.step(from_coordinator(MessageKind::commit, {T, 1, 8}));
@@ -162,7 +162,7 @@ class LostBranchTest : public QObject {
         QVERIFY(b.remembers());
     }
 
-    void it_refuses_nothing_that_it_may_have_agreed_to() {
+    void it_refuses_no_payment_that_it_may_have_voted_yes_on() {
         Loser b;
         const std::vector<events::Enrolled> enrolled = {{A, true, 1}, {B, true, 1}};
         const std::string why = b.refusal_of(OperatorOrder{2, {T, 1, 7}, commit::OrderKind::refuse, nullptr, 0, {}, enrolled});
@@ -170,8 +170,8 @@ class LostBranchTest : public QObject {
         QCOMPARE(b.refusal_of(OperatorOrder{3, {T, 2, 1}, commit::OrderKind::refuse, nullptr, 0, {}, enrolled}), std::string());
     }
 
-    // Its YES may have arrived. The coordinator tells a commit once, and where that needs no ACK nobody would tell it again.
-    void what_its_coordinator_has_not_decided_yet_is_in_doubt() {
+    // Its YES may have arrived. The coordinator sends COMMIT once, and does not resend it if the protocol needs no ACK.
+    void a_payment_that_the_coordinator_has_not_decided_is_in_doubt() {
         auto begin = std::make_shared<events::Record>(*in_doubt(7, "NL1", eur));
         begin->kind = RecordKind::begin;
         begin->coordinator = true;
@@ -202,13 +202,13 @@ class LostBranchTest : public QObject {
         for (const auto& record : proved(true)) QVERIFY(record->kind != RecordKind::prepared);
 
         Loser b;
-        QVERIFY(!b.step(RepairRecords{1, found}).empty());  // it asks
+        QVERIFY(!b.step(RepairRecords{1, found}).empty());  // it sends an inquiry
         (void)b.step(from_coordinator(MessageKind::commit, {T, 1, 7}));
         QCOMPARE(b.core->books().ledger().find("NL1")->posted_minor, std::int64_t{500});
     }
 
-    // An inquiry can be answered after the branch has committed and the coordinator forgotten: with what is presumed. Others who have lost
-    // their records ask this branch.
+    // An inquiry can be answered with the presumed outcome after the branch has committed and the coordinator has forgotten the payment.
+    // Other nodes that have lost their records ask this branch.
     void a_late_abort_does_not_change_what_a_branch_tells_its_peers() {
         Loser b;
         (void)b.step(OpenAccounts{1, {{"NL1", "Ana", eur, 0}}});
@@ -228,8 +228,8 @@ class LostBranchTest : public QObject {
         QCOMPARE(said.front().knowledge, events::Knowledge::committed);
     }
 
-    // Its payment is aborted then, and where COMMIT is presumed a later YES would be answered with COMMIT.
-    void who_refuses_because_it_still_asks_the_others_refuses_a_late_copy_too() {
+    // The payment is then aborted, and under presumed commit a later YES would be answered with COMMIT.
+    void a_no_vote_during_repair_is_repeated_for_a_duplicate_prepare() {
         Loser b({A});
         (void)b.step(PeerUp{T, 2});
         events::Message prepare = from_coordinator(MessageKind::prepare, {T, 2, 1});

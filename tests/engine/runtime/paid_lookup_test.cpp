@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Nothing is paid in the gap between what the index of the paid keys says and the step that rests on it.
+// No payment is made twice in the gap between a lookup in the index of paid keys and the step that relies on it.
 #include "engine/runtime/paid_lookup.h"
 
 #include "support/hand_cluster.h"
@@ -10,7 +10,7 @@ using tests::HandCluster;
 
 namespace {
 
-// Its coordinator hands over every key at once, and asks the index about every key.
+// Its coordinator moves every key to the index immediately, and looks every key up there.
 struct AskingCluster : HandCluster {
     AskingCluster() {
         paid_list_keys = 1;
@@ -38,8 +38,8 @@ class PaidLookupTest : public QObject {
         QVERIFY(cluster.answers.back().duplicate || cluster.answers[cluster.answers.size() - 2].duplicate);
     }
 
-    // The index had answered before the key was there; until the answer is read, the key has left the core for the index.
-    void an_answer_that_is_out_of_date_pays_nothing() {
+    // The index answers before the key is added, and the key moves from the core to the index before that answer is read.
+    void a_stale_lookup_does_not_cause_a_second_payment() {
         AskingCluster cluster;
         cluster.submit(HandCluster::payment("INV-1"));
         cluster.submit(HandCluster::payment("INV-1"));
@@ -54,7 +54,7 @@ class PaidLookupTest : public QObject {
         QVERIFY(cluster.answers.back().duplicate && cluster.answers.back().applied);
     }
 
-    void a_key_in_the_index_swallows_no_other_payment() {
+    void a_key_in_the_index_does_not_suppress_another_payment() {
         AskingCluster cluster;
         cluster.submit(HandCluster::payment("INV-1"));
         cluster.settle();
@@ -68,13 +68,13 @@ class PaidLookupTest : public QObject {
         QCOMPARE(cluster.paid_minor(), std::int64_t{12000});
     }
 
-    // A payment that comes while the node has not begun waits in the core, on the strength of what its table says now.
+    // A payment that arrives before the node has started waits in the core, and relies on the core's current key table.
     void no_key_leaves_the_core_before_it_has_started() {
         AskingCluster cluster;
         cluster.node("T").log.always_asked = false;
         cluster.submit(HandCluster::payment("INV-1"));
         cluster.settle();
-        cluster.node("T").log.paid.clear();  // the crash took the list; the records tell of it again
+        cluster.node("T").log.paid.clear();  // the crash lost the index; replay restores the key
         cluster.start(base::NodeId::of("T"));
         QCOMPARE(cluster.known_here(), std::size_t{1});
         cluster.submit(HandCluster::payment("INV-1"));

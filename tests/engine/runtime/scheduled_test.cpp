@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments that wait for their day: kept on disk before the client is answered, paid once on their day, whatever crashes.
+// Scheduled payments are durable before the client is answered, and are paid once on their execution date despite crashes.
 #include "engine/runtime/digest.h"
 #include "support/hand_cluster.h"
 #include "support/test_main.h"
@@ -33,7 +33,7 @@ const runtime::OutAnswer& last_answer(const HandCluster& cluster) { return clust
 
 const runtime::ScheduledPayments& scheduled(HandCluster& cluster) { return cluster.node("T").driver->core().scheduled(); }
 
-// How the waiting of this key ended, as the log says; none: it waits, or never did.
+// How the scheduled payment with this key ended, according to the log. None if it is still waiting or was never scheduled.
 ParkedEnd end_in_log(HandCluster& cluster, const std::string& key) {
     ParkedEnd end = ParkedEnd::none;
     for (const auto& event : cluster.node("T").log.durable)
@@ -77,7 +77,7 @@ struct ThreeBanks : HandCluster {
 class ScheduledTest : public QObject {
     Q_OBJECT
   private slots:
-    void it_is_paid_on_its_day_and_once() {
+    void it_is_paid_once_on_its_execution_date() {
         ThreeBanks cluster;
         cluster.submit(dated(cluster, "RENT", 2));
         QVERIFY2(cluster.answers.empty() || last_answer(cluster).parked_until.empty(), "answered before it was on disk");
@@ -128,7 +128,7 @@ class ScheduledTest : public QObject {
             cluster.settle();
             const runtime::ScheduledPayments before = scheduled(cluster);
             cluster.kill(base::NodeId::of("T"));
-            cluster.today += 4;  // while nothing ran
+            cluster.today += 4;  // while the cluster was down
             cluster.restart("T", with_snapshot);
             QVERIFY2(cluster.posted("A", "DE1") == mara, "it begins as a timer's work");
             cluster.pass_ms(1);
@@ -140,8 +140,8 @@ class ScheduledTest : public QObject {
         }
     }
 
-    // Between the two records the payment is begun again, and its key tells that it was paid.
-    void a_crash_behind_the_decision_pays_nothing_twice() {
+    // After a crash between the two records the payment is begun again, and its key shows that it was paid.
+    void a_crash_after_the_decision_pays_nothing_twice() {
         for (const char* point : {"crash before force COMMIT at T", "crash after force COMMIT at T", "crash after send COMMIT 1 of 3 at T",
                                   "crash after receive ACK at T"}) {
             ThreeBanks cluster;
@@ -159,8 +159,8 @@ class ScheduledTest : public QObject {
         }
     }
 
-    // That its waiting is over was not written down before the crash, and a bank that is away keeps it from being begun again.
-    void what_is_committed_is_neither_withdrawn_nor_expired() {
+    // The end of the scheduled entry was not logged before the crash, and a bank that is down prevents it from being begun again.
+    void a_committed_payment_is_neither_withdrawn_nor_expired() {
         for (const int days_down : {0, 12}) {
             ThreeBanks cluster;
             cluster.submit(dated(cluster, "RENT", 1));
@@ -197,7 +197,7 @@ class ScheduledTest : public QObject {
         next_day(cluster);
         QCOMPARE(cluster.posted("A", "DE1"), mara);
         QCOMPARE(end_in_log(cluster, "RENT"), ParkedEnd::withdrawn);
-        // It counts for nothing: whoever submits it again means it.
+        // A withdrawn payment does not block its key: a new submission is deliberate.
         cluster.submit(dated(cluster, "RENT", 1));
         cluster.settle();
         QVERIFY(!last_answer(cluster).duplicate);
@@ -233,7 +233,7 @@ class ScheduledTest : public QObject {
         QVERIFY(!kept.find(runtime::key_digest("rent")) && kept.size() == 2);
     }
 
-    void no_money_until_its_day_is_over_ends_it_and_says_why() {
+    void lack_of_funds_until_the_end_of_the_day_fails_it_with_the_reason() {
         ThreeBanks cluster;
         cluster.submit(dated(cluster, "YACHT", 1, 9'000'000));
         cluster.settle();
@@ -377,7 +377,7 @@ class ScheduledTest : public QObject {
         QCOMPARE(cluster.posted("A", "DE1"), mara - 3 * a_payment);
     }
 
-    void a_bank_that_is_away_only_delays_it() {
+    void a_bank_that_is_down_only_delays_it() {
         ThreeBanks cluster;
         cluster.submit(dated(cluster, "RENT", 1));
         cluster.settle();
@@ -392,7 +392,7 @@ class ScheduledTest : public QObject {
         QCOMPARE(end_in_log(cluster, "RENT"), ParkedEnd::started);
     }
 
-    void after_ten_days_a_person_decides() {
+    void after_ten_days_an_operator_must_decide() {
         ThreeBanks cluster;
         cluster.submit(dated(cluster, "OLD", 1));
         cluster.submit(dated(cluster, "LATE", 2));
@@ -421,7 +421,7 @@ class ScheduledTest : public QObject {
         QCOMPARE(cluster.posted("A", "DE1"), mara - a_payment);
     }
 
-    void after_a_loss_nobody_knows_what_was_withdrawn() {
+    void after_a_log_loss_withdrawals_are_unknown() {
         ThreeBanks cluster;
         cluster.submit(dated(cluster, "RENT", 1));
         cluster.settle();

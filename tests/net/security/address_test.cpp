@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Paths of sockets as people write them and as gRPC takes them.
+// Socket paths as users write them and as gRPC expects them.
 #include "net/security/address.h"
 
 #include <sys/socket.h>
@@ -18,7 +18,7 @@ class AddressTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void what_means_something_else_in_a_uri_is_escaped() {
+    void special_uri_characters_are_escaped() {
         QCOMPARE(security::uri_of("unix:/data/run/operator.sock"), std::string("unix:/data/run/operator.sock"));
         QCOMPARE(security::uri_of("unix:/Projekt #4/s"), std::string("unix:/Projekt%20%234/s"));
         QCOMPARE(security::uri_of("unix:/what?/s"), std::string("unix:/what%3F/s"));
@@ -35,10 +35,10 @@ class AddressTest : public QObject {
         QCOMPARE(security::socket_address("/what?/s"), std::string("unix:/what?/s"));
     }
 
-    void a_given_path_is_taken_as_it_stands_and_a_uri_where_only_that_leads_somewhere() {
+    void a_path_is_taken_literally_and_as_a_uri_only_if_just_that_exists() {
         const QTemporaryDir directory;
         const std::string root = directory.path().toStdString(), escaped = "unix:" + root + "/a%20b/s", plain = "unix:" + root + "/a b/s";
-        QCOMPARE(security::address_given(escaped), escaped);  // neither is there
+        QCOMPARE(security::address_given(escaped), escaped);  // neither path exists
         QVERIFY(QDir(directory.path()).mkdir("a b"));
         QCOMPARE(security::address_given(escaped), plain);
         QCOMPARE(security::address_given(plain), plain);
@@ -48,7 +48,7 @@ class AddressTest : public QObject {
         QCOMPARE(security::address_given("127.0.0.1:7400"), std::string("127.0.0.1:7400"));
     }
 
-    void a_socket_of_another_user_is_a_strangers() {
+    void a_socket_of_another_user_is_recognised_as_foreign() {
         if (::geteuid() != 0) QSKIP("only root can make a socket for somebody else");
         const QTemporaryDir directory;
         const std::string path = directory.filePath("s").toStdString();

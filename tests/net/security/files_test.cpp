@@ -20,7 +20,7 @@ std::vector<std::string> content_at_directory_sync;  // of the watched file
 
 }  // namespace
 
-// In place of the C library's: it notes what a power cut could no longer take back.
+// Replaces the C library's fsync() and records what has become durable.
 extern "C" int fsync(int file) {
     struct stat info {};
     if (!watched_file.empty() && ::fstat(file, &info) == 0 && S_ISDIR(info.st_mode))
@@ -43,8 +43,8 @@ class FilesTest : public QObject {
         QCOMPARE(content_at_directory_sync, std::vector<std::string>{"after"});
     }
 
-    // Who removed people.json would remove all limits with it.
-    void only_a_secret_that_others_could_read_is_to_be_removed() {
+    // Removing people.json would also remove all restrictions.
+    void removal_is_advised_only_for_a_secret_that_others_could_read() {
         const QTemporaryDir directory;
         const std::string file = directory.filePath("people.json").toStdString();
         QVERIFY(security::write_private_file(file, "{}").ok());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who owes whom, before and after netting: the worked example, and its settlement as one payment.
+// Interbank obligations before and after netting: the worked example, and its settlement as one payment.
 #include "payments/clearing/netting.h"
 
 #include "events/clearing_leg.h"
@@ -60,7 +60,7 @@ class NettingTest : public QObject {
         QVERIFY(events::validate(*payment).ok());
         QVERIFY((changes(*payment) == std::map<std::string, std::int64_t>{
                                           {"payer", -12'000}, {"payee", 12'000}, {"A/clearing", 12'000}, {"C/clearing", -12'000}}));
-        QVERIFY(clearing::with_positions(payment, {eur}) == payment);  // again: the same
+        QVERIFY(clearing::with_positions(payment, {eur}) == payment);  // idempotent
         const auto other = std::make_shared<const events::Payment>(transfer(a, c, 12'000));
         QVERIFY(clearing::with_positions(other, {base::Currency::of("USD")}) == other);
         QVERIFY(*clearing::with_positions(payment, {}) == *other);
@@ -95,7 +95,7 @@ class NettingTest : public QObject {
                                                                        {"C/clearing", 40'000}}));
     }
 
-    void the_agent_may_be_one_of_those_who_owe() {
+    void the_agent_may_be_a_debtor() {
         const auto paid = clearing::with_positions(
             std::make_shared<const events::Payment>(clearing::settle(c, eur, "2026122001", {{a, 30'000}, {c, -30'000}})), {eur});
         QVERIFY(events::validate(*paid).ok());

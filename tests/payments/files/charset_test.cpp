@@ -26,7 +26,7 @@ std::string why_not(const base::Result<workload::DecodedText>& text) { return te
 class CharsetTest : public QObject {
     Q_OBJECT
   private slots:
-    void marks_and_zero_bytes_tell_more_than_a_declaration() {
+    void byte_order_marks_and_zero_bytes_override_a_declaration() {
         const std::u16string text = u"name;amount\r\nM\u00fcller;1,00\r\n\u5f20\u4f1f\u3000;2,00\r\n";
         const std::string expected = "name;amount\r\nM\xc3\xbcller;1,00\r\n\xe5\xbc\xa0\xe4\xbc\x9f\xe3\x80\x80;2,00\r\n";
         for (const bool big : {false, true})
@@ -48,13 +48,14 @@ class CharsetTest : public QObject {
     void declared_encodings_are_read_as_they_are_meant() {
         QCOMPARE(decode_declared("Caf\xe9 \xa4", "ISO-8859-15")->utf8, std::string("Caf\xc3\xa9 \xe2\x82\xac"));
         QCOMPARE(decode_declared("Caf\xe9", "iso_8859-1")->utf8, std::string("Caf\xc3\xa9"));
-        QCOMPARE(decode_declared("\x80", "ISO-8859-1")->utf8, std::string("\xe2\x82\xac"));  // Windows says so and means its own
+        // Windows declares ISO-8859-1 but means Windows-1252
+        QCOMPARE(decode_declared("\x80", "ISO-8859-1")->utf8, std::string("\xe2\x82\xac"));
         QCOMPARE(decode_declared("\x80", "windows-1252")->utf8, std::string("\xe2\x82\xac"));
         QCOMPARE(decode_declared("\xd5\xc5\xce\xb0", "gb2312")->utf8, std::string("\xe5\xbc\xa0\xe4\xbc\x9f"));
         QCOMPARE(decode_declared("\xd5\xc5\xce\xb0", "GB18030")->utf8, std::string("\xe5\xbc\xa0\xe4\xbc\x9f"));
     }
 
-    void what_cannot_be_read_is_named_with_its_line() {
+    void undecodable_text_is_reported_with_its_line() {
         QCOMPARE(why_not(decode_declared("a\nCaf\xe9\n", "UTF-8")), std::string("line 2: not valid UTF-8 (declared UTF-8)"));
         QCOMPARE(why_not(decode_declared("a\nCaf\xe9\n")), std::string("line 2: not valid UTF-8"));
         QVERIFY(why_not(decode_declared("a", "x-private")).find("unknown encoding \"x-private\"") != std::string::npos);
@@ -134,18 +135,18 @@ class CharsetTest : public QObject {
         QFETCH(QString, encoding);
         const auto read = decode_guessed(bytes.toStdString());
         QVERIFY2(read.ok(), why_not(read).c_str());
-        if (expected.isEmpty()) expected = QString::fromStdString(read->utf8);  // then only the encoding is asked
+        if (expected.isEmpty()) expected = QString::fromStdString(read->utf8);  // then only the encoding is checked
         QCOMPARE(QString::fromStdString(read->utf8), expected);
         QCOMPARE(QString::fromStdString(read->encoding), encoding);
         QVERIFY(!read->guessed_by.empty() && expected.contains(QString::fromStdString(read->guessed_by)));
     }
 
-    void where_no_words_come_of_it_the_file_is_refused() {
+    void a_file_without_plausible_words_is_rejected() {
         const std::string japanese = "name\n\x95\x5c\x83\x5e\x83\x4e\x83\x56\n";
         QVERIFY(why_not(decode_guessed(japanese)).starts_with("line 2: not valid UTF-8, and no other encoding"));
     }
 
-    void whatever_bytes_come_the_result_is_text_or_a_line() {
+    void any_bytes_give_text_or_an_error_with_a_line() {
         base::Prng prng(1);
         for (int round = 0; round < 5'000; ++round) {
             std::string bytes(prng.below(60), '\0');

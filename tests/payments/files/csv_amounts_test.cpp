@@ -58,7 +58,7 @@ class CsvAmountsTest : public QObject {
         QCOMPARE(value("US$ 12.50"), std::string("12.50 USD"));
     }
 
-    void what_is_no_amount_to_pay_is_refused_with_its_reason() {
+    void an_invalid_amount_is_rejected_with_its_reason() {
         const auto why = [](const char* written) { return QString::fromStdString(read_amount(written, false).fault); };
         for (const char* written : {"-120.00", "120.00-", "120,00 -", "(120.00)", "\u2212120.00", "-120,00 €"})
             QVERIFY2(why(written).contains("is negative"), written);
@@ -68,21 +68,21 @@ class CsvAmountsTest : public QObject {
              {"", "n/a", "NaN", "about 120", "12.34.56", "1,23,4.00", "1.2345,67", "12 34", "5万元", "120 EUR USD", "1e3"})
             QVERIFY2(!why(written).isEmpty(), written);
         QVERIFY(why("Fr.50").contains("put a space"));
-        QVERIFY(why("¥500").contains("does not identify a single currency"));  // Japan's or China's
+        QVERIFY(why("¥500").contains("does not identify a single currency"));  // yen or yuan
     }
 
-    // 1.234 is one and a bit to some and a thousand to others.
+    // In 1.234, the point may be a decimal or a thousands separator.
     void other_rows_decide_between_two_readings() {
         QCOMPARE(amounts_of(with_amounts({"1.234", "12,50"})), std::string("1234.00 EUR, 12.50 EUR"));
         QCOMPARE(amounts_of(with_amounts({"1,234", "12.50"})), std::string("1234.00 EUR, 12.50 EUR"));
         QVERIFY(amounts_of(with_amounts({"1.234", "12.50"})).find("more decimals than EUR allows") != std::string::npos);
         QCOMPARE(amounts_of(with_amounts({"812.450"}, "KWD")),
-                 std::string("812.450 KWD"));  // plain decimals, as under this name ever since
+                 std::string("812.450 KWD"));  // this column name has always meant plain decimals
         QVERIFY(amounts_of(with_amounts({"812.450"}, "KWD", "Betrag")).starts_with("line 2"));
         QCOMPARE(amounts_of(with_amounts({"812.450", "1.000,500"}, "KWD")), std::string("812450.000 KWD, 1000.500 KWD"));
     }
 
-    void else_the_file_is_refused_with_both_and_the_user_can_choose() {
+    void an_ambiguous_file_is_rejected_with_both_readings_and_the_user_can_choose() {
         workload::FileRefusal refusal;
         const std::string why = amounts_of(with_amounts({"500", "1.234"}), {}, &refusal);
         QCOMPARE(why, std::string(
@@ -94,7 +94,7 @@ class CsvAmountsTest : public QObject {
         QCOMPARE(amounts_of(with_amounts({"1,234"}), {"", {}, Readings::Decimal::point}), std::string("1234.00 EUR"));
     }
 
-    // However people group and mark digits, the amount is the one that was written or the file is refused.
+    // With any digit grouping and decimal separator, the amount is read as intended or the file is rejected.
     void no_spelling_is_misread() {
         base::Prng prng(4);
         struct Style {

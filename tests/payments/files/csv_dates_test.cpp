@@ -107,7 +107,7 @@ class CsvDatesTest : public QObject {
         }
     }
 
-    void what_is_no_day_is_none() {
+    void invalid_dates_are_rejected() {
         for (const char* written : {"", "soon", "31.02.2026", "2026-13-01", "18.12.", "18 jui 2026", "Q4 2026", "12", "4637", "99999",
                                     "2026-11-25x", "about 18.12.2026", "0000-00-00", "1.234,56", "31.02.26", "26-02-30"})
             QVERIFY2(read_date(written).either().empty(), written);
@@ -121,7 +121,7 @@ class CsvDatesTest : public QObject {
         QCOMPARE(days_of(dated({"05/05/2026", ""})), std::string("2026-05-05 "));
     }
 
-    void else_the_file_is_refused_with_both_and_the_user_can_choose() {
+    void an_ambiguous_file_is_rejected_with_both_readings_and_the_user_can_choose() {
         workload::FileRefusal refusal;
         const std::string why = days_of(dated({"05/05/2026", "03/04/2026"}), {}, &refusal);
         QCOMPARE(why, std::string("line 3: execution_date: \"03/04/2026\" is ambiguous (2026-04-03 or 2026-03-04); specify --dates "
@@ -132,11 +132,11 @@ class CsvDatesTest : public QObject {
             std::string("execution_date 03/04/2026 2026-04-03 2026-03-04"));
         QCOMPARE(days_of(dated({"03/04/2026"}), {"", Readings::Dates::day_first, {}}), std::string("2026-04-03"));
         QCOMPARE(days_of(dated({"03/04/2026"}), {"", Readings::Dates::month_first, {}}), std::string("2026-03-04"));
-        QVERIFY(days_of(dated({"03/04/2026", "18/12/2026", "12/18/2026"})).starts_with("line 2"));  // written by two people
+        QVERIFY(days_of(dated({"03/04/2026", "18/12/2026", "12/18/2026"})).starts_with("line 2"));  // mixed date formats
     }
 
-    // 27-12-26 is a day of this winter or one of the next, and so is 26-12-27.
-    void a_short_year_stands_last_if_that_is_a_day_near_today() {
+    // Both 27-12-26 and 26-12-27 can be a date in this winter or in the next.
+    void a_two_digit_year_is_last_if_that_gives_a_date_near_today() {
         const Readings here{"", {}, {}, "2026-12-20"};
         for (const char* written : {"27-12-26", "27.12.26", "27/12/26", "271226"})
             QCOMPARE(days_of(dated({written}), here), std::string("2026-12-27"));
@@ -149,11 +149,11 @@ class CsvDatesTest : public QObject {
                 refusal.question->second_dates == Readings::Dates::year_first);
         for (const char* written : {"26-12-27", "26.12.28", "261228", "26/12/25"})
             QVERIFY2(days_of(dated({written}), here).find("--dates year-first") != std::string::npos, written);
-        // A list of last winter is no list for the next one.
+        // Last winter's list must not be read as one for next winter.
         QVERIFY(days_of(dated({"27-12-26"}), {"", {}, {}, "2027-08-01"}).find(" or 2027-12-26") != std::string::npos);
     }
 
-    void other_rows_and_the_header_tell_where_a_short_year_stands() {
+    void other_rows_and_the_header_locate_a_two_digit_year() {
         const Readings here{"", {}, {}, "2026-12-20"};
         QCOMPARE(days_of(dated({"26-12-28", "26-12-18", "27-12-24"}), here), std::string("2026-12-28 2026-12-18 2027-12-24"));
         QCOMPARE(days_of(dated({"26-12-28", "15-12-26"}), here), std::string("2028-12-26 2026-12-15"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Sums, counts, signatures and notes below a list are told from payments, and have to be true.
+// Totals, counts, signatures and notes below a list are distinguished from payments, and totals and counts are verified.
 #include "payments/files/csv_reading.h"
 #include "support/test_main.h"
 
@@ -11,7 +11,7 @@ namespace {
 
 const std::string footer_list = "Name;IBAN;Betrag (EUR)\nVelo Atelier;" + to_iban + ";1,50\nAnna Schmidt;" + to_iban + ";2,50\n";
 
-// How many payments there are, and what is said of the other rows; or why the file was refused.
+// The number of payments and the remarks on the other rows, or the reason why the file was rejected.
 std::string read_with(const std::string& below, const std::string& list = footer_list) {
     const auto file = workload::read_csv(list + below + "\n", "list.csv", nullptr, {from_iban, {}, {}});
     return file ? std::to_string(file->orders.size()) + " " + tests::joined(file->remarks) : file.error().message.english();
@@ -22,7 +22,7 @@ std::string read_with(const std::string& below, const std::string& list = footer
 class CsvFootersTest : public QObject {
     Q_OBJECT
   private slots:
-    void what_is_no_payment_is_left_out_with_a_word_data() {
+    void a_footer_row_is_skipped_with_a_remark_data() {
         QTest::addColumn<QString>("rows");
         QTest::newRow("English")
             << "2 payments;;4.00|Number of payments: 2|Transactions: 2;;|Page 1 of 1|Created by Anna Schmidt|Signature: "
@@ -38,7 +38,7 @@ class CsvFootersTest : public QObject {
         QTest::newRow("Portuguese") << "Número de pagamentos: 2|2 transferências;;4,00|Página 1 de 1|Assinatura:";
         QTest::newRow("Chinese") << "合计人数：1|合计人数：2|共2笔|笔数;;2|共2笔;;4.00|第1页 共1页|制表人：张三|审核：;李四;|备注：年终奖";
     }
-    void what_is_no_payment_is_left_out_with_a_word() {
+    void a_footer_row_is_skipped_with_a_remark() {
         QFETCH(QString, rows);
         for (const QString& row : rows.split('|')) {
             const std::string said = read_with(row.toStdString());
@@ -46,14 +46,14 @@ class CsvFootersTest : public QObject {
         }
     }
 
-    void a_sum_that_is_right_needs_no_word() {
+    void a_correct_total_causes_no_remark() {
         for (const char* row :
              {"Summe;;4,00", "Total;;4.00 EUR", "Summe Dezember 2026;;4,00", "Total;2;4,00", "Total: 4.00 EUR", "Total records: 2",
               ";;4,00", "Total amount (2 payments);;4,00", "合计;;4.00", "总金额;;4.00", "Übertrag;;4,00"})
             QCOMPARE(std::string(row) + " " + read_with(row), std::string(row) + " 2 ");
     }
 
-    void a_count_or_a_sum_that_is_wrong_is_said() {
+    void a_wrong_count_or_total_is_reported() {
         const std::string correct = "; correct the list or delete this line";
         QCOMPARE(read_with("3 Zahlungen;;4,00"), "line 4: \"3 Zahlungen 4,00\" does not match the 2 payments above it" + correct);
         QCOMPARE(read_with("2 Zahlungen;;5,00"),
@@ -66,7 +66,7 @@ class CsvFootersTest : public QObject {
         QCOMPARE(refusal.code, std::string("AM18"));
     }
 
-    void a_payment_is_never_taken_for_such_a_row() {
+    void a_payment_is_never_taken_for_a_footer() {
         QCOMPARE(read_with("Jan Meier;;4,00"), std::string("line 4: IBAN: is empty"));
         QCOMPARE(read_with("Total Energies;;4,00"), std::string("line 4: IBAN: is empty"));
         QCOMPARE(read_with("Suma Capital;;3,00"), std::string("line 4: IBAN: is empty"));
@@ -84,7 +84,7 @@ class CsvFootersTest : public QObject {
                  std::string("line 3: IBAN: is empty"));
     }
 
-    void lists_whose_first_column_is_the_account_have_them_too() {
+    void footers_are_recognised_when_the_first_column_is_the_account() {
         const std::string list = "IBAN;Name;Betrag\n" + to_iban + ";Velo Atelier;4,00\n";
         for (const char* row : {"1 Zahlung;;4,00", "Anzahl: 1;;", "Unterschrift: Anna Schmidt;;", "Seite 1 von 1;;"})
             QVERIFY2(read_with(row, list).starts_with("1 skipped line 3, which is not a payment"), read_with(row, list).c_str());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One payment, in the layouts in which spreadsheets, banks, Windows and Macs write it: each is the same payment.
+// The same payment in the layouts that spreadsheets, banks, Windows and macOS write.
 #include "base/prng.h"
 #include "payments/files/csv_reading.h"
 #include "support/test_main.h"
@@ -81,7 +81,7 @@ class CsvLayoutTest : public QObject {
         QCOMPARE(remarks_of(bytes.toStdString()), std::string());
     }
 
-    // A comma list that a German Excel took for one column: lines with quotes in them come back as one quoted cell.
+    // A comma-separated file that a German Excel read as one column: lines that contain quotes are saved as one quoted cell.
     void lines_that_became_one_cell_are_read_again() {
         QCOMPARE(said(with(header_line, ";", ",") + "\n\"V-1," + from_iban + "," + to_iban +
                       ",120.00,EUR,\"\"Velo Atelier\"\",\"\"Rechnung, 17\"\",2026-12-18\"\n"),
@@ -89,7 +89,7 @@ class CsvLayoutTest : public QObject {
     }
 
     // As a Chinese keyboard types them.
-    void wide_commas_part_fields_too() {
+    void full_width_commas_separate_fields_too() {
         const std::string paid = "1001000099990001234 > 6222000099990001234 5000.00 CNY 张伟";
         const std::string names = "付款账号，收款账号，收款户名，金额", row = "1001000099990001234，6222000099990001234，张伟，5000.00";
         QCOMPARE(said(names + "\n" + row + "\n"), paid);
@@ -112,7 +112,7 @@ class CsvLayoutTest : public QObject {
                  std::string("1001000099990001234 > 6222000099990001234 5000.00 CNY 张伟"));
     }
 
-    void what_is_not_used_is_said() {
+    void unused_input_is_reported() {
         QCOMPARE(remarks_of(header_line + ";department\n" + first_row + ";Workshop\n"), std::string("ignored column: \"department\""));
         QCOMPARE(said("debtor_account;creditor_account;total;name;due date;source;remarks\n" + from_iban + ";" + to_iban +
                       ";24,00;Velo;2026-12-18;web;checked\n"),
@@ -139,7 +139,7 @@ class CsvLayoutTest : public QObject {
                      from_iban + " > " + to_iban + " 24.00 EUR");
     }
 
-    void a_row_is_never_left_out_in_silence() {
+    void a_row_is_never_skipped_silently() {
         const std::string text = header_line + "\n" + first_row + "\n";
         QCOMPARE(said(text + "V-2;" + from_iban + ";;80.00;EUR;Velo Atelier;;\n"), std::string("line 3: creditor_account: is empty"));
         QCOMPARE(said(text + "V-2;" + from_iban + ";" + to_iban + ";;EUR;Velo Atelier;;\n"), std::string("line 3: amount: is empty"));
@@ -181,7 +181,7 @@ class CsvLayoutTest : public QObject {
                     .starts_with("line 2: reference: has 561 characters, at most 560"));
     }
 
-    void who_pays_is_taken_from_the_file_or_from_whoever_imports_it() {
+    void the_payer_comes_from_the_file_or_from_the_importer() {
         const std::string list = "Name;IBAN;Betrag\nVelo Atelier;" + to_iban + ";24,00\n";
         const std::string paid = from_iban + " > " + to_iban + " 24.00 EUR Velo Atelier";
         QCOMPARE(said(list, {"de24 9000 0001 0000 9900 01", {}, {}}), paid);
@@ -215,7 +215,7 @@ class CsvLayoutTest : public QObject {
         }
     }
 
-    // A list without ids stays one message when it is saved in another way; its payments are then known by their keys.
+    // A list without ids keeps its message id when it is saved in another format, so its payments are recognised by their keys.
     void a_list_without_ids_is_the_same_message_however_it_is_saved() {
         const auto read = [](const std::string& text) { return workload::read_csv(text, "list.csv", nullptr, {from_iban, {}, {}}); };
         const std::string list = "Name;IBAN;Betrag;Datum\nVelo Atelier;" + to_iban + ";1.024,00;18.12.2026\n";
@@ -229,7 +229,7 @@ class CsvLayoutTest : public QObject {
         QCOMPARE(first->orders[0].refs.message_id, first->message_id);
     }
 
-    // Else whoever corrects the answer pays the list a second time.
+    // Otherwise a user who corrects the choice of date format would pay the list twice.
     void a_list_is_the_same_message_whichever_way_its_dates_are_read() {
         using Dates = workload::Readings::Dates;
         const std::string list = "Name;IBAN;Amount;Date\nVelo Atelier;" + to_iban + ";10.00;03/04/2027\n";

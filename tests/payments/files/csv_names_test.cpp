@@ -126,14 +126,14 @@ class CsvNamesTest : public QObject {
                  from_iban + " > " + to_iban + " 1.50 EUR");  // a bookkeeper's account
     }
 
-    // A plain "Date" beside it is that of the invoice.
-    void the_day_when_money_is_due_goes_before_another_date() {
+    // A plain "Date" column beside it is the invoice date.
+    void the_due_date_takes_precedence_over_another_date() {
         for (const char* names : {"Datum;Fälligkeit", "Date;Due date", "Datum;Valuta", "Fecha;Fecha de vencimiento"})
             QCOMPARE(said(std::string("IBAN;Betrag;") + names + "\n" + to_iban + ";1,50;01.12.2026;28.01.2027\n", {from_iban, {}, {}}),
                      from_iban + " > " + to_iban + " 1.50 EUR 2027-01-28");
     }
 
-    void places_in_a_list_name_no_payments() {
+    void row_numbers_are_not_payment_ids() {
         const auto first_id = [](const std::string& first, const std::string& second) {
             const auto file =
                 workload::read_csv("ID;IBAN;Betrag\n" + first + ";" + to_iban + ";1,50\n" + second + ";" + to_iban + ";2,50\n", "list.csv",
@@ -144,7 +144,7 @@ class CsvNamesTest : public QObject {
         QCOMPARE(first_id("1", "4711"), std::string("1"));
     }
 
-    void another_amount_has_to_say_the_same() {
+    void a_second_amount_column_must_agree() {
         const workload::Readings readings{from_iban, {}, {}};
         const std::string row = "\n" + to_iban + ";100,00;";
         QCOMPARE(said("IBAN;Betrag;Offener Betrag" + row + "40,00\n", readings),
@@ -161,12 +161,12 @@ class CsvNamesTest : public QObject {
                  from_iban + " > " + to_iban + " 1.50 EUR Mara Lindholm: Lohn Dezember");
     }
 
-    void a_reference_is_whole_wherever_its_parts_stand() {
+    void a_reference_is_joined_from_parts_in_any_columns() {
         QCOMPARE(said("IBAN;Montant;Motif;Référence\n" + to_iban + ";1,50;Loyer;F-17\n", {from_iban, {}, {}}),
                  from_iban + " > " + to_iban + " 1.50 EUR: Loyer F-17");
     }
 
-    void what_was_booked_is_not_to_be_paid() {
+    void booked_transactions_are_not_paid() {
         const std::string why = said("Buchungstag;Verwendungszweck;IBAN;Betrag\n18.12.2026;Miete;" + to_iban + ";500,00\n");
         QVERIFY2(why.find("\"Buchungstag\" indicates an account statement") != why.npos, why.c_str());
     }

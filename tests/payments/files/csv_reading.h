@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// CSV texts read for a test, and what came of them in a line.
+// Reads CSV text for a test and summarises the result in one line.
 #pragma once
 #include <string>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An apostrophe keeps a spreadsheet from computing what a person typed; whoever reads the file gets what was typed.
+// A leading apostrophe keeps a spreadsheet from evaluating typed text. The reader removes it again.
 #include "payments/files/csv_reading.h"
 #include "payments/files/letters.h"
 #include "support/test_main.h"
@@ -9,7 +9,7 @@ using namespace indoubt;
 class GuardedCellsTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_guarded_text_is_the_text_and_other_apostrophes_stay() {
+    void the_guard_apostrophe_is_removed_and_others_stay() {
         for (const auto& [written, typed] : std::initializer_list<std::pair<const char*, const char*>>{{"'=1+1", "=1+1"},
                                                                                                        {"'@ana", "@ana"},
                                                                                                        {"''-x", "'-x"},

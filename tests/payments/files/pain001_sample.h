@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One payment as a pain.001 file, with parts of it written as a test wants them.
+// One payment as a pain.001 file, with parts that a test can replace.
 #pragma once
 #include "payments/files/pain001_text.h"
 #include "support/test_main.h"
@@ -19,7 +19,7 @@ inline std::string sample_pain001(const Pain001Style& style = {}) {
     return pain001_text({{order}}, style);
 }
 
-// Behind the account of the creditor, where each version has it.
+// Inserts it after the creditor's account, where every version has it.
 inline std::string with_remittance(const std::string& sample, const std::string& content) {
     return replaced_in(sample, "</CdtrAcct>", "</CdtrAcct><RmtInf>" + content + "</RmtInf>");
 }

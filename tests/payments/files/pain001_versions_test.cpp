@@ -40,7 +40,7 @@ class Pain001VersionsTest : public QObject {
         }
     }
 
-    // As German banks take several files at once, and others with a header.
+    // German banks accept several documents in one container, and other banks add a header.
     void a_document_is_found_in_its_envelope() {
         std::string document = sample_pain001();
         document.erase(0, document.find("<Document"));
@@ -53,7 +53,7 @@ class Pain001VersionsTest : public QObject {
         QVERIFY(pain001_refusal(open + close).find("is <conxml>, not an ISO 20022 Document") != std::string::npos);
     }
 
-    void each_version_is_answered_by_a_report_of_its_time() {
+    void each_version_is_answered_by_the_matching_report_version() {
         for (const auto& [message, report] : {std::pair("pain.001.001.03", "pain.002.001.03"),
                                               {"", "pain.002.001.03"},
                                               {"pain.001.003.03", "pain.002.001.03"},
@@ -90,7 +90,7 @@ class Pain001VersionsTest : public QObject {
         QVERIFY2(file.ok(), file.ok() ? "" : file.error().message.c_str());
     }
 
-    // As programs fill in what they have to, and do not know.
+    // Programs write this placeholder into a required field whose value they do not know.
     void a_bank_that_is_not_provided_is_none() {
         const std::string sample = sample_pain001(), bic = "<BIC>BLACLUL0</BIC>";
         for (const char* written : {"<BIC>NOTPROVIDED</BIC>", "<BIC/>", "<Othr><Id>NOTPROVIDED</Id></Othr>",

@@ -13,7 +13,7 @@ std::string sample_in(const char* encoding, const std::string& name) {
     return replaced_in(replaced_in(sample_pain001(), "UTF-8", encoding), "Velo", name);
 }
 
-std::string utf_16(const std::string& text, bool big, bool mark) {  // of UTF-8 that has nothing beyond U+07FF
+std::string utf_16(const std::string& text, bool big, bool mark) {  // converts UTF-8 that has no code point above U+07FF
     std::string out;
     const auto put = [&](unsigned unit) {
         const char high = static_cast<char>(unit >> 8), low = static_cast<char>(unit & 0xff);
@@ -38,7 +38,7 @@ class XmlEncodingsTest : public QObject {
     }
 
   private slots:
-    void the_same_payee_comes_out_of_every_encoding_that_says_what_it_is() {
+    void every_declared_encoding_gives_the_same_payee() {
         const QString name = QString::fromStdString(kCafe);
         QCOMPARE(payee(sample_in("UTF-8", kCafe)), name);
         QCOMPARE(payee("\xef\xbb\xbf" + sample_in("UTF-8", kCafe)), name);
@@ -52,15 +52,15 @@ class XmlEncodingsTest : public QObject {
                 for (const char* encoding : {"UTF-16", "UTF-8"}) QCOMPARE(payee(utf_16(sample_in(encoding, kCafe), big, mark)), name);
     }
 
-    // An editor saved the file as UTF-8 and left its first line alone; or a program declares how it holds text in memory.
-    void what_is_certainly_utf_8_is_read_as_that_whatever_it_declares() {
+    // An editor saved the file as UTF-8 without changing the declaration, or a program declared its in-memory encoding.
+    void unambiguous_utf_8_overrides_the_declaration() {
         for (const char* encoding : {"ISO-8859-1", "windows-1252", "UTF-16", "utf-16le"})
             QCOMPARE(payee(sample_in(encoding, kCafe)), QString::fromStdString(kCafe));
         QCOMPARE(payee(sample_in("GB18030", "\xe9\x93\xb6\xe8\xa1\x8c")), QString("银行"));
-        QCOMPARE(payee(sample_in("GB18030", "\xc4\xa3")), QString("模"));  // two bytes may be either: the file knows
+        QCOMPARE(payee(sample_in("GB18030", "\xc4\xa3")), QString("模"));  // two bytes are ambiguous, so the declaration decides
     }
 
-    void what_is_not_the_utf_8_that_it_declares_is_refused_and_the_likely_cause_named() {
+    void invalid_utf_8_is_rejected_with_the_likely_cause() {
         for (const std::string& text :
              {sample_in("UTF-8", "Caf\xe9 M\xfcller"), replaced_in(sample_in("UTF-8", "Caf\xe9 M\xfcller"), " encoding=\"UTF-8\"", "")}) {
             const QString why = payee(text);

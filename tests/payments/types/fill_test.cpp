@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What is asked for becomes legs that sum to zero, and follow-ups never take more than there was.
+// A request is expanded into legs that sum to zero, and follow-ups never exceed the original amount.
 #include "payments/types/fill.h"
 #include "payments/types/file.h"
 #include "support/test_main.h"
@@ -45,7 +45,7 @@ class FillTest : public QObject {
     }
 
   private slots:
-    // The worked example of the design: 120.00 authorised, 80.00 captured, the rest free again, 30.00 refunded, 50.00 left.
+    // The worked example of the design: 120.00 authorised, 80.00 captured, the rest released, 30.00 refunded, 50.00 left.
     void a_partial_capture_gives_the_rest_back_at_once() {
         const auto authorised = make("card-authorise", asks(12'000));
         QVERIFY2(authorised.ok(), authorised.ok() ? "" : authorised.error().message.c_str());
@@ -100,7 +100,7 @@ class FillTest : public QObject {
         QVERIFY(make("return", continues(*paid, 5'000, {done(*first)})).ok());
         const auto more = make("return", continues(*paid, 5'001, {done(*first)}));
         QCOMPARE(more.error().message, std::string("only 50.00 EUR of the original payment remains"));
-        // One that is not decided yet counts; one that was aborted does not, and keeps its number.
+        // An undecided follow-up counts. An aborted one does not, but keeps its number.
         QVERIFY(!make("return", continues(*paid, 5'001, {done(*first, Outcome::none)})).ok());
         const auto again = make("return", continues(*paid, 12'000, {done(*first, Outcome::abort)}));
         QVERIFY(again.ok());
@@ -116,7 +116,7 @@ class FillTest : public QObject {
                  std::int64_t(4'000));
     }
 
-    void what_continues_what() {
+    void each_follow_up_applies_only_to_its_permitted_types() {
         const auto& book = types::built_in();
         const auto authorised = make("card-authorise", asks(12'000)), paid = make("transfer", asks(12'000));
         const auto captured = make("card-capture", continues(*authorised, 8'000)), returned = make("return", continues(*paid, 100));

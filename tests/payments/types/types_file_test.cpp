@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The text file of types: as people, Windows and spreadsheets save it, and what is wrong with it by line and cause.
+// The text file of payment types, as editors, Windows and spreadsheets save it. Errors are reported with line and cause.
 #include "payments/types/file.h"
 #include "support/test_main.h"
 
@@ -43,7 +43,7 @@ class TypesFileTest : public QObject {
         QCOMPARE(types::written(book->types[1]), std::string("wages-back after wages: debit payee amount; credit payer amount"));
     }
 
-    void what_is_wrong_is_said_by_line_and_cause_data() {
+    void errors_are_reported_with_line_and_cause_data() {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("says");
         for (const auto& [line, says] :
@@ -65,7 +65,7 @@ class TypesFileTest : public QObject {
               {"transfer debit payer amount; credit payee amount", "is already defined"}})
             QTest::addRow("%s", line) << line << says;
     }
-    void what_is_wrong_is_said_by_line_and_cause() {
+    void errors_are_reported_with_line_and_cause() {
         QFETCH(QString, line);
         QFETCH(QString, says);
         const std::string text = "# ours\r\n\r\ntransfer debit payer amount; credit payee amount\r\n" + line.toStdString() + "\r\n";

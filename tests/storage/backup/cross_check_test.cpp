@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where money is, as the records of all logs tell together.
+// Where the money is, according to the records of all logs together.
 #include "storage/backup/cross_check.h"
 #include "events/compensation.h"
 #include "support/test_main.h"
@@ -24,7 +24,7 @@ events::Leg leg(events::LegKind kind, NodeId node, const char* account, std::int
     return leg;
 }
 
-// A payment of 120.00 EUR from A to B, with a fee at C that never heard of it. A was forced to COMMIT, and it aborted.
+// A payment of 120.00 EUR from A to B, with a fee at C, which never received it. A was forced to COMMIT, and the payment aborted.
 class Books {
   public:
     Books() {
@@ -88,12 +88,12 @@ class Books {
 class CrossCheckTest : public QObject {
     Q_OBJECT
   private slots:
-    void after_a_compensation_nothing_is_on_its_way_and_nothing_forced_data() {
+    void after_a_compensation_nothing_is_in_transit_or_forced_data() {
         QTest::addColumn<bool>("early");
         QTest::newRow("while the other logs go on") << false;
         QTest::newRow("behind the end of a log that says nothing of it") << true;
     }
-    void after_a_compensation_nothing_is_on_its_way_and_nothing_forced() {
+    void after_a_compensation_nothing_is_in_transit_or_forced() {
         QFETCH(bool, early);
         Books books;
         if (early) books.end(C);
@@ -103,7 +103,7 @@ class CrossCheckTest : public QObject {
         QCOMPARE(money.on_its_way, std::int64_t{0});
         QCOMPARE(money.forced, std::int64_t{0});
     }
-    void before_it_what_was_forced_is_missing() {
+    void before_a_compensation_the_forced_amount_is_missing() {
         Books books;
         books.aborts();
         const auto money = books.money();

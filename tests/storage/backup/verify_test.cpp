@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// `log verify` on directories at rest: what is whole is found whole, byte for byte as it was; and each kind of damage is named.
+// `log verify` on offline directories: intact logs pass and stay unchanged byte for byte, and each kind of damage is reported.
 #include <sqlite3.h>
 
 #include <QDir>
@@ -36,7 +36,7 @@ void sql(const QString& database, const QString& statements) {
     sqlite3_close(db);
 }
 
-// Somebody who knows how the log is made: the record is another, and its checksum is right.
+// Changes a record and gives it a valid checksum, as an attacker who knows the format could.
 void forge(const QString& database, std::uint64_t lsn, const std::function<void(events::Record&)>& change) {
     auto reader = storage::LogReader::open(database.toStdString(), storage::LogReader::Beside::the_node);
     QVERIFY(reader.ok());
@@ -70,7 +70,7 @@ std::vector<events::Event> records_of(const QString& database) {
     return records ? std::move(*records) : std::vector<events::Event>{};
 }
 
-// Behind the last record. An order names the one before it, whose hash is `last_order`.
+// Appends after the last record. An operator action is chained to the previous one, whose hash is `last_order`.
 void append(const QString& database, events::Record record, std::uint64_t& last_order) {
     const std::vector<events::Event> before = records_of(database);
     QVERIFY(!before.empty());
@@ -120,11 +120,11 @@ class VerifyTest : public QObject {
         QVERIFY(!m_data.isEmpty());
     }
 
-    void whole_logs_are_found_whole_and_not_a_byte_changes_data() {
+    void intact_logs_pass_and_not_a_byte_changes_data() {
         QTest::addColumn<QString>("cluster");
         for (const char* name : {"one-coordinator", "three-managers", "acceptors"}) QTest::newRow(name) << name;
     }
-    void whole_logs_are_found_whole_and_not_a_byte_changes() {
+    void intact_logs_pass_and_not_a_byte_changes() {
         QFETCH(QString, cluster);
         QTemporaryDir directory;
         m_data = unpack_cluster("3", cluster, directory.path());
@@ -139,18 +139,18 @@ class VerifyTest : public QObject {
         QCOMPARE(files(m_data), before);
     }
 
-    void a_damaged_record_is_named_with_its_node_and_the_others_are_whole() {
+    void a_damaged_record_is_reported_with_its_node_and_the_others_pass() {
         sql(log("B"), "UPDATE records SET event = substr(event, 1, 20) || x'ff' || substr(event, 22) WHERE lsn = 31");
         const auto verdict = verify();
         QVERIFY(!verdict.whole());
         for (const auto& node : verdict.nodes) QCOMPARE(node.problems.empty(), node.node != base::NodeId::of("B"));
         QVERIFY2(problems(verdict).contains("damaged at record 31") && problems(verdict).contains("checksum"),
                  qPrintable(problems(verdict)));
-        QVERIFY(verdict.sums.empty());  // nobody can know them
+        QVERIFY(verdict.sums.empty());  // the sums cannot be computed
     }
 
-    // Old records lie in blocks then, and the newest few in the table.
-    void packed_logs_are_found_whole_and_a_damaged_block_is_named() {
+    // Old records are then in blocks, and the newest few in the table.
+    void packed_logs_pass_and_a_damaged_block_is_reported() {
         for (const char* node : {"T", "A", "B", "C"}) QVERIFY(tests::pack_log(log(node).toStdString(), 8) >= 16);
         const auto whole = verify();
         QVERIFY2(whole.whole(), qPrintable(problems(whole)));
@@ -160,13 +160,13 @@ class VerifyTest : public QObject {
         QVERIFY2(problems(verdict).contains("records 9 to 16"), qPrintable(problems(verdict)));
     }
 
-    void a_missing_log_is_missed() {
+    void a_missing_log_is_reported() {
         QVERIFY(QFile::remove(log("C")) && QFile::remove(log("C") + "-wal"));
         const auto verdict = verify();
         QVERIFY2(problems(verdict) == "the log of node C is missing: there is no C.db", qPrintable(problems(verdict)));
     }
 
-    void an_order_that_somebody_changed_breaks_the_chain() {
+    void a_tampered_operator_action_breaks_the_chain() {
         const auto lsn = find(log("A"), [](const auto& record) {
             return record.kind == events::RecordKind::order && record.order->action == "force ROLLBACK";
         });
@@ -196,7 +196,7 @@ class VerifyTest : public QObject {
                  qPrintable(problems(verdict)));
     }
 
-    void an_account_that_was_set_is_a_link_of_the_chain() {
+    void an_account_change_is_part_of_the_chain() {
         std::uint64_t last_order = 0;
         events::Record set;
         for (const events::Event& event : records_of(log("A"))) {
@@ -216,7 +216,7 @@ class VerifyTest : public QObject {
         QVERIFY2(verdict.whole(), qPrintable(problems(verdict)));
     }
 
-    void a_log_that_went_on_without_lost_records_says_so() {
+    void an_accepted_loss_of_records_is_reported() {
         events::Record lost;
         lost.kind = events::RecordKind::lost;
         lost.text = "its files could not be read whole";
@@ -228,7 +228,7 @@ class VerifyTest : public QObject {
             QCOMPARE(node.lost, node.node == base::NodeId::of("B") ? lost.text.english() : std::string());
     }
 
-    void money_that_somebody_changed_is_found_in_the_snapshot_and_in_the_sums() {
+    void a_tampered_amount_is_found_in_the_snapshot_and_in_the_sums() {
         const auto lsn = find(log("A"), [](const auto& record) { return record.kind == events::RecordKind::account; });
         forge(log("A"), lsn, [](events::Record& record) { record.accounts.front().posted_minor += 100; });
         const auto verdict = verify();
@@ -236,7 +236,7 @@ class VerifyTest : public QObject {
                  qPrintable(problems(verdict)));
     }
 
-    void a_leg_that_somebody_changed_does_not_sum_to_zero() {
+    void a_tampered_leg_does_not_sum_to_zero() {
         const auto lsn = find(log("B"), [](const auto& record) { return record.kind == events::RecordKind::prepared; });
         forge(log("B"), lsn, [](events::Record& record) {
             auto payment = *record.payment;
@@ -247,7 +247,7 @@ class VerifyTest : public QObject {
         QVERIFY2(problems(verdict).contains("do not sum to zero"), qPrintable(problems(verdict)));
     }
 
-    // As `cp -r` of a cluster that runs leaves them: each a log of its own, whole, and not of one moment.
+    // As after `cp -r` of a running cluster: each log is intact, but they were copied at different times.
     void logs_that_end_at_different_times_show_it_data() {
         QTest::addColumn<QString>("node");
         for (const char* node : {"T", "A", "B", "C"}) QTest::newRow(node) << node;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Banks change their accounts while things go wrong: no vote leads out of the bounds that held at that moment. Then the same lives with one
-// lie each, as a ledger would leave them that does not know the rule.
+// Banks change their accounts during faults, and no vote violates the limits that applied at that time. The same runs are then checked with
+// one falsified record each, as a ledger that ignores the rule would leave them.
 #include <functional>
 
 #include "support/test_main.h"
@@ -27,7 +27,7 @@ bool sets_account(const Event& event) {
            !event.record()->accounts.empty();
 }
 
-// An account was set otherwise than the ledger knew; `then`: it does this before anybody sets it again.
+// Alters a record that sets an account, if an event that matches `then` follows before the account is set again.
 bool set_otherwise(Trace& trace, const std::function<void(AccountLine&)>& otherwise,
                    const std::function<bool(const Event&, const std::string&)>& then) {
     for (auto set = trace.begin(); set != trace.end(); ++set) {
@@ -56,7 +56,7 @@ bool locks(const Event& event, const std::string& account, bool takes) {
 class AccountBoundsTest : public QObject {
     Q_OBJECT
   private slots:
-    void accounts_keep_their_bounds_through_crashes() {
+    void accounts_keep_their_limits_through_crashes() {
         std::uint64_t exercised = 0;
         simulation::Coverage coverage;
         for (const char* protocol : {"2pc-pa", "paxos-commit", "3pc-e3pc"})
@@ -73,13 +73,13 @@ class AccountBoundsTest : public QObject {
             QVERIFY2(coverage.faults[change] > 0, change);
     }
 
-    void a_ledger_that_does_not_know_a_bound_is_found_out_data() {
+    void a_ledger_that_ignores_a_limit_is_detected_data() {
         QTest::addColumn<QString>("words");
         for (const char* words :
              {"is frozen", "below its minimum balance", "exceed its maximum balance", "exceeds its daily limit", "not empty", "is closing"})
             QTest::newRow(words) << QString(words);
     }
-    void a_ledger_that_does_not_know_a_bound_is_found_out() {
+    void a_ledger_that_ignores_a_limit_is_detected() {
         QFETCH(QString, words);
         const auto debited = [](const Event& event, const std::string& account) { return locks(event, account, true); };
         const auto lie = [&](Trace& trace) {

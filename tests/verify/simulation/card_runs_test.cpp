@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=300
-// Clerks capture, release and refund while nodes crash and messages are lost: together they never take more than there was.
+// Clerks capture, release and refund while nodes crash and messages are lost. Together they never exceed the original amount.
 #include "support/test_main.h"
 #include "verify/simulation/seed.h"
 #include "verify/simulation/seed_cards.h"
@@ -17,11 +17,11 @@ class CardRunsTest : public QObject {
     }
 
   private slots:
-    void follow_ups_never_exceed_what_they_continue_data() {
+    void follow_ups_never_exceed_the_original_payment_data() {
         QTest::addColumn<QString>("protocol");
         for (const char* protocol : {"2pc-pa", "paxos-commit", "raft-2pc"}) QTest::newRow(protocol) << protocol;
     }
-    void follow_ups_never_exceed_what_they_continue() {
+    void follow_ups_never_exceed_the_original_payment() {
         QFETCH(QString, protocol);
         std::uint64_t lives = 0, judged = 0;
         for (std::uint64_t seed = 1; lives < 20; ++seed) {
@@ -36,7 +36,7 @@ class CardRunsTest : public QObject {
         QVERIFY2(judged > 40, QByteArray::number(static_cast<qulonglong>(judged)));
     }
 
-    // Without the numbers in their keys, two clerks at once both get what only one of them can have.
+    // Without the sequence numbers in their keys, two concurrent clerks both get an amount that only one of them may have.
     void clerks_who_ignore_the_numbers_are_caught() {
         int caught = 0;
         for (std::uint64_t seed = 1; seed <= 40 && caught == 0; ++seed) {

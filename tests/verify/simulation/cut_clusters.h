@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One payment over A, B, C... while links are cut, and where everybody stands when nothing has mended itself for long.
+// One payment among A, B, C... with cut links, and the state of each node after a long time without repair.
 #pragma once
 #include <string>
 #include <vector>
@@ -11,7 +11,7 @@ namespace indoubt::tests {
 struct CutCluster {
     std::string protocol;
     int participants = 3;
-    int faults = 0;  // F: 2F+1 managers, T, T2, T3...
+    int faults = 0;  // F: there are 2F+1 acceptors or replicas, T, T2, T3...
     std::vector<std::string> rules = {};
     int wait_ms = 120'000;
     bool cooperative = false;
@@ -20,7 +20,7 @@ struct CutCluster {
 
 inline std::string branch_name(int place) { return std::string(1, static_cast<char>('A' + place)); }
 
-// A pays, everybody else is paid 1.00.
+// A pays 1.00 to each other participant.
 inline std::string text_of(const CutCluster& cluster) {
     std::string text = "protocol: \"" + cluster.protocol + "\" faults: " + std::to_string(cluster.faults) +
                        (cluster.cooperative ? " cooperative: true" : "") + " stop_at_ms: " + std::to_string(cluster.wait_ms) + "\n",

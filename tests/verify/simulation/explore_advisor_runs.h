@@ -16,7 +16,7 @@ inline simulation::explore::ClusterSetup watched_setup(const QByteArray& protoco
     return setup;
 }
 
-// All see the same evidence, with the same outcomes ahead of each, so they come to one verdict about any advisor.
+// All searches see the same evidence with the same reachable outcomes, so they give the same verdict on any advisor.
 inline void compare_proofs(const simulation::explore::ClusterSetup& setup) {
     using namespace simulation::explore;
     const AdvisorReport exact = check_advisor(setup, {}, {.exact = true});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=600
-// Likely ways lead to every counter-example within few states, the same on every run, and a result says whether its way is a shortest one.
+// Likely traces reach every counterexample within few states, deterministically, and a result says whether its trace is a shortest one.
 #include <algorithm>
 
 #include "engine/commit/machine.h"
@@ -24,7 +24,7 @@ class ExploreLikelyTest : public QObject {
         options.setup.participants = 3;
         options.setup.faults = (*indoubt::commit::find_protocol(protocol))->refuted.faults;
         options.setup.crashes = options.setup.restarts = 1;
-        options.near_states_max = 0;  // the likely way is reported
+        options.near_states_max = 0;  // the likely trace is reported
         return options;
     }
 
@@ -57,7 +57,7 @@ class ExploreLikelyTest : public QObject {
             violation.scenario.c_str());
     }
 
-    void every_run_tells_the_same() {
+    void every_run_gives_the_same_result() {
         ExploreOptions options = three_and_a_crash("x-quorum-commit-3pc");
         options.near_states_max = 10'000;
         const auto first = explored(options), second = explored(options);
@@ -69,7 +69,7 @@ class ExploreLikelyTest : public QObject {
         QCOMPARE(first->reductions, second->reductions);
     }
 
-    void a_shortest_way_that_is_near_or_asked_for_is_reported_instead() {
+    void a_shortest_trace_is_reported_if_it_is_near_or_requested() {
         ExploreOptions options = three_and_a_crash("x-premature-end");
         options.setup.participants = 2;
         const auto likely = explored(options);
@@ -94,7 +94,7 @@ class ExploreLikelyTest : public QObject {
         QVERIFY(found->violations.front().shortest);
     }
 
-    void given_room_they_come_to_every_state_and_break_nothing_that_is_right() {
+    void without_a_limit_they_reach_every_state_and_report_no_false_violation() {
         ClusterSetup setup = three_and_a_crash("2pc-pa").setup;
         setup.participants = 1;
         ClusterModel model(setup);

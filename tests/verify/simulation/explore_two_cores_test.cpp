@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=600
-// Two threads search as one would: the same states with the same numbers, and the same figures.
+// A search on two threads equals one on a single thread: the same states, state numbers and statistics.
 #include <algorithm>
 #include <latch>
 
@@ -13,7 +13,7 @@ using namespace indoubt::simulation::explore;
 class ExploreTwoCoresTest : public QObject {
     Q_OBJECT
 
-    // Breadth first as in a textbook, up to the first violation. Returns how many states were generated.
+    // A textbook breadth-first search, up to the first violation. Returns the number of states generated.
     static std::uint64_t search_plainly(Model& model, StateSet& seen) {
         Successors next(model.words());
         model.initial(next);
@@ -60,7 +60,7 @@ class ExploreTwoCoresTest : public QObject {
     }
 
     // Each piece waits for the other, so one thread alone would never finish.
-    void two_pieces_run_at_once_and_the_first_on_the_thread_that_asks() {
+    void two_pieces_run_concurrently_and_the_first_on_the_calling_thread() {
         SecondCore second;
         std::latch both(2);
         std::thread::id by[2];

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=600
-// What the advisor's proof leaves out changes nothing that it asks about: it is compared with the exact search.
+// The reductions in the advisor's proof do not affect its result. The proof is compared with the exact search.
 #include <algorithm>
 
 #include "verify/simulation/explore/run.h"
@@ -49,10 +49,10 @@ class ExploreWatchedTest : public QObject {
             for (std::uint32_t node = 0; node < watched.cluster().nodes(); ++node)
                 QCOMPARE(watched.cluster().local(state.data(), node).deeds, watched.deeds(seen.state(id), node));
         }
-        QVERIFY(longer > 0);  // something that was taken as said had to be said
+        QVERIFY(longer > 0);  // some traces needed steps that the reduction had left implicit
     }
 
-    void a_search_says_where_it_lets_nothing_overtake() {
+    void a_search_reports_when_it_assumes_no_overtaking() {
         const auto assumes = [](const char* protocol, bool exact) {
             ExploreOptions options;
             options.setup = watched_setup(protocol, 1, 0, 3);
@@ -66,7 +66,7 @@ class ExploreWatchedTest : public QObject {
         for (const char* protocol : {"2pc", "2pc-pa", "2pc-pc"}) QVERIFY2(!assumes(protocol, false), protocol);
     }
 
-    void too_much_to_know_beforehand_is_searched_as_it_is() {
+    void a_model_too_large_to_reduce_is_searched_unreduced() {
         const ClusterSetup setup = watched_setup("2pc-pa", 1, 1, 3);
         const AdvisorReport short_of_steps = check_advisor(setup, {}, {.steps_max = 20, .patient_steps_max = 20});
         QVERIFY(short_of_steps.computed && !short_of_steps.reduced);
@@ -74,7 +74,7 @@ class ExploreWatchedTest : public QObject {
     }
 
   private:
-    // Empty: a step is not possible.
+    // Empty if a step is not enabled.
     static std::vector<std::uint32_t> end_of(ClusterModel& model, const std::vector<std::uint32_t>& trace_steps) {
         Successors next(model.words());
         model.initial(next);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Random lives in which one node comes back with an older disk, or an empty one, or the coordinator and another do. No protocol promises
-// anything then; the cluster does: no branch aborts what another has committed, and once nothing is in doubt the balances are what they
-// would be had no disk been lost.
+// Random runs in which one node, or the coordinator and another node, restart with an older or empty disk. No protocol covers this, but the
+// cluster guarantees that no branch aborts what another has committed, and that once nothing is in doubt the balances are as if no disk had
+// been lost.
 #pragma once
 #include <map>
 #include <optional>
@@ -13,8 +13,7 @@
 
 namespace indoubt::tests {
 
-// What all accounts have together, beside what they were opened with. Nothing: a branch is in doubt, or its node is down; or somebody has
-// forced an outcome.
+// The total of all accounts minus their opening balances. Empty if a branch is in doubt, its node is down, or an outcome was forced.
 inline std::optional<std::map<std::string, std::int64_t>> gained(const simulation::World& world) {
     for (const auto& event : world.trace())
         if (event.kind == events::EventKind::append && event.record() && event.record()->kind == events::RecordKind::heuristic)
@@ -23,7 +22,7 @@ inline std::optional<std::map<std::string, std::int64_t>> gained(const simulatio
     for (const auto node : world.participants()) {
         const runtime::Core* core = world.core(node);
         if (!core || core->losses().open()) return std::nullopt;
-        for (const auto& [xid, stands] : core->describe())  // one that was lost holds only the accounts that are known
+        for (const auto& [xid, stands] : core->describe())  // a lost branch holds only the accounts that are known
             if (const auto* branch = core->instance(xid, false); branch && branch->phase() == commit::Phase::prepared) return std::nullopt;
         const auto& accounts = core->books().ledger().accounts();
         for (const auto& opening : simulation::seed_accounts(node)) {

@@ -10,13 +10,13 @@ class LostDisksNightlyTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void money_stays_and_no_branch_aborts_what_another_has_committed_data() {
+    void money_is_conserved_and_no_branch_aborts_what_another_has_committed_data() {
         QTest::addColumn<QString>("protocol");
         QTest::addColumn<int>("disks");
         for (const char* protocol : {"2pc-pa", "2pc", "2pc-pc", "3pc-quorum", "3pc-e3pc", "paxos-commit", "raft-2pc", "etcd-2pc"})
             for (const int disks : {1, 2}) QTest::addRow("%s, %d", protocol, disks) << QString(protocol) << disks;
     }
-    void money_stays_and_no_branch_aborts_what_another_has_committed() {
+    void money_is_conserved_and_no_branch_aborts_what_another_has_committed() {
         QFETCH(QString, protocol);
         QFETCH(int, disks);
         const auto found = tests::lose_disks(protocol.toStdString(), disks, 21, 1000);

@@ -9,13 +9,13 @@ class LostDisksTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void money_stays_and_no_branch_aborts_what_another_has_committed_data() {
+    void money_is_conserved_and_no_branch_aborts_what_another_has_committed_data() {
         QTest::addColumn<QString>("protocol");
         QTest::addColumn<int>("disks");
         for (const char* protocol : {"2pc-pa", "2pc", "2pc-pc", "3pc-quorum", "3pc-e3pc", "paxos-commit", "raft-2pc", "etcd-2pc"})
             for (const int disks : {1, 2}) QTest::addRow("%s, %d", protocol, disks) << QString(protocol) << disks;
     }
-    void money_stays_and_no_branch_aborts_what_another_has_committed() {
+    void money_is_conserved_and_no_branch_aborts_what_another_has_committed() {
         QFETCH(QString, protocol);
         QFETCH(int, disks);
         const auto found = tests::lose_disks(protocol.toStdString(), disks, 1, 20);
@@ -23,10 +23,10 @@ class LostDisksTest : public QObject {
         QVERIFY(found.judged > 0);
     }
 
-    // Money came to an account that only a payment in doubt had named, or in another currency. A participant that had refused a payment
-    // took a late copy of it; one that had said YES refused, when somebody asked it to, or never asked what had been decided since. And
-    // a branch that had committed sent ABORT to others, because it had received ABORT long after.
-    void lives_that_once_went_wrong_go_well_data() {
+    // Regression seeds. Money reached an account that only an in-doubt payment had named, or arrived in another currency. A participant
+    // that had refused a payment accepted a late duplicate. One that had voted YES refused on request, or never asked for the decision. A
+    // committed branch sent ABORT to others after it received a late ABORT.
+    void regression_seeds_pass_data() {
         QTest::addColumn<QString>("protocol");
         QTest::addColumn<int>("disks");
         QTest::addColumn<quint64>("seed");
@@ -42,7 +42,7 @@ class LostDisksTest : public QObject {
         QTest::newRow("COMMIT that got lost") << "2pc-pc" << 1 << quint64{1930};
         QTest::newRow("COMMIT that came while it still asked") << "2pc-pc" << 1 << quint64{2450};
     }
-    void lives_that_once_went_wrong_go_well() {
+    void regression_seeds_pass() {
         QFETCH(QString, protocol);
         QFETCH(int, disks);
         QFETCH(quint64, seed);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=600
-// A disk that loses what it had reported as written is outside of what any protocol promises for. The run says so, says what became of the
-// payment as it is, and which invariants broke.
+// No protocol tolerates a disk that loses acknowledged writes. The run reports the loss, the actual outcome of the payment, and the
+// violated invariants.
 #include "base/prng.h"
 #include "engine/commit/machine.h"
 #include "support/test_main.h"
@@ -25,7 +25,7 @@ class LyingDisksTest : public QObject {
                sync(node);
     }
 
-    // Everybody has said YES, and T has all votes in; its decision waits for its disk.
+    // T has received YES from all participants, and its decision is waiting for the disk.
     static std::string voted(const std::string& protocol) {
         std::string text = tests::text_of({protocol, 3});
         text.replace(text.find("at_ms: 10"), 9, "at_ms: 0");
@@ -53,7 +53,7 @@ class LyingDisksTest : public QObject {
     }
 
   private slots:
-    void a_branch_that_lost_its_yes_has_nothing_and_the_payment_is_torn_data() {
+    void a_branch_that_lost_its_yes_splits_the_payment_data() {
         QTest::addColumn<QString>("who");
         QTest::addColumn<QString>("lost");
         QTest::newRow("a creditor's bank") << "B"
@@ -63,7 +63,7 @@ class LyingDisksTest : public QObject {
         QTest::newRow("two banks") << "BC"
                                    << "C's disk lost PREPARED, which it had reported as synced";
     }
-    void a_branch_that_lost_its_yes_has_nothing_and_the_payment_is_torn() {
+    void a_branch_that_lost_its_yes_splits_the_payment() {
         QFETCH(QString, who);
         QFETCH(QString, lost);
         std::string text = voted("2pc");
@@ -91,22 +91,22 @@ class LyingDisksTest : public QObject {
         QCOMPARE(result.fallen, std::vector<std::string>{"T's disk lost COMMIT, which it had reported as synced"});
         QVERIFY(!holds(result, "TCConsistent") && !holds(result, "Stability"));
     }
-    void what_is_lost_before_a_decision_harms_nobody_if_it_is_abort() {
+    void a_loss_before_the_decision_is_harmless_if_the_payment_aborts() {
         const auto result = run(voted("2pc-pa") + lie("B", 1) + line("crash { node: \"T\" }") + line("restart: \"T\"") + sync("T"));
         QCOMPARE(tests::at_node(result, "B")->state, std::string("none"));
         QCOMPARE(result.fallen.size(), std::size_t{1});
         QVERIFY(result.transactions.front().outcome != "mixed" && holds(result, "Conservation"));
     }
 
-    // Random ways of every protocol, on which disks lie: each is simulated to its end, and what broke is named.
-    void every_protocol_tells_what_its_disks_lost_data() {
+    // Random runs of every protocol with disks that lose acknowledged writes. Each runs to its end and reports its violations.
+    void every_protocol_reports_what_its_disks_lost_data() {
         QTest::addColumn<QString>("protocol");
         for (const commit::Protocol& protocol : commit::protocols())
             if (protocol.payments)
                 QTest::newRow(std::string(protocol.name).c_str())
                     << QString::fromUtf8(protocol.name.data(), static_cast<qsizetype>(protocol.name.size()));
     }
-    void every_protocol_tells_what_its_disks_lost() {
+    void every_protocol_reports_what_its_disks_lost() {
         QFETCH(QString, protocol);
         explore::ClusterSetup setup;
         setup.protocol.name = protocol.toStdString();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=600
-// Three-phase commit by quorum: the coordinator dies at any point and stays away, and any branches are cut off from the others. Those that
-// can still talk, if they are a majority, end the payment among themselves while the cut lasts.
+// Quorum three-phase commit: the coordinator crashes at any point and stays down, and any set of branches is partitioned from the others. A
+// connected majority finishes the payment during the partition.
 #include "support/test_main.h"
 #include "verify/simulation/cut_clusters.h"
 #include "verify/simulation/transcript.h"
@@ -25,13 +25,13 @@ class MajorityEndsItTest : public QObject {
     }
 
   private slots:
-    void whoever_can_talk_to_a_majority_is_not_kept_waiting_data() {
+    void a_branch_connected_to_a_majority_does_not_block_data() {
         QTest::addColumn<QString>("protocol");
         QTest::addColumn<int>("participants");
         for (const char* protocol : {"3pc-e3pc", "3pc-quorum"})
             for (int participants : {3, 4, 5}) QTest::addRow("%s, %d branches", protocol, participants) << protocol << participants;
     }
-    void whoever_can_talk_to_a_majority_is_not_kept_waiting() {
+    void a_branch_connected_to_a_majority_does_not_block() {
         QFETCH(QString, protocol);
         QFETCH(int, participants);
         int runs = 0, committed = 0;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=300
-// What was paid is known for good: under each way to keep decisions, across snapshots, crashes of everybody and years; and the records
-// alone tell it again, as they have to for a log that is older than its index.
+// Paid keys are remembered permanently, with every way of storing decisions, across snapshots, crashes of all nodes and years. They can
+// also be rebuilt from the records alone, as a log that is older than its index requires.
 #include "engine/runtime/digest.h"
 #include "engine/runtime/paid_reader.h"
 #include "support/nodes.h"
@@ -19,7 +19,7 @@ namespace {
 
 events::PaymentPtr transfer_of(int number) { return tests::transfer("key-" + std::to_string(number), "A", "A-EUR-1", "B", "B-EUR-1", 100); }
 
-// The records of a node that outlived its crashes, from the first one on.
+// All records of a node that survived its crashes.
 std::vector<const events::Event*> log_of(const std::vector<events::Event>& trace, NodeId node) {
     std::vector<const events::Event*> log;
     for (const auto& event : trace) {
@@ -32,7 +32,7 @@ std::vector<const events::Event*> log_of(const std::vector<events::Event>& trace
     return log;
 }
 
-// What this node says that nobody may pay again, by key.
+// The payments that this node knows as paid, by key.
 std::map<base::Digest128, base::Xid> known(World& world, NodeId node) {
     std::map<base::Digest128, base::Xid> keys;
     for (const auto& [key, paid] : world.disk(node).paid()) keys[key] = paid.xid;
@@ -93,12 +93,12 @@ class PaidForGoodTest : public QObject {
         }
     }
 
-    void records_tell_what_the_core_has_learned_data() {
+    void the_records_give_the_same_keys_as_the_core_data() {
         QTest::addColumn<QString>("protocol");
         for (const char* name : {"2pc", "2pc-pa", "2pc-pc", "3pc-e3pc", "paxos-commit", "paxos-commit-fast", "raft-2pc", "etcd-2pc"})
             QTest::newRow(name) << name;
     }
-    void records_tell_what_the_core_has_learned() {
+    void the_records_give_the_same_keys_as_the_core() {
         QFETCH(QString, protocol);
         std::size_t compared = 0;
         for (std::uint64_t seed = 1; seed <= 40; ++seed) {
@@ -119,7 +119,7 @@ class PaidForGoodTest : public QObject {
                         reported.emplace(paid.key, paid.xid);
                         ++compared;
                     }
-                    if (protocol == "raft-2pc") continue;  // what its log has not summed up yet, the group tells once more
+                    if (protocol == "raft-2pc") continue;  // the group replays the entries that its log has not compacted yet
                     for (const auto& [key, xid] : keys) {
                         const bool moved = std::any_of(world.trace().begin(), world.trace().end(), [&, xid = xid](const auto& event) {
                             return event.record() && event.xid == xid && event.record()->kind == events::RecordKind::decision &&

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=300
-// Payments that wait for their day, in whole lives: whoever keeps the decisions keeps them, and they are paid once, whoever crashes.
+// Scheduled payments in simulated runs. They are stored where the decisions are stored, and are paid once whichever node crashes.
 #include "support/nodes.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
@@ -64,7 +64,7 @@ struct DatedLife {
 class ScheduledRunsTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_crash_of_everybody_loses_none_data() {
+    void a_crash_of_all_nodes_loses_none_data() {
         QTest::addColumn<QString>("protocol");
         QTest::addColumn<int>("faults");
         QTest::newRow("2pc-pa") << "2pc-pa" << 0;
@@ -74,7 +74,7 @@ class ScheduledRunsTest : public QObject {
         QTest::newRow("raft-2pc") << "raft-2pc" << 1;
         QTest::newRow("raft-2pc alone") << "raft-2pc" << 0;
     }
-    void a_crash_of_everybody_loses_none() {
+    void a_crash_of_all_nodes_loses_none() {
         QFETCH(QString, protocol);
         QFETCH(int, faults);
         DatedLife life(protocol.toStdString(), faults);
@@ -107,7 +107,7 @@ class ScheduledRunsTest : public QObject {
         QCOMPARE(life.broken(), QString());
     }
 
-    void a_leader_that_goes_while_they_begin_pays_none_twice() {
+    void a_leader_that_fails_while_they_begin_pays_none_twice() {
         for (const std::int64_t after_ms : {1, 2, 3, 4, 5, 6, 8, 12, 20}) {
             DatedLife life("raft-2pc", 1);
             for (int number = 1; number <= 5; ++number) life.submit(number);
@@ -121,8 +121,8 @@ class ScheduledRunsTest : public QObject {
         }
     }
 
-    // What it lacks is no longer in anybody's log entry by entry: it is sent what waits, and what waits no more.
-    void a_replica_that_was_away_for_long_gets_them() {
+    // The entries that it lacks have been compacted in all logs, so it is sent the waiting and the ended scheduled payments instead.
+    void a_replica_that_was_down_for_long_gets_them() {
         DatedLife life("raft-2pc", 1);
         for (int number = 1; number <= 3; ++number) life.submit(number);
         QCOMPARE(life.waiting(T3), std::size_t{3});
@@ -166,7 +166,7 @@ class ScheduledRunsTest : public QObject {
         QCOMPARE(life.waiting(life.world.leader()), std::size_t{0});
     }
 
-    // Quorum 3PC leaves a payment blocked whose branches stand one against one. It has begun, so nobody forgot it.
+    // Quorum 3PC blocks a payment whose branches are tied one against one. It has begun, so it does not count as forgotten.
     void one_that_began_and_is_blocked_for_good_is_not_forgotten() {
         SeedOptions options;
         options.protocol = "3pc-quorum";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=300
-// A crash at every point of a settlement: all banks are settled, or nobody is.
+// A crash at every point of a settlement: either all banks are settled or none is.
 #include <QFile>
 #include <algorithm>
 
@@ -27,7 +27,7 @@ class SettlementCrashTest : public QObject {
     }
 
   private slots:
-    void all_are_settled_or_nobody_data() {
+    void all_banks_are_settled_or_none_data() {
         QTest::addColumn<QString>("node");
         QTest::addColumn<QString>("point");
         const auto row = [](const char* node, const QString& point) { QTest::newRow(qPrintable(point + " at " + node)) << node << point; };
@@ -41,7 +41,7 @@ class SettlementCrashTest : public QObject {
             row(node, "after send ACK");
         }
     }
-    void all_are_settled_or_nobody() {
+    void all_banks_are_settled_or_none() {
         QFETCH(QString, node);
         QFETCH(QString, point);
         QFile file(tests::in_source("resources/scenarios/netting.scenario.textproto"));

@@ -4,7 +4,7 @@
 namespace indoubt::simulation::explore {
 namespace {
 
-// Two bits a manager, from bit 0.
+// Two bits per resource manager, from bit 0.
 enum Manager : std::uint32_t { working = 0, prepared = 1, committed = 2, aborted = 3 };
 
 std::uint32_t manager(std::uint32_t state, std::uint32_t i) { return (state >> (2 * i)) & 3; }
@@ -21,8 +21,9 @@ std::string inconsistent(std::uint32_t state, std::uint32_t managers) {
     return any_commit && any_abort ? "TCConsistent" : "";
 }
 
-// TwoPhase: behind the managers, the transaction manager (2 bits: it has decided commit, abort), whom it knows prepared, who said Prepared.
-// Its decision and the Commit or Abort message come in one step of the specification, so one bit stands for both.
+// TwoPhase: after the resource managers come the transaction manager (2 bits: decided commit, decided abort), the set that it knows to be
+// prepared, and the set that has sent Prepared. The specification decides and sends Commit or Abort in one step, so one bit stands for
+// both.
 struct Layout {
     std::uint32_t managers;
     std::uint32_t commit() const { return 1u << (2 * managers); }

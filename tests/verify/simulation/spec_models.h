@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two published specifications whose numbers of reachable states are known: they check the search, not our machines.
-// TCommit and TwoPhase: Gray and Lamport, "Consensus on Transaction Commit", TODS 31(1), 2006, appendix A.1 and A.2.
+// Two published specifications with known numbers of reachable states. They test the search, not our state machines. TCommit and TwoPhase:
+// Gray and Lamport, "Consensus on Transaction Commit", TODS 31(1), 2006, appendix A.1 and A.2.
 #pragma once
 #include "verify/simulation/explore/search.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=120
-// How long a step and an undo take after 500 moves, including what a screen asks for afterwards. The goal is 50 ms each.
+// How long a step and an undo take after 500 moves, including the queries that a screen makes afterwards. The budget is 50 ms each.
 #include <QElapsedTimer>
 
 #include "support/test_main.h"

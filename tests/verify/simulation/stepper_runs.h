@@ -12,7 +12,7 @@
 
 namespace indoubt::tests::stepping {
 
-// A holds 200.00, and B and C hold nothing. The protocols that replicate the coordinator get three managers.
+// A holds 200.00, and B and C hold nothing. Protocols that replicate the coordinator get three acceptors or replicas.
 inline std::string banks(const std::string& protocol, const std::string& balance = "200.00") {
     const bool replicated =
         protocol.starts_with("paxos") || protocol.starts_with("raft") || protocol == "etcd-2pc" || protocol == "x-unfenced-backup";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=600
-// "Blocked" means that nobody will end the wait unless something is mended. So after a long time in which nothing is, whoever is still in
-// doubt must be called blocked, and nobody else: for links cut one way, both ways or for one kind of message, and in every protocol.
+// "Blocked" means that the wait will not end without a repair. After a long time without one, exactly the branches that are still in doubt
+// must be reported as blocked. Checked in every protocol, for links cut in one direction, in both, or for one kind of message.
 #include "base/prng.h"
 #include "engine/commit/machine.h"
 #include "support/test_main.h"
@@ -21,7 +21,7 @@ class StuckIsBlockedTest : public QObject {
         return names;
     }
 
-    // What may be wrong with the way from one node to another, for good.
+    // A random permanent fault on the link from one node to another.
     static std::string trouble(base::Prng& prng, const std::string& from, const std::string& to) {
         static constexpr const char* said[] = {"COMMIT", "ABORT",       "INQUIRY",    "UNDECIDED", "STATE-REPORT",
                                                "MOVE",   "PEER-ANSWER", "PRE-COMMIT", "1B",        "any"};
@@ -41,7 +41,7 @@ class StuckIsBlockedTest : public QObject {
         }
     }
 
-    // The first run in which somebody is called what it is not; empty: none.
+    // The first run in which a branch is misclassified, or empty if there is none.
     static QString wrong_in(const tests::CutCluster& cluster, int& stuck, int& ended) {
         const auto result = simulation::run_scenario(tests::text_of(cluster), "cut");
         if (!result) return QString::fromStdString(result.error().message);
@@ -61,8 +61,8 @@ class StuckIsBlockedTest : public QObject {
     }
 
   private slots:
-    // The coordinator has just come back and not yet read its records, or a crash took its PRE-COMMITTED before it was on disk.
-    void a_coordinator_that_has_just_come_back_is_no_way_out() {
+    // The coordinator has just restarted and not yet read its records, or a crash lost its PRE-COMMITTED before it was durable.
+    void a_coordinator_that_has_just_restarted_does_not_unblock_a_branch() {
         for (const std::uint64_t seed : {2'002'027, 2'007'294, 2'008'714}) {
             simulation::SeedOptions options;
             options.protocol = "3pc-e3pc";
@@ -70,14 +70,14 @@ class StuckIsBlockedTest : public QObject {
             QVERIFY2(report.good(), report.failure().c_str());
         }
     }
-    void after_long_the_blocked_are_those_in_doubt_data() {
+    void eventually_exactly_the_branches_in_doubt_are_blocked_data() {
         QTest::addColumn<QString>("protocol");
         for (const commit::Protocol& protocol : commit::protocols())
-            if (protocol.payments && protocol.assumptions.empty())  // one that assumes no cuts promises nothing of them
+            if (protocol.payments && protocol.assumptions.empty())  // a protocol that assumes no cuts guarantees nothing under them
                 QTest::newRow(std::string(protocol.name).c_str())
                     << QString::fromUtf8(protocol.name.data(), static_cast<qsizetype>(protocol.name.size()));
     }
-    void after_long_the_blocked_are_those_in_doubt() {
+    void eventually_exactly_the_branches_in_doubt_are_blocked() {
         QFETCH(QString, protocol);
         const auto& rules = checks::rules_of(protocol.toStdString());
         base::Prng prng(20);
@@ -111,12 +111,12 @@ class StuckIsBlockedTest : public QObject {
              {"drop COMMIT from T to B always", "cut T to B", "hold COMMIT from T to B always", "delay 1000s COMMIT from T to B"}) {
             const auto result = simulation::run_scenario(tests::text_of({"2pc", 3, 0, {rule}}), "one way");
             QVERIFY2(result.ok(), result ? "" : result.error().message.c_str());
-            const bool voted = std::string(rule) != "cut T to B";  // or else it never heard PREPARE
+            const bool voted = std::string(rule) != "cut T to B";  // otherwise it never received PREPARE
             QCOMPARE(tests::at_node(*result, "B")->blocked, voted);
             QCOMPARE(tests::at_node(*result, "A")->blocked, false);
             QCOMPARE(result->transactions.front().blocked, voted);
         }
-        // What is lost only so often is said again.
+        // A message that is lost only a limited number of times is resent.
         const auto result = simulation::run_scenario(tests::text_of({"2pc", 3, 0, {"drop COMMIT from T to B times 3"}}), "three times");
         QVERIFY(result.ok() && !result->transactions.front().blocked);
         QCOMPARE(tests::at_node(*result, "B")->state, std::string("committed"));

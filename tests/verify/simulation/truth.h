@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What really happened in a simulated life, as the checkers read its whole trace: whatever is reported of a payment is held against it.
+// The ground truth of a simulated run, which the checkers derive from its whole trace. Everything reported about a payment is compared with
+// it.
 #pragma once
 #include <algorithm>
 #include <cstdint>
@@ -12,12 +13,12 @@
 
 namespace indoubt::tests {
 
-// The checkers' reading of a life.
+// The checkers' interpretation of a run.
 class Truth {
   public:
     explicit Truth(const std::vector<events::Event>& events) : trace(events) {}
 
-    // Written, and binding its node at this time.
+    // Whether the record is written and binds its node at this time.
     bool binds(const checks::Written& w, std::int64_t hlc) const {
         const checks::Index since = checks::in_force(w);
         if (since == checks::never || trace[since].hlc > hlc) return false;
@@ -49,7 +50,7 @@ class Truth {
             return event.kind == events::EventKind::send && event.message() && event.message()->kind == events::MessageKind::vote_no;
         });
     }
-    // How it really ends, whatever was forced.
+    // The real outcome, regardless of forced outcomes.
     static events::Outcome end_of(const checks::Story& story) {
         events::Outcome end = events::Outcome::none;
         for (const checks::Written& w : story.decisions) {
@@ -74,7 +75,7 @@ class Truth {
                            [&](const checks::Written& w) { return w.record->outcome == events::Outcome::commit && binds(w, hlc); }) ||
                (story.protocol == "etcd-2pc" && in_etcd(story.xid, hlc));
     }
-    // When the last branch wrote down what ended its doubt.
+    // When the last branch logged the record that ended its in-doubt state.
     std::int64_t last_doubt(const checks::Story& story) const {
         std::int64_t last = 0;
         for (const checks::Written& prepared : story.prepared) {
@@ -90,7 +91,7 @@ class Truth {
     const checks::Trace trace;
 };
 
-// Every kind of contradiction once, with how often it came up.
+// Each kind of contradiction, with its number of occurrences.
 class Findings {
   public:
     void add(const std::string& kind, const std::string& where) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A treasurer closes windows and settles them while one thing goes wrong: a crash at any point, or a branch that somebody forces against
-// the decision and forgets. Nothing falls due twice, and the checkers go on judging.
+// A treasurer closes and settles windows during one failure: a crash at any point, or a branch that is forced against the decision and then
+// forgotten. Nothing falls due twice, and the checkers keep checking.
 #include <algorithm>
 #include <map>
 #include <tuple>
@@ -98,11 +98,11 @@ class WindowRunsTest : public QObject {
     Q_OBJECT
 
   private slots:
-    void what_is_owed_is_paid_once_wherever_somebody_crashes_data() {
-        QTest::addColumn<int>("before");  // so often the treasurer has acted
+    void what_is_owed_is_paid_once_at_every_crash_point_data() {
+        QTest::addColumn<int>("before");  // how many times the treasurer has acted before
         QTest::addColumn<QString>("node");
         QTest::addColumn<QString>("point");
-        // After the window comes a settlement that the agent refuses, for A is short.
+        // The window is followed by a settlement that the agent rejects, because A lacks funds.
         const std::tuple<int, QString, QStringList> payments[] = {
             {0, "window", {"C"}}, {2, "cover", {"A", "C"}}, {3, "settlement", {"A", "B", "C"}}};
         for (const auto& [before, name, banks] : payments) {
@@ -114,7 +114,7 @@ class WindowRunsTest : public QObject {
                     QTest::newRow(qPrintable(name + ", " + point + " at " + bank)) << before << bank << point;
         }
     }
-    void what_is_owed_is_paid_once_wherever_somebody_crashes() {
+    void what_is_owed_is_paid_once_at_every_crash_point() {
         QFETCH(int, before);
         QFETCH(QString, node);
         QFETCH(QString, point);
@@ -145,7 +145,7 @@ class WindowRunsTest : public QObject {
         for (const auto& [name, result] : life.judged()) QVERIFY2(result.holds, (name + ": " + result.why).c_str());
     }
 
-    void random_lives_reach_caps_and_need_the_guarantee_fund() {
+    void random_runs_reach_caps_and_need_the_guarantee_fund() {
         simulation::Coverage coverage;
         int capped = 0;
         for (std::uint64_t seed = 1; seed <= 400; ++seed) {
@@ -167,13 +167,13 @@ class WindowRunsTest : public QObject {
         QVERIFY2(report.good(), report.failure().c_str());
     }
 
-    void windows_are_judged_again_after_one_was_given_up() {
+    void windows_are_checked_again_after_one_was_given_up() {
         ClearingLife life;
         life.pay("A", "B", 9'000);
         life.arm("crash after force COMMIT at T");
         life.treasurer_acts();
         life.roll_back_and_forget("C");
-        for (int i = 0; i < 3; ++i) life.treasurer_acts();  // a window and a settlement take in what was left open
+        for (int i = 0; i < 3; ++i) life.treasurer_acts();  // a window and a settlement pick up what was left open
         life.pay("A", "B", 1'000);
         for (int i = 0; i < 3; ++i) life.treasurer_acts();
 

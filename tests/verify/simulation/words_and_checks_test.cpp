@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=600
-// What the console and the command line say of a payment rests on the fold and on the advisor. Here both are asked at many moments of
-// random lives, and held against what the checkers know of the same trace, its future included.
+// What the console and the command line say about a payment comes from the fold and the advisor. Both are queried at many points of random
+// runs, and compared with what the checkers know from the whole trace, including its future.
 #include "base/duration_text.h"
 #include "support/test_main.h"
 #include "verify/checks/cost.h"
@@ -29,7 +29,7 @@ using events::Vote;
 using tests::Findings;
 using tests::Truth;
 
-constexpr std::size_t moments = 100;      // of a life
+constexpr std::size_t moments = 100;      // per run
 constexpr std::size_t drawn_of_life = 6;  // payments whose timelines are read, too
 
 struct Life {
@@ -66,7 +66,7 @@ class Reader {
         }
     }
 
-    // The diagram of a payment, in the console and in a terminal, against what `simulate` counts of the same.
+    // Compares a payment's diagram, in the console and in a terminal, with the counts of `simulate`.
     void read_timelines(const view::View& view) {
         for (std::size_t i = 0; i < view.size(); i += std::max<std::size_t>(view.size() / drawn_of_life, 1)) {
             m_tx = &view.at(i);
@@ -95,7 +95,7 @@ class Reader {
         }
     }
 
-    // What is blocked now has one length: beside its state, and in the lane of the branch that has waited longest.
+    // A blocked payment shows the same duration beside its state and in the lane of the branch that has waited longest.
     void read_blocked(const view::View& view, std::size_t events) {
         for (std::size_t i = 0; i < view.size(); ++i) {
             m_tx = &view.at(i);
@@ -108,7 +108,7 @@ class Reader {
             view::TimelineOptions now;
             now.now_hlc = m_hlc = view.last_hlc();
             std::int64_t longest = 0;
-            bool down = false;  // a branch that is down itself has another band
+            bool down = false;  // a branch whose node is down has a different band
             for (const auto& band : view::make_timeline(m_tx->xid, std::move(own), now).bands) {
                 if (band.kind == view::BandKind::blocked && band.end < 0) longest = std::max(longest, m_hlc - band.from_hlc);
                 down = down || (band.kind == view::BandKind::down && band.lane > 0);
@@ -116,7 +116,7 @@ class Reader {
             const std::int64_t said = m_hlc - view::stands_since(*m_tx);
             check(down || std::abs(longest - said) < 1'000'000, "blocked for two lengths",  // a lane begins at an event that it shows
                   base::short_duration_text(longest) + " in its lane, " + base::short_duration_text(said) + " beside its state");
-            return;  // one of them: a diagram takes its time
+            return;  // only one payment, because a diagram is slow to build
         }
     }
 
@@ -152,7 +152,7 @@ class Reader {
         const std::string name = branch.node.name();
         const bool doubt = m_truth.in_doubt(*m_story, branch.node, m_hlc);
         check(branch.in_doubt() == doubt, "in doubt", name + " is " + std::string(branch.state()));
-        // Of a lost disk the fold does not know whether it ended before that record of three-phase commit.
+        // After a disk loss, the fold cannot know whether the log ended before that three-phase commit record.
         if (branch.in_doubt() && doubt && m_truth.trace.gone().empty())
             check(branch.state() == m_truth.stand(*m_story, branch.node, m_hlc), "where it stands",
                   name + " is " + std::string(branch.state()));
@@ -192,7 +192,7 @@ class Reader {
                       branch.node.name() + ", " + ground);
     }
 
-    // Where money is taken from who pays, or from anybody where no leg names that account.
+    // The nodes that debit the payer, or that debit any account if no leg names the payer's.
     std::vector<NodeId> payers_banks() const {
         std::vector<NodeId> of_payer, all;
         if (m_tx->payment)
@@ -204,7 +204,7 @@ class Reader {
         return of_payer.empty() ? all : of_payer;
     }
 
-    // People act on it at once, and with money: whoever may pay again does.
+    // Customers act on this advice immediately: one who is told that they may pay again will do so.
     void customer_is_so(const view::View& view) {
         std::string words;
         for (const std::string& sentence : advice::customer_words(view, *m_tx)) words += (words.empty() ? "" : " ") + sentence;
@@ -212,7 +212,7 @@ class Reader {
         const Outcome end = Truth::end_of(*m_story);
         check(!words.empty(), "nothing to tell the customer", std::string(view::word(m_tx->state)));
         check(!says("ou may pay again") || end != Outcome::commit, "they may pay again, and this one commits", words);
-        const bool moves = !payers_banks().empty();  // what only checks accounts leaves no COMMIT anywhere
+        const bool moves = !payers_banks().empty();  // a payment that only checks accounts logs no COMMIT
         check(!says("payment was successful") || !moves || m_truth.committed(*m_story, m_hlc), "it went through, and nobody has committed",
               words);
         if (moves && says("Another attempt, for")) {
@@ -264,8 +264,8 @@ void read(const Life& life, const std::string& name, Findings& findings) {
     reader.read_timelines(view);
 }
 
-// At every event of a payment that was forced somewhere: a step that is called safe, and after which it ended so, has made nothing wrong.
-// Nor has one that is named as the next, while nobody knew how it was decided.
+// Checks every event of a payment with a forced branch. A step that is called safe, and that the outcome then follows, causes no damage.
+// Neither does a step that is recommended while the decision is unknown.
 int read_forced(const Life& life, const std::string& name, Findings& findings) {
     const Truth truth(life.events);
     view::View view;
@@ -303,7 +303,7 @@ class WordsAndChecksTest : public QObject {
         Findings findings;
         for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
             const Life life = live(protocol.toStdString(), seed, lost_disks);
-            QVERIFY2(lost_disks > 0 || life.problem.empty(), life.problem.c_str());  // no protocol promises anything without its disks
+            QVERIFY2(lost_disks > 0 || life.problem.empty(), life.problem.c_str());  // no protocol guarantees anything after a disk loss
             read(life, "seed " + std::to_string(seed), findings);
         }
         QVERIFY2(findings.text().empty(), findings.text().c_str());
@@ -312,8 +312,8 @@ class WordsAndChecksTest : public QObject {
   private slots:
     void no_report_contradicts_the_checkers_data() { tests::family_rows(true); }
     void no_report_contradicts_the_checkers() { read_lives(40, 0); }
-    void no_step_is_called_safe_that_makes_a_forced_outcome_damage_data() { tests::family_rows(true); }
-    void no_step_is_called_safe_that_makes_a_forced_outcome_damage() {
+    void no_step_is_called_safe_that_turns_a_forced_outcome_into_damage_data() { tests::family_rows(true); }
+    void no_step_is_called_safe_that_turns_a_forced_outcome_into_damage() {
         QFETCH(QByteArray, protocol);
         Findings findings;
         int fences = 0;
@@ -322,7 +322,7 @@ class WordsAndChecksTest : public QObject {
         QVERIFY2(findings.text().empty(), findings.text().c_str());
         QVERIFY(fences > 0);
     }
-    // What the lesson in majority votes comes to: COMMIT here, ABORT there, and nobody was forced.
+    // The result of the lesson on majority votes: one branch commits and another aborts, although none was forced.
     void a_mixed_outcome_is_never_called_resolved() {
         int apart = 0;
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
@@ -341,8 +341,8 @@ class WordsAndChecksTest : public QObject {
         }
         QVERIFY(apart > 0);
     }
-    void nor_where_disks_are_lost_data() { tests::family_rows(true); }
-    void nor_where_disks_are_lost() { read_lives(15, 1); }
+    void no_report_contradicts_the_checkers_after_lost_disks_data() { tests::family_rows(true); }
+    void no_report_contradicts_the_checkers_after_lost_disks() { read_lives(15, 1); }
 };
 INDOUBT_TEST(WordsAndChecksTest);
 #include "words_and_checks_test.moc"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An amount in a column that is too narrow for it stays a number and a currency.
+// In a column that is too narrow, an amount's number and currency stay separate.
 #include <QImage>
 #include <QPainter>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A cause's card has as many buttons as there are safe steps, in a pane of one width.
+// A cause's card has a button for each safe step, in a pane of fixed width.
 #include <QLayout>
 #include <QPushButton>
 
@@ -12,7 +12,7 @@ using namespace indoubt;
 class WidgetsCardTest : public QObject {
     Q_OBJECT
   private slots:
-    void buttons_that_do_not_fit_go_on_in_the_next_line() {
+    void buttons_that_do_not_fit_wrap_to_the_next_line() {
         QWidget pane;
         pane.resize(700, 400);
         auto* card = new console::widgets::CauseCard(&pane);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Enter takes what stands on top, also when it was found after the commands.
+// Enter runs the top entry, even if it arrived after the commands.
 #include <QImage>
 #include <QLineEdit>
 #include <QListView>
@@ -27,7 +27,7 @@ class LateItems : public widgets::PaletteProvider {
     QStringList chosen;
 };
 
-// Gives all it has, as the registry of commands does.
+// Returns all its items, as the command registry does.
 class Commands : public LateItems {
   public:
     bool ranked() const override { return false; }
@@ -40,7 +40,7 @@ class WidgetsPaletteTest : public QObject {
   private slots:
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
 
-    void enter_takes_the_first_of_what_is_found_late() {
+    void enter_runs_the_first_result_even_if_it_arrives_late() {
         QWidget window;
         window.resize(900, 420);
         LateItems payments, actions;
@@ -70,12 +70,12 @@ class WidgetsPaletteTest : public QObject {
         QCOMPARE(payments.chosen, QStringList{QStringLiteral("INV-1")});
         QVERIFY(actions.chosen.isEmpty());
 
-        // Whoever went to another with the arrows means that one.
+        // An entry that the user selected with the arrow keys stays selected.
         find(QStringLiteral("lindh"));
         QTest::keyClick(query, Qt::Key_Down);
         arrive();
         QCOMPARE(marked(), QStringLiteral("unclaimed"));
-        // What is typed next asks anew.
+        // Further typing starts a new query.
         payments.items = {LateItems::item("Searching...", false)};
         QTest::keyClicks(query, QStringLiteral("o"));
         arrive();

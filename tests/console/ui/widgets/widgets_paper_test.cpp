@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A report as a page: laid out by Qt, which has ideas of its own about marks that every browser takes as they are meant.
+// The page layout of a report. Qt renders some HTML differently from browsers.
 #include "ui/widgets/paper.h"
 
 #include <QAbstractTextDocumentLayout>
@@ -18,7 +18,7 @@ using report::Of;
 
 namespace {
 
-// Paper that remembers what was written on which of its pages.
+// A PDF writer that records the text of each page.
 class ReadPages : public QPdfWriter {
     class Engine : public QPaintEngine {
       public:
@@ -108,8 +108,8 @@ class WidgetsPaperTest : public QObject {
         QVERIFY(pdf.data().contains("/Width 300"));
     }
 
-    // On paper Qt would scale the two in different ways.
-    void no_margin_stands_beside_those_of_the_page() {
+    // In print, Qt would scale the page margin and an additional margin differently.
+    void text_has_no_margin_other_than_the_page_margin() {
         Paper paper;
         lay(paper, {"Incident", "", {"Nothing was wrong."}, {{"at its end", Text("nothing was wrong")}}, {}});
         for (const char* text : {"Incident", "Nothing was wrong.", "At its end"})
@@ -117,7 +117,7 @@ class WidgetsPaperTest : public QObject {
     }
 
     void no_heading_is_left_alone_at_the_foot_of_a_page() {
-        int broken = 0;  // between the two tables
+        int broken = 0;  // page breaks between the two tables
         for (int rows = 20; rows < 50; ++rows) {
             report::Report report{"Incident", "", {}, {}, {}};
             report.tables = {{"What happened", {{"What"}}, std::vector<std::vector<Text>>(static_cast<std::size_t>(rows), {"it went on"})},
@@ -138,7 +138,7 @@ class WidgetsPaperTest : public QObject {
         QVERIFY(broken > 0 && broken < 30);
     }
 
-    void a_row_stands_whole_on_one_page_below_the_head_of_its_table() {
+    void a_row_stays_on_one_page_below_its_table_header() {
         report::Report report{"Incident", "", {}, {}, {}};
         std::vector<std::vector<Text>> rows;
         for (int row = 0; row < 120; ++row) {
@@ -166,7 +166,7 @@ class WidgetsPaperTest : public QObject {
         }
     }
 
-    void a_row_that_is_longer_than_a_page_is_parted_between_its_lines() {
+    void a_row_longer_than_a_page_is_split_between_lines() {
         report::Report report{"Incident", "", {}, {}, {}};
         std::string words;
         for (int word = 0; word < 1500; ++word) words += "w" + std::to_string(word) + "x ";
@@ -181,7 +181,7 @@ class WidgetsPaperTest : public QObject {
         QVERIFY(read.pages().last().contains(QStringLiteral("last")));
     }
 
-    // Where a table is too wide its long texts get more lines, and no time is torn apart.
+    // In a table that is too wide, long texts wrap but times do not.
     void no_time_is_broken_in_the_middle() {
         const std::string time = "2026-12-21 09:15:30.221", why = "the customer has called twice and wants to know whether it is paid";
         report::Report report{"Incident", "", {}, {}, {}};

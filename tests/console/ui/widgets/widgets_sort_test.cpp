@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A small table in the order of the column whose head was clicked.
+// Sorting a small table by a click on a column header.
 #include <QAbstractItemModelTester>
 #include <QHeaderView>
 #include <QSignalSpy>
@@ -51,7 +51,7 @@ class WidgetsSortTest : public QObject {
   private slots:
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
 
-    void each_column_is_put_in_order_by_what_it_means() {
+    void each_column_is_sorted_by_its_value() {
         Sorted list;
         QCOMPARE(list.names(), QString("bac"));
         const std::pair<const char*, const char*> orders[] = {{"name", "abc"}, {"amount", "cba"}, {"count", "acb"}, {"age", "abc"}};
@@ -63,10 +63,10 @@ class WidgetsSortTest : public QObject {
         list.clickHead("age");
         QCOMPARE(list.names(), QString("cba"));
         list.clickHead("age");
-        QCOMPARE(list.names(), QString("bac"));  // as it was given
+        QCOMPARE(list.names(), QString("bac"));  // the original order
     }
 
-    void new_rows_join_the_order_and_the_chosen_one_stays_chosen() {
+    void new_rows_are_sorted_in_and_the_selection_is_kept() {
         Sorted list;
         list.clickHead("amount");
         list.table.setCurrentIndex(list.model.index(1, 0));
@@ -80,17 +80,17 @@ class WidgetsSortTest : public QObject {
         sum.tint = RowTint::Sum;
         list.rows.prepend(sum);
         list.model.setRows(list.rows);
-        QCOMPARE(list.names(), QString("dcba="));  // a sum stays below
+        QCOMPARE(list.names(), QString("dcba="));  // the total stays last
         QCOMPARE(chosen(), QString("b"));
         list.clickHead("amount");
         QCOMPARE(list.names(), QString("abcd="));
         QCOMPARE(chosen(), QString("b"));
         QVERIFY(list.table.selectionModel()->isRowSelected(1, {}));
-        QCOMPARE(choices.count(), 0);  // nobody has chosen anything
+        QCOMPARE(choices.count(), 0);  // no selection was signalled
         QCOMPARE(list.model.shown(list.model.given(1)), 1);
     }
 
-    void under_the_hand_rows_keep_their_places() {
+    void rows_do_not_move_under_the_pointer() {
         Sorted list;
         list.clickHead("age");
         list.table.setHandRest(3'600'000);

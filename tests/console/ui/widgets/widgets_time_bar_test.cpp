@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The time bar in every width that a window has, in both languages: nothing stands over anything else, and nothing is cut.
+// The time bar at every window width, in both languages: nothing overlaps and nothing is clipped.
 #include <QPushButton>
 #include <QtTest>
 
@@ -37,7 +37,7 @@ class WidgetsTimeBarTest : public QObject {
     void initTestCase() { console::theme::Theme::install(*qApp, console::theme::ThemeChoice::Light); }
     void cleanupTestCase() { console::shell::speak(Language::English); }
 
-    void nothing_stands_over_anything_at_any_width() {
+    void nothing_overlaps_at_any_width() {
         QStringList wrong;
         for (const Language language : {Language::English, Language::Chinese}) {
             console::shell::speak(language);
@@ -64,7 +64,7 @@ class WidgetsTimeBarTest : public QObject {
                                      .arg(QLatin1String(english ? "en" : "zh"), QLatin1String(state), one);
                 }
             }
-            // Half of a screen still has the strip, and from there on it only grows.
+            // The strip is visible at half a screen's width, and only grows from there.
             bar.resize(720, bar.height());
             const auto* strip = bar.findChild<QWidget*>(QStringLiteral("timebar.strip"));
             QVERIFY(strip->isVisible() && strip->width() >= 60);

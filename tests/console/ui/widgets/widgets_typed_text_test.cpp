@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The console's one place for what people type: on labels, buttons and titles, in tool tips and questions, and in tables for spreadsheets.
+// The console's shared escaping of user-typed text: in labels, buttons, titles, tooltips, message boxes and tables for spreadsheets.
 #include "ui/widgets/typed_text.h"
 
 #include <QClipboard>
@@ -38,19 +38,19 @@ class WidgetsTypedTextTest : public QObject {
   private slots:
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
 
-    void labels_show_a_name_to_the_letter() {
+    void labels_show_a_name_literally() {
         widgets::TextLabel label(wild);
         QCOMPARE(label.textFormat(), Qt::PlainText);
         label.setMarkup(Markup::of(QStringLiteral("<b>%1</b>, %2"), wild, QStringLiteral("two  blanks\nand lines")));
         QCOMPARE(Markup::of(QStringLiteral("<b>%1</b>, %2"), wild, QStringLiteral("x")).plain(), wild + QStringLiteral(", x"));
         QVERIFY(!label.text().contains(QStringLiteral("<img")) && label.text().startsWith(QStringLiteral("<b>&lt;b&gt;")));
-        label.setText(wild);  // marks of before are no reason to see some in this
+        label.setText(wild);  // earlier rich text must not make this text rich
         QCOMPARE(label.textFormat(), Qt::PlainText);
         QCOMPARE(Markup::link(QStringLiteral("ref:\"a\""), wild, Qt::black).plain(), wild);
         QCOMPARE((Markup(wild) += Markup::of(QStringLiteral("<i>%1</i>"), Markup(wild))).plain(), wild + wild);
     }
 
-    void tool_tips_and_questions_see_no_marks() {
+    void tooltips_and_message_boxes_do_not_interpret_markup() {
         QLabel plain(QStringLiteral("<b>Ana</b>"));
         plain.show();
         QCOMPARE(plain.textFormat(), Qt::PlainText);
@@ -66,17 +66,17 @@ class WidgetsTypedTextTest : public QObject {
         QCOMPARE(words->textFormat(), Qt::PlainText);
     }
 
-    void an_ampersand_marks_no_key_and_a_star_no_change() {
+    void an_ampersand_is_no_mnemonic_and_a_star_no_modified_marker() {
         std::unique_ptr<QPushButton> button(widgets::secondaryButton(QStringLiteral("Pay Smith & Co")));
         QCOMPARE(button->text(), QStringLiteral("Pay Smith && Co"));
         QCOMPARE(button->accessibleName(), QStringLiteral("Pay Smith & Co"));
         QVERIFY(button->shortcut().isEmpty());
         QCOMPARE(widgets::buttonText(QStringLiteral("ref:\"a\tb\"")),
-                 QStringLiteral("ref:\"a␉b\""));  // in a menu a key's name stands behind a tab
+                 QStringLiteral("ref:\"a␉b\""));  // in a menu, a tab introduces the shortcut
         QCOMPARE(widgets::titleText(QStringLiteral("a[*]b")), QStringLiteral("a[*][*]b"));
     }
 
-    void tables_hold_no_formula_and_spoil_no_number() {
+    void tables_contain_no_formulas_and_keep_numbers_intact() {
         const QStringList safe{QStringLiteral("-120.00 EUR"),   QStringLiteral("-1,234.50"), QStringLiteral("+5.2 ms"),
                                QStringLiteral("+49 30 123456"), QStringLiteral("-"),         QStringLiteral("+01:00"),
                                QStringLiteral("'t Hoen"),       QStringLiteral("a=1")};
@@ -91,7 +91,7 @@ class WidgetsTypedTextTest : public QObject {
         QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("ab"));
     }
 
-    // What the console writes for spreadsheets the importer reads as it was typed.
+    // The importer reads the console's CSV export back as it was typed.
     void our_own_import_reads_our_tables_as_typed() {
         const QStringList names{wild,
                                 QStringLiteral("=HYPERLINK(\"x\",\"y\")"),
