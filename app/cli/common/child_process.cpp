@@ -1,41 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/common/child_process.h"
 
-#include <fcntl.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <chrono>
 #include <csignal>
-#include <cstring>
 #include <fstream>
 #include <thread>
+
+#include "base/spawn.h"
 
 namespace indoubt::cli {
 
 base::Result<> ChildProcess::start(std::vector<std::string> command, const std::filesystem::path& log,
                                    const std::filesystem::path& directory) {
     m_log = log;
-    std::vector<char*> arguments;
-    for (std::string& word : command) arguments.push_back(word.data());
-    arguments.push_back(nullptr);
-    const char* program = command.front().c_str();
-    const pid_t parent = ::getpid();
-    m_pid = ::fork();
-    if (m_pid < 0) return base::Error{base::ErrorCode::resource_exhausted, std::string("cannot start a process: ") + std::strerror(errno)};
-    if (m_pid > 0) return base::Ok{};
-
-    std::signal(SIGTERM, SIG_DFL);
-    ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-    if (::getppid() != parent) ::_exit(127);  // The parent ended before the line above took effect.
-    if (const int output = ::open(log.c_str(), O_CREAT | O_WRONLY | O_APPEND | O_CLOEXEC, 0600); output >= 0) {
-        ::dup2(output, STDOUT_FILENO);
-        ::dup2(output, STDERR_FILENO);
-    }
-    if (directory.empty() || ::chdir(directory.c_str()) == 0) ::execvp(program, arguments.data());
-    ::dprintf(STDERR_FILENO, "cannot start %s: %s\n", program, std::strerror(errno));
-    ::_exit(127);
+    const auto child = base::spawn(std::move(command), {.output = log, .directory = directory, .parent_death_signal = SIGTERM});
+    if (!child) return child.error();
+    m_pid = *child;
+    return base::Ok{};
 }
 
 void ChildProcess::stop() {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A server process that ends with this object, or with the thread that started it.
+// A server process that ends with this object, or with this program.
 #pragma once
 #include <sys/types.h>
 

@@ -2,13 +2,13 @@
 #include "cli/participant/participant_commands.h"
 
 #include <poll.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
 
 #include "accounts/factory/factory.h"
+#include "base/spawn.h"
 #include "cli/common/confirm.h"
 #include "cli/participant/rules.h"
 
@@ -22,12 +22,9 @@ struct ParticipantOptions {
 };
 
 base::Result<> run_restart_command(const std::string& command) {
-    std::string shell = "/bin/sh", flag = "-c", script = "exec >&2\n" + command;  // Standard output is reserved for the report.
-    const std::array<char*, 4> arguments{shell.data(), flag.data(), script.data(), nullptr};
-    pid_t child = 0;
+    const auto child = base::spawn({"/bin/sh", "-c", "exec >&2\n" + command});  // Standard output is reserved for the report.
     int status = 0;
-    if (::posix_spawn(&child, shell.c_str(), nullptr, nullptr, arguments.data(), environ) != 0 || ::waitpid(child, &status, 0) != child)
-        return base::invalid_argument("cannot run the restart command");
+    if (!child || ::waitpid(*child, &status, 0) != *child) return base::invalid_argument("cannot run the restart command");
     if (status == 0) return base::Ok{};
     return base::invalid_argument(WIFEXITED(status) ? fmt::format("the restart command failed with exit code {}", WEXITSTATUS(status))
                                                     : fmt::format("the restart command was ended by signal {}", WTERMSIG(status)));

@@ -2,8 +2,8 @@
 #include "accounts/remote/address.h"
 
 #include <algorithm>
-#include <charconv>
 
+#include "base/percent.h"
 #include "base/shown_text.h"
 #include "net/security/certificates.h"
 #include "net/security/key_pair.h"
@@ -20,18 +20,6 @@ std::string_view take_until(std::string_view& text, char separator) {
     return head;
 }
 
-std::string percent_decoded(std::string_view text) {
-    std::string decoded;
-    while (!text.empty()) {
-        unsigned char byte = 0;
-        const bool escaped =
-            text.size() >= 3 && text[0] == '%' && std::from_chars(&text[1], &text[1] + 2, byte, 16).ptr == &text[1] + 2 && byte != 0;
-        decoded += escaped ? static_cast<char>(byte) : text[0];
-        text.remove_prefix(escaped ? 3 : 1);
-    }
-    return decoded;
-}
-
 base::Result<transport::ServiceTls> parse_parameters(std::string_view query) {
     transport::ServiceTls tls;
     while (!query.empty()) {
@@ -40,7 +28,7 @@ base::Result<transport::ServiceTls> parse_parameters(std::string_view query) {
         std::string* file = name == "ca" ? &tls.ca_file : name == "cert" ? &tls.certificate_file : name == "key" ? &tls.key_file : nullptr;
         if (!file) return base::invalid_argument(msg("a grpc:// address takes only the parameters ca, cert and key"));
         if (!file->empty()) return base::invalid_argument(msg("the address has the parameter %1 twice", name));
-        *file = percent_decoded(value);
+        *file = base::percent_decoded(value);
         // The address is stored, and the next start may have another working directory.
         if (!file->starts_with('/')) return base::invalid_argument(msg("the parameter %1 must be the absolute path of a PEM file", name));
     }

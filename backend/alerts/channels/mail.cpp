@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <fcntl.h>
 #include <poll.h>
-#include <spawn.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -15,6 +13,7 @@
 #include <thread>
 
 #include "alerts/channels/send.h"
+#include "base/spawn.h"
 #include "base/text.h"
 
 namespace indoubt::channels {
@@ -34,31 +33,6 @@ std::string find_sendmail() {
         from = to + 1;
     }
     return {};
-}
-
-// Standard input is a socket, so that writing after the program has exited returns an error instead of raising SIGPIPE.
-pid_t start(const std::string& program, int input) {
-    posix_spawn_file_actions_t files;
-    posix_spawnattr_t attributes;
-    posix_spawn_file_actions_init(&files);
-    posix_spawnattr_init(&attributes);
-    posix_spawn_file_actions_adddup2(&files, input, STDIN_FILENO);
-    posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
-    posix_spawn_file_actions_addopen(&files, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
-    posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-    sigset_t none, all;
-    sigemptyset(&none);
-    sigfillset(&all);
-    posix_spawnattr_setsigmask(&attributes, &none);
-    posix_spawnattr_setsigdefault(&attributes, &all);
-    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
-    std::string name = "sendmail", to = "-t", dots = "-i";  // take recipients from the headers; ignore lone dots
-    char* arguments[] = {name.data(), to.data(), dots.data(), nullptr};
-    pid_t child = -1;
-    const int error = posix_spawn(&child, program.c_str(), &files, &attributes, arguments, environ);
-    posix_spawn_file_actions_destroy(&files);
-    posix_spawnattr_destroy(&attributes);
-    return error == 0 ? child : -1;
 }
 
 bool write_all(int socket, std::string_view text, MailClock::time_point until, const std::atomic<bool>& stop) {
@@ -101,15 +75,17 @@ base::Result<> mail(const std::vector<std::string>& to, const Message& message, 
     if (program.empty())
         return base::failed_precondition(
             msg("mail: sendmail not found; set an SMTP server with `indoubtctl channel set --smtp`, or install a mail transfer agent"));
+    // Standard input is a socket, so that writing after the program has exited returns an error instead of raising SIGPIPE.
     int ends[2];
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return base::unavailable(msg("mail: %1", std::strerror(errno)));
-    const pid_t child = start(program, ends[1]);
+    // -t takes the recipients from the headers, and -i ignores lone dots.
+    const auto child = base::spawn({program, "-t", "-i"}, {.input = ends[1], .output = "/dev/null", .own_group = true});
     ::close(ends[1]);
     const auto until = MailClock::now() + std::chrono::seconds(answer_most_s);
-    const bool written = child > 0 && write_all(ends[0], as_mail(message, to, from), until, stop);
+    const bool written = child && write_all(ends[0], as_mail(message, to, from), until, stop);
     ::close(ends[0]);
-    if (child <= 0) return base::unavailable(msg("mail: cannot start %1", program));
-    if (auto ended = finish(program, child, until, stop); !ended) return ended;
+    if (!child) return base::unavailable(msg("mail: cannot start %1", program));
+    if (auto ended = finish(program, *child, until, stop); !ended) return ended;
     if (!written) return base::unavailable(msg("mail: %1 did not read the complete message", program));
     return base::Ok{};
 }

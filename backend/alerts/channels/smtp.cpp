@@ -9,6 +9,7 @@
 #include "alerts/channels/send.h"
 #include "alerts/channels/transfer.h"
 #include "alerts/rules/smtp_server.h"
+#include "base/percent.h"
 #include "base/text.h"
 
 namespace indoubt::channels {
@@ -32,11 +33,6 @@ std::size_t keep_rejection(char* data, std::size_t size, std::size_t count, void
     return line.size();
 }
 
-std::string percent_decoded(const std::string& text) {
-    const std::unique_ptr<char, decltype(&curl_free)> decoded(curl_easy_unescape(nullptr, text.c_str(), 0, nullptr), &curl_free);
-    return decoded ? decoded.get() : "";
-}
-
 std::string local_host_name() {
     char name[HOST_NAME_MAX + 1] = {};
     const bool known = ::gethostname(name, HOST_NAME_MAX) == 0 && std::isalnum(static_cast<unsigned char>(name[0]));
@@ -57,8 +53,8 @@ Attempt send_smtp(const rules::ChannelSettings& settings, const Message& message
     Transfer transfer(url, "smtp,smtps", stop);
     if (!server->user.empty()) {
         transfer.set(CURLOPT_USE_SSL, static_cast<long>(CURLUSESSL_ALL));
-        transfer.set(CURLOPT_USERNAME, percent_decoded(server->user).c_str());
-        transfer.set(CURLOPT_PASSWORD, percent_decoded(server->password).c_str());
+        transfer.set(CURLOPT_USERNAME, base::percent_decoded(server->user).c_str());
+        transfer.set(CURLOPT_PASSWORD, base::percent_decoded(server->password).c_str());
     } else if (!is_loopback_url(url)) {  // A local server usually has a self-signed certificate.
         transfer.set(CURLOPT_USE_SSL, static_cast<long>(CURLUSESSL_TRY));
     }

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "base/bounded_read.h"
+#include "base/percent.h"
 #include "base/utf8.h"
 
 namespace indoubt::brokers {
@@ -53,16 +54,9 @@ bool has_control_characters(std::string_view text) {
 }
 
 base::Result<> decode_name(std::string_view text, std::string& name) {
-    name.clear();
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        int byte = static_cast<unsigned char>(text[at]);
-        if (byte == '%') {
-            if (at + 2 >= text.size() || !parse_number(text.substr(at + 1, 2), byte, 16))
-                return base::invalid_argument(msg("a percent sign in a broker address must be followed by two hexadecimal digits"));
-            at += 2;
-        }
-        name += static_cast<char>(byte);
-    }
+    bool malformed = false;
+    name = base::percent_decoded(text, &malformed);
+    if (malformed) return base::invalid_argument(msg("a percent sign in a broker address must be followed by two hexadecimal digits"));
     if (name.size() > name_bytes_max || !base::valid_utf8(name) || has_control_characters(name))
         return base::invalid_argument(
             msg("a name in a broker address must be at most %1 bytes of UTF-8 without control characters", name_bytes_max));

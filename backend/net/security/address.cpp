@@ -1,28 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "net/security/address.h"
+#include "base/percent.h"
 
 #include <cctype>
-#include <charconv>
 
 namespace indoubt::security {
 namespace {
 
 constexpr std::string_view scheme = "unix:";
-
-std::string decoded(std::string_view text) {
-    std::string plain;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        unsigned char byte = 0;
-        const char *first = text.data() + i + 1, *last = first + 2;
-        if (text[i] == '%' && i + 2 < text.size() && std::from_chars(first, last, byte, 16).ptr == last) {
-            plain += static_cast<char>(byte);
-            i += 2;
-        } else {
-            plain += text[i];
-        }
-    }
-    return plain;
-}
 
 bool has_directory(const std::string& socket) {
     std::error_code code;
@@ -56,10 +41,10 @@ std::string uri_of(std::string_view address) {
 }
 
 std::string address_given(const std::string& address) {
-    if (address.starts_with('/')) return address_given(socket_address(address));  // neither a host nor a URI begins so
+    if (address.starts_with('/')) return address_given(socket_address(address));  // no host name or URI begins with a slash
     const auto socket = socket_of(address);
     if (!socket || has_directory(*socket)) return address;
-    const std::string plain = decoded(*socket);
+    const std::string plain = base::percent_decoded(*socket);
     return has_directory(plain) ? socket_address(plain) : address;
 }
 

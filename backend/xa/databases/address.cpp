@@ -12,6 +12,7 @@
 #include <string_view>
 
 #include "base/bounded_read.h"
+#include "base/percent.h"
 #include "base/text.h"
 
 namespace indoubt::databases {
@@ -26,7 +27,7 @@ base::Error no_password() {
             "~/.my.cnf (MySQL, MariaDB)"));
 }
 
-// A part of the URI with its escapes read; empty: it has none.
+// A percent-decoded part of the URI; empty if it is absent.
 std::string part(CURLU* url, CURLUPart which) {
     char* text = nullptr;
     if (curl_url_get(url, which, &text, CURLU_URLDECODE) != CURLUE_OK) return {};
@@ -35,7 +36,7 @@ std::string part(CURLU* url, CURLUPart which) {
     return result;
 }
 
-// A password with a "/" ends the server's name for whoever reads the URI, and what follows, up to the "@", stands where nobody expects it.
+// A "/" in a password makes the URI parser end the host name early, so the text up to the "@" ends up in another part.
 base::Error cut_password() {
     return invalid_argument(
         msg("it has an @ after the host name, which can happen if a password contains / or #. Remove the password, and percent-encode any "
@@ -50,7 +51,7 @@ std::string_view behind_server(std::string_view uri, const char* ends) {
 
 using Options = std::unique_ptr<PQconninfoOption, void (*)(PQconninfoOption*)>;
 
-// In own words: what libpq says of an address that it cannot read repeats a part of it, which may be of a password.
+// Uses our own message, because libpq's parse error quotes a part of the address, which may contain a password.
 base::Error unread(const std::string& uri) {
     const std::size_t question = uri.rfind('?');
     std::string_view rest = question == std::string::npos ? std::string_view() : std::string_view(uri).substr(question + 1);
@@ -87,15 +88,7 @@ std::string escaped(const std::string& text) {
     char* const safe = curl_easy_escape(nullptr, text.data(), static_cast<int>(text.size()));
     std::string result = safe ? safe : "";
     curl_free(safe);
-    for (std::size_t at = 0; (at = result.find("%2F", at)) != std::string::npos;) result.replace(at, 3, "/");  // as people read a path
-    return result;
-}
-
-std::string unescaped(std::string_view text) {
-    int size = 0;
-    char* const plain = curl_easy_unescape(nullptr, text.data(), static_cast<int>(text.size()), &size);
-    std::string result(plain ? plain : "", plain ? static_cast<std::size_t>(size) : 0);
-    curl_free(plain);
+    for (std::size_t at = 0; (at = result.find("%2F", at)) != std::string::npos;) result.replace(at, 3, "/");  // keep paths readable
     return result;
 }
 
@@ -113,14 +106,15 @@ Result<MariadbAddress> mariadb_address(const std::string& uri) {
     const std::string port = part(url.get(), CURLUPART_PORT), path = part(url.get(), CURLUPART_PATH);
     if (!port.empty()) address.port = static_cast<unsigned>(std::stoul(port));
     if (path.size() > 1) address.database = path.substr(1);
-    char* query = nullptr;  // escapes are read behind the separators
+    char* query = nullptr;  // split at the separators before decoding
     if (curl_url_get(url.get(), CURLUPART_QUERY, &query, 0) != CURLUE_OK) return address;
     const std::unique_ptr<char, void (*)(void*)> owner(query, curl_free);
     for (std::string_view rest = query; !rest.empty();) {
         const std::string_view pair = rest.substr(0, rest.find('&'));
         rest.remove_prefix(std::min(pair.size() + 1, rest.size()));
         const std::size_t equals = std::min(pair.find('='), pair.size());
-        const std::string name = unescaped(pair.substr(0, equals)), value = unescaped(pair.substr(std::min(equals + 1, pair.size())));
+        const std::string name = base::percent_decoded(pair.substr(0, equals)),
+                          value = base::percent_decoded(pair.substr(std::min(equals + 1, pair.size())));
         const auto is_tls = address.tls.set(name, value);
         if (!is_tls) return is_tls.error();
         if (*is_tls) continue;
@@ -146,8 +140,8 @@ Result<MariadbAddress> mariadb_address(const std::string& uri) {
 std::string uri_of_service(const std::string& name) { return "postgresql://?service=" + escaped(name); }
 
 std::string uri_of_option_file(const std::string& file, const std::string& group) {
-    // Whoever reads the list of servers later does so elsewhere.
-    std::error_code error;  // no name is no path: check() says so
+    // The server list may be read later from another working directory.
+    std::error_code error;  // check() rejects an empty path
     const std::string whole = file.empty() ? std::string() : std::filesystem::absolute(file, error).lexically_normal().string();
     return "mariadb:///?defaults-file=" + escaped(whole) + (group.empty() ? "" : "&group=" + escaped(group));
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where a database server is, as people write it. It never holds a password: those stay in the databases' own files.
+// The address of a database server, as users write it. It never holds a password: passwords stay in the databases' own files.
 #pragma once
 #include <string>
 #include <string_view>
@@ -19,12 +19,11 @@ struct MariadbAddress {
 };
 Result<MariadbAddress> mariadb_address(const std::string& uri);
 
-// The same for those who have named their servers elsewhere: a service of pg_service.conf; an option file of MariaDB, and its group.
+// URIs for servers that are configured elsewhere: a service in pg_service.conf, or a MariaDB option file and its group.
 std::string uri_of_service(const std::string& name);
 std::string uri_of_option_file(const std::string& file, const std::string& group);
 std::vector<std::string> known_services();  // as libpq finds them
 
 std::string escaped(const std::string& text);  // for a part of a URI; slashes stay as they are
-std::string unescaped(std::string_view text);  // a part of a URI: "%2F" is a slash
 
 }  // namespace indoubt::databases

@@ -10,6 +10,7 @@
 #include <cstdlib>
 #include <vector>
 
+#include "base/percent.h"
 #include "base/text.h"
 #include "xa/databases/address.h"
 
@@ -34,10 +35,10 @@ Use use_of(const files::path& directory) {
 }  // namespace
 
 base::Result<DrillDirectory> DrillDirectory::make() {
-    // In the system's directory for this, for a server that must not run as root could not reach one below root's own.
+    // Uses the system's temporary directory, because a server that must not run as root cannot access a directory below root's own.
     std::string name = files::temp_directory_path() / (std::string(drill_begins) + "XXXXXX");
     if (!::mkdtemp(name.data())) return base::unavailable(msg("cannot create a directory in %1", files::temp_directory_path().string()));
-    // Under its name only once it is locked: else somebody could take the directory for one that is left over.
+    // The lock file gets its final name only once it is locked. Otherwise another process could treat the directory as abandoned.
     const files::path lock = files::path(name) / lock_name, young = lock.string() + ".new";
     const int file = ::open(young.c_str(), O_RDONLY | O_CREAT | O_CLOEXEC, 0600);
     if (file < 0 || ::flock(file, LOCK_EX | LOCK_NB) != 0 || ::rename(young.c_str(), lock.c_str()) != 0)
@@ -58,7 +59,7 @@ bool DrillDirectory::is_over(const std::string& place) {
     const std::size_t equals = place.rfind('=', name);  // an address names the file of its password there
     const std::size_t from = equals == std::string::npos ? 0 : equals + 1;
     std::string directory = place.substr(from, place.find_first_of("/&", name + 1) - from);
-    if (equals != std::string::npos) directory = unescaped(directory);
+    if (equals != std::string::npos) directory = base::percent_decoded(directory);
     return use_of(directory) == Use::none;
 }
 
