@@ -45,7 +45,7 @@ class TreasurerTest : public QObject {
         QCOMPARE(ofA("lacks_minor"), 0);
     }
 
-    void positions_take_the_language_of_all_lists() {
+    void positions_accept_filter_expressions() {
         const auto banks = [this](const QString& filter) {
             QString all;
             for (const auto& one : settle({"positions", "--filter", filter}).json().value("currencies").toArray())
@@ -59,10 +59,10 @@ class TreasurerTest : public QObject {
         QCOMPARE(banks("amount>500"), QString());
         QVERIFY(m_daemon->ctl({"settle", "positions", "--filter", "amount>500"}).text().contains("No bank matches"));
         const Answer refused = m_daemon->ctl({"settle", "positions", "--filter", "vote:no"});
-        QVERIFY2(refused.code != 0 && refused.text().contains("positions can be filtered by"), refused.text());
+        QVERIFY2(refused.code != 0 && refused.text().contains("the fields are node, party, currency"), refused.text());
     }
 
-    void types_and_accounts_take_it_too() {
+    void types_and_accounts_accept_filter_expressions() {
         const auto listed = [this](const QString& what, const QString& filter, const char* key) {
             QStringList all;
             for (const auto& one : m_daemon->json({what, "list", "--filter", filter}).json().value(what + "s").toArray())
@@ -73,7 +73,7 @@ class TreasurerTest : public QObject {
         QVERIFY(listed("type", "account:fees", "name").contains("fee"));
         QVERIFY(!listed("type", "account:fees", "name").contains("transfer"));
         QCOMPARE(listed("account", "node:C account:for-A currency:EUR amount:20", "account"), QStringList{"C/for-A"});
-        QVERIFY(m_daemon->ctl({"account", "list", "--filter", "node:C age>3s"}).text().contains("accounts can be filtered by"));
+        QVERIFY(m_daemon->ctl({"account", "list", "--filter", "node:C age>3s"}).text().contains("the fields are node, account, party"));
     }
 
     void a_bank_that_is_stopped_sends_nothing_and_still_settles() {
@@ -87,7 +87,7 @@ class TreasurerTest : public QObject {
         QCOMPARE(maraPays("INV-4").code, 0);
     }
 
-    void nobody_returns_what_banks_have_settled() {
+    void a_settlement_payment_cannot_be_returned() {
         const Answer funded = settle({"fund", "A", "100.00"}), settled = settle({"run"});
         for (const Answer* one : {&funded, &settled}) {
             const QString xid = one->json().value("payments").toArray().at(0).toObject().value("xid").toString();
@@ -98,7 +98,7 @@ class TreasurerTest : public QObject {
         QCOMPARE(ofA("money_minor"), 0);
     }
 
-    void an_order_with_a_key_pays_once_also_after_a_restart() {
+    void an_action_with_a_key_pays_once_across_a_restart() {
         QCOMPARE(settle({"guarantee", "100.00", "--key", "g-1"}).code, 0);
         QCOMPARE(settle({"run", "--cover"}).code, 0);
         for (int round = 0; round < 2; ++round) {
@@ -126,7 +126,7 @@ class TreasurerTest : public QObject {
         QCOMPARE(m_daemon->json({"tx", "show", "INV-1"}).json().value("left_minor").toInt(), 60);  // the fee stays
     }
 
-    void no_row_of_a_file_makes_money() {
+    void a_file_row_cannot_create_money() {
         const auto outside = [&] { return m_daemon->json({"account", "show", "C/outside"}).json().value("posted_minor").toInt(); };
         QCOMPARE(outside(), -2'000);
         const Answer answer = m_daemon->ctl({"import", m_daemon->write("gift.csv",
@@ -157,7 +157,7 @@ class TreasurerTest : public QObject {
         QCOMPARE(ofA("owes_fund_minor"), 0);
 
         QCOMPARE(settle({"guarantee", "400.01"}).code, 0);
-        QCOMPARE(settle({"run"}).code, 1);  // only when somebody says so
+        QCOMPARE(settle({"run"}).code, 1);  // only on request
         const Answer covered = settle({"run", "--cover"});
         QVERIFY2(covered.code == 0 && covered.json().value("payments").toArray().size() == 2, covered.text());
         QVERIFY(settle({"run", "--cover"}).json().value("payments").toArray().isEmpty());
@@ -168,7 +168,7 @@ class TreasurerTest : public QObject {
         QTRY_COMPARE(euros().value("guarantee_minor").toInt(), 40'000);
         QTRY_COMPARE(ofA("owes_fund_minor"), 10'000);
 
-        QCOMPARE(settle({"repay", "A", "100.00"}).code, 1);  // with what?
+        QCOMPARE(settle({"repay", "A", "100.00"}).code, 1);  // A has no funds to repay with
         QCOMPARE(settle({"fund", "A", "300.00"}).code, 0);
         const Answer more = settle({"repay", "A", "100.01"});
         QVERIFY2(more.code != 0 && more.text().contains("only 100.00 EUR"), more.text());

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Selecting XA transactions by a filter or a name, and their metrics.
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <vector>
 
+#include "support/filter_laws.h"
 #include "support/test_main.h"
 #include "xa/drill/manager_logs.h"
 #include "xa/recovery/filter.h"
@@ -46,6 +48,19 @@ class TransactionFilterTest : public QObject {
         recovery::Transaction& mixed = add("d000000000", "order-77", {"pg-production-1"}, 600);
         mixed.decision = recovery::Decision{databases::Resolution::commit, recovery::Decision::Source::person, {"ana"}};
         mixed.branches.front().state = recovery::BranchState::rolled_back;
+    }
+
+    void the_filter_obeys_the_laws_of_and_or_and_not() {
+        const auto select = [&](const std::string& filter) -> base::Result<tests::FilterLaws::Selection> {
+            const auto found = recovery::matching(m_snapshot.transactions, filter, now_ms);
+            if (!found) return found.error();
+            tests::FilterLaws::Selection rows;
+            for (const auto& transaction : m_snapshot.transactions) rows.push_back(std::ranges::count(*found, &transaction) > 0);
+            return rows;
+        };
+        tests::FilterLaws laws({"server:pg-production-1", "advice:commit,likely", "advice:leave-alone", "age>30m", "database:db-b"},
+                               select);
+        QCOMPARE(laws.violation(), std::string());
     }
 
     void a_filter_selects_data() {

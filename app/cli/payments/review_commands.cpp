@@ -5,6 +5,7 @@
 #include "cli/payments/business_commands.h"
 #include "events/likeness.h"
 #include "events/series.h"
+#include "view/filter/scheduled_filter.h"
 
 namespace indoubt::cli {
 namespace {
@@ -22,7 +23,9 @@ std::string last_review_day(const client::ParkedPayment& held) {
 }
 
 void list_held(Context& context, client::OperatorClient& client, const ReviewOptions& options) {
-    const auto found = client.scheduled(options.filter + " state:held", options.limit);
+    if (!context.take(view::ScheduledFilter::parse(options.filter))) return;
+    const bool all = options.filter.find_first_not_of(" \t") == std::string::npos;
+    const auto found = client.scheduled(all ? "state:held" : "(" + options.filter + ") state:held", options.limit);
     if (!context.take(found)) return;
     context.message(missing_coverage(found->coverage));
     context.message(found->missing);

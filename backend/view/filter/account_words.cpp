@@ -7,8 +7,8 @@
 
 namespace indoubt::view {
 
-AccountWords::AccountWords(std::string_view typed) : m_number(account_key(typed)) {
-    if (RowFilter::names_a_field(typed)) {
+AccountWords::AccountWords(std::string_view typed, bool held_is_a_word) : m_number(account_key(typed)), m_held_is_a_word(held_is_a_word) {
+    if (RowFilter::is_expression(typed)) {
         if (auto terms = RowFilter::parse(typed, RowsOf::accounts))
             m_terms = std::move(*terms);
         else
@@ -16,20 +16,31 @@ AccountWords::AccountWords(std::string_view typed) : m_number(account_key(typed)
         return;
     }
     const std::string plain = base::plain_text(typed);
-    for (const std::string_view word : words_in(plain)) m_words.emplace_back(word);
+    std::string others;
+    for (const std::string_view word : words_in(plain)) {
+        if (held_is_a_word && word == "held") {
+            m_only_held = true;
+            continue;
+        }
+        m_words.emplace_back(word);
+        (others += word) += ' ';
+    }
+    if (m_only_held) m_number = account_key(others);
 }
 
 bool AccountWords::fit(const AccountRow& row, std::string_view shown) const {
-    if (!m_problem.empty()) return false;
+    if (!m_problem.empty() || (m_only_held && row.held_minor == 0)) return false;
     if (m_terms)
         return m_terms->matches({.node = row.node,
                                  .party = row.holder,
-                                 .type = as_typed(events::word(row.kind)),
-                                 .state = as_typed(events::word(row.state)),
+                                 .type = events::word(row.kind),
+                                 .state = row.state,
+                                 .kind = row.kind,
                                  .accounts = {shown, row.aliases},
                                  .currency = row.currency,
                                  .amount_minor = row.posted_minor,
-                                 .held_minor = row.held_minor});
+                                 .held_minor = row.held_minor,
+                                 .held_is_a_word = m_held_is_a_word});
     const std::string node = row.node.name(), currency = row.currency.code();
     const bool all = std::ranges::all_of(m_words, [&](const Needle& word) {
         const char first = word.text().front();

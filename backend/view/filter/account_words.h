@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a person types to find accounts: all words must be in the participant's id, the number, the holder or the currency; or it is all
-// one number, or a part of one, however it is written ("IBAN LU28 9990", "lu28-9990"). A single letter beside other words names the
-// participant. With a term such as `node:B`, `amount>100`, `state:frozen,closing` or `kind:wallet` all of it is the language of all
-// lists (view/filter/row_filter.h). A value; any thread.
+// The account search. Every word must occur in the participant's id, the number, the holder or the currency. Alternatively, the whole text
+// is an account number or a part of one, in any format ("IBAN LU28 9990", "lu28-9990"). A single letter beside other words names the
+// participant. Text with an operator or a term such as `node:B`, `amount>100`, `state:frozen,closing` or `kind:wallet` is parsed as a
+// filter expression (view/filter/row_filter.h). A value type, usable on any thread.
 #pragma once
 #include <optional>
 #include <string>
@@ -18,14 +18,16 @@ namespace indoubt::view {
 
 class AccountWords {
   public:
-    explicit AccountWords(std::string_view typed);
-    const Text& problem() const { return m_problem; }  // why nothing fits; empty: it was understood
-    // `shown`: the number as whoever asks may see it.
+    // In the console, the word "held" selects the accounts with money on hold.
+    explicit AccountWords(std::string_view typed, bool held_is_a_word = false);
+    const Text& problem() const { return m_problem; }  // the parse error; empty if the text is valid
+    // `shown` is the account number as the caller is permitted to see it.
     bool fit(const AccountRow& row, std::string_view shown) const;
     bool fit(const AccountRow& row) const { return fit(row, row.account); }
 
   private:
     std::string m_number;
+    bool m_held_is_a_word, m_only_held = false;
     Text m_problem;
     std::optional<RowFilter> m_terms;
     std::vector<Needle> m_words;

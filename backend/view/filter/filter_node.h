@@ -32,12 +32,16 @@ enum class FilterField : std::uint8_t {
 // What a value may be.
 enum class FilterType : std::uint8_t { text, choice, node, duration, amount, currency, number, time };
 
+struct FilterChoice { std::string_view text, description; };
+
 struct FilterFieldInfo {
     FilterField field;
     std::string_view name;
     FilterType type;
     std::string_view usual;        // as completion writes it: "age>"
     std::string_view description;
+    std::span<const FilterChoice> own_choices = {};  // for a list's own field; they replace filter_choices()
+    bool abbreviated = false;                        // a value selects every choice that it begins
 };
 const std::vector<FilterFieldInfo>& filter_fields();
 // In any case, or by another word that means exactly the same: status, iban. Also of a branch: "B.vote". Null: there is none.
@@ -45,8 +49,10 @@ const FilterFieldInfo* find_filter_field(std::string_view name);
 // What a word that is no field may have been meant for; empty: nobody knows.
 std::string near_filter_field(std::string_view name);
 
-struct FilterChoice { std::string_view text, description; };
 const std::vector<FilterChoice>& filter_choices(FilterField field);  // empty unless type is choice
+inline std::span<const FilterChoice> field_choices(const FilterFieldInfo& field) {
+    return field.own_choices.empty() ? std::span(filter_choices(field.field)) : field.own_choices;
+}
 
 enum class FilterIs : std::uint8_t { stuck, blocked, heuristic, damaged, compensated, waiting, open, finished, overdue, undelivered, unheard, uncompared, uncorrected, to_approve, to_tell, look_again, reminder, reminder_due, refused, faulted, clearing, drill, watched, mine };
 
@@ -92,7 +98,8 @@ struct FilterNode {
 
 // The fields of a list that does not hold payments. They take precedence over the usual ones, and an error message offers only them.
 using OwnFields = std::span<const FilterFieldInfo>;
-base::Result<Filter> parse_filter(std::string_view text, OwnFields own);
+enum class OtherFields : std::uint8_t { accepted, rejected };
+base::Result<Filter> parse_filter(std::string_view text, OwnFields own, OtherFields others = OtherFields::accepted);
 
 // Whether the filter holds, where `term(node)` says it of each term.
 template <class Term>

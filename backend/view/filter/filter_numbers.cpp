@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Numbers, money and spans of time as people write them, and how far such a value goes on behind a blank.
+// Parses numbers, amounts and durations as users write them, and decides whether a value continues after a space.
 #include <algorithm>
 #include <iterator>
 
@@ -12,7 +12,7 @@ namespace {
 
 struct DigitGroups {
     std::vector<std::string_view> digits;
-    std::string kinds;  // of the signs between them
+    std::string kinds;  // the separators between the groups
 };
 
 std::optional<DigitGroups> groups_of(std::string_view text) {
@@ -29,7 +29,7 @@ std::optional<DigitGroups> groups_of(std::string_view text) {
     }
 }
 
-// 1,250.00 and 1.250,00: the last sign begins the decimals if it is another one, or cannot part thousands.
+// 1,250.00 and 1.250,00: the last separator is the decimal mark if it differs from the others or cannot separate thousands.
 bool ends_in_decimals(const DigitGroups& groups) {
     const char last = groups.kinds.back();
     if (last != '.' && last != ',') return false;
@@ -88,12 +88,12 @@ bool range_goes_on(std::string_view before, std::string_view rest) {
     return false;
 }
 
-// "1 250": three digits behind one to three.
+// "1 250": three digits after a group of one to three.
 bool thousands_go_on(std::string_view before, std::string_view rest) {
     const std::size_t ahead = digits_at_end(before), behind = digits_at_start(rest);
     if (ahead == 0 || ahead > 3 || behind != 3) return false;
     const std::string_view left = before.substr(0, before.size() - ahead);
-    if (!left.empty() && (left.back() == '.' ? !left.ends_with("..") : left.back() == ',')) return false;  // 100.50 200 are two
+    if (!left.empty() && (left.back() == '.' ? !left.ends_with("..") : left.back() == ',')) return false;  // "100.50 200" is two numbers
     const std::string_view after = rest.substr(behind);
     return after.empty() || is_blank(after.front()) || after.front() == ')' || after.front() == ',' || after.front() == '.' ||
            is_currency(word_of(after));
@@ -123,7 +123,7 @@ bool looks_like(std::string_view text, std::string_view form) {
     });
 }
 
-// Times are printed with blanks in them, and copied so: 2026-11-20 09:15:30.221 +01:00
+// Times are printed with spaces, and users paste them that way: 2026-11-20 09:15:30.221 +01:00
 bool time_goes_on(std::string_view before, std::string_view rest) {
     constexpr std::string_view date = "0000-00-00";
     const auto clock = [](std::string_view text) { return looks_like(text, "00:00") || looks_like(text, "0:00"); };
@@ -144,11 +144,10 @@ bool time_goes_on(std::string_view before, std::string_view rest) {
 }
 
 // "in doubt" is in-doubt.
-bool choice_goes_on(std::string_view before, std::string_view rest, FilterField field) {
+bool choice_goes_on(std::string_view before, std::string_view rest, const FilterFieldInfo& field) {
     const std::string_view last = without_blanks(before.substr(std::min(before.size(), before.rfind(',') + 1)));
     const std::string whole = lower(last) + "-" + lower(rest.substr(0, rest.find_first_of(" ,)")));
-    const auto& choices = filter_choices(field);
-    return std::ranges::any_of(choices, [&](const FilterChoice& one) { return one.text == whole; });
+    return std::ranges::any_of(field_choices(field), [&](const FilterChoice& one) { return one.text == whole; });
 }
 
 // An IBAN in its groups of four.
@@ -255,7 +254,7 @@ bool filter_value_goes_on(std::string_view text, std::size_t from, std::size_t a
         case FilterType::time:
             return time_goes_on(before, rest);
         case FilterType::choice:
-            return choice_goes_on(before, rest, field.field);
+            return choice_goes_on(before, rest, field);
         default:
             return false;
     }

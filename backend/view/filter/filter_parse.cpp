@@ -21,7 +21,7 @@ constexpr int depth_max = 64;
 
 class Parser {
   public:
-    Parser(std::string_view text, OwnFields own, FilterError& error) : m_text(text), m_own(own), m_tokens(tokenize_filter(text, own)), m_error(error) {}
+    Parser(std::string_view text, OwnFields own, OtherFields others, FilterError& error) : m_text(text), m_own(own), m_others(others), m_tokens(tokenize_filter(text, own)), m_error(error) {}
 
     FilterNodePtr run() {
         if (m_tokens.empty()) return nullptr;
@@ -140,7 +140,8 @@ class Parser {
             if (!token.field) return fail(token.from + dot + 1, token.op_at, msg("the only field of a branch is vote, as in %1", branch->name() + ".vote:no"));
             node->branch = *branch;
         }
-        if (!token.field) return fail(token.from, token.op_at, no_field(token));
+        const auto is_own = [&](const FilterFieldInfo& own) { return &own == token.field; };
+        if (!token.field || (m_others == OtherFields::rejected && std::ranges::none_of(m_own, is_own))) return fail(token.from, token.op_at, no_field(token));
         if (!token.closed) return fail(token.value_at, token.to, msg("missing closing quote"));
         node->field = token.field->field;
         node->info = token.field;
@@ -173,6 +174,7 @@ class Parser {
 
     std::string_view m_text;
     OwnFields m_own;
+    OtherFields m_others;
     std::vector<FilterToken> m_tokens;
     FilterError& m_error;
     std::size_t m_next = 0;
@@ -239,9 +241,9 @@ bool without_currency(const FilterNode& node) {
     return std::any_of(node.children.begin(), node.children.end(), [](const auto& child) { return without_currency(*child); });
 }
 
-bool read_filter(std::string_view text, OwnFields own, Filter& filter, FilterError& error) {
+bool read_filter(std::string_view text, OwnFields own, OtherFields others, Filter& filter, FilterError& error) {
     const FilterText plain = plain_filter(text);
-    Parser parser(plain.text, own, error);
+    Parser parser(plain.text, own, others, error);
     auto root = parser.run();
     if (parser.failed()) {
         const std::size_t from = plain.written(error.at), to = plain.written(error.at + error.length);
@@ -255,13 +257,13 @@ bool read_filter(std::string_view text, OwnFields own, Filter& filter, FilterErr
 
 }  // namespace
 
-bool Filter::parse(std::string_view text, Filter& filter, FilterError& error) { return read_filter(text, {}, filter, error); }
+bool Filter::parse(std::string_view text, Filter& filter, FilterError& error) { return read_filter(text, {}, OtherFields::accepted, filter, error); }
 base::Result<Filter> Filter::parse(std::string_view text) { return parse_filter(text, {}); }
 
-base::Result<Filter> parse_filter(std::string_view text, OwnFields own) {
+base::Result<Filter> parse_filter(std::string_view text, OwnFields own, OtherFields others) {
     Filter filter;
     FilterError error;
-    if (read_filter(text, own, filter, error)) return filter;
+    if (read_filter(text, own, others, filter, error)) return filter;
     const auto ahead = std::count_if(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(error.at), [](char c) { return (static_cast<unsigned char>(c) & 0xc0) != 0x80; });
     return base::invalid_argument(msg("filter, character %1: %2", ahead + 1, error.message));
 }

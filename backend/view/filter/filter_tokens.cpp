@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Words, operators and values of the filter language, in its plain signs.
+// Splits a filter into words, operators and values.
 #include <algorithm>
 
 #include "view/filter/filter_node.h"
@@ -48,14 +48,14 @@ struct FilterOperator {
     Compare compare;
     bool negated = false;
 };
-// The longer ones first. What other languages write for the same is understood too.
+// Longer operators come first. Equivalents from other query languages are accepted too.
 constexpr FilterOperator filter_operators[] = {
     {":>=", Compare::least}, {":<=", Compare::most},     {":!=", Compare::has, true}, {":>", Compare::more},
     {":<", Compare::less},   {"!=", Compare::has, true}, {"<>", Compare::has, true},  {">=", Compare::least},
     {"=>", Compare::least},  {"<=", Compare::most},      {"=<", Compare::most},       {"==", Compare::has},
     {":", Compare::has},     {"=", Compare::has},        {"<", Compare::less},        {">", Compare::more}};
 
-// A word that is no field may end in "==", as keys made by machines do.
+// A word that is not a field may end in "==", as generated keys do.
 const FilterOperator* operator_at(std::string_view text, std::size_t at, bool known) {
     for (const FilterOperator& one : filter_operators) {
         if (!text.substr(at).starts_with(one.text)) continue;
@@ -68,7 +68,7 @@ const FilterOperator* operator_at(std::string_view text, std::size_t at, bool kn
 struct TermHead {
     const FilterFieldInfo* field = nullptr;
     std::size_t name_to = 0, op_at = 0;
-    const FilterOperator* op = nullptr;  // null: what stands here is no term with a field
+    const FilterOperator* op = nullptr;  // null if this is not a term with a field
 };
 
 TermHead head_at(std::string_view text, std::size_t at, OwnFields own) {
@@ -77,14 +77,16 @@ TermHead head_at(std::string_view text, std::size_t at, OwnFields own) {
     while (head.name_to < text.size() && name_character(text[head.name_to])) ++head.name_to;
     if (head.name_to == at) return head;
     const std::string_view name = text.substr(at, head.name_to - at);
-    const auto found = std::ranges::find_if(own, [&](const FilterFieldInfo& field) { return same_but_for_case(field.name, name); });
-    head.field = found != own.end() ? &*found : find_filter_field(name);
+    const FilterFieldInfo* usual = find_filter_field(name);
+    auto found = std::ranges::find_if(own, [&](const FilterFieldInfo& field) { return same_but_for_case(field.name, name); });
+    if (found == own.end() && usual) found = std::ranges::find(own, usual->name, &FilterFieldInfo::name);  // by an alias, such as status
+    head.field = found != own.end() ? &*found : usual;
     head.op_at = head.field ? skip_blanks(text, head.name_to) : head.name_to;
     head.op = operator_at(text, head.op_at, head.field != nullptr);
     return head;
 }
 
-// A value behind a blank: no other term, no word that joins terms.
+// Whether the text after a space is a value, and not another term or a word that joins terms.
 bool begins_value(std::string_view text, std::size_t at, OwnFields own) {
     if (at == text.size() || text[at] == '(' || text[at] == ')' || text[at] == ',') return false;
     if (text[at] == '-' && !(at + 1 < text.size() && is_digit(text[at + 1]))) return false;
@@ -162,10 +164,10 @@ std::vector<FilterToken> tokenize_filter(std::string_view text, OwnFields own) {
 
 namespace {
 
-// The comma can part nothing else.
+// Whether the comma must be part of one number and cannot separate two values.
 bool is_one(const FilterToken& term, std::string_view before, std::string_view after) {
     if (!may_be_one_number(*term.field, before, after)) return false;
-    if (term.compare != Compare::has) return true;  // more than this or that is no question
+    if (term.compare != Compare::has) return true;  // a comparison takes only one value
     const std::size_t behind = digits_at_start(after);
     const bool decimals = behind + 1 < after.size() && after[behind] == '.' && is_digit(after[behind + 1]);
     if (behind == 3) return after.front() == '0' || (decimals && before.find('.') == before.npos) || before.find(',') != before.npos;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How the value of a field is read, and what is said when it cannot be.
+// Parses the value of a field, and reports invalid values.
 #include <algorithm>
 #include <array>
 #include <span>
@@ -18,7 +18,7 @@ std::string_view word(Compare compare) {
 
 namespace {
 
-std::string choices_text(const std::vector<FilterChoice>& choices) {
+std::string choices_text(std::span<const FilterChoice> choices) {
     std::string text;
     for (std::size_t i = 0; i < choices.size() && i < 8; ++i) text += (i ? ", " : "") + std::string(choices[i].text);
     return choices.size() > 8 ? text + ", ..." : text;
@@ -89,7 +89,7 @@ struct ValueReader {
         return true;
     }
 
-    // Words for "me" and "none" that would pass for a name, and find nothing.
+    // Detects synonyms of "me" and "none", which would otherwise be read as a name and match nothing.
     bool meant_person() {
         const std::string word = lower(text);
         if (word == "mine" || word == "myself") return wrong(msg("use claimed:me for payments that you have claimed"));
@@ -97,7 +97,7 @@ struct ValueReader {
         return true;
     }
 
-    // An id that no cause can have would find nothing, as if all were well: "no-answer.Aamount>5".
+    // An impossible cause id, such as "no-answer.Aamount>5", would match nothing and wrongly suggest that there is no problem.
     bool meant_cause() {
         const auto wrong_name = [this] {
             return wrong(msg("unknown cause \"%1\"; use the name shown in Watch and alerts, such as node-down.T", value.text));
@@ -119,18 +119,20 @@ struct ValueReader {
     }
 
     bool read_choice() {
-        const auto& choices = filter_choices(field.field);
+        const auto choices = field_choices(field);
         const std::string written(text);
         std::string wanted = lower(text);
         std::replace(wanted.begin(), wanted.end(), '_', '-');
         std::replace(wanted.begin(), wanted.end(), ' ', '-');
         if (field.field == FilterField::is && wanted == "damage") wanted = "damaged";
         if (field.field == FilterField::is && wanted == "rejected") wanted = "refused";
+        if (field.abbreviated) std::erase(wanted, '*');
         for (std::size_t i = 0; i < choices.size(); ++i)
-            if (choices[i].text == wanted) value.bits = std::uint64_t{1} << i;
+            if (field.abbreviated ? choices[i].text.starts_with(wanted) : choices[i].text == wanted) value.bits |= std::uint64_t{1} << i;
         value.text = wanted;
         if (compare != Compare::has) return wrong(msg("%1 supports only ':'", name));
-        if (value.bits == 0 && field.field == FilterField::state)  // a fact of a payment in any state, such as heuristic
+        if (value.bits == 0 && field.field == FilterField::state &&
+            field.own_choices.empty())  // a fact of a payment in any state, such as heuristic
             for (const auto& fact : filter_choices(FilterField::is))
                 if (fact.text == wanted) return wrong(msg("\"%1\" is not a state; use %2", written, "is:" + wanted));
         if (value.bits == 0)
@@ -181,7 +183,7 @@ struct ValueReader {
         return true;
     }
 
-    // How long ago, or a time of the clock from which on everything counts.
+    // A duration before now, or a clock time at which the range begins.
     bool read_since() {
         const auto time = compare == Compare::has ? read_time(text) : std::nullopt;
         if (time) {
@@ -196,7 +198,7 @@ struct ValueReader {
         return read_span();
     }
 
-    // A zone that only one end of a stretch names is that of both.
+    // A time zone given for only one end of a range applies to both.
     void take(WrittenTime begin, WrittenTime end, bool range) {
         const auto zone = begin.offset_s ? begin.offset_s : end.offset_s;
         if (zone) {
@@ -238,7 +240,7 @@ struct ValueReader {
         if (!low.currency.empty() && !high.currency.empty() && low.currency != high.currency)
             return wrong(msg("both ends of a range must have the same currency"));
         value.currency = low.currency.empty() ? high.currency : low.currency;
-        // Few currencies have three decimals, and who means one of them can name it.
+        // Few currencies have three decimals, and a user who means one of them can name it.
         for (const WrittenAmount* one : {&low, &high})
             if (may_be_thousands(one->decimal) && (value.currency.empty() || value.currency.minor_digits() < 3)) {
                 const std::string digits = std::to_string(one->decimal.digits);
@@ -262,7 +264,7 @@ struct ValueReader {
         return amount;
     }
 
-    // 09:00-10:00 is a stretch for most people, and 09:00 in Honolulu for a clock.
+    // 09:00-10:00 is ambiguous: usually a time range, but also 09:00 at Honolulu's UTC offset.
     bool range_or_zone() const {
         const auto dash = text.find('-', 1);
         if (dash == text.npos || text.find(':') > dash || is_blank(text[dash - 1])) return false;

@@ -11,68 +11,45 @@ namespace indoubt::view {
 
 namespace {
 
-struct RowFields {
-    std::vector<FilterField> known;
-    Text refusal;
-    bool has(FilterField field) const { return std::find(known.begin(), known.end(), field) != known.end(); }
+// In the order of events::AccountState and events::AccountKind.
+constexpr FilterChoice account_state_choices[] = {{"open", {}}, {"no-payments-out", {}}, {"frozen", {}}, {"closing", {}}, {"closed", {}}};
+constexpr FilterChoice account_kind_choices[] = {{"current", {}}, {"wallet", {}},     {"loan", {}},  {"own", {}},
+                                                 {"outside", {}}, {"settlement", {}}, {"mirror", {}}};
+static_assert(std::size(account_state_choices) == events::account_states + 1 &&
+              std::size(account_kind_choices) == events::account_kinds + 1);
+constexpr FilterChoice position_choices[] = {{"open", {}}, {"stuck", {}}};
+enum class PositionIs : std::uint8_t { open, stuck };
+
+constexpr FilterFieldInfo account_fields[] = {
+    {FilterField::node, "node", FilterType::node, {}, {}},
+    {FilterField::account, "account", FilterType::text, {}, {}},
+    {FilterField::party, "party", FilterType::text, {}, {}},
+    {FilterField::currency, "currency", FilterType::currency, {}, {}},
+    {FilterField::amount, "amount", FilterType::amount, {}, {}},
+    {FilterField::held, "held", FilterType::amount, {}, {}},
+    {FilterField::state, "state", FilterType::choice, {}, {}, account_state_choices, true},
+    {FilterField::kind, "kind", FilterType::choice, {}, {}, account_kind_choices, true},
+};
+constexpr FilterFieldInfo position_fields[] = {
+    {FilterField::node, "node", FilterType::node, {}, {}},
+    {FilterField::party, "party", FilterType::text, {}, {}},
+    {FilterField::currency, "currency", FilterType::currency, {}, {}},
+    {FilterField::amount, "amount", FilterType::amount, {}, {}},
+    {FilterField::is, "is", FilterType::choice, {}, {}, position_choices},
+};
+constexpr FilterFieldInfo type_fields[] = {
+    {FilterField::type, "type", FilterType::text, {}, {}},
+    {FilterField::follows, "follows", FilterType::text, {}, {}},
+    {FilterField::account, "account", FilterType::text, {}, {}},
 };
 
-RowFields row_fields(RowsOf rows) {
-    using F = FilterField;
-    switch (rows) {
-        case RowsOf::accounts:
-            return {{F::node, F::account, F::party, F::currency, F::amount, F::held, F::state, F::kind},
-                    msg("accounts can be filtered by text and by node, account, party, currency, amount, held, state and kind")};
-        case RowsOf::positions:
-            return {{F::node, F::party, F::currency, F::amount, F::is},
-                    msg("positions can be filtered by text and by node, party, currency, amount, is:open and is:stuck")};
-        case RowsOf::types:
-            break;
-    }
-    return {{F::type, F::follows, F::account}, msg("types can be filtered by text and by type, follows and account")};
-}
-
-// Of the values of `is:` a row knows two.
-bool rows_can_answer(const FilterNode& node) {
-    if (node.op != FilterNode::Op::term)
-        return std::ranges::all_of(node.children, [](const auto& child) { return rows_can_answer(*child); });
-    constexpr std::uint64_t known = 1u << static_cast<unsigned>(FilterIs::open) | 1u << static_cast<unsigned>(FilterIs::stuck);
-    const auto unknown = [](const FilterValue& value) { return (value.bits & ~known) != 0; };
-    return node.field != FilterField::is || std::ranges::none_of(node.values, unknown);
-}
-
-// The parser knows `state:` and `kind:` only with the values of payments and events. So for accounts these two fields are renamed to
-// two that take any text, and their values are checked here.
-constexpr FilterField account_state_field = FilterField::reason, account_kind_field = FilterField::file;
-
-template <class Choice>
-bool begins_a_choice(const FilterValue& value, int last) {
-    for (int choice = 0; choice <= last; ++choice)
-        if (value.needle.begins(as_typed(events::word(static_cast<Choice>(choice))))) return true;
-    return false;
-}
-
-base::Result<> check_account_choices(const FilterNode& node) {
-    for (const auto& child : node.children)
-        if (auto known = check_account_choices(*child); !known) return known;
-    for (const FilterValue& value : node.values) {
-        if (node.field == account_state_field && !begins_a_choice<events::AccountState>(value, events::account_states))
-            return base::invalid_argument(msg("the state of an account is open, no-payments-out, frozen, closing or closed"));
-        if (node.field == account_kind_field && !begins_a_choice<events::AccountKind>(value, events::account_kinds))
-            return base::invalid_argument(msg("the kind of an account is current, wallet, loan, own, outside, settlement or mirror"));
-    }
-    return base::Ok{};
-}
-
-std::string with_texts_for_choices(std::string plain, const std::vector<FilterToken>& tokens) {
-    for (auto token = tokens.rbegin(); token != tokens.rend(); ++token) {
-        if (!token->field || (token->field->field != FilterField::state && token->field->field != FilterField::kind)) continue;
-        plain.replace(token->from, token->op_at - token->from, token->field->field == FilterField::state ? "reason" : "file");
-    }
-    return plain;
+OwnFields row_fields(RowsOf rows) {
+    if (rows == RowsOf::accounts) return account_fields;
+    return rows == RowsOf::positions ? OwnFields(position_fields) : type_fields;
 }
 
 bool row_says(const FilterValue& value, const ListedRow& row) {
+    if (row.held_is_a_word && value.text == "held") return row.held_minor != 0;
     const auto has = [&](std::string_view text) { return value.needle.within(text); };
     if (value.text.size() == 1 && !is_digit(value.text.front()) && !row.node.empty())
         return value.needle.equals(row.node.name());  // "b 1200"
@@ -92,10 +69,10 @@ bool row_has(const FilterNode& term, const FilterValue& value, const ListedRow& 
             return fits(row.party);
         case FilterField::type:
             return fits(row.type);
-        case account_state_field:  // a beginning will do
-            return value.needle.begins(row.state);
-        case account_kind_field:
-            return value.needle.begins(row.type);
+        case FilterField::state:
+            return names_choice(term, row.state);
+        case FilterField::kind:
+            return names_choice(term, row.kind);
         case FilterField::follows:
             return std::ranges::any_of(row.follows, fits);
         case FilterField::account:
@@ -107,7 +84,7 @@ bool row_has(const FilterNode& term, const FilterValue& value, const ListedRow& 
         case FilterField::held:
             return filter_amount_matches(term, row.held_minor, row.currency);
         case FilterField::is:
-            return (row.open && names_choice(term, FilterIs::open)) || (row.stuck && names_choice(term, FilterIs::stuck));
+            return (row.open && names_choice(term, PositionIs::open)) || (row.stuck && names_choice(term, PositionIs::stuck));
         default:
             return row_says(value, row);
     }
@@ -115,34 +92,23 @@ bool row_has(const FilterNode& term, const FilterValue& value, const ListedRow& 
 
 }  // namespace
 
-std::string as_typed(std::string_view word) {
-    std::string typed(word);
-    std::replace(typed.begin(), typed.end(), ' ', '-');
-    return typed;
-}
-
 base::Result<RowFilter> RowFilter::parse(std::string_view text, RowsOf rows) {
-    const RowFields fields = row_fields(rows);
-    // Before the parser speaks: it would offer the fields and the values of payments.
-    const std::string plain = plain_filter(text).text;
-    const auto tokens = tokenize_filter(plain);
-    for (const FilterToken& token : tokens)
-        if (token.kind == FilterToken::Kind::term && !(token.field && fields.has(token.field->field)))
-            return base::invalid_argument(fields.refusal);
-    auto filter = Filter::parse(rows == RowsOf::accounts ? with_texts_for_choices(plain, tokens) : std::string(text));
+    auto filter = parse_filter(text, row_fields(rows), OtherFields::rejected);
     if (!filter) return filter.error();
-    if (!filter->empty() && !rows_can_answer(*filter->root())) return base::invalid_argument(fields.refusal);
-    if (!filter->empty())
-        if (auto known = check_account_choices(*filter->root()); !known) return known.error();
     RowFilter parsed;
     parsed.m_filter = std::move(*filter);
     return parsed;
 }
 
-bool RowFilter::names_a_field(std::string_view text) {
+bool RowFilter::is_expression(std::string_view text) {
     const std::string plain = plain_filter(text).text;
     const auto tokens = tokenize_filter(plain);
-    return std::ranges::any_of(tokens, [](const FilterToken& token) { return token.field != nullptr; });
+    const auto is_operator = [](const FilterToken& token) {
+        using enum FilterToken::Kind;
+        return token.kind == word_and || token.kind == word_or || token.kind == word_not || token.kind == minus || token.kind == open;
+    };
+    if (std::ranges::any_of(tokens, [](const FilterToken& token) { return token.field != nullptr; })) return true;
+    return std::ranges::any_of(tokens, is_operator) && parse(text, RowsOf::accounts).ok();
 }
 
 bool RowFilter::matches(const ListedRow& row) const {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The language of all lists (view/filter/filter.h) for rows that are no payments: accounts, the banks' positions, types of payments. Each
-// list knows some of the fields, and refuses the others by naming its own. A value; any thread.
+// The filter language (view/filter/filter.h) for rows other than payments: accounts, bank positions and payment types. Each list supports
+// some of the fields, and rejects the others with an error that lists its own. A value type, usable on any thread.
 #pragma once
 #include <cstdint>
 #include <string>
@@ -18,24 +18,25 @@ enum class RowsOf : std::uint8_t {
     types,      // type: follows: account:
 };
 
-// What the terms ask of one row. The texts belong to the caller.
+// The values of one row that terms are matched against. The caller owns the strings.
 struct ListedRow {
     NodeId node = {};
-    std::string_view party = {}, type = {}, state = {};  // an account's kind is its type
+    std::string_view party = {}, type = {};
+    events::AccountState state = {};
+    events::AccountKind kind = {};
     std::vector<std::string_view> accounts = {}, follows = {};
     Currency currency = {};
     std::int64_t amount_minor = 0, held_minor = 0;
     bool open = false, stuck = false;
+    bool held_is_a_word = false;  // the word "held" without a field means held>0
 };
-
-std::string as_typed(std::string_view word);  // "no payments out" is typed no-payments-out
 
 class RowFilter {
   public:
     static base::Result<RowFilter> parse(std::string_view text, RowsOf rows);
-    // Whether the text has a term with a field of the language, and is more than words to search for.
-    static bool names_a_field(std::string_view text);
-    bool matches(const ListedRow& row) const;  // free text is looked for in everything that the row says
+    // Whether the text is more than words to search for: it names a field, or it is a valid filter with operators.
+    static bool is_expression(std::string_view text);
+    bool matches(const ListedRow& row) const;  // free text is searched for in all of the row's text
 
   private:
     Filter m_filter;

@@ -1,50 +1,56 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/filter/scheduled_filter.h"
-#include "base/text.h"
-#include "view/fold/text_match.h"
 
 #include <algorithm>
+#include <vector>
+
+#include "view/filter/filter_node.h"
 
 namespace indoubt::view {
+namespace {
 
-base::Result<ScheduledFilter> ScheduledFilter::parse(std::string text) {
-    ScheduledFilter filter;
-    constexpr std::string_view field = "state:";
-    for (std::size_t at = text.find(field); at != text.npos; at = text.find(field, at)) {
-        const std::size_t end = std::min(text.find_first_of(" )", at), text.size());
-        std::vector<events::ParkedEnd> named;
-        filter.m_held = false;
-        for (const std::string_view given : split_at(std::string_view(text).substr(0, end).substr(at + field.size()), ',')) {
-            const std::string_view state = given == "cancelled" ? "withdrawn" : given == "rejected" ? "refused" : given;
-            if (state == "held") filter.m_held = true;
-            for (int i = 0; i <= events::scheduled_ends; ++i)
-                if (events::word(static_cast<events::ParkedEnd>(i)) == state) named.push_back(static_cast<events::ParkedEnd>(i));
-        }
-        const bool alone = at == 0 || text[at - 1] == ' ';
-        if ((named.empty() && !filter.m_held) || !alone)
-            return base::invalid_argument(
-                msg("filter: the state of a scheduled payment is waiting, started, rejected, cancelled or expired; state:held selects "
-                    "those held for review"));
-        filter.m_states = std::move(named);
-        text.erase(at, end - at);
-    }
-    auto rest = Filter::parse(text);
-    if (!rest) return rest.error();
-    filter.m_rest = std::move(*rest);
-    return filter;
+// The first five are in the order of events::ParkedEnd. The last two are the released names of rejected and cancelled.
+constexpr FilterChoice scheduled_states[] = {{"waiting", {}}, {"started", {}}, {"rejected", {}}, {"cancelled", {}},
+                                             {"expired", {}}, {"held", {}},    {"refused", {}},  {"withdrawn", {}}};
+enum class OtherScheduledState : std::uint8_t { held = events::scheduled_ends + 1, refused, withdrawn };
+
+OwnFields scheduled_fields() {
+    static const std::vector<FilterFieldInfo> fields = [] {
+        std::vector<FilterFieldInfo> all = filter_fields();
+        std::ranges::find(all, FilterField::state, &FilterFieldInfo::field)->own_choices = scheduled_states;
+        return all;
+    }();
+    return fields;
+}
+
+bool has_scheduled_state(const FilterNode& term, const ScheduledRow& row) {
+    const events::ParkedEnd end = row.end();
+    return names_choice(term, end) || (row.held() && names_choice(term, OtherScheduledState::held)) ||
+           (end == events::ParkedEnd::refused && names_choice(term, OtherScheduledState::refused)) ||
+           (end == events::ParkedEnd::withdrawn && names_choice(term, OtherScheduledState::withdrawn));
+}
+
+}  // namespace
+
+base::Result<ScheduledFilter> ScheduledFilter::parse(std::string_view text) {
+    auto filter = parse_filter(text, scheduled_fields());
+    if (!filter) return filter.error();
+    ScheduledFilter parsed;
+    parsed.m_filter = std::move(*filter);
+    return parsed;
 }
 
 bool ScheduledFilter::matches(const ScheduledRow& row, const FilterContext& context) const {
-    const bool named = (m_held && row.held()) || std::ranges::find(m_states, row.end()) != m_states.end();
-    if (!named && (m_held || !m_states.empty())) return false;
-    if (m_rest.empty()) return true;
-    Transaction payment;  // as what it will be
+    if (m_filter.empty()) return true;
+    Transaction payment;
     payment.xid = row.xid();
     payment.payment = row.payment();
     payment.whole_payment = true;
     payment.begun_hlc = payment.last_hlc = row.scheduled_hlc;
     payment.reason = row.reason();
-    return m_rest.matches(payment, context);
+    return tree_holds(*m_filter.root(), [&](const FilterNode& term) {
+        return term.field == FilterField::state ? has_scheduled_state(term, row) : term_matches(term, payment, context);
+    });
 }
 
 }  // namespace indoubt::view

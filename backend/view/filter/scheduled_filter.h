@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The language of all lists for payments that wait for their day: `state:` takes the words that such a payment has (waiting, started,
-// refused, withdrawn, expired), everything else asks of it as of the payment that it will be. A value; any thread.
+// A filter on scheduled payments. `state:` has values of its own, and all other fields refer to the payment that will be made. It is a
+// value, and may be used on any thread.
 #pragma once
-#include <string>
-#include <vector>
+#include <string_view>
 
 #include "base/result.h"
 #include "view/filter/filter.h"
@@ -13,13 +12,11 @@ namespace indoubt::view {
 
 class ScheduledFilter {
   public:
-    static base::Result<ScheduledFilter> parse(std::string text);
+    static base::Result<ScheduledFilter> parse(std::string_view text);
     bool matches(const ScheduledRow& row, const FilterContext& context) const;
 
   private:
-    std::vector<events::ParkedEnd> m_states;  // none: all
-    bool m_held = false;
-    Filter m_rest;
+    Filter m_filter;
 };
 
 }  // namespace indoubt::view

@@ -19,13 +19,18 @@ using view::FilterValue;
 
 constexpr std::int64_t filter_ns_per_ms = 1'000'000;
 
+// The first four are in the order of Judgement::Sure.
+constexpr view::FilterChoice advice_choices[] = {{"certain", {}},     {"likely", {}}, {"unknown", {}},
+                                                 {"leave-alone", {}}, {"commit", {}}, {"rollback", {}}};
+constexpr std::size_t advises_commit = 4, advises_rollback = 5;
+
 // `database`, `owner` and `advice` have no counterpart among the fields of payments, so they are told apart by their names.
 constexpr std::array xa_filter_fields{
     view::FilterFieldInfo{FilterField::manager, "manager", FilterType::text, {}, {}},
     view::FilterFieldInfo{FilterField::node, "server", FilterType::text, {}, {}},
     view::FilterFieldInfo{FilterField::words, "database", FilterType::text, {}, {}},
     view::FilterFieldInfo{FilterField::words, "owner", FilterType::text, {}, {}},
-    view::FilterFieldInfo{FilterField::words, "advice", FilterType::text, {}, {}},
+    view::FilterFieldInfo{FilterField::words, "advice", FilterType::choice, {}, {}, advice_choices},
     view::FilterFieldInfo{FilterField::age, "age", FilterType::duration, {}, {}},
     view::FilterFieldInfo{FilterField::since, "since", FilterType::duration, {}, {}},
     view::FilterFieldInfo{FilterField::at, "at", FilterType::time, {}, {}},
@@ -34,25 +39,11 @@ constexpr std::array xa_filter_fields{
     view::FilterFieldInfo{FilterField::node, "node", FilterType::text, {}, {}},
 };
 
-// The first four are in the order of Judgement::Sure.
-constexpr std::array<std::string_view, 6> advice_filter_words{"certain", "likely", "unknown", "leave-alone", "commit", "rollback"};
-
 bool is_own_field(const FilterNode& term, std::string_view name) { return term.info != nullptr && term.info->name == name; }
 
-base::Result<> check_advice_values(const FilterNode& node) {
-    for (const auto& child : node.children)
-        if (auto checked = check_advice_values(*child); !checked) return checked;
-    if (!is_own_field(node, "advice")) return base::Ok{};
-    for (const FilterValue& value : node.values)
-        if (std::ranges::find(advice_filter_words, view::lower(value.text)) == advice_filter_words.end())
-            return base::invalid_argument(msg("\"%1\" is not a valid value for %2; expected one of %3", value.text, "advice",
-                                              "commit, rollback, certain, likely, unknown, leave-alone"));
-    return base::Ok{};
-}
-
-bool is_advice_value(const FilterValue& value, const databases::Judgement& advice) {
-    return view::same_but_for_case(value.text, advice_filter_words.at(static_cast<std::size_t>(advice.sure))) ||
-           (advice.resolution && view::same_but_for_case(value.text, word(*advice.resolution)));
+bool names_advice(const FilterNode& term, const databases::Judgement& advice) {
+    if (names_choice(term, advice.sure)) return true;
+    return advice.resolution && names_choice(term, advice.resolution == databases::Resolution::commit ? advises_commit : advises_rollback);
 }
 
 // Narayana's log lines name a transaction by its own uid or by that of a branch.
@@ -90,7 +81,7 @@ bool has_filter_value(const FilterNode& term, const FilterValue& value, const Tr
     // Released versions also accept `file`, `bic` and `party` for the database, the owner and the manager.
     if (is_own_field(term, "database") || term.field == FilterField::file) return any_branch(in_database);
     if (is_own_field(term, "owner") || term.field == FilterField::bic) return any_branch(of_owner);
-    if (is_own_field(term, "advice")) return is_advice_value(value, transaction.advice);
+    if (is_own_field(term, "advice")) return names_advice(term, transaction.advice);
     const std::int64_t since_ns = transaction.since_ms * filter_ns_per_ms, age_ns = std::max<std::int64_t>(context.now_hlc - since_ns, 0);
     switch (term.field) {
         case FilterField::manager:
@@ -136,8 +127,6 @@ base::Result<std::vector<const Transaction*>> matching(const std::vector<Transac
                                                        std::int64_t now_ms) {
     const auto parsed = view::parse_filter(filter, xa_filter_fields);
     if (!parsed) return parsed.error();
-    if (!parsed->empty())
-        if (const auto checked = check_advice_values(*parsed->root()); !checked) return checked.error();
     view::FilterContext context;
     context.now_hlc = now_ms * filter_ns_per_ms;
     context.zone = view::local_zone;

@@ -91,11 +91,8 @@ AccountScan scanAccounts(const view::View& view, const QString& words, bool mask
     QElapsedTimer timer;
     timer.start();
     AccountScan scan;
-    QStringList parts = words.split(u' ', Qt::SkipEmptyParts);
-    if (view::RowFilter::names_a_field(words.toStdString())) std::replace(parts.begin(), parts.end(), QStringLiteral("held"), QStringLiteral("held>0"));
-    const bool heldOnly = parts.removeAll(QStringLiteral("held")) > 0;
     widgets::Sorting<AccountKey> sorting;
-    const view::AccountWords wanted(parts.join(u' ').toStdString());
+    const view::AccountWords wanted(words.trimmed().toStdString(), true);
     view.visit_accounts({}, {}, [&](const view::AccountRow& row) {
         scan.sums.posted[row.currency] += row.posted_minor;
         scan.sums.held[row.currency] += row.held_minor;
@@ -106,7 +103,7 @@ AccountScan scanAccounts(const view::View& view, const QString& words, bool mask
         scan.sums.special = scan.sums.special || (listed && isSpecial(row));
         if (row.unopened) ++scan.sums.unopened[row.currency];
         const std::string shown = masked ? events::mask_account(view::full_name(row)) : view::full_name(row);
-        const bool fits = (!heldOnly || row.held_minor != 0) && (parts.isEmpty() || wanted.fit(row, shown)), all = fits && listed;
+        const bool fits = words.isEmpty() || wanted.fit(row, shown), all = fits && listed;
         if (fits) ++(own ? scan.matching.banks : scan.matching.customers);
         if (all && sort) sorting.emplace_back(accountKey(row, sort->column), AccountKey{row.node, row.account});
         else if (all) scan.keys.push_back({row.node, row.account});
