@@ -19,7 +19,6 @@ namespace {
 
 bool needs_expansion(const events::Payment& payment) { return payment.legs.empty() && !payment.type.empty(); }
 
-// Step 1.
 Result<> validate_and_sign(PaymentRequest& request) {
     events::Payment& payment = request.payment;
     payment.queued = request.queued;
@@ -50,7 +49,7 @@ Result<> validate_and_sign(PaymentRequest& request) {
 
 events::PaymentPtr take_payment(PaymentRequest& request) { return std::make_shared<const events::Payment>(std::move(request.payment)); }
 
-// Step 2 for a payment that is not from a file. Returns the answer if a scheduled payment with its key was withdrawn.
+// Returns the answer if a scheduled payment with its key was withdrawn.
 std::optional<Progress> withdrawn_before(Host& host, const events::Payment& payment) {
     if (!host.hub().has_seen_scheduled_payments()) return std::nullopt;
     const auto row = host.hub().with_view([&](const view::View& view) { return view.scheduled(payment.idempotency_key); });
@@ -62,7 +61,7 @@ std::optional<Progress> withdrawn_before(Host& host, const events::Payment& paym
         msg("%1; this submission was not accepted. To pay anyway, submit it with another key", withdrawn_words(*row->over)));
 }
 
-// The checks of steps 4 and 5 that a preview reports.
+// The checks of the accounts that a preview reports.
 Result<> check_previewed(Host& host, const view::View& view, const events::Payment& payment) {
     for (const events::Leg& leg : payment.legs)
         if (const auto node = node_of_name(view, payment, leg); !node) return node.error();
@@ -95,13 +94,25 @@ Result<ledger::Verdict> predict_vote(const view::View& view, const events::Clust
     return ledger::Verdict{};
 }
 
+Result<ledger::Verdict> check_if_scheduled(Host& host, const events::Payment& payment) {
+    const auto day = events::day_of(payment.execution_date);
+    if (!day || *day < host.today() || (*day == host.today() && !payment.recurrence)) return ledger::Verdict{};
+    return host.hub().with_view([&](const view::View& view) { return predict_vote(view, host.facts().shape, payment); });
+}
+
+Result<> check_leg_count(const events::Payment& payment) {
+    if (payment.legs.size() <= static_cast<std::size_t>(base::limits::legs_max)) return base::Ok{};
+    return base::invalid_argument(msg("payment.legs: the payment would have %1 legs including the clearing legs; the limit is %2",
+                                      payment.legs.size(), base::limits::legs_max));
+}
+
 }  // namespace
 
 PaymentAdmission::PaymentAdmission(Host& host)
     : m_host(host),
       m_cleared(host),
-      m_types(host, from_step_4(LegsBy::service)),
-      m_duplicates(host, from_step_4(LegsBy::client), std::bind_front(&PaymentAdmission::check_preview, this)) {}
+      m_types(host, admission_of(LegsBy::service)),
+      m_duplicates(host, admission_of(LegsBy::client), std::bind_front(&PaymentAdmission::check_preview, this)) {}
 
 // Earlier steps stop first, because they still hand their queued payments on.
 void PaymentAdmission::stop() {
@@ -111,6 +122,7 @@ void PaymentAdmission::stop() {
     m_risk.stop();
 }
 
+// Every branch but the second continues in admit(): after the check for duplicates, the payout or the expansion of the type.
 Result<> PaymentAdmission::Session::submit(PaymentRequest&& request, ProgressCallback progress) {
     if (auto valid = validate_and_sign(request); !valid) return valid;
     if (events::comes_from_file(request.payment))
@@ -122,7 +134,7 @@ Result<> PaymentAdmission::Session::submit(PaymentRequest&& request, ProgressCal
     else if (needs_expansion(request.payment))
         m_admission.m_types.expand(std::move(request.payment), std::move(request.protocol), progress);
     else
-        return m_admission.resolve(take_payment(request), std::move(request.protocol), std::move(progress), LegsBy::client);
+        return m_admission.admit(take_payment(request), std::move(request.protocol), std::move(progress), LegsBy::client);
     return base::Ok{};
 }
 
@@ -149,7 +161,7 @@ const std::shared_ptr<DuplicateDetector::Import>& PaymentAdmission::Session::imp
 
 Result<> PaymentAdmission::submit_internal(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                                            ProgressCallback progress) {
-    return resolve(std::move(payment), std::move(protocol), std::move(progress), LegsBy::service);
+    return admit(std::move(payment), std::move(protocol), std::move(progress), LegsBy::service);
 }
 
 Result<> PaymentAdmission::open_loan(PaymentRequest&& request, ProgressCallback progress) {
@@ -174,51 +186,44 @@ void PaymentAdmission::check_preview(std::vector<PreviewedRow> rows) {
     });
 }
 
-NextStep PaymentAdmission::from_step_4(LegsBy by) {
+NextStep PaymentAdmission::admission_of(LegsBy by) {
     return [this, by](events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
-        return resolve(std::move(payment), std::move(protocol), std::move(progress), by);
+        return admit(std::move(payment), std::move(protocol), std::move(progress), by);
     };
 }
 
-Result<> PaymentAdmission::resolve(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
-                                   LegsBy by, bool on_worker) {
+Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
+                                 LegsBy by, bool on_worker) {
     auto named = resolve_accounts(m_host, payment);
     if (!named) return named.error();
     if (by == LegsBy::client)
         if (auto allowed = client_may_pay(m_host, *named->payment); !allowed) return allowed;
     // The risk rules must see the rows of a file in their order, so a row does not overtake a payment that waits for the worker.
     const bool would_overtake = !on_worker && m_resolving != 0 && events::comes_from_file(*payment);
-    if (named->unowned.empty() && !would_overtake) return submit(std::move(named->payment), std::move(protocol), std::move(progress));
-    // Store the banks of these accounts, then resolve the original payment again.
-    ++m_resolving;
-    const bool queued = m_worker.run(
-        [this, payment = std::move(payment), by, unowned = std::move(named->unowned), protocol = std::move(protocol), progress] {
-            Result<> done = base::Ok{};
-            for (const auto& [account, bank] : unowned)
-                if (done) done = settle_bank(m_host, account, bank);
-            if (done) done = resolve(payment, protocol, progress, by, true);
-            --m_resolving;
-            if (!done) progress(failed_with(done.error()));
-        });
-    return queued ? Result<>(base::Ok{}) : cluster_stopping();
+    if (!named->unowned.empty() || would_overtake)
+        return admit_on_worker(std::move(payment), std::move(named->unowned), std::move(protocol), std::move(progress), by);
+    payment = m_cleared.with_positions(std::move(named->payment));
+    if (auto fits = check_leg_count(*payment); !fits) return fits;
+    const auto verdict = check_if_scheduled(m_host, *payment);
+    if (!verdict) return verdict.error();
+    if (verdict->vote != events::Vote::no) return m_risk.submit(std::move(payment), std::move(protocol), std::move(progress));
+    progress(aborted_with(verdict->refusal, verdict->text));
+    return base::Ok{};
 }
 
-Result<> PaymentAdmission::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
-    payment = m_cleared.with_positions(std::move(payment));
-    if (payment->legs.size() > static_cast<std::size_t>(base::limits::legs_max))
-        return base::invalid_argument(msg("payment.legs: the payment would have %1 legs including the clearing legs; the limit is %2",
-                                          payment->legs.size(), base::limits::legs_max));
-    if (const auto day = events::day_of(payment->execution_date);
-        day && (*day > m_host.today() || (payment->recurrence && *day == m_host.today()))) {
-        const auto verdict =
-            m_host.hub().with_view([&](const view::View& view) { return predict_vote(view, m_host.facts().shape, *payment); });
-        if (!verdict) return verdict.error();
-        if (verdict->vote == events::Vote::no) {
-            progress(aborted_with(verdict->refusal, verdict->text));
-            return base::Ok{};
-        }
-    }
-    return m_risk.submit(std::move(payment), std::move(protocol), std::move(progress));
+Result<> PaymentAdmission::admit_on_worker(events::PaymentPtr payment, decltype(NamedPayment::unowned) unowned,
+                                           std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by) {
+    ++m_resolving;
+    const bool queued = m_worker.run([this, payment = std::move(payment), by, unowned = std::move(unowned), protocol = std::move(protocol),
+                                      progress = std::move(progress)] {
+        Result<> done = base::Ok{};
+        for (const auto& [account, bank] : unowned)
+            if (done) done = settle_bank(m_host, account, bank);
+        if (done) done = admit(payment, protocol, progress, by, true);
+        --m_resolving;
+        if (!done) progress(failed_with(done.error()));
+    });
+    return queued ? Result<>(base::Ok{}) : cluster_stopping();
 }
 
 }  // namespace indoubt::operators

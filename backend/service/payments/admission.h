@@ -1,15 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payment admission: the pipeline that every payment passes before it reaches a coordinator. Its steps, in order:
-//
-//   1. Validate the request and record the authenticated user.
-//   2. Check for duplicates: a row of a file against earlier payments (duplicate_detector.h), any other payment against the withdrawn
-//      scheduled payment with its key.
-//   3. Expand the type of a payment without legs (type_registry.h). Rows of files skip this step.
-//   4. Resolve the accounts that the legs name (account_resolver.h).
-//   5. Apply the policy for the banks' own accounts (service/accounts/client_legs.h).
-//   6. Add the clearing legs (service/accounts/clearing_currencies.h).
-//   7. Check the accounts of a payment with a future execution date.
-//   8. Assess its risk (risk_control.h), then submit it. The coordinator starts, schedules, holds or rejects it.
+// Payment admission: the steps that every payment passes before it reaches a coordinator. Session::submit() lists the steps that give a
+// payment its legs, and admit() lists those that follow.
 //
 // A payment with legs runs through all steps on the caller's thread. Steps that read a log continue on a worker: the comparison of file
 // rows, type expansion, and the first payment that names an account's bank. Thread-safe.
@@ -23,6 +14,7 @@
 #include "service/accounts/clearing_currencies.h"
 #include "service/host/host.h"
 #include "service/host/worker.h"
+#include "service/payments/account_resolver.h"
 #include "service/payments/duplicate_detector.h"
 #include "service/payments/risk_control.h"
 #include "service/payments/type_registry.h"
@@ -45,7 +37,7 @@ class PaymentAdmission {
     explicit PaymentAdmission(Host& host);
     void stop();
 
-    // Admits a payment whose legs the service has made itself. It enters at step 4 and skips step 5.
+    // Admits a payment whose legs the service has made itself. It may use the banks' own accounts.
     Result<> submit_internal(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
 
     TypeRegistry& types() { return m_types; }
@@ -55,15 +47,14 @@ class PaymentAdmission {
   private:
     enum class LegsBy : std::uint8_t { client, service };
 
-    // Step 3 for a loan.
     Result<> open_loan(PaymentRequest&& request, ProgressCallback progress);
     void check_preview(std::vector<PreviewedRow> rows);
-    NextStep from_step_4(LegsBy by);
-    // Steps 4 and 5.
-    Result<> resolve(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by,
-                     bool on_worker = false);
-    // Steps 6 to 8.
-    Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
+    NextStep admission_of(LegsBy by);
+    Result<> admit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by,
+                   bool on_worker = false);
+    // Stores the banks of the accounts in `unowned`, and then admits the original payment again.
+    Result<> admit_on_worker(events::PaymentPtr payment, decltype(NamedPayment::unowned) unowned,
+                             std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);
 
     Host& m_host;
     Cleared m_cleared;
