@@ -30,7 +30,7 @@ class AlertsTest : public QObject {
         QVERIFY(alerts(daemon).at(0).toObject().value("id") != first.value("id"));
     }
 
-    void a_coordinator_that_is_down_turns_payments_away() {
+    void payments_are_rejected_while_the_coordinator_is_down() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"node", "crash", "T"}).code, 0);
@@ -39,7 +39,7 @@ class AlertsTest : public QObject {
         QVERIFY2(notified.code == 1 && notified.out.contains("new payments are rejected"), notified.text());
     }
 
-    // T decides, is gone, and comes back to a link that carries nothing to B.
+    // T decides, crashes, and restarts while its link to B is cut.
     void a_cut_link_is_named_with_its_direction() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
@@ -58,7 +58,7 @@ class AlertsTest : public QObject {
         const QJsonObject cut = alerts(daemon).at(0).toObject();
         QVERIFY(cut.value("node") == QJsonValue("T") && cut.value("peer") == QJsonValue("B") && !cut.value("both_ways").toBool());
         QCOMPARE(cut.value("payments").toArray().size(), 1);
-        // An order reaches B by itself: what is advised first works while the link is cut.
+        // An operator action reaches B directly, so the first advice works while the link is cut.
         QVERIFY2(notified.out.contains("indoubtctl tx deliver --filter cause:cut-link.T.B"), notified.text());
         const Answer waiting = daemon.json({"tx", "list", "--filter", "cause:" + cut.value("id").toString()});
         const QJsonArray payments = waiting.json().value("transactions").toArray();
@@ -70,7 +70,7 @@ class AlertsTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(daemon.ctl({"alerts"}).code, 0, 20'000);
     }
 
-    // B has never heard of it: no vote comes, whatever the link does now.
+    // B never received the payment, so it does not vote even after the link is restored.
     void a_healed_link_promises_nothing_to_a_payment_without_its_votes() {
         const Daemon daemon(QStringList{"--prepare-timeout-ms", "600000"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
@@ -83,7 +83,7 @@ class AlertsTest : public QObject {
         QCOMPARE(alerts(daemon).at(0).toObject().value("payments").toArray().size(), 1);
         QCOMPARE(daemon.ctl({"fault", "clear"}).code, 0);
         Answer notified;
-        QTRY_VERIFY2_WITH_TIMEOUT((notified = daemon.ctl({"alerts"})).out.contains("wait: 1 is aborted when the vote timeout expires"),
+        QTRY_VERIFY2_WITH_TIMEOUT((notified = daemon.ctl({"alerts"})).out.contains("1 payment will abort when the vote timeout expires"),
                                   notified.text(), 15'000);
     }
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// alerts: what is wrong, grouped by cause, as the console's Watch has it.
+// alerts: current problems, grouped by cause, as in the console's Watch view.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -13,8 +13,8 @@
 #include "cli/common/render.h"
 #include "cli/common/server_names.h"
 #include "client/api/rule_calls.h"
+#include "client/batch/next_step.h"
 #include "client/batch/prospects.h"
-#include "engine/commit/declared.h"
 #include "events/alert_names.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/fold/causes/obstacles.h"
@@ -40,7 +40,7 @@ std::string begin_text(const view::View& view, const view::Cause& cause) {
     return local_time(cause.since_hlc) + (begin == view::CauseBegin::or_earlier ? " or earlier" : "");
 }
 
-// What settles all of it without forcing anything.
+// The action that resolves all payments of the cause without forcing an outcome.
 std::string remedy(const view::View& view, const view::Cause& cause, const std::string& actor) {
     using Kind = view::Cause::Kind;
     if (cause.over()) return "none: leaves this list at " + local_time(cause.leaves_hlc);
@@ -49,23 +49,20 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
     std::string heal = fault ? "indoubtctl fault clear (active fault: " + fault->rule + ")" : std::string();
     const bool away = cause.repaired_hlc == 0 && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended);
     if (fault && !away) return heal;
-    if (const std::size_t votes = view::still_collected(view, cause); votes > 0) {
-        const bool aborts = !view.shape() || !commit::declared_of(view.shape()->protocol.name).acceptors;
-        return "wait: " + (votes < cause.payments.size() ? "existing decisions are delivered again, and " : std::string()) +
-               count_text(votes) + (votes == 1 ? " is " : " are ") + (aborts ? "aborted" : "decided") + " when the vote timeout expires";
-    }
-    if (cause.repaired_hlc != 0) return "wait: delivery is retried automatically";
+    const batch::Prospects prospects = batch::prospects_of(view, cause.payments, actor);
+    const std::string step = batch::next_step(view, cause, prospects).text.english();
+    if (cause.repaired_hlc != 0) return step;
     switch (cause.kind) {
         case Kind::node_down:
             return "indoubtctl node restart " + full_name(cause.node) + besides(view, cause) + (fault ? ", then " + heal : "");
         case Kind::node_suspended:
             return "indoubtctl node resume " + full_name(cause.node) + besides(view, cause) + (fault ? ", then " + heal : "");
         case Kind::node_unreachable:
-            return "check the node's host and the network: indoubtctl cluster check" + besides(view, cause);
+            return step + ": indoubtctl cluster check" + besides(view, cause);
         case Kind::external_accounts:
-            return "check the service or database; " + cause.node.name() + " retries automatically";
+            return step + "; " + cause.node.name() + " retries automatically";
         case Kind::cut_link:
-            if (batch::prospects_of(view, cause.payments, actor).deliver_first())
+            if (prospects.deliver_first())
                 return "indoubtctl tx deliver --filter cause:" + cause.place() + ", then indoubtctl fault clear" + besides(view, cause);
             return "indoubtctl fault clear" + besides(view, cause);
         case Kind::held_message:
@@ -79,10 +76,10 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
         default:
             break;
     }
-    return cause.payments.empty() ? "" : "indoubtctl tx advise " + cause.payments.front().short_text();
+    return cause.payments.empty() ? step : "indoubtctl tx advise " + cause.payments.front().short_text();
 }
 
-// In how many groups of a selection its payments would stand, as the console's cards say too.
+// The number of payments in each group of a bulk selection, as also shown on the console's cards.
 Json prospects_json(const batch::Prospects& all) {
     return {{"safe", all.safe},
             {"safe_after_one_step", all.safe_after_one_step},
@@ -115,10 +112,9 @@ Json alert_json(const view::View& view, const view::Cause& cause, const std::str
             {cause.kind == view::Cause::Kind::damage ? "at_stake" : "on_hold", held}};
 }
 
-// The cluster has judged it already. Several services together, and an older one, tell their events only.
-base::Result<client::WhatIsWrong> what_is_wrong(Context& context, client::OperatorClient& client) {
-    if (context.targets().size() <= 1)
-        if (auto answer = client.rules().what_is_wrong(); answer || answer.error().code != base::ErrorCode::unimplemented) return answer;
+// An older cluster does not report its causes, so they are derived from its events.
+base::Result<client::WhatIsWrong> what_is_wrong(client::OperatorClient& client) {
+    if (auto answer = client.rules().what_is_wrong(); answer || answer.error().code != base::ErrorCode::unimplemented) return answer;
     const std::int64_t now = now_ns_of(client);
     client::WhatIsWrong wrong;
     if (const auto read = read_state(client, 0, [&](events::Event&& event) { wrong.known.fold(event); }); !read) return read.error();
@@ -151,9 +147,9 @@ void print_alert_status(const base::Result<client::RuleList>& list, const std::v
 }
 
 void show_alerts(Context& context, client::OperatorClient& client) {
-    const auto info = client.info();  // an unreachable cluster is an error now, not a silence
+    const auto info = client.info();  // fail at once if the cluster is unreachable
     if (!info) return context.fail(info.error());
-    const auto wrong = what_is_wrong(context, client);
+    const auto wrong = what_is_wrong(client);
     if (!wrong) return context.fail(wrong.error());
     const auto& [causes, view] = *wrong;
     if (!std::all_of(causes.begin(), causes.end(), [](const auto& cause) { return cause.over(); })) context.fail_expectation();

@@ -37,7 +37,8 @@ void say_prepared(const std::vector<const recovery::Transaction*>& transactions,
     for (const auto* transaction : transactions) {
         namesakes = namesakes || !transaction->namesakes.empty();
         table.row({transaction->id, origin_text(transaction->maker), age_text(*transaction, now_ms),
-                   prepared_at_text(*transaction) + (transaction->namesakes.empty() ? "" : " *"), advice_text(transaction->advice)});
+                   prepared_at_text(*transaction) + (transaction->namesakes.empty() ? "" : " *"),
+                   recovery::advice_text(transaction->advice)});
     }
     table.print();
     if (namesakes) say("\n* A transaction at another server has the same name, and may be part of the same work.\n");

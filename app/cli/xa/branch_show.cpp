@@ -34,7 +34,7 @@ void say_held(const base::Result<databases::Held>& held, databases::Engine engin
 
 void say_xa_branch(const recovery::Branch& branch, const databases::Judgement& advice, const Inspection& inspection) {
     using databases::Resolution;
-    if (!is_prepared(branch)) return say("\n{}  {}\n", branch.server, state_word(branch.state));
+    if (!is_prepared(branch)) return say("\n{}  {}\n", branch.server, recovery::state_text(branch.state));
     const auto& servers = inspection.snapshot->servers;
     const auto server = std::ranges::find_if(servers, [&](const auto& one) { return one.attached.name == branch.server; });
     const databases::Branch& listed = branch.listed;
@@ -50,7 +50,7 @@ void say_xa_branch(const recovery::Branch& branch, const databases::Judgement& a
 }
 
 void say_xa_advice(const recovery::Transaction& transaction) {
-    say("\nAdvice: {}\n  {}\n", advice_text(transaction.advice), transaction.advice.why);
+    say("\nAdvice: {}\n  {}\n", recovery::advice_text(transaction.advice), transaction.advice.why);
     if (transaction.advice.sure == databases::Judgement::Sure::leave_alone) return;
     const auto kept = databases::keeping(transaction.maker);
     say("  The decision is kept {}; {}.\n", kept.where, kept.absent);

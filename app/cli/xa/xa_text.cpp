@@ -11,19 +11,6 @@
 
 namespace indoubt::cli {
 
-namespace {
-
-std::string entry_event_text(const recovery::Entry& entry) {
-    using Kind = recovery::Entry::Kind;
-    std::string text(kind_word(entry.kind));
-    if (entry.kind == Kind::ended && !entry.resolution) return text + ", outcome unknown";
-    if (entry.kind == Kind::ended) text = entry.resolution == databases::Resolution::commit ? "committed" : "rolled back";
-    if (entry.kind != Kind::ended && entry.resolution) text += " " + std::string(word(*entry.resolution));
-    return entry.stated ? text + ", as stated" : text;
-}
-
-}  // namespace
-
 std::string_view state_word(recovery::BranchState state) {
     constexpr std::array words{"prepared", "unchecked", "committed", "rolled back", "vanished", "hidden"};
     return words.at(static_cast<std::size_t>(state));
@@ -39,23 +26,14 @@ std::string_view kind_word(recovery::Entry::Kind kind) {
     return words.at(static_cast<std::size_t>(kind));
 }
 
-std::string manager_text(const databases::Maker& maker) {
-    std::string name(databases::name(maker.manager));
-    if (name.empty()) return "unknown";
-    return maker.instance.empty() ? name : name + ", " + maker.instance;
-}
-
 std::string origin_text(const databases::Maker& maker) {
-    return manager_text(maker) + (maker.manager == databases::Manager::unknown && !maker.global.empty() ? ", id " + maker.global : "");
+    return recovery::manager_text(maker).english() +
+           (maker.manager == databases::Manager::unknown && !maker.global.empty() ? ", id " + maker.global : "");
 }
 
 std::string failure_word(const base::Error& error) {
     const bool rejected = error.code == base::ErrorCode::unauthenticated || error.code == base::ErrorCode::permission_denied;
     return rejected ? "inaccessible" : "unreachable";
-}
-
-std::string advice_text(const databases::Judgement& advice) {
-    return (advice.resolution ? std::string(word(*advice.resolution)) + ", " : std::string()) + std::string(word(advice.sure));
 }
 
 std::string age_text(const recovery::Transaction& transaction, std::int64_t now_ms) {
@@ -72,7 +50,7 @@ std::string prepared_at_text(const recovery::Transaction& transaction) {
 }
 
 void say_heading(const recovery::Transaction& transaction) {
-    say("Transaction {}  {}\n  global id: {}\n", transaction.id, manager_text(transaction.maker), transaction.maker.global);
+    say("Transaction {}  {}\n  global id: {}\n", transaction.id, recovery::manager_text(transaction.maker), transaction.maker.global);
     if (!transaction.claimed_by.empty()) say("  claimed by {}\n", transaction.claimed_by);
     if (!transaction.decision) return;
     const recovery::Decision& decision = *transaction.decision;
@@ -88,7 +66,7 @@ void say_history(const std::vector<recovery::Entry>& entries, bool with_ids) {
     Table table(std::move(columns));
     for (const recovery::Entry& entry : entries) {
         std::vector<Coloured> cells{local_time(entry.at_ms * 1'000'000),
-                                    entry_event_text(entry),
+                                    recovery::event_text(entry),
                                     entry.server,
                                     entry.by.actor == entry.server ? "" : entry.by.actor,
                                     entry.by.ticket,

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "xa/recovery/transaction.h"
+#include "xa/recovery/wording.h"
 
 namespace indoubt::cli {
 
@@ -14,8 +14,6 @@ std::string_view state_word(recovery::BranchState state);
 std::string_view source_word(recovery::Decision::Source source);
 std::string_view kind_word(recovery::Entry::Kind kind);
 
-std::string manager_text(const databases::Maker& maker);                              // "Atomikos, shop-1"
-std::string advice_text(const databases::Judgement& advice);                          // "COMMIT, certain"
 std::string age_text(const recovery::Transaction& transaction, std::int64_t now_ms);  // "at least 5 min 2 s"
 std::string prepared_at_text(const recovery::Transaction& transaction);               // the servers that list it
 std::string origin_text(const databases::Maker& maker);                               // its manager; if that is unknown, also its global id

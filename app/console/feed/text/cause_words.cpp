@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <unordered_set>
 
+#include "client/batch/next_step.h"
 #include "client/batch/prospects.h"
 #include "client/batch/summary.h"
 #include "engine/commit/declared.h"
@@ -87,7 +88,6 @@ QString tooFewManagers(const view::View& view) {
 
 void fillDown(CauseDraft& words, const view::View& view, const view::Cause& cause, const QString& id) {
     const view::NodeRow* row = view.node(cause.node);
-    words.best = Causes::tr("Next step: restart %1.").arg(id);
     const QString quorum = view.shape() && view.shape()->manages(cause.node) ? tooFewManagers(view) : QString();
     if (!quorum.isEmpty()) words.setRemark(quorum);
     if (row && !row->why_not_started.empty()) words.setRemark(Causes::tr("Start failed: %1.").arg(localized(row->why_not_started)));
@@ -98,7 +98,6 @@ void fillDown(CauseDraft& words, const view::View& view, const view::Cause& caus
 void fillLost(CauseDraft& words, const view::Cause& cause, const QString& id, const QString& since) {
     const QString coordinator = qs(cause.payments.front().coordinator.name());
     words.title = id == coordinator ? Causes::tr("Votes not received by %1 since %2").arg(id, since) : Causes::tr("Votes from %1 lost since %2").arg(id, since);
-    words.best = Causes::tr("They finish when the vote timeout expires at %1.").arg(coordinator);
     words.setRemark(Causes::tr("Or abort at the coordinator while it is collecting votes."));
     words.steps = {{Causes::tr("Resolve"), QString::fromLatin1(settle_at_desk)}};
 }
@@ -114,7 +113,6 @@ void fillFault(CauseDraft& words, const view::FaultRow& fault, bool away) {
         words.steps << heal;
         return;
     }
-    words.best = Causes::tr("Next step: remove all faults.");
     words.setRemark(on);
     words.steps = {heal};
 }
@@ -123,11 +121,6 @@ void fillFault(CauseDraft& words, const view::FaultRow& fault, bool away) {
 void fillWhole(CauseDraft& words, const view::View& view, const view::Cause& cause) {
     const std::size_t votes = view::still_collected(view, cause), delivered = cause.payments.size() - votes;
     if (votes == 0) return;
-    const QString id = qs(cause.payments.front().coordinator.name());
-    const bool aborts = !view.shape() || !commit::declared_of(view.shape()->protocol.name).acceptors;
-    const QString end = aborts ? counted(votes, Causes::tr("1 payment will abort when the vote timeout expires at %1."), Causes::tr("%1 payments will abort when the vote timeout expires at %2."))
-                               : counted(votes, Causes::tr("1 payment will be decided when the vote timeout expires at %1."), Causes::tr("%1 payments will be decided when the vote timeout expires at %2."));
-    words.best = end.arg(id);
     if (delivered > 0) words.setRemark(counted(delivered, Causes::tr("1 payment is decided; delivery is retried within seconds."), Causes::tr("%1 payments are decided; delivery is retried within seconds.")));
     else words.steps = {{Causes::tr("Resolve"), QString::fromLatin1(settle_at_desk)}};  // to ask again brings no vote
 }
@@ -146,11 +139,9 @@ void fillExternal(CauseDraft& words, const view::View& view, const view::Cause& 
         if (!outage.empty() && cause.payments.empty()) words.size = words.allSize = Causes::tr("new payments with %1 abort").arg(id);
     } else if (cause.kind == Kind::lock_wait && branch && branch->waits_for.empty()) {
         words.detail = localized(reported);
-        words.best = Causes::tr("Next step: release the lock in the database.");
     } else if (cause.kind == Kind::heuristic && view::ended_externally(view, cause)) {
         words.title = Causes::tr("Ended outside Indoubt at %1").arg(id);
     } else if (cause.kind == Kind::damage) {
-        words.best = Causes::tr("Next step: correct the external accounts, then forget.");
         words.steps = {{Causes::tr("Resolve"), QString::fromLatin1(settle_at_desk)}};
     }
 }
@@ -175,7 +166,6 @@ void fillOver(CauseDraft& words, const view::Cause& cause, const QString& id, co
     words.title = cause.kind == Kind::lock_wait ? Causes::tr("No lock waits since %1").arg(since)
                   : cause.in_time               ? Causes::tr("%1 responsive again since %2").arg(id, since)
                                                 : Causes::tr("Resolved at %1: no payments waiting for %2").arg(since, id);
-    words.best = Causes::tr("No action needed.");
     words.setRemark(Causes::tr("This entry will be removed at %1.").arg(leaves));
     words.steps.clear();
 }
@@ -315,25 +305,21 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         case Kind::node_suspended:
             words.glyph = theme::Glyph::Suspended;
             words.title = Causes::tr("%1 suspended since %2").arg(id, since);
-            words.best = Causes::tr("Next step: resume %1.").arg(id);
             words.steps = {{Causes::tr("Resume %1").arg(id), QStringLiteral("node.resume.") + id}};
             break;
         case Kind::node_unreachable:
             words.glyph = theme::Glyph::Partition;
             words.title = Causes::tr("%1 unreachable since %2").arg(id, since);
-            if (const auto* row = view.node(cause.node)) words.best = Causes::tr("Next step: check host %1 and the network.").arg(qs(row->host));
             words.setRemark(Causes::tr("%1 may still be running.").arg(id));
             break;
         case Kind::external_accounts:
             words.glyph = theme::Glyph::Partition;
             words.title = Causes::tr("%1 accounts failing since %2").arg(id, since);
-            words.best = Causes::tr("Next step: check the service or database.");
             words.setRemark(Causes::tr("%1 retries automatically.").arg(id));
             break;
         case Kind::no_answer:
             words.glyph = theme::Glyph::Undetermined;
             words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("%1 not responding since %2").arg(id, since);
-            words.best = cause.late ? Causes::tr("Next step: check the load on %1.").arg(id) : Causes::tr("Next step: query %1 again.").arg(id);
             words.steps = {retry(Causes::tr("Query %1 again").arg(id))};
             if (cause.said.empty() || !cause.payments.empty()) break;
             words.size = words.allSize = localized(cause.said);  // nobody is stuck, and each payment takes long
@@ -343,7 +329,6 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         case Kind::held_message:
             words.glyph = theme::Glyph::HeldBack;
             words.title = Causes::tr("Message held since %1").arg(since);
-            words.best = Causes::tr("Next step: release the message.");
             // Of a payment that is as good as decided, the coordinator collects no votes any more.
             if (prospects.safe < cause.payments.size()) words.setRemark(Causes::tr("Or abort at the coordinator while it is collecting "
                                                                                    "votes."));
@@ -352,27 +337,23 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         case Kind::cut_link:
             words.glyph = theme::Glyph::Partition;
             words.title = (cause.bidirectional ? Causes::tr("Link %1 - %2 cut since %3") : Causes::tr("Link %1 → %2 cut since %3")).arg(id, peer, since);
-            words.best = Causes::tr("Next step: restore the link.");
             words.steps = {heal};
             if (!prospects.deliver_first()) {
                 // Some can be ended at once, others need another step: the selection has a button for each.
                 if (prospects.deliverable > 0) words.steps << settle(Causes::tr("Resolve"));
                 break;
             }
-            words.best = Causes::tr("Next step: deliver the logged decisions.");
             words.setRemark(Causes::tr("Delivery does not use the link. Restore the link afterwards."));
             words.steps = {{Causes::tr("Deliver"), deliver.command}, heal};
             break;
         case Kind::lock_wait:
             words.glyph = theme::Glyph::Lock;
             words.title = Causes::tr("Waiting for a lock since %1").arg(since);
-            words.best = Causes::tr("Next step: resolve the payment that holds the lock.");
             words.setRemark({});
             break;
         case Kind::not_delivered:
             words.glyph = theme::Glyph::Committing;
             words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("Not delivered to %1 since %2").arg(id, since);
-            words.best = Causes::tr("Next step: retry the delivery.");
             words.setRemark(Causes::tr("This does not force an outcome."));
             words.steps = {deliver};
             if (!cause.late && view::lacks_votes(view, cause)) fillLost(words, cause, id, since);
@@ -380,7 +361,6 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         case Kind::heuristic:
             words.glyph = theme::Glyph::Heuristic;
             words.title = Causes::tr("Forced outcomes since %1").arg(since);
-            words.best = Causes::tr("Next step: compare with the coordinator's decision, then forget.");
             words.setRemark({});
             words.detail.clear();  // each is looked at by itself
             words.steps = settle(Causes::tr("Compare"));
@@ -388,43 +368,38 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         case Kind::damage:
             words.glyph = theme::Glyph::Damage;
             words.title = Causes::tr("Heuristic damage since %1").arg(since);
-            words.best = Causes::tr("Next step: compensate.");
             words.setRemark({});
             words.detail.clear();
             words.steps = settle(Causes::tr("Compensate"));
             if (const auto damaged = cause.payments.empty() ? nullptr : view.find(cause.payments.front()); damaged && damaged->forced_open() && !damaged->damage_open()) {
-                words.best = Causes::tr("Next step: compensate once the branch has received the decision.");
                 words.steps = settle(Causes::tr("Compare"));
             }
             break;
         case Kind::lost_records:
             words.glyph = theme::Glyph::Undetermined;
             words.title = Causes::tr("Log records lost at %1").arg(id);
-            words.best = Causes::tr("Next step: resolve each payment on the Desk.");
             words.setRemark({});
             words.steps = settle(Causes::tr("Resolve"));
             break;
         case Kind::not_known:
             words.glyph = theme::Glyph::Undetermined;
             words.title = (cause.said.empty() ? Causes::tr("Unknown cause since %1") : Causes::tr("Payments slow since %1")).arg(since);
-            words.best = cause.said.empty() ? Causes::tr("Next step: check the current state of each payment.")
-                                            : Causes::tr("Next step: open a payment's timeline to find the delay.");
             words.setRemark({});
             break;
         case Kind::rule:
             words.glyph = theme::Glyph::Bell;
             words.title = Causes::tr("%1 since %2", "an alert rule by its name, and when it started firing").arg(ruleTitle(cause.rule), since);
             words.size = read;
-            words.best = Causes::tr("Next step: review the matching payments.");
             words.setRemark({});
             words.steps = {SafeStep{Causes::tr("List payments"), {}}, SafeStep{Causes::tr("Open rule"), QStringLiteral("watch.rules")}};
             if (cause.rule == events::arrears_alert_rule) words.steps.pop_back();  // It has no rule to open.
             if (events::is_subscription_alert(cause.rule)) {
-                words.best = Causes::tr("Next step: check the subscription and its publisher.");
                 words.steps = {SafeStep{Causes::tr("Open subscriptions"), QStringLiteral("watch.subscriptions")}};
             }
             break;
     }
+    const batch::NextStep next = batch::next_step(view, cause, prospects);
+    words.best = next.is_wait || next.text.empty() ? localized(next.text) : Causes::tr("Next step: %1.").arg(localized(next.text));
     const auto fault = view::fault_behind(view, cause);
     if (cause.over()) {
         fillOver(words, cause, id, since, timeText(cause.leaves_hlc, session.zone(), Precision::Seconds));
@@ -432,7 +407,6 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
         words.glyph = theme::Glyph::Restart;
         words.title = cause.kind == Kind::cut_link ? Causes::tr("Link %1 - %2 restored at %3").arg(id, peer, since) : Causes::tr("%1 up again since %2").arg(id, since);
         if (cause.kind == Kind::node_unreachable) words.title = Causes::tr("%1 reachable again since %2").arg(id, since);
-        words.best = Causes::tr("They are retried automatically within seconds.");
         words.setRemark({});
         words.steps = {retry(Causes::tr("Retry now"))};
         fillWhole(words, view, cause);

@@ -5,9 +5,11 @@
 #include <QDateTime>
 #include <QRegularExpression>
 #include <algorithm>
+#include <array>
 
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "xa/recovery/wording.h"
 
 namespace indoubt::console::xa {
 
@@ -24,8 +26,34 @@ struct XaWording {
 
 constexpr std::int64_t ns_per_ms = 1'000'000;
 
-Status endedAs(Resolution resolution) {
-    return {glyphOf(resolution), resolution == Resolution::commit ? XaWording::tr("committed") : XaWording::tr("rolled back")};
+Glyph entryGlyph(const recovery::Entry& entry) {
+    using Kind = recovery::Entry::Kind;
+    switch (entry.kind) {
+        case Kind::found:
+            return Glyph::InDoubt;
+        case Kind::advised:
+            return Glyph::Undetermined;
+        case Kind::decided:
+            return entry.resolution == Resolution::commit ? Glyph::Committing : Glyph::Aborting;
+        case Kind::ended:
+            return entry.resolution ? glyphOf(*entry.resolution) : Glyph::Undetermined;
+        case Kind::refused:
+            return Glyph::Blocked;
+        case Kind::note:
+            return Glyph::Dot;
+        case Kind::claimed:
+        case Kind::released:
+            return Glyph::Person;
+        case Kind::repaired:
+            return Glyph::Check;
+    }
+    return Glyph::None;
+}
+
+Status stateStatus(BranchState state) {
+    // In the order of BranchState.
+    constexpr std::array glyphs{Glyph::InDoubt, Glyph::Undetermined, Glyph::Committed, Glyph::Aborted, Glyph::Undetermined, Glyph::Blocked};
+    return {glyphs.at(static_cast<std::size_t>(state)), feed::localized(recovery::state_text(state))};
 }
 
 }  // namespace
@@ -41,35 +69,19 @@ Status statusOf(const recovery::Transaction& transaction) {
         if (!transaction.repaired) return {Glyph::Damage, XaWording::tr("mixed outcome")};
         if (!transaction.open()) return {Glyph::Check, XaWording::tr("mixed outcome, repaired")};
     }
-    if (!transaction.open()) return endedAs(has(BranchState::committed) ? Resolution::commit : Resolution::rollback);
+    if (!transaction.open()) return stateStatus(has(BranchState::committed) ? BranchState::committed : BranchState::rolled_back);
     const auto& advice = transaction.advice;
     if (advice.conflict) return {Glyph::Blocked, XaWording::tr("conflicting decisions")};
     if (has(BranchState::vanished) && !has(BranchState::prepared) && !has(BranchState::unchecked) && !has(BranchState::hidden))
         return {Glyph::Undetermined, XaWording::tr("outcome unknown")};
-    if (advice.sure == Sure::leave_alone) return {Glyph::Clock, XaWording::tr("leave alone")};
-    if (!advice.resolution || advice.sure == Sure::unknown) return {Glyph::InDoubt, XaWording::tr("unknown")};
-    const QString resolution = resolutionText(*advice.resolution);
-    if (advice.sure == Sure::likely) return {Glyph::Undetermined, XaWording::tr("%1, likely").arg(resolution)};
-    return {advice.resolution == Resolution::commit ? Glyph::Committing : Glyph::Aborting, XaWording::tr("%1, certain").arg(resolution)};
+    const QString text = feed::localized(recovery::advice_text(advice));
+    if (advice.sure == Sure::leave_alone) return {Glyph::Clock, text};
+    if (!advice.resolution || advice.sure == Sure::unknown) return {Glyph::InDoubt, text};
+    if (advice.sure == Sure::likely) return {Glyph::Undetermined, text};
+    return {advice.resolution == Resolution::commit ? Glyph::Committing : Glyph::Aborting, text};
 }
 
-Status statusOf(const recovery::Branch& branch) {
-    switch (branch.state) {
-        case BranchState::prepared:
-            return {Glyph::InDoubt, XaWording::tr("prepared")};
-        case BranchState::unchecked:
-            return {Glyph::Undetermined, XaWording::tr("prepared when the server last answered")};
-        case BranchState::committed:
-            return endedAs(Resolution::commit);
-        case BranchState::rolled_back:
-            return endedAs(Resolution::rollback);
-        case BranchState::vanished:
-            return {Glyph::Undetermined, XaWording::tr("no longer listed, outcome unknown")};
-        case BranchState::hidden:
-            return {Glyph::Blocked, XaWording::tr("holds its locks until the server restarts")};
-    }
-    return {};
-}
+Status statusOf(const recovery::Branch& branch) { return stateStatus(branch.state); }
 
 Status statusOf(const recovery::ServerStatus& server) {
     if (server.error && server.error->code == base::ErrorCode::permission_denied) return {Glyph::Lock, XaWording::tr("privilege required")};
@@ -81,42 +93,11 @@ Status statusOf(const recovery::ServerStatus& server) {
     return {Glyph::Check, server.replica ? XaWording::tr("replica") : XaWording::tr("reachable")};
 }
 
-Status statusOf(const recovery::Entry& entry) {
-    using Kind = recovery::Entry::Kind;
-    const QString resolution = entry.resolution ? resolutionText(*entry.resolution) : QString();
-    switch (entry.kind) {
-        case Kind::found:
-            return {Glyph::InDoubt, XaWording::tr("found prepared")};
-        case Kind::advised:
-            return {Glyph::Undetermined, XaWording::tr("no decision in the log")};
-        case Kind::decided:
-            return {entry.resolution == Resolution::commit ? Glyph::Committing : Glyph::Aborting,
-                    XaWording::tr("decided: %1").arg(resolution)};
-        case Kind::ended:
-            if (!entry.resolution) return {Glyph::Undetermined, XaWording::tr("ended, outcome unknown")};
-            return entry.stated ? Status{glyphOf(*entry.resolution), XaWording::tr("outcome stated: %1").arg(resolution)}
-                                : endedAs(*entry.resolution);
-        case Kind::refused:
-            return {Glyph::Blocked, XaWording::tr("not resolved")};
-        case Kind::note:
-            return {Glyph::Dot, XaWording::tr("note")};
-        case Kind::claimed:
-            return {Glyph::Person, XaWording::tr("claimed")};
-        case Kind::released:
-            return {Glyph::Person, XaWording::tr("claim released")};
-        case Kind::repaired:
-            return {Glyph::Check, XaWording::tr("marked as repaired")};
-    }
-    return {};
-}
+Status statusOf(const recovery::Entry& entry) { return {entryGlyph(entry), feed::localized(recovery::event_text(entry))}; }
 
 QString resolutionText(Resolution resolution) { return qs(databases::word(resolution)); }
 
-QString managerText(const databases::Maker& maker) {
-    const QString name = qs(databases::name(maker.manager)).section(QLatin1String(" ("), 0, 0);  // without the products that embed it
-    if (name.isEmpty()) return XaWording::tr("unknown");
-    return maker.instance.empty() ? name : feed::listed({name, qs(maker.instance)});
-}
+QString managerText(const databases::Maker& maker) { return feed::localized(recovery::manager_text(maker)); }
 
 QString globalIdText(const recovery::Transaction& transaction) {
     const bool unnamed = transaction.maker.global.empty() && !transaction.branches.empty();
