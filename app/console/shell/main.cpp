@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QApplication>
+#include <QIcon>
+#include <QPainter>
+#include <QSvgRenderer>
 #include <algorithm>
 #include <csignal>
 #include <cstdio>
@@ -45,6 +48,16 @@ void without_a_screen(QtMsgType type, const QMessageLogContext&, const QString& 
     std::_Exit(2);
 }
 
+// Rendered here, because Qt's plugin for SVG icons may be missing.
+QPixmap windowIcon() {
+    QPixmap icon(128, 128);
+    icon.fill(Qt::transparent);
+    QPainter painter(&icon);
+    QSvgRenderer(QStringLiteral(":/indoubt.svg")).render(&painter);
+    painter.end();
+    return icon;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -65,6 +78,8 @@ int main(int argc, char** argv) {
     QApplication app(argc, argv);
     qInstallMessageHandler(usual);
     shell::fitZoom();
+    Q_INIT_RESOURCE(icon);
+    QApplication::setWindowIcon(windowIcon());
 
     const auto parsed = shell::parseOptions(QApplication::arguments());
     if (const auto code = answer(parsed)) return *code;

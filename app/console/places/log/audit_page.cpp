@@ -12,13 +12,9 @@
 #include "feed/text/wording.h"
 #include "places/log/audit_model.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cards.h"
-#include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/filter_field.h"
-#include "ui/widgets/filter_row.h"
 #include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
+#include "ui/widgets/list_page.h"
 #include "ui/widgets/row_text.h"
 #include "ui/widgets/wrapping_delegate.h"
 
@@ -27,43 +23,35 @@ namespace indoubt::console::log {
 AuditPage::AuditPage(const feed::Context& context, QWidget* parent)
     : QWidget(parent), m_context(context), m_rows(new AuditModel(context, this)) {
     setObjectName(QStringLiteral("auditPage"));
-    makeTable();
+    m_language = feed::paymentFilterLanguage(m_context);
+    auto* list = new widgets::ListPage({"auditTable", tr("Operator actions"), "auditFilter", tr("Audit filter"),
+                                        QStringLiteral("by: at: since: ref: node: is:rejected"), m_language.get(), "audit.empty"},
+                                       m_rows, this);
+    m_field = list->field();
+    m_table = list->table();
+    m_empty = list->emptyState();
+    theme::tight<QVBoxLayout>(this)->addWidget(list);
+    addButtons(*list);
+    setUpTable();
     m_missing = widgets::wrappedLabel("audit.missing", theme::TextRole::Small, widgets::Ink::Muted, this);
     m_missing->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
     m_missing->hide();
-    auto* outer = theme::tight<QVBoxLayout>(this);
-    outer->addWidget(makeFilterRow());
-    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
-    outer->addWidget(m_missing);
-    outer->addWidget(m_table, 1);
+    list->addAbove(m_missing);
     auto* whole = new widgets::RowText(m_table,
                                        {int(AuditColumn::Action), int(AuditColumn::Payment), int(AuditColumn::Reason),
                                         int(AuditColumn::Ticket), int(AuditColumn::Outcome)},
                                        this);
     whole->setObjectName(QStringLiteral("audit.whole"));
-    outer->addWidget(whole);
+    list->addBelow(whole);
     connect(m_rows, &AuditModel::listed, this, &AuditPage::showList);
 }
 
 AuditPage::~AuditPage() = default;
 
-QWidget* AuditPage::makeFilterRow() {
-    m_language = feed::paymentFilterLanguage(m_context);
-    m_field = new widgets::FilterField(this);
-    m_field->setObjectName(QStringLiteral("auditFilter"));
-    m_field->setAccessibleName(tr("Audit filter"));
-    m_field->setResults([this] { return m_table; });
-    m_field->setFieldHint(QStringLiteral("by: at: since: ref: node: is:rejected"));
-    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
-    m_field->setLanguage(m_language.get());
+void AuditPage::addButtons(widgets::ListPage& list) {
     m_field->setMaximumWidth(622);
-    connect(m_field, &widgets::FilterField::filterChanged, m_rows, &AuditModel::setFilter);
     m_counts = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
     m_counts->setObjectName(QStringLiteral("audit.counts"));
-    m_export = widgets::secondaryButton(tr("Export..."), this, true);
-    m_export->setObjectName(QStringLiteral("audit.export"));
-    m_export->setToolTip(tr("Export all matching actions from the whole history as CSV"));
-    connect(m_export, &QPushButton::clicked, this, &AuditPage::exportDialog);
     m_open = widgets::secondaryButton(tr("Open payment"), this, true);
     m_open->setObjectName(QStringLiteral("audit.open"));
     m_open->setEnabled(false);
@@ -76,38 +64,23 @@ QWidget* AuditPage::makeFilterRow() {
     m_older->setObjectName(QStringLiteral("audit.older"));
     m_older->hide();
     connect(m_older, &QPushButton::clicked, m_rows, &AuditModel::showOlderPage);
-    auto* row = new QWidget(this);
-    auto* line = widgets::layOutFilterRow(row);
-    line->setSpacing(8);
-    line->addWidget(m_field, 3);
-    line->addStretch(1);
-    line->addWidget(m_counts);
-    line->addWidget(m_newest);
-    line->addWidget(m_older);
-    line->addWidget(m_open);
-    line->addWidget(m_export);
-    return row;
+    list.filterRow()->addStretch(1);
+    for (QWidget* control : std::initializer_list<QWidget*>{m_counts, m_newest, m_older, m_open}) list.filterRow()->addWidget(control);
+    m_export = list.addExport("audit.export", tr("Export all matching actions from the whole history as CSV"), [this] { exportDialog(); });
 }
 
-void AuditPage::makeTable() {
-    m_table = new widgets::DataTable("auditTable", tr("Operator actions"), m_rows, this);
+void AuditPage::setUpTable() {
     m_table->setStretchMinimum(140);
     m_table->setGivingWay(
         {static_cast<int>(AuditColumn::Ticket), static_cast<int>(AuditColumn::Node), static_cast<int>(AuditColumn::Outcome)});
     m_table->setSingleKeys(m_context.session->singleKeys());
     m_table->setItemDelegateForColumn(static_cast<int>(AuditColumn::Node), new widgets::PlateDelegate(m_table));
     new widgets::WrappingDelegate(m_table, {m_table->columnOf("action"), m_table->columnOf("payment"), m_table->columnOf("reason")});
-    m_empty = new widgets::EmptyState(m_table->viewport());
-    m_empty->setObjectName(QStringLiteral("audit.empty"));
-    m_empty->followParent(8, 130);
-    m_empty->hide();  // until the first answer is there
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int section) {
         const auto column = static_cast<AuditColumn>(section);
         const bool same = m_rows->sort().column == column;
         m_rows->setSort({column, same ? !m_rows->sort().down : column == AuditColumn::Time});
     });
-    connect(m_table, &widgets::DataTable::holdChanged, m_rows, &AuditModel::setHeld);
-    connect(m_rows, &AuditModel::waiting, m_table, &widgets::DataTable::setWaiting);
     connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
         const auto* order = m_rows->orderAt(index.row());
         if (!order) return;
@@ -172,7 +145,7 @@ void AuditPage::exportDialog() {
 
 void AuditPage::exportTo(const QString& path) { feed::saveCsv(m_context, this, path, asTable()); }
 
-// Page by page, the newest first: it can be stopped between two, and says how far it is.
+// Reads page by page, newest first. It reports progress and can be cancelled between pages.
 feed::CsvTable AuditPage::asTable() const {
     client::OrderQuestion question;
     const std::string written = view::filter_naming(m_rows->filter().toStdString(), m_context.session->actor());
@@ -199,10 +172,7 @@ void AuditPage::setFilter(const QString& filter) {
 
 void AuditPage::focusTable() { m_table->setFocus(); }
 
-void AuditPage::focusFilter() {
-    m_field->setFocus(Qt::ShortcutFocusReason);
-    m_field->selectAll();
-}
+void AuditPage::focusFilter() { m_field->focusAndSelect(); }
 
 QList<QWidget*> AuditPage::regions() const { return {m_field, m_table, m_open, m_export}; }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Who did what, when and why: the page Audit of the Log. Every order, note, claim, fault and node action of the whole history, by person,
-// payment and time; a click on the payment opens it.
+// The Audit page of the Log view: who did what, when and why. It lists every operator action, note, claim, fault and node action in the
+// history, by user, payment and time. Clicking a payment opens it.
 #pragma once
 #include <memory>
 
@@ -32,10 +32,10 @@ class AuditPage : public QWidget {
     void resizeEvent(QResizeEvent* event) override;
 
   private:
-    QWidget* makeFilterRow();
-    void makeTable();
+    void addButtons(widgets::ListPage& list);
+    void setUpTable();
     void showList();
-    void open(int row);  // its payment, or what one press ordered for many
+    void open(int row);  // opens the row's payment or bulk action
     void showButton();
     void exportDialog();
     feed::CsvTable asTable() const;
@@ -47,7 +47,7 @@ class AuditPage : public QWidget {
     widgets::TextLabel *m_counts = nullptr, *m_missing = nullptr;
     widgets::EmptyState* m_empty = nullptr;
     QPushButton *m_open = nullptr, *m_export = nullptr, *m_newest = nullptr, *m_older = nullptr;
-    std::pair<base::NodeId, std::uint64_t> m_chosen;  // whose record it is
+    std::pair<base::NodeId, std::uint64_t> m_chosen;  // identifies the selected record
 };
 
 }  // namespace indoubt::console::log

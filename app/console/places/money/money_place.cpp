@@ -30,13 +30,9 @@
 #include "places/money/waits_pane.h"
 #include "places/money/whose_accounts.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cards.h"
-#include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/filter_field.h"
-#include "ui/widgets/filter_row.h"
 #include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
+#include "ui/widgets/list_page.h"
 #include "ui/widgets/segmented_control.h"
 #include "view/fold/accounts/external.h"
 
@@ -53,7 +49,7 @@ constexpr std::size_t held_shown_most = 2000;
 QWidget* column(std::initializer_list<QWidget*> parts, QWidget* parent) {
     auto* box = new QWidget(parent);
     auto* layout = theme::tight<QVBoxLayout>(box);
-    for (auto* part : parts) layout->addWidget(part, qobject_cast<widgets::DataTable*>(part) || qobject_cast<QStackedWidget*>(part) ? 1 : 0);
+    for (auto* part : parts) layout->addWidget(part, qobject_cast<widgets::DataTable*>(part) || qobject_cast<QStackedWidget*>(part) || dynamic_cast<widgets::ListPage*>(part) ? 1 : 0);
     return box;
 }
 
@@ -130,34 +126,20 @@ QWidget* MoneyPlace::makeAccounts() {
     m_unmask->setChecked(context().session->unmasked());
     m_accountsHead->addRight(m_unmask);
     connect(m_unmask, &QCheckBox::clicked, this, &MoneyPlace::setUnmasked);
-    m_field = new widgets::FilterField(this);
-    m_field->setObjectName(QStringLiteral("accountsFilter"));
-    m_field->setAccessibleName(tr("Filter accounts"));
-    m_field->setLanguage(feed::accountsLanguage());
-    m_field->setFieldHint(tr("node, account, holder, currency; held; amount>100"));
-    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
-    connect(m_field, &widgets::FilterField::filterChanged, m_accounts, &AccountsModel::setFilter);
-    auto* row = new QWidget(this);
-    auto* line = widgets::layOutFilterRow(row);
-    line->addWidget(m_field);
-    auto* save = widgets::secondaryButton(tr("Export..."), row, true);
-    save->setObjectName(QStringLiteral("accounts.export"));
-    save->setToolTip(tr("Export all matching accounts as CSV"));
-    line->addWidget(save);
-    auto* open = widgets::secondaryButton(tr("New account..."), row, true);
+    auto* list = new widgets::ListPage({"accountsTable", tr("Accounts"), "accountsFilter", tr("Filter accounts"), tr("node, account, holder, currency; held; amount>100"), feed::accountsLanguage()}, m_accounts, this);
+    m_field = list->field();
+    m_accountsTable = list->table();
+    list->filterRow()->addWidget(new WhoseAccounts(m_accounts, m_accountsTable, list));
+    list->addExport("accounts.export", tr("Export all matching accounts as CSV"), [this] {
+        feed::askToSaveCsv(context(), this, tr("Export accounts"), tr("accounts", "a file's name"), [this] { return m_accounts->asTable(); });
+    });
+    auto* open = widgets::secondaryButton(tr("New account..."), list, true);
     open->setObjectName(QStringLiteral("accounts.open"));
-    line->addWidget(open);
+    list->filterRow()->addWidget(open);
     const auto openAccount = [this] { (new OpenAccountDialog(context(), window()))->open(); };
     connect(open, &QPushButton::clicked, this, openAccount);
     context().commands->add(this, {QStringLiteral("money.open"), tr("Open an account"), tr("a current account or a wallet"), {}, theme::Glyph::None, openAccount, [this] { return feed::whyNoOrder(context(), &view::Person::accounts); }});
-    connect(save, &QPushButton::clicked, this, [this] {
-        feed::askToSaveCsv(context(), this, tr("Export accounts"), tr("accounts", "a file's name"), [this] { return m_accounts->asTable(); });
-    });
 
-    m_accountsTable = new widgets::DataTable("accountsTable", tr("Accounts"), m_accounts, this);
-    auto* whose = new WhoseAccounts(m_accounts, m_accountsTable, row);
-    line->insertWidget(1, whose);
-    setTabOrder(m_field, whose);
     m_accountsTable->setStretchMinimum(108);
     m_accountsTable->setGivingWay({AccountsModel::Settings});  // the chosen account's stand above its history
     m_accountsTable->setColumnHidden(AccountsModel::Currency, true);  // every amount says it
@@ -181,12 +163,11 @@ QWidget* MoneyPlace::makeAccounts() {
         m_accountsTable->setAutoScroll(true);
     });
     connect(m_accounts, &AccountsModel::scanned, this, &MoneyPlace::showSums);
-    connect(m_accountsTable, &widgets::DataTable::holdChanged, m_accounts, &AccountsModel::setHeld);
-    connect(m_accounts, &AccountsModel::waiting, m_accountsTable, &widgets::DataTable::setWaiting);
     m_external = widgets::wrappedLabel("externalAccounts", theme::TextRole::Small, widgets::Ink::Muted, this);
     m_external->setContentsMargins(12, 6, 12, 6);
     m_external->hide();
-    return column({m_accountsHead, row, m_external, new widgets::Rule(Qt::Horizontal, false, this), m_accountsTable}, this);
+    list->addAbove(m_external);
+    return column({m_accountsHead, list}, this);
 }
 
 QWidget* MoneyPlace::makeSums() {
@@ -430,8 +411,7 @@ bool MoneyPlace::focusFilter() {
         m_scheduled->focusFilter();
         return true;
     }
-    m_field->setFocus(Qt::ShortcutFocusReason);
-    m_field->selectAll();
+    m_field->focusAndSelect();
     return true;
 }
 

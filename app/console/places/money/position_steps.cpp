@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/position_steps.h"
 
-#include <QPainter>
-#include <QPainterPath>
 #include <algorithm>
 #include <utility>
 
@@ -34,7 +32,7 @@ std::vector<DaySteps::Step> thinnedSteps(const std::vector<view::Posting>& posti
     return steps;
 }
 
-// Six banks differ by ink and pattern. Dashes alone are the cap's, and dots those of a closed window.
+// Distinguishes six banks by colour and pattern. Plain dashes are reserved for the cap, and dots for closed windows.
 QPen stepsPen(std::ptrdiff_t place, const theme::Tokens& tokens) {
     const Qt::PenStyle style = place % 3 == 1 ? Qt::SolidLine : place % 3 == 2 ? Qt::DashDotLine : Qt::DashDotDotLine;
     return {place % 2 == 0 ? tokens.text : tokens.muted, 1, style};
@@ -55,7 +53,7 @@ DaySteps stepsOf(const view::View& view, base::Currency currency, const std::vec
         if (!row->opened) known = std::max(known, row->known_hlc != 0 || postings.empty() ? row->known_hlc : postings.front().hlc);
         booked[bank] = {std::move(postings), row->posted_minor};
     }
-    day.from_hlc = std::max(known, first - (day.to_hlc - first) / 20);  // the first step is seen as one
+    day.from_hlc = std::max(known, first - (day.to_hlc - first) / 20);  // a margin makes the first step visible
     if (day.from_hlc >= day.to_hlc) return day;
     for (const auto& [bank, one] : booked) day.banks[bank] = thinnedSteps(one.first, one.second, day);
     for (const clearing::Window& window : windows)
@@ -63,7 +61,7 @@ DaySteps stepsOf(const view::View& view, base::Currency currency, const std::vec
     return day;
 }
 
-PositionSteps::PositionSteps(const feed::Session* session, QWidget* parent) : QWidget(parent), m_session(session) {
+PositionSteps::PositionSteps(const feed::Session* session, QWidget* parent) : Chart(parent), m_session(session) {
     setObjectName(QStringLiteral("positionSteps"));
     setAccessibleName(tr("Position of each bank during the day"));
 }
@@ -80,87 +78,73 @@ void PositionSteps::setSteps(DaySteps steps) {
             parts << tr("%1: peak debt %2").arg(feed::qs(bank.name()), feed::amountText(most->owes_minor, m_steps.currency));
     }
     setAccessibleDescription(feed::listed(parts));
-    update();
+    rebuild();
 }
 
 void PositionSteps::setChosen(base::NodeId bank, std::int64_t cap_minor) {
     m_chosen = bank;
     m_cap = cap_minor;
-    update();
+    rebuild();
 }
 
-void PositionSteps::paintEvent(QPaintEvent*) {
-    QPainter painter(this);
-    const theme::Tokens& tokens = theme::tokensOf(this);
-    painter.fillRect(rect(), tokens.surface);
-    const QRectF all = QRectF(rect()).adjusted(theme::grid::pad, 8, -theme::grid::pad, -6);
-    constexpr qreal line = 16, names = 28;
-    const auto text = [&](const QRectF& box, int flags, const QString& words, const QColor& ink,
-                          theme::TextRole role = theme::TextRole::Axis) {
-        painter.setFont(theme::font(role));
-        painter.setPen(ink);
-        theme::drawTabular(painter, box, flags | Qt::AlignVCenter, words);
-    };
-    if (m_steps.banks.empty())
-        return text({all.topLeft(), QSizeF(all.width(), line)}, Qt::AlignLeft, tr("No interbank payments yet."), tokens.muted,
-                    theme::TextRole::Body);
-
+void PositionSteps::build(const theme::Tokens& tokens) {
+    constexpr int line = 16, names = 28;
+    const QMargins margins(theme::grid::pad, line + 10, theme::grid::pad + names, 2 * line + 8);
+    if (m_steps.banks.empty()) {
+        setAxes(margins, {}, {});
+        return addText({theme::grid::pad, line}, Qt::AlignLeft, tr("No interbank payments yet."), tokens.muted, theme::TextRole::Body);
+    }
     std::int64_t reach = 1;
     for (const auto& [bank, steps] : m_steps.banks)
         for (const auto& step : steps) reach = std::max(reach, std::abs(step.owes_minor));
-    const bool capped = m_cap > 0 && m_cap / 3 <= reach;  // one that is far away would flatten all steps
+    const bool capped = m_cap > 0 && m_cap / 3 <= reach;  // A distant cap would flatten all steps.
     if (capped) reach = std::max(reach, m_cap);
-    const QRectF plot = all.adjusted(0, line + 2, -names, -2 * line - 2);
-    const auto x = [&](std::int64_t hlc) {
-        return plot.left() +
-               plot.width() * static_cast<qreal>(hlc - m_steps.from_hlc) / static_cast<qreal>(m_steps.to_hlc - m_steps.from_hlc);
-    };
-    const auto y = [&](std::int64_t minor) {
-        return plot.center().y() - plot.height() / 2 * static_cast<qreal>(minor) / static_cast<qreal>(reach);
-    };
+    const auto x = [&](std::int64_t hlc) { return static_cast<double>(hlc - m_steps.from_hlc); };
+    const double end = x(m_steps.to_hlc), top = static_cast<double>(reach), cap = static_cast<double>(m_cap);
+    constexpr double room = 1.03;  // keeps the highest step from being clipped
+    setAxes(margins, {0, end}, {-top * room, top * room, {{-top, {}}, {0, {}}, {top, {}}}});
+
     const QString scale = feed::amountText(reach, m_steps.currency);
-    const QRectF above(plot.left(), all.top(), plot.width(), line), below(plot.left(), plot.bottom() + 2, plot.width(), line);
-    text(above, Qt::AlignLeft, tr("owes %1").arg(scale), tokens.muted);
-    text(below, Qt::AlignLeft, tr("is owed %1").arg(scale), tokens.muted);
-    text(below.translated(0, line), Qt::AlignLeft, tr("since %1").arg(time(m_steps.from_hlc)), tokens.muted);
-    text(below.translated(0, line), Qt::AlignRight, time(m_steps.to_hlc), tokens.muted);
-    if (!m_steps.closings.empty()) text(below, Qt::AlignRight, tr("dotted: window closed"), tokens.muted);
-    if (capped) text(above, Qt::AlignRight, tr("dashed: cap of %1").arg(feed::qs(m_chosen.name())), tokens.muted);
+    const qreal left = area().left(), right = area().right(), above = area().top() - 10, below = area().bottom() + 10;
+    addText({left, above}, Qt::AlignLeft, tr("owes %1").arg(scale), tokens.muted);
+    addText({left, below}, Qt::AlignLeft, tr("is owed %1").arg(scale), tokens.muted);
+    addText({left, below + line}, Qt::AlignLeft, tr("since %1").arg(time(m_steps.from_hlc)), tokens.muted);
+    addText({right, below + line}, Qt::AlignRight, time(m_steps.to_hlc), tokens.muted);
+    if (!m_steps.closings.empty()) addText({right, below}, Qt::AlignRight, tr("dotted: window closed"), tokens.muted);
+    for (const std::int64_t closed : m_steps.closings) addLine({x(closed), -top, x(closed), top}, QPen(tokens.muted, 1, Qt::DotLine));
+    if (capped) {
+        addText({right, above}, Qt::AlignRight, tr("dashed: cap of %1").arg(feed::qs(m_chosen.name())), tokens.muted);
+        addLine({0, cap, end, cap}, QPen(tokens.text, 1, Qt::DashLine));
+    }
 
-    const auto level = [&](qreal at, const QPen& pen) {
-        painter.setPen(pen);
-        painter.drawLine(QPointF(plot.left(), at), QPointF(plot.right(), at));
-    };
-    for (const qreal edge : {plot.top(), plot.bottom()}) level(edge, QPen(tokens.divider, 1));
-    level(y(0), QPen(tokens.border, 1));
-    if (capped) level(y(m_cap), QPen(tokens.text, 1, Qt::DashLine));
-    painter.setPen(QPen(tokens.muted, 1, Qt::DotLine));
-    for (const std::int64_t closed : m_steps.closings) painter.drawLine(QPointF(x(closed), plot.top()), QPointF(x(closed), plot.bottom()));
-
-    std::vector<std::pair<qreal, base::NodeId>> ends;
     for (const bool chosen : {false, true})
         for (const auto& [bank, steps] : m_steps.banks) {
             if ((bank == m_chosen) != chosen) continue;
-            QPainterPath path(QPointF(plot.left(), y(steps.front().owes_minor)));
+            QVector<double> times, debts;
             for (const auto& step : steps) {
-                path.lineTo(x(step.hlc), path.currentPosition().y());
-                path.lineTo(x(step.hlc), y(step.owes_minor));
+                times << x(step.hlc);
+                debts << static_cast<double>(step.owes_minor);
             }
-            path.lineTo(plot.right(), path.currentPosition().y());
+            times << end;
+            debts << static_cast<double>(steps.back().owes_minor);
             const auto place = std::distance(m_steps.banks.begin(), m_steps.banks.find(bank));
-            painter.strokePath(path, chosen ? QPen(tokens.active, 2) : stepsPen(place, tokens));
-            ends.emplace_back(path.currentPosition().y(), bank);
+            addSteps(times, debts, chosen ? QPen(tokens.active, 2) : stepsPen(place, tokens));
         }
-    // Names of banks that end at one height stand below each other.
+    addNames(tokens);
+}
+
+// The names of banks whose lines end at the same height are stacked.
+void PositionSteps::addNames(const theme::Tokens& tokens) {
     constexpr qreal apart = 12;
+    std::vector<std::pair<qreal, base::NodeId>> ends;
+    for (const auto& [bank, steps] : m_steps.banks) ends.emplace_back(pixelOf(0, static_cast<double>(steps.back().owes_minor)).y(), bank);
     std::sort(ends.begin(), ends.end());
-    qreal next = all.top();
+    qreal next = apart;
     for (std::size_t i = 0; i < ends.size(); ++i) {
-        const qreal lowest = all.bottom() - apart * static_cast<qreal>(ends.size() - i);
-        const qreal top = std::max(next, std::min(ends[i].first - apart / 2, lowest));
-        text({plot.right() + 6, top, names, apart}, Qt::AlignLeft, feed::qs(ends[i].second.name()),
-             ends[i].second == m_chosen ? tokens.text : tokens.muted, theme::TextRole::AxisStrong);
-        next = top + apart;
+        const qreal y = std::max(next, std::min(ends[i].first, height() - apart * static_cast<qreal>(ends.size() - i)));
+        addText({area().right() + 6, y}, Qt::AlignLeft, feed::qs(ends[i].second.name()),
+                ends[i].second == m_chosen ? tokens.text : tokens.muted, theme::TextRole::AxisStrong);
+        next = y + apart;
     }
 }
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What each bank owed over the day, as steps: above the line it owes, below it is owed. A dotted line stands where a window closed. The
-// chosen bank stands out, with its cap. It shows the bookings that the view holds, and says since when.
+// A step chart of each bank's position during the day: debts above the zero line, claims below it. Dotted lines mark closed windows, and
+// the selected bank is highlighted with its cap. It shows only the postings in the view, and says since when.
 #pragma once
-#include <QWidget>
 #include <map>
 #include <vector>
 
 #include "feed/session/session.h"
 #include "payments/clearing/windows.h"
+#include "ui/plots/chart.h"
 
 namespace indoubt::console::money {
 
@@ -20,11 +20,11 @@ struct DaySteps {
     std::map<base::NodeId, std::vector<Step>> banks;  // each begins at `from_hlc`; empty: nothing was booked
     std::vector<std::int64_t> closings;
 };
-// Of the 24 hours up to `now_hlc`. Of steps that would fall on one point of the picture the highest, the lowest and the last stay. Any
-// thread.
+// Covers the 24 hours up to `now_hlc`. Where several steps fall on one point of the chart, the highest, lowest and last are kept. May be
+// called on any thread.
 DaySteps stepsOf(const view::View& view, base::Currency currency, const std::vector<clearing::Window>& windows, std::int64_t now_hlc);
 
-class PositionSteps : public QWidget {
+class PositionSteps : public plots::Chart {
     Q_OBJECT
   public:
     PositionSteps(const feed::Session* session, QWidget* parent);
@@ -34,9 +34,10 @@ class PositionSteps : public QWidget {
     QSize minimumSizeHint() const override { return {320, 130}; }
 
   protected:
-    void paintEvent(QPaintEvent*) override;
+    void build(const theme::Tokens& tokens) override;
 
   private:
+    void addNames(const theme::Tokens& tokens);
     QString time(std::int64_t hlc) const;
     const feed::Session* m_session;
     DaySteps m_steps;

@@ -19,13 +19,9 @@
 #include "places/money/position_bar.h"
 #include "places/money/settlement_acts.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cards.h"
-#include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/filter_field.h"
-#include "ui/widgets/filter_row.h"
 #include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
+#include "ui/widgets/list_page.h"
 
 namespace indoubt::console::money {
 
@@ -96,8 +92,7 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     auto* left = new widgets::Surface(this);
     auto* column = theme::tight<QVBoxLayout>(left);
     column->addWidget(m_state);
-    column->addWidget(makeFilterRow());
-    column->addWidget(m_banksTable, 2);
+    column->addWidget(m_list, 2);
     column->addWidget(makeBankBar());
     column->addWidget(new widgets::PaneHead(tr("Settlement windows"), left));
     column->addWidget(m_windowsTable, 2);
@@ -130,29 +125,9 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     showActions();
 }
 
-QWidget* PositionsPage::makeFilterRow() {
-    m_field = new widgets::FilterField(this);
-    m_field->setObjectName(QStringLiteral("positionsFilter"));
-    m_field->setAccessibleName(tr("Filter banks"));
-    m_field->setLanguage(feed::positionsLanguage());
-    m_field->setResults([this] { return m_banksTable; });
-    m_field->setFieldHint(QStringLiteral("node: party: amount> is:open is:stuck"));
-    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
-    connect(m_field, &widgets::FilterField::filterChanged, this, [this](const QString& text) {
-        if (auto filter = view::RowFilter::parse(text.toStdString(), view::RowsOf::positions)) m_filter = std::move(*filter);
-        if (m_shown.standing) showBanks();
-        showActions();
-    });
-    auto* row = new QWidget(this);
-    auto* line = widgets::layOutFilterRow(row);
-    line->addWidget(m_field);
-    return row;
-}
-
 bool PositionsPage::focusFilter() {
     if (!m_shown.standing) return false;
-    m_field->setFocus(Qt::ShortcutFocusReason);
-    m_field->selectAll();
+    m_list->field()->focusAndSelect();
     return true;
 }
 
@@ -210,7 +185,15 @@ void PositionsPage::makeTables() {
                              {"money", tr("available"), 108, Qt::AlignRight},
                              {"lacks", tr("shortfall"), 108, Qt::AlignRight}},
                             this);
-    m_banksTable = new widgets::DataTable("positionsTable", tr("Interbank positions"), m_banks, this);
+    m_list = new widgets::ListPage({"positionsTable", tr("Interbank positions"), "positionsFilter", tr("Filter banks"),
+                                    QStringLiteral("node: party: amount> is:open is:stuck"), feed::positionsLanguage()},
+                                   m_banks, this);
+    connect(m_list->field(), &widgets::FilterField::filterChanged, this, [this](const QString& text) {
+        if (auto filter = view::RowFilter::parse(text.toStdString(), view::RowsOf::positions)) m_filter = std::move(*filter);
+        if (m_shown.standing) showBanks();
+        showActions();
+    });
+    m_banksTable = m_list->table();
     m_banksTable->setStretchMinimum(120);
     m_banksTable->setItemDelegateForColumn(0, new widgets::PlateDelegate(m_banksTable));
     m_bars = new PositionBarDelegate(m_banksTable, [this](int row) {
@@ -239,7 +222,7 @@ void PositionsPage::makeTables() {
     });
 }
 
-// All payments of a window are looked at, so not on the thread that draws.
+// This scans all payments of a window, so the work is done off the GUI thread.
 void PositionsPage::refresh() {
     if (m_counting) return;
     m_counting = true;
@@ -283,9 +266,9 @@ void PositionsPage::showBanks() {
     for (const auto& bank : standing.banks)
         longest = std::max({longest, std::abs(bank.owes_minor) + bank.may_owe_minor, bank.may_get_minor - bank.owes_minor});
     for (const auto& [bank, cap] : m_shown.caps)
-        if (cap <= 3 * longest) longest = std::max(longest, cap);  // one that is far away would make every bar a dot
+        if (cap <= 3 * longest) longest = std::max(longest, cap);  // a distant cap would shrink every bar to a dot
     m_bars->setLongest(longest);
-    m_banksTable->viewport()->update();  // a bar changes with the scale, also where its row does not
+    m_banksTable->viewport()->update();  // a new scale also changes the bars of unchanged rows
     std::vector<Line> lines;
     for (const auto& bank : standing.banks) {
         if (!clearing::bank_fits(m_filter, bank, standing.currency, m_context.feed->view())) continue;
@@ -304,14 +287,16 @@ void PositionsPage::showBanks() {
                       amount(bank.lacks_minor())};
         lines.push_back(std::move(line));
     }
-    m_field->setCountText(lines.size() == standing.banks.size() ? QString() : tr("%1 of %2").arg(lines.size()).arg(standing.banks.size()));
+    m_list->field()->setCountText(lines.size() == standing.banks.size() ? QString()
+                                                                        : tr("%1 of %2").arg(lines.size()).arg(standing.banks.size()));
     m_banks->setLines(std::move(lines));
     const auto lacking = standing.short_of_money();
     m_banksTable->setColumnHidden(m_banksTable->columnOf("lacks"), lacking.empty());
     m_banksTable->setColumnHidden(m_banksTable->columnOf("due"), standing.due().empty());
-    // The words above tell the first, and the bar shows the others. Said anew, for the room has changed with those two columns.
+    // These columns can be dropped: the text above gives the first, and the bar shows the others. Set again because showing or hiding the
+    // two columns above changes the available width.
     m_banksTable->setGivingWay({m_banksTable->columnOf("lacks"), m_banksTable->columnOf("is_owed"), m_banksTable->columnOf("position")});
-    if (!chosenBank())  // whoever needs something
+    if (!chosenBank())  // prefer a bank with a shortfall
         m_banksTable->selectRow(lacking.empty() ? 0 : std::max(0, m_banks->rowWith(qs(lacking.front().name()))));
     m_state->setText(m_acts->stateText(standing));
     m_head->setRight(tr("settlement accounts at %1").arg(feed::nodeTitle(m_context.feed->view(), standing.agent)));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Money, page *Positions*: what each bank owes the others or is owed, why netting helps, which windows are closed, and the orders that
-// settle it. Where nobody has set settlement up it says what that is for, and begins it.
+// The Positions page of the Money view: what each bank owes or is owed, the effect of netting, the closed windows, and the settlement
+// actions. If settlement is not configured, the page explains it and offers to set it up.
 #pragma once
 #include <QWidget>
 
@@ -22,13 +22,13 @@ class NettingPicture;
 class PositionBarDelegate;
 class SettlementActs;
 
-// Everything that the page shows, of one moment.
+// A snapshot of everything that the page shows.
 struct PositionsShown {
-    std::optional<clearing::Standing> standing;  // nothing: nobody has set it up
+    std::optional<clearing::Standing> standing;  // empty if settlement is not configured
     std::vector<clearing::Window> windows;       // oldest first
     std::vector<clearing::Flow> flows;
     std::map<base::NodeId, std::int64_t> caps;
-    std::vector<base::Currency> currencies;  // that are cleared
+    std::vector<base::Currency> currencies;  // the currencies that are cleared
     DaySteps steps;
 };
 
@@ -42,7 +42,6 @@ class PositionsPage : public QWidget {
     const PositionsShown& shown() const { return m_shown; }
 
   private:
-    QWidget* makeFilterRow();
     void makeTables();
     void makeButtons();
     QWidget* makeBankBar();
@@ -56,8 +55,8 @@ class PositionsPage : public QWidget {
     SettlementActs* m_acts;
     widgets::PaneHead* m_head;
     QComboBox* m_currency;
-    widgets::FilterField* m_field;
-    view::RowFilter m_filter;  // of the list of banks; the pictures show all
+    widgets::ListPage* m_list;
+    view::RowFilter m_filter;  // applies to the list of banks, not to the charts
     QStackedWidget* m_stack;
     widgets::TextLabel* m_state;
     ListModel *m_banks, *m_windows;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/scheduled_page.h"
 
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -11,14 +10,10 @@
 #include "feed/text/wording.h"
 #include "places/money/scheduled_rows.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cards.h"
-#include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
 #include "ui/widgets/dialog_frame.h"
-#include "ui/widgets/filter_field.h"
-#include "ui/widgets/filter_row.h"
 #include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
+#include "ui/widgets/list_page.h"
 
 namespace indoubt::console::money {
 
@@ -33,12 +28,16 @@ ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
     m_withdraw->setObjectName(QStringLiteral("parked.withdraw"));
     m_head->addRight(m_withdraw);
     connect(m_withdraw, &QPushButton::clicked, this, &ScheduledPage::withdraw);
-    makeTable();
+    auto* list = new widgets::ListPage({"parkedTable", tr("Scheduled payments"), "parkedFilter", tr("Filter scheduled payments"),
+                                        QStringLiteral("state:waiting ref: party: account: amount: file:"), nullptr, "parked.empty"},
+                                       m_rows, this);
+    m_field = list->field();
+    m_table = list->table();
+    m_empty = list->emptyState();
+    setUpTable();
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(m_head);
-    outer->addWidget(makeFilterRow());
-    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
-    outer->addWidget(m_table, 1);
+    outer->addWidget(list, 1);
     connect(m_rows, &ScheduledRows::listed, this, &ScheduledPage::showList);
     context.commands->add(this, {QStringLiteral("parked.withdraw"),
                                  tr("Cancel the selected payment before its execution date"),
@@ -52,39 +51,18 @@ ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
 
 ScheduledPage::~ScheduledPage() = default;
 
-QWidget* ScheduledPage::makeFilterRow() {
-    m_field = new widgets::FilterField(this);
-    m_field->setObjectName(QStringLiteral("parkedFilter"));
-    m_field->setAccessibleName(tr("Filter scheduled payments"));
-    m_field->setResults([this] { return m_table; });
-    m_field->setFieldHint(QStringLiteral("state:waiting ref: party: account: amount: file:"));
-    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
-    connect(m_field, &widgets::FilterField::filterChanged, m_rows, &ScheduledRows::setFilter);
-    auto* row = new QWidget(this);
-    auto* line = widgets::layOutFilterRow(row);
-    line->addWidget(m_field);
-    return row;
-}
-
-void ScheduledPage::makeTable() {
-    m_table = new widgets::DataTable("parkedTable", tr("Scheduled payments"), m_rows, this);
+void ScheduledPage::setUpTable() {
     m_table->setStretchMinimum(140);
     m_table->placeColumn(ScheduledRows::Day, 1);
-    m_table->setColumnHidden(ScheduledRows::Day, true);  // the heads name it, while there are heads
+    m_table->setColumnHidden(ScheduledRows::Day, true);  // the group headings show the day
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int column) {
         m_table->letGo();
         m_rows->setSort(widgets::afterClick(m_rows->sort(), column));
         m_table->setColumnHidden(ScheduledRows::Day, !m_rows->sort());
     });
     m_table->setItemDelegateForColumn(ScheduledRows::Amount, new widgets::AmountDelegate(m_table));
-    m_empty = new widgets::EmptyState(m_table->viewport());
-    m_empty->setObjectName(QStringLiteral("parked.empty"));
-    m_empty->followParent(8, 130);
-    m_empty->hide();  // until the first list is there
     m_pay = m_empty->setAction(tr("New payment"));
     connect(m_pay, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("payment.new")); });
-    connect(m_table, &widgets::DataTable::holdChanged, m_rows, &ScheduledRows::setHeld);
-    connect(m_rows, &ScheduledRows::waiting, m_table, &widgets::DataTable::setWaiting);
     connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
         const auto* row = m_rows->rowAt(index.row());
         m_chosen = row ? row->key() : std::string();
@@ -99,7 +77,7 @@ void ScheduledPage::makeTable() {
 
 void ScheduledPage::refresh() {
     m_rows->refresh();
-    if (m_reading && !m_context.feed->reading()) showList();  // an empty list is the same, and now it is known to be empty
+    if (m_reading && !m_context.feed->reading()) showList();  // the history is loaded, so an empty list is now known to be empty
     showActions();
     emit counted(m_context.feed->view().scheduled_waiting());
 }
@@ -182,10 +160,7 @@ void ScheduledPage::order(const std::string& key, const QString& reason, const Q
         });
 }
 
-void ScheduledPage::focusFilter() {
-    m_field->setFocus(Qt::ShortcutFocusReason);
-    m_field->selectAll();
-}
+void ScheduledPage::focusFilter() { m_field->focusAndSelect(); }
 
 void ScheduledPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Money, page *Parked*: payments that wait for their day, sums by day, and the way to stop one before it is paid.
+// The Money view's page of scheduled payments, with totals by execution date. A payment can be cancelled here before it is paid.
 #pragma once
 #include <QWidget>
 
@@ -22,14 +22,13 @@ class ScheduledPage : public QWidget {
     QList<QWidget*> regions() const;
 
   signals:
-    void counted(std::size_t waiting);  // whatever the filter
+    void counted(std::size_t waiting);  // regardless of the filter
 
   protected:
     void resizeEvent(QResizeEvent* event) override;
 
   private:
-    QWidget* makeFilterRow();
-    void makeTable();
+    void setUpTable();
     void showList();
     void showActions();
     QString whyNotWithdraw() const;
@@ -41,9 +40,9 @@ class ScheduledPage : public QWidget {
     widgets::FilterField* m_field;
     widgets::DataTable* m_table;
     widgets::EmptyState* m_empty;
-    QPushButton *m_withdraw, *m_pay;  // the second where nothing waits
-    std::string m_chosen;             // its key: the list is made anew under it
-    bool m_reading = false;           // the cluster's past, when the list was shown
+    QPushButton *m_withdraw, *m_pay;  // m_pay is for an empty list
+    std::string m_chosen;             // the selected row's key, which survives a rebuild of the list
+    bool m_reading = false;           // the history was still loading when the list was shown
 };
 
 }  // namespace indoubt::console::money

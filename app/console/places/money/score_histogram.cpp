@@ -2,7 +2,6 @@
 #include "places/money/score_histogram.h"
 
 #include <QMouseEvent>
-#include <QPainter>
 #include <cmath>
 
 #include "feed/text/wording.h"
@@ -13,10 +12,10 @@ namespace indoubt::console::money {
 
 namespace {
 constexpr qreal score_handle_height = 24, score_handle_reach = 12;
-constexpr qreal score_axis_foot = 0.3;  // in decades; it gives a single payment a visible bar
+constexpr qreal score_axis_foot = 0.5;  // It gives a single payment a visible bar
 }  // namespace
 
-ScoreHistogram::ScoreHistogram(QWidget* parent) : QWidget(parent) {
+ScoreHistogram::ScoreHistogram(QWidget* parent) : Chart(parent) {
     setObjectName(QStringLiteral("risk.histogram"));
     setAccessibleName(tr("Payments by risk score"));
     setMouseTracking(true);
@@ -32,7 +31,7 @@ void ScoreHistogram::setScores(const std::map<std::int64_t, risk::Tally>& scores
 void ScoreHistogram::setThresholds(const risk::Thresholds& thresholds) {
     m_thresholds = thresholds;
     if (m_dragging == Handle::None) makeBins();  // The axis stays still during a drag.
-    update();
+    rebuild();
 }
 
 void ScoreHistogram::makeBins() {
@@ -46,20 +45,12 @@ void ScoreHistogram::makeBins() {
         m_bins[static_cast<std::size_t>(std::clamp<std::int64_t>(score / m_step, 0, last))] += tally;
     const std::uint64_t most = std::max<std::uint64_t>(std::ranges::max(m_bins, {}, &risk::Tally::payments).payments, 10);
     m_decades = static_cast<int>(std::ceil(std::log10(static_cast<double>(most))));
-    update();
+    rebuild();
 }
 
-QRectF ScoreHistogram::plot() const { return QRectF(rect()).adjusted(68, 8 + score_handle_height, -16, -44); }
+qreal ScoreHistogram::xOf(std::int64_t score) const { return pixelOf(static_cast<double>(score), 1).x(); }
 
-qreal ScoreHistogram::xOf(std::int64_t score) const {
-    return plot().left() + plot().width() * static_cast<qreal>(score) / static_cast<qreal>(m_step * std::ssize(m_bins));
-}
-
-qreal ScoreHistogram::yOf(double count) const {
-    return plot().bottom() - plot().height() * (std::log10(count) + score_axis_foot) / (m_decades + score_axis_foot);
-}
-
-qreal ScoreHistogram::binAt(qreal x) const { return (x - xOf(0)) / (xOf(m_step) - xOf(0)); }
+qreal ScoreHistogram::binAt(qreal x) const { return xAt(x) / static_cast<double>(m_step); }
 
 QString ScoreHistogram::handleText(Handle handle) const {
     return handle == Handle::Review ? tr("Review %1").arg(m_thresholds.review) : tr("Reject %1").arg(m_thresholds.reject);
@@ -69,7 +60,7 @@ QString ScoreHistogram::handleText(Handle handle) const {
 QRectF ScoreHistogram::handleBox(Handle handle) const {
     const qreal wide = QFontMetricsF(theme::font(theme::TextRole::AxisStrong)).horizontalAdvance(handleText(handle)) + 16;
     const qreal left = handle == Handle::Review ? xOf(m_thresholds.review) - wide : xOf(m_thresholds.reject);
-    return {std::min(std::max(left, 1.0), width() - wide - 1), plot().top() - score_handle_height, wide, score_handle_height};
+    return {std::min(std::max(left, 1.0), width() - wide - 1), area().top() - score_handle_height, wide, score_handle_height};
 }
 
 ScoreHistogram::Handle ScoreHistogram::handleAt(QPointF point) const {
@@ -79,64 +70,48 @@ ScoreHistogram::Handle ScoreHistogram::handleAt(QPointF point) const {
     return onLine || handleBox(nearer).contains(point) ? nearer : Handle::None;
 }
 
-void ScoreHistogram::paintAxes(QPainter& painter) const {
-    const theme::Tokens& t = theme::tokensOf(this);
-    const QRectF area = plot();
-    qint64 count = 1;
-    for (int decade = 0; decade <= m_decades; ++decade, count *= 10) {
-        const qreal y = yOf(static_cast<double>(count));
-        painter.fillRect(QRectF(area.left(), y, area.width(), 1), t.divider);
-        painter.drawText(QRectF(0, y - 8, area.left() - 8, 16), Qt::AlignRight | Qt::AlignVCenter, theme::groupedNumber(count));
-    }
-    painter.fillRect(QRectF(area.left(), area.bottom(), area.width(), 1), t.border);
-    const std::int64_t last = m_step * (std::ssize(m_bins) - 1), every = m_step * (xOf(2 * m_step) - xOf(0) < 36 ? 4 : 2);
-    const auto label = [&](std::int64_t score, const QString& text) {
-        painter.drawText(QRectF(xOf(score) - 24, area.bottom() + 4, 48, 16), Qt::AlignCenter, text);
-    };
-    for (std::int64_t score = 0; score + every <= last; score += every) label(score, QString::number(score));
-    label(last, QString::number(last) + u'+');
+void ScoreHistogram::buildAxes() {
+    constexpr QMargins margins(68, 32, 16, 44);
+    const std::int64_t last = m_step * (std::ssize(m_bins) - 1);
+    Axis scores{0, static_cast<double>(last + m_step)}, counts{score_axis_foot, std::pow(10.0, m_decades), {}, true};
+    const std::int64_t every = m_step * ((width() - margins.left() - margins.right()) / std::ssize(m_bins) < 18 ? 4 : 2);
+    for (std::int64_t score = 0; score + every <= last; score += every) scores.ticks[static_cast<double>(score)] = QString::number(score);
+    scores.ticks[static_cast<double>(last)] = QString::number(last) + u'+';
+    for (qint64 count = 1; static_cast<double>(count) <= counts.high; count *= 10)
+        counts.ticks[static_cast<double>(count)] = theme::groupedNumber(count);
+    setAxes(margins, scores, counts);
 }
 
-void ScoreHistogram::paintLegend(QPainter& painter) const {
-    const theme::Tokens& t = theme::tokensOf(this);
-    QRectF line(plot().left(), height() - 20, plot().width(), 16);
-    painter.drawText(line, Qt::AlignRight | Qt::AlignVCenter, tr("Payments by score, logarithmic"));
-    for (const auto& [colour, text] : {std::pair(t.faint, tr("Good or unlabelled")), std::pair(t.blocked, tr("Fraud"))}) {
-        painter.fillRect(QRectF(line.left(), line.top() + 3, 10, 10), colour);
-        painter.drawText(line.adjusted(16, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, text);
-        line.setLeft(line.left() + painter.fontMetrics().horizontalAdvance(text) + 32);
+void ScoreHistogram::buildLegend(const theme::Tokens& tokens) {
+    QPointF at(area().left(), height() - 12);
+    addText({area().right(), at.y()}, Qt::AlignRight, tr("Payments by score, logarithmic"), tokens.muted);
+    for (const auto& [colour, text] : {std::pair(tokens.faint, tr("Good or unlabelled")), std::pair(tokens.blocked, tr("Fraud"))}) {
+        addBox({at.x(), at.y() - 5, 10, 10}, colour);
+        addText(at + QPointF(16, 0), Qt::AlignLeft, text, tokens.muted);
+        at.rx() += QFontMetricsF(theme::font(theme::TextRole::Axis)).horizontalAdvance(text) + 32;
     }
 }
 
-void ScoreHistogram::paintEvent(QPaintEvent*) {
-    QPainter painter(this);
-    const theme::Tokens& t = theme::tokensOf(this);
-    const QRectF area = plot();
-    const qreal review = xOf(m_thresholds.review), reject = xOf(m_thresholds.reject);
-    painter.fillRect(rect(), t.surface);
-    painter.fillRect(QRectF(review, area.top(), reject - review, area.height()), t.chartFill(t.inDoubt));
-    painter.fillRect(QRectF(reject, area.top(), area.right() - reject, area.height()), t.chartFill(t.blocked));
-    painter.setFont(theme::font(theme::TextRole::Axis));
-    painter.setPen(t.muted);
-    paintAxes(painter);
-    paintLegend(painter);
-    const qreal half = (xOf(m_step) - xOf(0) - 3) / 2;
-    std::int64_t score = 0;
-    for (const risk::Tally& bin : m_bins) {
-        qreal left = xOf(std::exchange(score, score + m_step)) + 2;
-        for (const auto& [count, colour] : {std::pair(bin.payments - bin.fraud, t.faint), std::pair(bin.fraud, t.blocked)}) {
-            if (count > 0)
-                painter.fillRect(QRectF(QPointF(left, yOf(static_cast<double>(count))), QPointF(left + half, area.bottom())), colour);
-            left += half;
+void ScoreHistogram::build(const theme::Tokens& tokens) {
+    buildAxes();
+    buildLegend(tokens);
+    const auto step = static_cast<double>(m_step), reject = static_cast<double>(m_thresholds.reject);
+    addBand(static_cast<double>(m_thresholds.review), reject, tokens.chartFill(tokens.inDoubt));
+    addBand(reject, step * static_cast<double>(m_bins.size()), tokens.chartFill(tokens.blocked));
+    for (const bool fraud : {false, true}) {
+        QVector<double> scores, counts;
+        for (const risk::Tally& bin : m_bins) {
+            scores << (static_cast<double>(scores.size()) + (fraud ? 0.72 : 0.28)) * step;
+            counts << static_cast<double>(fraud ? bin.fraud : bin.payments - bin.fraud);
         }
+        addBars(scores, counts, 0.44 * step, fraud ? tokens.blocked : tokens.faint);
     }
-    painter.setFont(theme::font(theme::TextRole::AxisStrong));
-    painter.setPen(t.onAccent);
-    for (const auto& [handle, left] : {std::pair(Handle::Review, review - 2), std::pair(Handle::Reject, reject)}) {
-        const QColor colour = handle == m_dragging ? t.accentPressed : t.accent;
-        painter.fillRect(QRectF(left, area.top(), 2, area.height()), colour);
-        painter.fillRect(handleBox(handle), colour);
-        painter.drawText(handleBox(handle), Qt::AlignCenter, handleText(handle));
+    for (const auto& [handle, left] :
+         {std::pair(Handle::Review, xOf(m_thresholds.review) - 2), std::pair(Handle::Reject, xOf(m_thresholds.reject))}) {
+        const QColor colour = handle == m_dragging ? tokens.accentPressed : tokens.accent;
+        addBox({left, area().top(), 2, area().height()}, colour);
+        addBox(handleBox(handle), colour);
+        addText(handleBox(handle).center(), Qt::AlignHCenter, handleText(handle), tokens.onAccent, theme::TextRole::AxisStrong);
     }
 }
 
@@ -144,7 +119,7 @@ void ScoreHistogram::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return;
     m_dragging = handleAt(event->position());
     m_grip = event->position().x() - xOf(m_dragging == Handle::Review ? m_thresholds.review : m_thresholds.reject);
-    update();
+    rebuild();
 }
 
 void ScoreHistogram::mouseMoveEvent(QMouseEvent* event) {

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The scores of a backtest as bars on a logarithmic scale, with two thresholds that the user can drag.
 #pragma once
-#include <QWidget>
-
 #include "payments/risk/backtest.h"
+#include "ui/plots/chart.h"
 
 namespace indoubt::console::money {
 
-class ScoreHistogram : public QWidget {
+class ScoreHistogram : public plots::Chart {
     Q_OBJECT
   public:
     explicit ScoreHistogram(QWidget* parent);
@@ -19,7 +18,7 @@ class ScoreHistogram : public QWidget {
     void dragged(const indoubt::risk::Thresholds& thresholds);
 
   protected:
-    void paintEvent(QPaintEvent*) override;
+    void build(const theme::Tokens& tokens) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent*) override;
@@ -27,14 +26,12 @@ class ScoreHistogram : public QWidget {
   private:
     enum class Handle : std::uint8_t { None, Review, Reject };
     void makeBins();
-    QRectF plot() const;
-    qreal yOf(double count) const;
     qreal binAt(qreal x) const;
     Handle handleAt(QPointF point) const;
     QString handleText(Handle handle) const;
     QRectF handleBox(Handle handle) const;
-    void paintAxes(QPainter& painter) const;
-    void paintLegend(QPainter& painter) const;
+    void buildAxes();
+    void buildLegend(const theme::Tokens& tokens);
 
     std::map<std::int64_t, risk::Tally> m_scores;
     std::vector<risk::Tally> m_bins;  // The last one also has all higher scores.

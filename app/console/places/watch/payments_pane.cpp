@@ -23,18 +23,14 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
+#include "ui/widgets/list_page.h"
 #include "view/fold/causes/obstacles.h"
 #include "places/watch/cluster_pane.h"
 #include "places/watch/payments_columns.h"
 #include "places/watch/payments_file.h"
-#include "ui/widgets/cards.h"
 #include "ui/widgets/chip.h"
-#include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/filter_field.h"
-#include "ui/widgets/filter_row.h"
 #include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
 #include "ui/widgets/rest_focus.h"
 #include "ui/widgets/typed_text.h"
 
@@ -71,13 +67,18 @@ PaymentsPane::PaymentsPane(const feed::Context& context, QWidget* parent) : QWid
     connect(m_begun, &feed::PaymentsBegun::changed, this, &PaymentsPane::showCounts);
     connect(context.feed, &feed::Feed::spanChanged, this, &PaymentsPane::showCounts);
     makeHead();
-    auto* row = makeFilterRow();
+    m_language = feed::paymentFilterLanguage(m_context);
     makeTable();
+    auto* list = new widgets::ListPage({"paymentsTable", tr("Payments"), "paymentsFilter", tr("Filter payments"), QStringLiteral("state: age: node: ref: party: amount:"), m_language.get(), "noPayments"}, m_table, this);
+    m_field = list->field();
+    m_empty = list->emptyState();
+    fillFilterRow(*list);
+    m_listedNow = m_empty->setAction(tr("Show them"));
+    m_listedNow->setObjectName(QStringLiteral("listedNow"));
+    connect(m_listedNow, &QPushButton::clicked, this, [this] { setFilter(m_listedNow->property("filter").toString()); });
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(m_head);
-    outer->addWidget(row);
-    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
-    outer->addWidget(m_table, 1);
+    outer->addWidget(list, 1);
     m_notice = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
     m_notice->setObjectName(QStringLiteral("paymentsNotice"));
     m_notice->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
@@ -125,25 +126,15 @@ void PaymentsPane::makeHead() {
     connect(more, &QPushButton::clicked, this, [this, more] { showMenu({}, more->mapToGlobal(QPoint(0, more->height()))); });
 }
 
-QWidget* PaymentsPane::makeFilterRow() {
-    m_language = feed::paymentFilterLanguage(m_context);
-    m_field = new widgets::FilterField(this);
-    m_field->setObjectName(QStringLiteral("paymentsFilter"));
-    m_field->setAccessibleName(tr("Filter payments"));
-    m_field->setLanguage(m_language.get());
-    m_field->setResults([this] { return m_table; });
-    m_field->setFieldHint(QStringLiteral("state: age: node: ref: party: amount:"));
-    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
+void PaymentsPane::fillFilterRow(widgets::ListPage& list) {
     m_field->setFixedWidth(560);
     m_count = new widgets::TextLabel({}, theme::TextRole::Strong, widgets::Ink::Text, this);
     m_count->setObjectName(QStringLiteral("paymentsCount"));
     m_countWords = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
 
-    auto* row = new QWidget(this);
-    auto* line = widgets::layOutFilterRow(row);
-    line->setSpacing(8);
-    line->addWidget(m_field);
-    m_clear = widgets::quietButton(tr("Clear"), row);
+    QHBoxLayout* line = list.filterRow();
+    line->setStretch(0, 0);
+    m_clear = widgets::quietButton(tr("Clear"), &list);
     m_clear->setObjectName(QStringLiteral("clearPaymentsFilter"));
     m_clear->setAccessibleName(tr("Clear the filter"));
     line->addWidget(m_clear);
@@ -153,11 +144,10 @@ QWidget* PaymentsPane::makeFilterRow() {
     line->addStretch();
     line->addWidget(m_count);
     line->addWidget(m_countWords);
-    return row;
 }
 
 void PaymentsPane::makeTable() {
-    m_table = new widgets::DataTable(this);
+    m_table = new widgets::DataTable(nullptr);
     m_table->setObjectName(QStringLiteral("paymentsTable"));
     m_table->setAccessibleName(tr("Payments"));
     m_table->setModel(m_model);
@@ -169,12 +159,6 @@ void PaymentsPane::makeTable() {
     m_table->setItemDelegateForColumn(M::Votes, new widgets::VotesDelegate(m_table));
     m_table->describe(m_model->columns(), countedPaymentColumns());
     connect(m_table, &widgets::DataTable::columnsChanged, this, &PaymentsPane::showColumns);
-    m_empty = new widgets::EmptyState(m_table->viewport());
-    m_empty->setObjectName(QStringLiteral("noPayments"));
-    m_listedNow = m_empty->setAction(tr("Show them"));
-    m_listedNow->setObjectName(QStringLiteral("listedNow"));
-    connect(m_listedNow, &QPushButton::clicked, this, [this] { setFilter(m_listedNow->property("filter").toString()); });
-    m_empty->hide();
 }
 
 void PaymentsPane::connectTable() {
@@ -248,8 +232,7 @@ void PaymentsPane::setFilter(const QString& filter) {
 }
 
 void PaymentsPane::focusFilter() {
-    m_field->setFocus(Qt::ShortcutFocusReason);
-    m_field->selectAll();
+    m_field->focusAndSelect();
 }
 
 void PaymentsPane::applyFilter(const QString& text) {
@@ -500,7 +483,6 @@ void PaymentsPane::showEmpty() {
     const bool listedNow = showListedNow();
     if (!listedNow) widgets::restFocus(m_listedNow);
     m_listedNow->setVisible(listedNow);
-    m_empty->setGeometry(QRect(0, 4, m_table->viewport()->width(), listedNow ? 128 : 96));
     if (listedNow) return;
     const QString notKnown = m_context.feed->notKnownThen(), notice = m_model->notice();
     const bool ofNow = m_filter.isEmpty() || m_filter == QLatin1String("is:stuck");

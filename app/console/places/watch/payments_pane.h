@@ -43,7 +43,7 @@ class PaymentsPane : public QWidget {
 
   private:
     void makeHead();
-    QWidget* makeFilterRow();
+    void fillFilterRow(widgets::ListPage& list);
     void makeTable();
     void connectTable();
     void applyFilter(const QString& text);

@@ -12,13 +12,9 @@
 #include "places/xa/detail_pane.h"
 #include "places/xa/wording.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cards.h"
 #include "ui/widgets/cells_model.h"
-#include "ui/widgets/data_table.h"
-#include "ui/widgets/filter_field.h"
-#include "ui/widgets/filter_row.h"
 #include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
+#include "ui/widgets/list_page.h"
 
 namespace indoubt::console::xa {
 
@@ -40,20 +36,14 @@ HistoryPage::HistoryPage(Monitor& monitor, QWidget* parent)
                                       {"user", tr("user"), 80},
                                       {"reason", tr("reason"), -1}},
                                      this)),
-      m_table(new widgets::DataTable("xa.history", tr("History"), m_rows, this)),
-      m_search(new widgets::FilterField(this)),
-      m_empty(new widgets::EmptyState(m_table->viewport())),
       m_head(new widgets::PaneHead(tr("History"), this)),
       m_earlier(widgets::secondaryButton(tr("Load earlier entries"), this, true)),
       m_details(new DetailPane(monitor, this)) {
-    auto* list = new widgets::Surface(this);
-    auto* searchRow = new QWidget(list);
-    widgets::layOutFilterRow(searchRow)->addWidget(m_search);
-    m_search->setObjectName(QStringLiteral("xa.search"));
-    m_search->setFieldHint(tr("id, event, server, user, reason or ticket"));
-    m_search->setKeyHintText(QStringLiteral("Ctrl F"));
-    m_search->setResults([this] { return m_table; });
-    m_empty->followParent(0, 120);
+    auto* list = new widgets::ListPage({"xa.history", tr("History"), "xa.search", {}, tr("id, event, server, user, reason or ticket")},
+                                       m_rows, this);
+    m_search = list->field();
+    m_table = list->table();
+    m_empty = list->emptyState();
     m_table->sortByHead();
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
 
@@ -69,11 +59,7 @@ HistoryPage::HistoryPage(Monitor& monitor, QWidget* parent)
     m_head->addRight(m_earlier);
     m_head->addRight(report);
 
-    auto* layout = theme::tight<QVBoxLayout>(list);
-    layout->addWidget(searchRow);
-    layout->addWidget(new widgets::Rule(Qt::Horizontal));
-    layout->addWidget(m_head);
-    layout->addWidget(m_table, 1);
+    list->addAbove(m_head);
     auto* splitter = widgets::splitter(Qt::Horizontal, "xa.history.split", {list, m_details}, {860, 508}, this);
     splitter->setChildrenCollapsible(false);
     theme::tight<QVBoxLayout>(this)->addWidget(splitter);
@@ -92,10 +78,7 @@ HistoryPage::HistoryPage(Monitor& monitor, QWidget* parent)
     });
 }
 
-void HistoryPage::focusFilter() {
-    m_search->setFocus(Qt::ShortcutFocusReason);
-    m_search->selectAll();
-}
+void HistoryPage::focusFilter() { m_search->focusAndSelect(); }
 
 void HistoryPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);

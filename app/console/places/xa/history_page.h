@@ -48,9 +48,9 @@ class HistoryPage : public QWidget {
 
     Monitor& m_monitor;
     widgets::CellsModel* m_rows;
-    widgets::DataTable* m_table;
-    widgets::FilterField* m_search;
-    widgets::EmptyState* m_empty;
+    widgets::DataTable* m_table = nullptr;
+    widgets::FilterField* m_search = nullptr;
+    widgets::EmptyState* m_empty = nullptr;
     widgets::PaneHead* m_head;
     QPushButton* m_earlier;
     DetailPane* m_details;

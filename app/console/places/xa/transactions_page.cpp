@@ -17,12 +17,10 @@
 #include "places/xa/resolve_dialog.h"
 #include "places/xa/wording.h"
 #include "ui/theme/metrics.h"
-#include "ui/widgets/cards.h"
-#include "ui/widgets/data_table.h"
 #include "ui/widgets/delegates.h"
 #include "ui/widgets/filter_row.h"
 #include "ui/widgets/labels.h"
-#include "ui/widgets/pane_head.h"
+#include "ui/widgets/list_page.h"
 #include "xa/recovery/filter.h"
 
 namespace indoubt::console::xa {
@@ -62,28 +60,21 @@ TransactionsPage::TransactionsPage(Monitor& monitor, QWidget* parent)
 }
 
 QWidget* TransactionsPage::makeList() {
-    auto* list = new widgets::Surface(this);
-    auto* filterRow = new QWidget(list);
-    m_filter = new widgets::FilterField(filterRow);
-    m_filter->setObjectName(QStringLiteral("xa.filter"));
-    m_filter->setLanguage(this);
-    m_filter->setFieldHint(QStringLiteral("manager: server: advice: age>"));
-    m_filter->setKeyHintText(QStringLiteral("Ctrl F"));
-    m_filter->setResults([this] { return m_table; });
-    widgets::layOutFilterRow(filterRow)->addWidget(m_filter);
-
+    auto* list = new widgets::ListPage(
+        {"xa.table", tr("Prepared transactions"), "xa.filter", {}, QStringLiteral("manager: server: advice: age>"), this, "xa.empty"},
+        m_model, this);
+    m_filter = list->field();
+    m_table = list->table();
+    m_empty = list->emptyState();
     m_problems = new FactList("xa.problems", list);
     m_problems->setWarning(true);
-    m_table = new widgets::DataTable("xa.table", tr("Prepared transactions"), m_model, list);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     auto* globalIds = new widgets::RowDelegate(m_table);
     globalIds->setElideMode(Qt::ElideMiddle);  // the ids of one manager differ at their ends
     m_table->setItemDelegateForColumn(TransactionsModel::GlobalId, globalIds);
     m_table->setStretchMinimum(80);
     m_table->setGivingWay({TransactionsModel::Manager, TransactionsModel::ClaimedBy, TransactionsModel::GlobalId});
-    m_empty = new widgets::EmptyState(m_table->viewport());
-    m_empty->setObjectName(QStringLiteral("xa.empty"));
-    m_empty->followParent(0, 180);
+    m_empty->followParent(8, 180);
     m_attach = m_empty->setAction(tr("Attach a server..."));
     connect(m_attach, &QPushButton::clicked, this, &TransactionsPage::attachRequested);
 
@@ -101,20 +92,13 @@ QWidget* TransactionsPage::makeList() {
     line->addWidget(m_resolveSelected);
     line->addWidget(m_resolveAll);
 
-    auto* layout = theme::tight<QVBoxLayout>(list);
-    layout->addWidget(filterRow);
-    layout->addWidget(new widgets::Rule(Qt::Horizontal));
-    layout->addWidget(m_problems);
-    layout->addWidget(m_table, 1);
-    layout->addWidget(new widgets::Rule(Qt::Horizontal));
-    layout->addWidget(foot);
+    list->addAbove(m_problems);
+    list->addBelow(new widgets::Rule(Qt::Horizontal));
+    list->addBelow(foot);
     return list;
 }
 
-void TransactionsPage::focusFilter() {
-    m_filter->setFocus(Qt::ShortcutFocusReason);
-    m_filter->selectAll();
-}
+void TransactionsPage::focusFilter() { m_filter->focusAndSelect(); }
 
 widgets::FilterVerdict TransactionsPage::check(const QString& text) const {
     widgets::FilterVerdict verdict;

@@ -37,7 +37,7 @@ double usualMost(QVector<double> values) {
     values.removeIf([](double value) { return !std::isfinite(value); });
     if (values.isEmpty()) return 0;
     std::sort(values.begin(), values.end(), std::greater<>());
-    if (values.size() < few) return values.front();  // nobody can say what is usual
+    if (values.size() < few) return values.front();  // too few values to identify outliers
     for (qsizetype above = std::max<qsizetype>(1, values.size() / 10); above > 0; --above)
         if (values[above] > 0 && values[above - 1] > flat * values[above]) return values[above];
     return values.front();

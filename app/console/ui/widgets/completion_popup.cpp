@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/completion_popup.h"
 
-#include <QAccessible>
-#include <QMouseEvent>
+#include <QCompleter>
 #include <QPainter>
-#include <QWheelEvent>
+#include <QStandardItemModel>
+#include <QStyledItemDelegate>
 
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
@@ -20,105 +20,17 @@ namespace {
 constexpr int popupWidth = 446, headHigh = 26, footHigh = 26, mostChoices = 7;
 }
 
-CompletionPopup::CompletionPopup(FilterField* field) : QWidget(nullptr), m_field(field) {
-    setFocusPolicy(Qt::NoFocus);
-    setMouseTracking(true);
-    hide();
-    connect(field, &QObject::destroyed, this, &QObject::deleteLater);
-}
-
-int CompletionPopup::visibleRows() const { return std::min<int>(mostChoices, static_cast<int>(m_list.items.size())); }
-
-void CompletionPopup::show(const CompletionList& list, int cursorX) {
-    const QString before = m_list.items.value(m_current).text;
-    m_list = list;
-    // Counts arriving later must not move the choice.
-    m_current = 0;
-    for (int i = 0; i < list.items.size(); ++i)
-        if (!before.isEmpty() && list.items[i].text == before) m_current = i;
-    m_top = std::clamp(m_current - mostChoices + 1, 0, std::max(0, static_cast<int>(list.items.size()) - mostChoices));
-    QWidget* window = m_field->window();
-    if (parentWidget() != window) setParent(window);
-    const int high = headHigh + visibleRows() * grid::popupRow + footHigh + 2;
-    const QPoint corner = m_field->mapTo(window, QPoint(cursorX, m_field->height() + 3));
-    const int width = std::min(popupWidth, window->width() - 8);
-    const int below = window->height() - corner.y();
-    const int y = below >= high ? corner.y() : std::max(0, m_field->mapTo(window, QPoint(0, 0)).y() - high - 3);
-    setGeometry(std::clamp(corner.x(), 4, std::max(4, window->width() - width - 4)), y, width, high);
-    setAccessibleName(tr("Suggestions: %1").arg(rowText(m_current)));
-    QWidget::show();
-    raise();
-    update();
-}
-
-QString CompletionPopup::rowText(int row) const {
-    const Completion item = m_list.items.value(row);
-    return item.count < 0 ? QStringLiteral("%1, %2").arg(item.text, item.meaning)
-                          : QStringLiteral("%1, %2, %3").arg(item.text, item.meaning, theme::groupedNumber(item.count));
-}
-
-QString CompletionPopup::footText() const {
-    if (m_list.noun.isEmpty()) return {};
-    const int all = std::max(m_list.all, static_cast<int>(m_list.items.size())), seen = visibleRows();
-    return seen == all ? QStringLiteral("%1 %2").arg(all).arg(m_list.noun) : tr("%1 of %2 %3").arg(seen).arg(all).arg(m_list.noun);
-}
-
-void CompletionPopup::move(int rows) {
-    const int count = static_cast<int>(m_list.items.size());
-    m_current = std::clamp(m_current + rows, 0, std::max(0, count - 1));
-    m_top = std::clamp(m_top, m_current - mostChoices + 1, m_current);
-    m_top = std::clamp(m_top, 0, std::max(0, count - mostChoices));
-    setAccessibleName(tr("Suggestions: %1").arg(rowText(m_current)));
-    QAccessibleEvent said(this, QAccessible::NameChanged);
-    QAccessible::updateAccessibility(&said);
-    update();
-}
-
-int CompletionPopup::rowAt(int y) const {
-    const int row = (y - 1 - headHigh) / grid::popupRow;
-    return y <= headHigh || row >= visibleRows() ? -1 : m_top + row;
-}
-
-void CompletionPopup::mouseMoveEvent(QMouseEvent* event) {
-    const int row = rowAt(event->pos().y());
-    if (row >= 0 && row != m_current) {
-        m_current = row;
-        update();
-    }
-}
-
-void CompletionPopup::mousePressEvent(QMouseEvent* event) {
-    if (const int row = rowAt(event->pos().y()); row >= 0) emit taken(row);
-}
-
-void CompletionPopup::wheelEvent(QWheelEvent* event) {
-    move(event->angleDelta().y() > 0 ? -1 : 1);
-    event->accept();
-}
-
-void CompletionPopup::paintEvent(QPaintEvent*) {
-    QPainter p(this);
-    const theme::Tokens& t = theme::tokensOf(this);
-    p.fillRect(rect(), t.surface);
-    const QRect inner = rect().adjusted(1, 1, -1, -1);
-    const QFont small = theme::font(TextRole::Axis);
-
-    const QRect head(inner.left(), inner.top(), inner.width(), headHigh);
-    p.setFont(theme::font(TextRole::AxisStrong));
-    p.setPen(t.text);
-    const QRect words = head.adjusted(10, 0, -10, 0);
-    p.drawText(words, Qt::AlignVCenter | Qt::AlignLeft, m_list.subject);
-    const int after = m_list.subject.isEmpty() ? 0 : QFontMetrics(p.font()).horizontalAdvance(m_list.subject) + 5;
-    p.setFont(small);
-    p.setPen(t.muted);
-    p.drawText(words.adjusted(after, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, m_list.hint);
-    p.drawText(words, Qt::AlignVCenter | Qt::AlignRight, m_list.right);
-
-    for (int i = 0; i < visibleRows(); ++i) {
-        const int row = m_top + i;
-        const Completion& item = m_list.items[row];
-        const QRect box(inner.left(), inner.top() + headHigh + i * grid::popupRow, inner.width(), grid::popupRow);
-        if (row == m_current) {
+class CompletionPopup::Delegate : public QStyledItemDelegate {
+  public:
+    explicit Delegate(CompletionPopup& popup) : QStyledItemDelegate(&popup), m_popup(popup) {}
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override { return {0, grid::popupRow}; }
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        QPainter& p = *painter;
+        const theme::Tokens& t = theme::tokensOf(m_popup.m_field);
+        const Completion item = m_popup.m_list.items.value(index.row());
+        const QRect box = option.rect;
+        p.fillRect(box, t.surface);
+        if (index == m_popup.currentIndex()) {
             p.fillRect(box, t.selection);
             p.fillRect(QRect(box.left(), box.top(), 2, box.height()), t.accent);
         }
@@ -136,6 +48,84 @@ void CompletionPopup::paintEvent(QPaintEvent*) {
         p.setPen(item.count == 0 ? t.faint : t.text);
         theme::drawTabular(p, cells, Qt::AlignVCenter | Qt::AlignRight, count);
     }
+
+  private:
+    const CompletionPopup& m_popup;
+};
+
+// The completer owns the popup. The filter language has already chosen the suggestions, so the completer shows them all.
+CompletionPopup::CompletionPopup(FilterField* field) : m_field(field), m_completer(new QCompleter(field)), m_rows(new QStandardItemModel(m_completer)) {
+    m_completer->setModel(m_rows);
+    m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
+    m_completer->setMaxVisibleItems(mostChoices);
+    m_completer->setWidget(field);
+    m_completer->setPopup(this);
+    setItemDelegate(new Delegate(*this));
+    setAccessibleName(tr("Suggestions"));
+    setFrameShape(QFrame::NoFrame);
+    setEditTriggers(NoEditTriggers);
+    setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setViewportMargins(1, headHigh + 1, 1, footHigh + 1);
+    setMouseTracking(true);
+    connect(this, &QAbstractItemView::entered, this, &QAbstractItemView::setCurrentIndex);
+    connect(m_completer, qOverload<const QModelIndex&>(&QCompleter::activated), this, [this](const QModelIndex& index) { emit taken(index.row()); });
+}
+
+int CompletionPopup::visibleRows() const { return std::min<int>(mostChoices, static_cast<int>(m_list.items.size())); }
+
+void CompletionPopup::show(const CompletionList& list, int cursorX) {
+    const QString before = m_list.items.value(current()).text;
+    m_list = list;
+    m_rows->clear();
+    int chosen = 0;  // Counts that arrive later must not move the choice.
+    for (const Completion& item : list.items) {
+        if (item.text == before) chosen = m_rows->rowCount();
+        QStringList spoken{item.text, item.meaning};
+        if (item.count >= 0) spoken << theme::groupedNumber(item.count);
+        m_rows->appendRow(new QStandardItem(spoken.join(QLatin1String(", "))));
+    }
+    setFixedSize(popupWidth, headHigh + visibleRows() * grid::popupRow + footHigh + 2);
+    m_completer->complete(QRect(cursorX, 0, popupWidth, m_field->height() + 4));
+    setCurrentIndex(model()->index(chosen, 0));
+    QWidget::update();
+}
+
+QString CompletionPopup::footText() const {
+    if (m_list.noun.isEmpty()) return {};
+    const int all = std::max(m_list.all, static_cast<int>(m_list.items.size())), seen = visibleRows();
+    return seen == all ? QStringLiteral("%1 %2").arg(all).arg(m_list.noun) : tr("%1 of %2 %3").arg(seen).arg(all).arg(m_list.noun);
+}
+
+void CompletionPopup::move(int rows) { setCurrentIndex(model()->index(std::clamp(current() + rows, 0, model()->rowCount() - 1), 0)); }
+
+bool CompletionPopup::event(QEvent* event) {
+    if (event->type() == QEvent::Paint) {
+        paintFrame();
+        return true;
+    }
+    if (event->type() == QEvent::Hide) emit closed();
+    return QListView::event(event);
+}
+
+// The margins around the rows.
+void CompletionPopup::paintFrame() {
+    QPainter p(this);
+    const theme::Tokens& t = theme::tokensOf(m_field);
+    p.fillRect(rect(), t.surface);
+    const QRect inner = rect().adjusted(1, 1, -1, -1);
+    const QFont small = theme::font(TextRole::Axis);
+
+    const QRect head(inner.left(), inner.top(), inner.width(), headHigh);
+    p.setFont(theme::font(TextRole::AxisStrong));
+    p.setPen(t.text);
+    const QRect words = head.adjusted(10, 0, -10, 0);
+    p.drawText(words, Qt::AlignVCenter | Qt::AlignLeft, m_list.subject);
+    const int after = m_list.subject.isEmpty() ? 0 : QFontMetrics(p.font()).horizontalAdvance(m_list.subject) + 5;
+    p.setFont(small);
+    p.setPen(t.muted);
+    p.drawText(words.adjusted(after, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, m_list.hint);
+    p.drawText(words, Qt::AlignVCenter | Qt::AlignRight, m_list.right);
 
     const QRect foot(inner.left(), inner.bottom() + 1 - footHigh, inner.width(), footHigh);
     p.fillRect(foot, t.panel);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The list below a filter field. A child of the window, never a window of its own: focus stays in the field and no window
-// manager has a say. Internal to app/widgets.
+// The list that the QCompleter of a filter field shows: the suggestions with their meanings and counts, a head and a foot.
 #pragma once
-#include <QWidget>
+#include <QListView>
 
 #include "ui/widgets/filter_field.h"
+
+class QCompleter;
+class QStandardItemModel;
 
 namespace indoubt::console::widgets {
 
@@ -13,32 +15,31 @@ inline int rowsMovedBy(int key, int page) {
     return key == Qt::Key_Down ? 1 : key == Qt::Key_Up ? -1 : key == Qt::Key_PageDown ? page : key == Qt::Key_PageUp ? -page : 0;
 }
 
-class CompletionPopup : public QWidget {
+class CompletionPopup : public QListView {
     Q_OBJECT
   public:
     explicit CompletionPopup(FilterField* field);
     void show(const CompletionList& list, int cursorX);
     void move(int rows);
-    int current() const { return m_current; }
+    int current() const { return currentIndex().row(); }
     const CompletionList& list() const { return m_list; }
-    QString rowText(int row) const;
     QString footText() const;    // "7 of 26 kinds": how many are in sight and how many there are
 
   signals:
     void taken(int row);
+    void closed();
 
   protected:
-    void paintEvent(QPaintEvent*) override;
-    void mouseMoveEvent(QMouseEvent*) override;
-    void mousePressEvent(QMouseEvent*) override;
-    void wheelEvent(QWheelEvent*) override;
+    bool event(QEvent* event) override;
 
   private:
+    class Delegate;
     int visibleRows() const;
-    int rowAt(int y) const;
+    void paintFrame();
     FilterField* m_field;
+    QCompleter* m_completer;
+    QStandardItemModel* m_rows;
     CompletionList m_list;
-    int m_current = 0, m_top = 0;
 };
 
 }  // namespace indoubt::console::widgets

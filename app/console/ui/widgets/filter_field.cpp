@@ -66,12 +66,19 @@ FilterField::FilterField(QWidget* parent) : QLineEdit(parent), m_popup(new Compl
         else showCompletion();
     });
     connect(m_popup, &CompletionPopup::taken, this, &FilterField::take);
+    connect(m_popup, &CompletionPopup::closed, this, [this] {
+        if (!m_verdict.ok) m_settle->start(mistakeMs);  // what was unfinished is a mistake now
+        showReason();
+        update();
+    });
     makeRoom();
     // The style would paint a base over the chips.
     QPalette p;  // one role only: text and selection follow the theme
     p.setColor(QPalette::Base, Qt::transparent);
     setPalette(p);
 }
+
+FilterField::~FilterField() { m_popup->disconnect(this); }
 
 void FilterField::setLanguage(const FilterLanguage* language) {
     m_language = language;
@@ -134,13 +141,7 @@ bool FilterField::unfinished() const {
     return cursorPosition() >= replaced.from && cursorPosition() <= replaced.from + replaced.length && m_verdict.errorFrom >= replaced.from;
 }
 
-void FilterField::closeCompletion() {
-    if (!m_popup->isVisible()) return;
-    m_popup->hide();
-    if (!m_verdict.ok) m_settle->start(mistakeMs);  // what was unfinished is a mistake now
-    showReason();
-    update();
-}
+void FilterField::closeCompletion() { m_popup->hide(); }
 
 void FilterField::showReason() { m_reason->say(m_verdict.ok || unfinished() || completionOpen() ? QString() : m_verdict.message); }
 
@@ -267,10 +268,12 @@ void FilterField::keyPressEvent(QKeyEvent* event) {
         if (event->key() == Qt::Key_Escape) return closeCompletion();
     }
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
+        const bool completing = completionOpen();
         closeCompletion();
         m_settle->stop();
         announce();
         QLineEdit::keyPressEvent(event);
+        if (completing) event->accept();  // or the completer would take its current suggestion
         if (QWidget* results = m_verdict.ok && m_results ? m_results() : nullptr) results->setFocus(Qt::TabFocusReason);
         return;
     }
@@ -292,12 +295,25 @@ bool FilterField::event(QEvent* event) {
         event->accept();
         return true;
     }
+    // The window's shortcuts do not work while a popup is open.
+    if (event->type() == QEvent::ShortcutOverride) {
+        const auto* key = static_cast<QKeyEvent*>(event);
+        const bool functionKey = key->key() >= Qt::Key_F1 && key->key() <= Qt::Key_F35;
+        if (functionKey || key->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier)) closeCompletion();
+    }
     return QLineEdit::event(event);
 }
 
 void FilterField::focusOutEvent(QFocusEvent* event) {
     QLineEdit::focusOutEvent(event);
-    closeCompletion();
+    if (event->reason() != Qt::PopupFocusReason) closeCompletion();
+}
+
+void FilterField::hideEvent(QHideEvent*) { closeCompletion(); }
+
+void FilterField::focusAndSelect() {
+    setFocus(Qt::ShortcutFocusReason);
+    selectAll();
 }
 
 }  // namespace indoubt::console::widgets

@@ -48,6 +48,8 @@ class FilterField : public QLineEdit {
     Q_OBJECT
   public:
     explicit FilterField(QWidget* parent = nullptr);
+    ~FilterField() override;
+    void focusAndSelect();
     void setLanguage(const FilterLanguage* language);  // not owned; must outlive the field
     // A filter that the program writes, with a blank behind it: whoever clicks there and types begins a term of their own.
     void write(const QString& filter);
@@ -71,6 +73,7 @@ class FilterField : public QLineEdit {
     void keyPressEvent(QKeyEvent*) override;
     bool event(QEvent*) override;
     void focusOutEvent(QFocusEvent*) override;
+    void hideEvent(QHideEvent*) override;
 
   private:
     void announce();

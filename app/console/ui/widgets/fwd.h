@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The names of the parts, for headers that only point to them.
+// Forward declarations of the widgets.
 #pragma once
 
 namespace indoubt::console::widgets {
@@ -19,6 +19,7 @@ class FaultChip;
 class FilterField;
 class FilterLanguage;
 class GlyphLabel;
+class ListPage;
 class Notice;
 class PaneHead;
 class Rail;

@@ -1,40 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One of a few: Folded | Order | Clock. Arrow keys move, one tab stop.
+// A tab bar that looks like a row of joined buttons, for choosing one of a few pages or modes.
 #pragma once
 #include <QStringList>
-#include <QWidget>
+#include <QTabBar>
 
 namespace indoubt::console::widgets {
 
-class SegmentedControl : public QWidget {
+class SegmentedControl : public QTabBar {
     Q_OBJECT
-    Q_PROPERTY(int currentIndex READ currentIndex WRITE setCurrentIndex NOTIFY currentChanged USER true)
   public:
     explicit SegmentedControl(const QStringList& labels, QWidget* parent = nullptr);
-    int currentIndex() const { return m_current; }
-    int count() const { return static_cast<int>(m_labels.size()); }
-    QString label(int index) const { return m_labels.value(index); }
-    void setLabel(int index, const QString& label);        // "Events 20"; empty: it is not there to be chosen now
-    void setCurrentIndex(int index);                        // emits when it changes
+    QString label(int index) const;
+    void setLabel(int index, const QString& label);  // An empty label hides the tab.
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 
-  signals:
-    void currentChanged(int index);
-
   protected:
+    QSize tabSizeHint(int index) const override;
+    QSize minimumTabSizeHint(int index) const override { return tabSizeHint(index); }
     void paintEvent(QPaintEvent*) override;
-    void mousePressEvent(QMouseEvent*) override;
-    void mouseMoveEvent(QMouseEvent*) override;
-    void leaveEvent(QEvent*) override;
-    void keyPressEvent(QKeyEvent*) override;
-
-  private:
-    int widthOf(int index) const;
-    QRect segment(int index) const;
-    int at(QPoint pos) const;
-    QStringList m_labels;
-    int m_current = 0, m_hover = -1;
+    void wheelEvent(QWheelEvent* event) override;
 };
 
 }  // namespace indoubt::console::widgets

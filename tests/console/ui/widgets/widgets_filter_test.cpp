@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The field for filters under the hand: it marks what it cannot read, and completes. With INDOUBT_SHOTS=<directory> a picture of the
-// completion is written there.
+// Typing in the filter field: error marks and completion. With INDOUBT_SHOTS=<directory>, a screenshot of the completion is written there.
 #include <QApplication>
+#include <QCompleter>
 #include <QDir>
 #include <QLineEdit>
 #include <QSignalSpy>
@@ -69,7 +69,7 @@ class WidgetsFilterTest : public QObject {
   private slots:
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
     void filter_marks_the_character_it_cannot_read();
-    void each_letter_asks_at_once();
+    void each_letter_starts_a_search_at_once();
     void a_term_that_is_being_typed_is_no_mistake_until_its_completion_closes();
     void filter_completes_with_tab_and_keeps_focus();
 };
@@ -92,8 +92,8 @@ void WidgetsFilterTest::filter_marks_the_character_it_cannot_read() {
     QVERIFY(field.text() == "node:B");
 }
 
-// The next letter gives up the search: nobody has to wait until somebody has typed.
-void WidgetsFilterTest::each_letter_asks_at_once() {
+// The next letter cancels the running search, so the search need not wait for a pause in typing.
+void WidgetsFilterTest::each_letter_starts_a_search_at_once() {
     const SmallLanguage language;
     FilterField field;
     field.setLanguage(&language);
@@ -158,9 +158,9 @@ void WidgetsFilterTest::filter_completes_with_tab_and_keeps_focus() {
     field->setFocus();
     QTest::keyClicks(field, "node:B since:15m kind:");
     QVERIFY(field->completionOpen());
-    QCOMPARE(window.findChild<CompletionPopup*>()->footText(), QString("7 of 26 kinds"));
+    QCOMPARE(qobject_cast<CompletionPopup*>(field->findChild<QCompleter*>()->popup())->footText(), QString("7 of 26 kinds"));
     if (const QString folder = qEnvironmentVariable("INDOUBT_SHOTS"); !folder.isEmpty())
-        gallery::shot(window, 1).save(QDir(folder).filePath("completion.png"));
+        gallery::shot(*field->findChild<QCompleter*>()->popup(), 1).save(QDir(folder).filePath("completion.png"));
     QTest::keyClick(field, Qt::Key_Down);
     QTest::keyClick(field, Qt::Key_Down);
     QTest::keyClick(field, Qt::Key_Tab);

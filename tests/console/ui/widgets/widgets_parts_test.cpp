@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How the parts behave under the hand. With INDOUBT_SHOTS=<directory> pictures of popups and dialogs are written there.
+#include <QAccessible>
 #include <fcntl.h>
 #include <sys/stat.h>
 
@@ -267,6 +268,10 @@ void WidgetsPartsTest::segments_move_by_arrows_and_skip_absent_ones() {
     QTest::mouseClick(&control, Qt::LeftButton, {}, QPoint(10, 10));
     QCOMPARE(control.currentIndex(), 0);
     QCOMPARE(control.height(), 24);
+    const QAccessibleInterface* tabs = QAccessible::queryAccessibleInterface(&control);
+    QCOMPARE(tabs->role(), QAccessible::PageTabList);
+    QCOMPARE(tabs->child(2)->role(), QAccessible::PageTab);
+    QCOMPARE(tabs->child(2)->text(QAccessible::Name), QString("Clock"));
 }
 
 void WidgetsPartsTest::time_bar_asks_and_never_moves_itself() {
