@@ -58,16 +58,19 @@ indoubt_library(storage/backup COMPILE_SOON ARROWS rules subscriptions storage r
 indoubt_library(xa/recovery COMPILE_SOON ARROWS databases storage view base)
 indoubt_library(xa/takeover COMPILE_SOON ARROWS recovery storage view)
 
+# What the operator API and its client share: the policy of each RPC, and the structs of requests and replies.
+indoubt_library(rpcs COMPILE_SOON ARROWS events base)
+
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc COLD accounts actions settlement alerts grpc
-                ARROWS outbox subscriptions clearing risk statements types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
+                ARROWS rpcs outbox subscriptions clearing risk statements types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
                 PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(cluster LAYERS config node repair history control xa COLD config repair history xa
                 ARROWS factory recovery databases service transport storage runtime)
 indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster hosts etcd)
 
 # What the console and the command line share.
-indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS outbox types risk statements rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport)
+indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS rpcs outbox types risk statements rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport)
 indoubt_library(client/batch  COMPILE_SOON ARROWS client advice view events base)
 indoubt_library(client/import COMPILE_SOON ARROWS client files)
 indoubt_library(client/load   COMPILE_SOON ARROWS client files)

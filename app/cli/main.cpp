@@ -55,7 +55,7 @@ int main(int argc, char** argv) {
         "indoubtctl"};
     app.fallthrough();
     app.require_subcommand(1);
-    app.add_option("--connect", context.connect, "the cluster address, HOST:PORT or unix:PATH; may be repeated")
+    app.add_option("--connect", context.connect, "the cluster address, HOST:PORT or unix:PATH; repeat it for a failover list")
         ->type_name("ADDRESS")
         ->allow_extra_args(false);
     app.add_option("--cluster", context.cluster_file, "the cluster.json of a cluster on several hosts; connects with TLS to its gateways, "

@@ -15,15 +15,12 @@
 #include <type_traits>
 
 #include "base/limits.h"
+#include "base/visited.h"
 #include "events/event.h"
 #include "events/legacy_notes.h"
 #include "events/reconciliation.h"
 
 namespace indoubt::base {
-
-// A visitor that fills structs says `static constexpr bool fills = true`.
-template <class V, class T>
-using In = std::conditional_t<V::fills, T, const T>;
 
 template <class V>
 constexpr void visit_fields(V& v, In<V, Xid>& x) {
@@ -542,7 +539,7 @@ constexpr void visit_fields(V& v, In<V, Event>& x) {
     v.number(15, "fault", x.fault);
 }
 
-// What an empty message means, where that is not a fresh T: an absent field is zero, however the struct is born.
+// Sets the value of an empty message where it differs from a fresh T: an absent field is zero, regardless of the struct's defaults.
 inline void blank(ProtocolChoice& x) { x.name.clear(); }
 inline void blank(Enrolled& x) { x.updater = false; }
 inline void blank(Leg& x) { x.kind = LegKind{}; }
@@ -575,8 +572,8 @@ inline const char* missing(const Envelope& x) { return x.message ? nullptr : "me
 inline const char* missing(const Record& x) { return x.kind == RecordKind{} ? "kind" : nullptr; }
 inline const char* missing(const Event& x) { return x.kind == EventKind{} ? "kind" : x.node.empty() ? "node" : nullptr; }
 
-// A base for visitors that go by the type of a member: every word of the vocabulary becomes Self::field(number, name, member), once for
-// each member. What is to be treated otherwise has a function of that word in Self.
+// A base for visitors that dispatch on the member's type: every vocabulary function calls Self::field(number, name, member), once for each
+// member. Self defines a vocabulary function itself to handle it differently.
 template <class Self>
 struct ByType {  // NOLINT(bugprone-crtp-constructor-accessibility): some visitors are aggregates, which need a public constructor
     static constexpr bool fills = false;

@@ -130,6 +130,9 @@ class Decoder {
     void optional(std::uint32_t number, const char* name, std::optional<T>& value) {
         for (std::uint64_t raw = 0; m_field == number && take_varint(name, raw);) value = static_cast<T>(raw);
     }
+    void optional_zigzag(std::uint32_t number, const char* name, std::optional<std::int64_t>& value) {
+        if (m_field == number) zigzag(number, name, value.emplace());
+    }
     void bytes(std::uint32_t number, const char* name, std::string& value) {
         for (std::string_view view; m_field == number && take_length(name, view); next()) value.assign(view);
     }

@@ -99,6 +99,9 @@ class Encoder {
         tag(number, 0);
         varint(static_cast<std::uint64_t>(*value));
     }
+    void optional_zigzag(std::uint32_t number, const char* name, const std::optional<std::int64_t>& value) {
+        if (value) optional(number, name, std::optional(static_cast<std::uint64_t>(*value) << 1 ^ static_cast<std::uint64_t>(*value >> 63)));
+    }
     void bytes(std::uint32_t number, const char*, const std::string& value) { string_field(number, value); }
 
     template <class T>

@@ -78,14 +78,6 @@
 <context>
     <name>Causes</name>
     <message>
-        <source>Next step: compensate once the branch has received the decision.</source>
-        <translation>下一步：待分支收到决定后补偿。</translation>
-    </message>
-    <message>
-        <source>Next step: check the subscription and its publisher.</source>
-        <translation>下一步：检查该订阅及其发布程序。</translation>
-    </message>
-    <message>
         <source>Open subscriptions</source>
         <translation>打开订阅</translation>
     </message>
@@ -170,10 +162,6 @@
         <translation>%1：重启任意 %2 个即可恢复多数派。</translation>
     </message>
     <message>
-        <source>Next step: restart %1.</source>
-        <translation>下一步：重启 %1。</translation>
-    </message>
-    <message>
         <source>Start failed: %1.</source>
         <translation>启动失败：%1。</translation>
     </message>
@@ -184,10 +172,6 @@
     <message>
         <source>Votes from %1 lost since %2</source>
         <translation>%1 的投票自 %2 起丢失</translation>
-    </message>
-    <message>
-        <source>They finish when the vote timeout expires at %1.</source>
-        <translation>%1 投票超时后，这些支付将自动结束。</translation>
     </message>
     <message>
         <source>Or abort at the coordinator while it is collecting votes.</source>
@@ -208,26 +192,6 @@
     <message>
         <source>An injected fault is also active.</source>
         <translation>另有注入的故障仍在生效。</translation>
-    </message>
-    <message>
-        <source>Next step: remove all faults.</source>
-        <translation>下一步：移除所有故障。</translation>
-    </message>
-    <message>
-        <source>1 payment will abort when the vote timeout expires at %1.</source>
-        <translation>%1 投票超时后，1 笔支付将中止。</translation>
-    </message>
-    <message>
-        <source>%1 payments will abort when the vote timeout expires at %2.</source>
-        <translation>%2 投票超时后，%1 笔支付将中止。</translation>
-    </message>
-    <message>
-        <source>1 payment will be decided when the vote timeout expires at %1.</source>
-        <translation>%1 投票超时后，将对 1 笔支付作出决定。</translation>
-    </message>
-    <message>
-        <source>%1 payments will be decided when the vote timeout expires at %2.</source>
-        <translation>%2 投票超时后，将对 %1 笔支付作出决定。</translation>
     </message>
     <message>
         <source>1 payment is decided; delivery is retried within seconds.</source>
@@ -264,10 +228,6 @@
     <message>
         <source>Resolved at %1: no payments waiting for %2</source>
         <translation>已于 %1 恢复：没有支付在等待 %2</translation>
-    </message>
-    <message>
-        <source>No action needed.</source>
-        <translation>无需操作。</translation>
     </message>
     <message>
         <source>This entry will be removed at %1.</source>
@@ -324,29 +284,13 @@
         <translation>%1 的日志记录丢失</translation>
     </message>
     <message>
-        <source>Next step: resolve each payment on the Desk.</source>
-        <translation>下一步：在处置台逐笔处置。</translation>
-    </message>
-    <message>
         <source>Unknown cause since %1</source>
         <translation>自 %1 起原因未知</translation>
-    </message>
-    <message>
-        <source>Next step: check the current state of each payment.</source>
-        <translation>下一步：查看每笔支付的当前状态。</translation>
-    </message>
-    <message>
-        <source>Next step: open a payment&apos;s timeline to find the delay.</source>
-        <translation>下一步：打开一笔支付的时间线，查找延迟环节。</translation>
     </message>
     <message>
         <source>%1 since %2</source>
         <comment>an alert rule by its name, and when it started firing</comment>
         <translation>%1，自 %2 起</translation>
-    </message>
-    <message>
-        <source>Next step: review the matching payments.</source>
-        <translation>下一步：查看匹配的支付。</translation>
     </message>
     <message>
         <source>List payments</source>
@@ -363,10 +307,6 @@
     <message>
         <source>%1 up again since %2</source>
         <translation>%1 已于 %2 恢复</translation>
-    </message>
-    <message>
-        <source>They are retried automatically within seconds.</source>
-        <translation>几秒内将自动重试。</translation>
     </message>
     <message>
         <source>Retry now</source>
@@ -504,36 +444,12 @@
         <translation>重试送达</translation>
     </message>
     <message>
-        <source>Next step: resume %1.</source>
-        <translation>下一步：恢复 %1。</translation>
-    </message>
-    <message>
         <source>%1 not responding since %2</source>
         <translation>%1 自 %2 起无响应</translation>
     </message>
     <message>
-        <source>Next step: check the load on %1.</source>
-        <translation>下一步：检查 %1 的负载。</translation>
-    </message>
-    <message>
-        <source>Next step: query %1 again.</source>
-        <translation>下一步：重新查询 %1。</translation>
-    </message>
-    <message>
         <source>Query %1 again</source>
         <translation>重新查询 %1</translation>
-    </message>
-    <message>
-        <source>Next step: release the message.</source>
-        <translation>下一步：放行该消息。</translation>
-    </message>
-    <message>
-        <source>Next step: restore the link.</source>
-        <translation>下一步：恢复链路。</translation>
-    </message>
-    <message>
-        <source>Next step: deliver the logged decisions.</source>
-        <translation>下一步：送达已记录的决定。</translation>
     </message>
     <message>
         <source>Delivery does not use the link. Restore the link afterwards.</source>
@@ -544,20 +460,8 @@
         <translation>自 %1 起等待锁</translation>
     </message>
     <message>
-        <source>Next step: resolve the payment that holds the lock.</source>
-        <translation>下一步：处置持有该锁的支付。</translation>
-    </message>
-    <message>
-        <source>Next step: retry the delivery.</source>
-        <translation>下一步：重试送达。</translation>
-    </message>
-    <message>
         <source>This does not force an outcome.</source>
         <translation>此操作不会强制结果。</translation>
-    </message>
-    <message>
-        <source>Next step: compare with the coordinator&apos;s decision, then forget.</source>
-        <translation>下一步：与协调者的决定核对，然后清除。</translation>
     </message>
     <message>
         <source>Compare</source>
@@ -566,10 +470,6 @@
     <message>
         <source>Heuristic damage since %1</source>
         <translation>自 %1 起存在启发式不一致</translation>
-    </message>
-    <message>
-        <source>Next step: compensate.</source>
-        <translation>下一步：补偿。</translation>
     </message>
     <message>
         <source>Compensate</source>
@@ -620,10 +520,6 @@
         <translation>%1 自 %2 起不可达</translation>
     </message>
     <message>
-        <source>Next step: check host %1 and the network.</source>
-        <translation>下一步：检查主机 %1 和网络。</translation>
-    </message>
-    <message>
         <source>%1 may still be running.</source>
         <translation>%1 可能仍在运行。</translation>
     </message>
@@ -640,16 +536,8 @@
         <translation>涉及 %1 的新支付会中止</translation>
     </message>
     <message>
-        <source>Next step: release the lock in the database.</source>
-        <translation>下一步：在数据库中释放该锁。</translation>
-    </message>
-    <message>
         <source>Ended outside Indoubt at %1</source>
         <translation>%1 的分支在 Indoubt 之外结束</translation>
-    </message>
-    <message>
-        <source>Next step: correct the external accounts, then forget.</source>
-        <translation>下一步：更正外部账户，然后清除。</translation>
     </message>
     <message>
         <source>damage: ended outside Indoubt</source>
@@ -660,12 +548,12 @@
         <translation>%1 账户自 %2 起故障</translation>
     </message>
     <message>
-        <source>Next step: check the service or database.</source>
-        <translation>下一步：检查服务或数据库。</translation>
-    </message>
-    <message>
         <source>%1 retries automatically.</source>
         <translation>%1 会自动重试。</translation>
+    </message>
+    <message>
+        <source>Next step: %1.</source>
+        <translation>下一步：%1。</translation>
     </message>
 </context>
 <context>
@@ -1739,6 +1627,13 @@
     <message>
         <source>external accounts of %1 failing</source>
         <translation>%1 的外部账户故障</translation>
+    </message>
+</context>
+<context>
+    <name>ListPage</name>
+    <message>
+        <source>Export...</source>
+        <translation>导出...</translation>
     </message>
 </context>
 <context>
@@ -2915,14 +2810,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>XaWording</name>
     <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>rolled back</source>
-        <translation>已回滚</translation>
-    </message>
-    <message>
         <source>mixed outcome</source>
         <translation>结果不一致</translation>
     </message>
@@ -2935,36 +2822,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>决定相互冲突</translation>
     </message>
     <message>
-        <source>leave alone</source>
-        <translation>请勿干预</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
-    </message>
-    <message>
-        <source>%1, likely</source>
-        <translation>%1，很可能</translation>
-    </message>
-    <message>
-        <source>%1, certain</source>
-        <translation>%1，确定</translation>
-    </message>
-    <message>
-        <source>prepared</source>
-        <translation>已准备</translation>
-    </message>
-    <message>
-        <source>prepared when the server last answered</source>
-        <translation>服务器上次响应时为已准备</translation>
-    </message>
-    <message>
-        <source>no longer listed, outcome unknown</source>
-        <translation>已不再列出，结果未知</translation>
-    </message>
-    <message>
-        <source>holds its locks until the server restarts</source>
-        <translation>在服务器重启前一直持有锁</translation>
     </message>
     <message>
         <source>password required</source>
@@ -2989,46 +2848,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>reachable</source>
         <translation>可连接</translation>
-    </message>
-    <message>
-        <source>found prepared</source>
-        <translation>发现已准备的分支</translation>
-    </message>
-    <message>
-        <source>no decision in the log</source>
-        <translation>日志中没有决定</translation>
-    </message>
-    <message>
-        <source>decided: %1</source>
-        <translation>已决定：%1</translation>
-    </message>
-    <message>
-        <source>ended, outcome unknown</source>
-        <translation>已结束，结果未知</translation>
-    </message>
-    <message>
-        <source>outcome stated: %1</source>
-        <translation>人工确认结果：%1</translation>
-    </message>
-    <message>
-        <source>not resolved</source>
-        <translation>未处置</translation>
-    </message>
-    <message>
-        <source>note</source>
-        <translation>备注</translation>
-    </message>
-    <message>
-        <source>claimed</source>
-        <translation>已认领</translation>
-    </message>
-    <message>
-        <source>claim released</source>
-        <translation>已取消认领</translation>
-    </message>
-    <message>
-        <source>marked as repaired</source>
-        <translation>已标记为已修复</translation>
     </message>
     <message>
         <source>0 s</source>
@@ -8386,10 +8205,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::log::AuditPage</name>
     <message>
-        <source>Export...</source>
-        <translation>导出...</translation>
-    </message>
-    <message>
         <source>the newest %1</source>
         <translation>最新的 %1 项</translation>
     </message>
@@ -9501,10 +9316,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Waits %1</source>
         <translation>锁等待 %1</translation>
-    </message>
-    <message>
-        <source>Export...</source>
-        <translation>导出...</translation>
     </message>
     <message>
         <source>Export accounts</source>
@@ -15859,10 +15670,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::widgets::CompletionPopup</name>
     <message>
-        <source>Suggestions: %1</source>
-        <translation>输入建议：%1</translation>
-    </message>
-    <message>
         <source>%1 of %2 %3</source>
         <translation>%2 个%3中的 %1 个</translation>
     </message>
@@ -15877,6 +15684,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Tab</source>
         <translation>Tab</translation>
+    </message>
+    <message>
+        <source>Suggestions</source>
+        <translation>建议</translation>
     </message>
 </context>
 <context>
@@ -16049,13 +15860,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>reference, IBAN tail, amount, XID, command</source>
         <translation>参考号、IBAN 末几位、金额、XID、命令</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::widgets::SegmentedControl</name>
-    <message>
-        <source>%1 selected</source>
-        <translation>已选择%1</translation>
     </message>
 </context>
 <context>

@@ -804,6 +804,10 @@
         <translation>没有程序在读取此管道</translation>
     </message>
     <message>
+        <source>cannot start %1: %2</source>
+        <translation>无法启动 %1：%2</translation>
+    </message>
+    <message>
         <source>, </source>
         <translation>、</translation>
     </message>
@@ -820,180 +824,12 @@
         <translation>%1 有歧义：请写 %2 或 %3</translation>
     </message>
     <message>
-        <source>a percent sign in a broker address must be followed by two hexadecimal digits</source>
-        <translation>消息代理地址中的百分号后必须跟两位十六进制数字</translation>
-    </message>
-    <message>
-        <source>a name in a broker address must be at most %1 bytes of UTF-8 without control characters</source>
-        <translation>消息代理地址中的名称必须是不超过 %1 字节且不含控制字符的 UTF-8 文本</translation>
-    </message>
-    <message>
-        <source>the broker address repeats the parameter '%1'</source>
-        <translation>消息代理地址中的参数“%1”重复</translation>
-    </message>
-    <message>
-        <source>'%1' is not a Redis database number</source>
-        <translation>“%1”不是 Redis 数据库编号</translation>
-    </message>
-    <message>
-        <source>unknown SASL mechanism '%1'; use plain, scram-sha-256 or scram-sha-512</source>
-        <translation>未知的 SASL 机制“%1”；请使用 plain、scram-sha-256 或 scram-sha-512</translation>
-    </message>
-    <message>
-        <source>the broker address needs a user name, as in USER@HOST</source>
-        <translation>消息代理地址需要用户名，格式为 USER@HOST</translation>
-    </message>
-    <message>
-        <source>unknown parameter '%1' in the broker address; supported: %2</source>
-        <translation>消息代理地址中有未知参数“%1”；支持的参数：%2</translation>
-    </message>
-    <message>
-        <source>the broker address has no host</source>
-        <translation>消息代理地址缺少主机</translation>
-    </message>
-    <message>
-        <source>only a Kafka address can list several hosts</source>
-        <translation>只有 Kafka 地址可以列出多个主机</translation>
-    </message>
-    <message>
-        <source>expected kafka://HOST/TOPIC, with a topic of letters, digits, '.', '_' and '-'</source>
-        <translation>格式应为 kafka://HOST/TOPIC，主题由字母、数字、“.”、“_”和“-”组成</translation>
-    </message>
-    <message>
-        <source>expected redis://HOST/STREAM; to select a database, add ?db=NUMBER</source>
-        <translation>格式应为 redis://HOST/STREAM；如需选择数据库，请添加 ?db=NUMBER</translation>
-    </message>
-    <message>
-        <source>%1 must contain only the password, as one line of UTF-8</source>
-        <translation>%1 只能包含密码，且为一行 UTF-8 文本</translation>
-    </message>
-    <message>
-        <source>a broker address has at most %1 bytes</source>
-        <translation>消息代理地址最多 %1 字节</translation>
-    </message>
-    <message>
-        <source>TLS is not supported for Redis; use redis:// with a local TLS proxy, such as stunnel</source>
-        <translation>不支持通过 TLS 连接 Redis；请使用 redis:// 和本地 TLS 代理，例如 stunnel</translation>
-    </message>
-    <message>
-        <source>a broker address starts with kafka://, kafkas://, amqp://, amqps:// or redis://</source>
-        <translation>消息代理地址应以 kafka://、kafkas://、amqp://、amqps:// 或 redis:// 开头</translation>
-    </message>
-    <message>
-        <source>a broker address must not contain a password; use --password-file, and write '@' in a name as %1</source>
-        <translation>消息代理地址不能包含密码；请使用 --password-file，并将名称中的“@”写作 %1</translation>
-    </message>
-    <message>
-        <source>certificate files apply only to amqps:// and kafkas:// addresses</source>
-        <translation>证书文件仅适用于 amqps:// 和 kafkas:// 地址</translation>
-    </message>
-    <message>
-        <source>--cert-file and --key-file must be given together</source>
-        <translation>--cert-file 和 --key-file 必须同时指定</translation>
-    </message>
-    <message>
-        <source>the user %1 needs a password; use --password-file</source>
-        <translation>用户 %1 需要密码；请使用 --password-file</translation>
-    </message>
-    <message>
-        <source>--password-file needs a user name in the broker address, as in USER@HOST</source>
-        <translation>使用 --password-file 时，消息代理地址需要用户名，格式为 USER@HOST</translation>
-    </message>
-    <message>
-        <source>%1 is not a CA certificate in PEM format</source>
-        <translation>%1 不是 PEM 格式的 CA 证书</translation>
-    </message>
-    <message>
-        <source>%1 and %2 must be a certificate and its unencrypted key in PEM format</source>
-        <translation>%1 和 %2 必须是 PEM 格式的证书及其未加密的私钥</translation>
-    </message>
-    <message>
-        <source>cannot verify the certificate of %1: %2; check the host name and --ca-file</source>
-        <translation>无法验证 %1 的证书：%2；请检查主机名和 --ca-file</translation>
-    </message>
-    <message>
-        <source>cannot connect to RabbitMQ at %1; check that it is running and reachable</source>
-        <translation>无法连接 %1 上的 RabbitMQ；请检查它是否正在运行且可以访问</translation>
-    </message>
-    <message>
-        <source>the handshake with RabbitMQ at %1 failed: %2; check whether this port requires TLS or a client certificate</source>
-        <translation>与 %1 上的 RabbitMQ 握手失败：%2；请检查该端口是否要求 TLS 或客户端证书</translation>
-    </message>
-    <message>
-        <source>the connection to RabbitMQ at %1 failed: %2</source>
-        <translation>与 %1 上的 RabbitMQ 的连接失败：%2</translation>
-    </message>
-    <message>
-        <source>RabbitMQ at %1 reports: %2</source>
-        <translation>%1 上的 RabbitMQ 报告：%2</translation>
-    </message>
-    <message>
-        <source>RabbitMQ has cancelled the consumer; the queue was deleted or is unavailable</source>
-        <translation>RabbitMQ 已取消该消费者；队列已被删除或不可用</translation>
-    </message>
-    <message>
-        <source>RabbitMQ at %1 rejected an event; a queue is full or unavailable</source>
-        <translation>%1 上的 RabbitMQ 拒绝了一个事件；某个队列已满或不可用</translation>
-    </message>
-    <message>
-        <source>RabbitMQ at %1 blocks publishers: %2</source>
-        <translation>%1 上的 RabbitMQ 阻塞了发布者：%2</translation>
-    </message>
-    <message>
-        <source>RabbitMQ at %1 has no queue for the routing key %2; bind one to the exchange</source>
-        <translation>%1 上的 RabbitMQ 没有与路由键 %2 对应的队列；请将队列绑定到交换机</translation>
-    </message>
-    <message>
-        <source>cannot configure the Kafka client: %1</source>
-        <translation>无法配置 Kafka 客户端：%1</translation>
-    </message>
-    <message>
-        <source>cannot publish to Kafka at %1: %2</source>
-        <translation>无法发布到 %1 上的 Kafka：%2</translation>
-    </message>
-    <message>
-        <source>cannot read the Redis configuration, so it is unknown whether Redis keeps confirmed events</source>
-        <translation>无法读取 Redis 配置，因此不能确定 Redis 是否会保留已确认的事件</translation>
-    </message>
-    <message>
-        <source>Redis can lose confirmed events because %1 is '%2'; set it to '%3'</source>
-        <translation>%1 为“%2”，Redis 可能丢失已确认的事件；请将其设为“%3”</translation>
-    </message>
-    <message>
-        <source>Redis at %1 did not respond within %2 seconds</source>
-        <translation>%1 上的 Redis 在 %2 秒内无响应</translation>
-    </message>
-    <message>
-        <source>the connection to Redis at %1 failed: %2</source>
-        <translation>与 %1 上的 Redis 的连接失败：%2</translation>
-    </message>
-    <message>
-        <source>Redis at %1 reports: %2</source>
-        <translation>%1 上的 Redis 报告：%2</translation>
-    </message>
-    <message>
         <source>the request was interrupted and may have taken effect; its retry failed: %1</source>
         <translation>请求被中断，可能已生效；重试失败：%1</translation>
     </message>
     <message>
-        <source>there is no owner.token beside %1; give your token with --token-file or INDOUBT_TOKEN_FILE</source>
-        <translation>%1 所在目录中没有 owner.token；请用 --token-file 或 INDOUBT_TOKEN_FILE 指定令牌</translation>
-    </message>
-    <message>
-        <source>no cluster of the current user is registered at %1; check the address, or give the token with --token-file or INDOUBT_TOKEN_FILE</source>
-        <translation>当前用户在 %1 没有已登记的集群；请检查地址，或通过 --token-file 或 INDOUBT_TOKEN_FILE 提供令牌</translation>
-    </message>
-    <message>
-        <source>cannot read the token for %1: %2</source>
-        <translation>无法读取 %1 的令牌：%2</translation>
-    </message>
-    <message>
-        <source>%1 is not a loopback address, so the token was not sent; add --cluster FILE to connect with TLS</source>
-        <translation>%1 不是回环地址，因此未发送令牌；请添加 --cluster FILE 以通过 TLS 连接</translation>
-    </message>
-    <message>
-        <source>the process listening at %1 belongs to another user, so the token was not sent; check that your cluster is still running there</source>
-        <translation>监听 %1 的进程属于其他用户，因此未发送令牌；请检查您的集群是否仍在该地址运行</translation>
+        <source>the response from %1 was interrupted; try again</source>
+        <translation>%1 的响应已中断；请重试</translation>
     </message>
     <message>
         <source>the program is shutting down</source>
@@ -1010,10 +846,6 @@
     <message>
         <source>the gateway failed during the request; check whether it took effect before you repeat it</source>
         <translation>网关在处理请求时发生故障；重试前请确认请求是否已生效</translation>
-    </message>
-    <message>
-        <source>the response from %1 was interrupted; try again</source>
-        <translation>%1 的响应已中断；请重试</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
@@ -1100,8 +932,36 @@
         <translation>调用 %1 超时；是否已生效未知</translation>
     </message>
     <message>
+        <source>there is no owner.token beside %1; give your token with --token-file or INDOUBT_TOKEN_FILE</source>
+        <translation>%1 所在目录中没有 owner.token；请用 --token-file 或 INDOUBT_TOKEN_FILE 指定令牌</translation>
+    </message>
+    <message>
+        <source>no cluster of the current user is registered at %1; check the address, or give the token with --token-file or INDOUBT_TOKEN_FILE</source>
+        <translation>当前用户在 %1 没有已登记的集群；请检查地址，或通过 --token-file 或 INDOUBT_TOKEN_FILE 提供令牌</translation>
+    </message>
+    <message>
+        <source>cannot read the token for %1: %2</source>
+        <translation>无法读取 %1 的令牌：%2</translation>
+    </message>
+    <message>
+        <source>%1 is not a loopback address, so the token was not sent; add --cluster FILE to connect with TLS</source>
+        <translation>%1 不是回环地址，因此未发送令牌；请添加 --cluster FILE 以通过 TLS 连接</translation>
+    </message>
+    <message>
+        <source>the process listening at %1 belongs to another user, so the token was not sent; check that your cluster is still running there</source>
+        <translation>监听 %1 的进程属于其他用户，因此未发送令牌；请检查您的集群是否仍在该地址运行</translation>
+    </message>
+    <message>
         <source>address '%1': with a cluster file, give a gateway as HOST:PORT</source>
         <translation>地址“%1”：使用集群文件时，请以 HOST:PORT 形式指定网关</translation>
+    </message>
+    <message>
+        <source>the services given with --connect belong to different clusters (%1 and %2); give those of one cluster</source>
+        <translation>--connect 指定的服务属于不同的集群（%1 和 %2）；请指定同一集群的服务</translation>
+    </message>
+    <message>
+        <source>%1 serves a copy of the cluster, so it is not used for failover; give only one of the addresses</source>
+        <translation>%1 提供的是集群的副本，因此不用于故障转移；请只给出其中一个地址</translation>
     </message>
     <message>
         <source>%1 accepts TLS but does not respond to gRPC</source>
@@ -1192,34 +1052,6 @@
         <translation>%1 到 %2 的链路自 %3 起中断：%4</translation>
     </message>
     <message>
-        <source>only the coordinator's service was queried</source>
-        <translation>仅查询了协调者所在的服务</translation>
-    </message>
-    <message>
-        <source>the services given with --connect belong to different clusters (%1 and %2); give those of one cluster</source>
-        <translation>--connect 指定的服务属于不同的集群（%1 和 %2）；请指定同一集群的服务</translation>
-    </message>
-    <message>
-        <source>none of the %1 given services hosts node %2</source>
-        <translation>指定的 %1 个服务均未托管节点 %2</translation>
-    </message>
-    <message>
-        <source>none of the given services is responding</source>
-        <translation>指定的服务均无响应</translation>
-    </message>
-    <message>
-        <source>none of the given services hosts it</source>
-        <translation>指定的服务均未托管该节点</translation>
-    </message>
-    <message>
-        <source>'%1' matches more than one payment: %2, %3</source>
-        <translation>“%1”匹配多笔支付：%2、%3</translation>
-    </message>
-    <message>
-        <source>'%1' exists at %2 and %3; connect to the service of one of them</source>
-        <translation>“%1”同时存在于 %2 和 %3；请连接其中一个节点的服务</translation>
-    </message>
-    <message>
         <source>account %1 already exists at %2</source>
         <translation>账户 %1 已存在于 %2</translation>
     </message>
@@ -1230,6 +1062,10 @@
     <message>
         <source>%1; %2</source>
         <translation>%1；%2</translation>
+    </message>
+    <message>
+        <source>this requires a running cluster</source>
+        <translation>此操作需要正在运行的集群</translation>
     </message>
     <message>
         <source>this source cannot review payments</source>
@@ -1308,10 +1144,6 @@
         <translation>无法打开到 %1 的数据流</translation>
     </message>
     <message>
-        <source>settlement requires a running cluster</source>
-        <translation>结算需要运行中的集群</translation>
-    </message>
-    <message>
         <source>statements require a connection to one running cluster</source>
         <translation>对账单功能需要连接到一个运行中的集群</translation>
     </message>
@@ -1328,8 +1160,124 @@
         <translation>无法读取汇总：%1 %2</translation>
     </message>
     <message>
-        <source>payment types require a running cluster</source>
-        <translation>支付类型需要运行中的集群</translation>
+        <source>is missing</source>
+        <translation>缺失</translation>
+    </message>
+    <message>
+        <source>They are retried automatically within seconds.</source>
+        <translation>几秒内将自动重试。</translation>
+    </message>
+    <message>
+        <source>1 payment will abort when the vote timeout expires at %1.</source>
+        <translation>%1 投票超时后，1 笔支付将中止。</translation>
+    </message>
+    <message>
+        <source>%1 payments will abort when the vote timeout expires at %2.</source>
+        <translation>%2 投票超时后，%1 笔支付将中止。</translation>
+    </message>
+    <message>
+        <source>1 payment will be decided when the vote timeout expires at %1.</source>
+        <translation>%1 投票超时后，将对 1 笔支付作出决定。</translation>
+    </message>
+    <message>
+        <source>%1 payments will be decided when the vote timeout expires at %2.</source>
+        <translation>%2 投票超时后，将对 %1 笔支付作出决定。</translation>
+    </message>
+    <message>
+        <source>restart %1</source>
+        <translation>重启：%1</translation>
+    </message>
+    <message>
+        <source>resume %1</source>
+        <translation>恢复：%1</translation>
+    </message>
+    <message>
+        <source>check host %1 and the network</source>
+        <translation>检查主机 %1 和网络</translation>
+    </message>
+    <message>
+        <source>check the service or database</source>
+        <translation>检查服务或数据库</translation>
+    </message>
+    <message>
+        <source>check the load on %1</source>
+        <translation>检查 %1 的负载</translation>
+    </message>
+    <message>
+        <source>query %1 again</source>
+        <translation>重新查询 %1</translation>
+    </message>
+    <message>
+        <source>release the message</source>
+        <translation>放行该消息</translation>
+    </message>
+    <message>
+        <source>deliver the logged decisions</source>
+        <translation>送达已记录的决定</translation>
+    </message>
+    <message>
+        <source>restore the link</source>
+        <translation>恢复链路</translation>
+    </message>
+    <message>
+        <source>resolve the payment that holds the lock</source>
+        <translation>处置持有该锁的支付</translation>
+    </message>
+    <message>
+        <source>retry the delivery</source>
+        <translation>重试送达</translation>
+    </message>
+    <message>
+        <source>compare with the coordinator's decision, then forget</source>
+        <translation>与协调者的决定核对，然后清除</translation>
+    </message>
+    <message>
+        <source>compensate once the branch has received the decision</source>
+        <translation>待分支收到决定后补偿</translation>
+    </message>
+    <message>
+        <source>compensate</source>
+        <translation>补偿</translation>
+    </message>
+    <message>
+        <source>resolve each payment on the Desk</source>
+        <translation>在处置台逐笔处置</translation>
+    </message>
+    <message>
+        <source>check the current state of each payment</source>
+        <translation>查看每笔支付的当前状态</translation>
+    </message>
+    <message>
+        <source>open a payment's timeline to find the delay</source>
+        <translation>打开一笔支付的时间线，查找延迟环节</translation>
+    </message>
+    <message>
+        <source>check the subscription and its publisher</source>
+        <translation>检查该订阅及其发布程序</translation>
+    </message>
+    <message>
+        <source>review the matching payments</source>
+        <translation>查看匹配的支付</translation>
+    </message>
+    <message>
+        <source>remove all faults</source>
+        <translation>移除所有故障</translation>
+    </message>
+    <message>
+        <source>No action needed.</source>
+        <translation>无需操作。</translation>
+    </message>
+    <message>
+        <source>release the lock in the database</source>
+        <translation>在数据库中释放该锁</translation>
+    </message>
+    <message>
+        <source>correct the external accounts, then forget</source>
+        <translation>更正外部账户，然后清除</translation>
+    </message>
+    <message>
+        <source>They finish when the vote timeout expires at %1.</source>
+        <translation>%1 投票超时后，这些支付将自动结束。</translation>
     </message>
     <message>
         <source>%1; %2 acted first: %3</source>
@@ -5424,16 +5372,8 @@
         <translation>崩溃：%1</translation>
     </message>
     <message>
-        <source>restart %1</source>
-        <translation>重启：%1</translation>
-    </message>
-    <message>
         <source>suspend %1</source>
         <translation>挂起：%1</translation>
-    </message>
-    <message>
-        <source>resume %1</source>
-        <translation>恢复：%1</translation>
     </message>
     <message>
         <source>elect %1</source>
@@ -6432,10 +6372,6 @@
         <translation>送达 ABORT</translation>
     </message>
     <message>
-        <source>compensate</source>
-        <translation>补偿</translation>
-    </message>
-    <message>
         <source>the runs cannot be compared, because move %1 has no counterpart under %2: %3</source>
         <translation>无法比较这两次运行，因为第 %1 步在 %2 下没有对应的步骤：%3</translation>
     </message>
@@ -6920,6 +6856,226 @@
         <translation>操作员强制</translation>
     </message>
     <message>
+        <source>a percent sign in a broker address must be followed by two hexadecimal digits</source>
+        <translation>消息代理地址中的百分号后必须跟两位十六进制数字</translation>
+    </message>
+    <message>
+        <source>a name in a broker address must be at most %1 bytes of UTF-8 without control characters</source>
+        <translation>消息代理地址中的名称必须是不超过 %1 字节且不含控制字符的 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>the broker address repeats the parameter '%1'</source>
+        <translation>消息代理地址中的参数“%1”重复</translation>
+    </message>
+    <message>
+        <source>'%1' is not a Redis database number</source>
+        <translation>“%1”不是 Redis 数据库编号</translation>
+    </message>
+    <message>
+        <source>unknown SASL mechanism '%1'; use plain, scram-sha-256 or scram-sha-512</source>
+        <translation>未知的 SASL 机制“%1”；请使用 plain、scram-sha-256 或 scram-sha-512</translation>
+    </message>
+    <message>
+        <source>the broker address needs a user name, as in USER@HOST</source>
+        <translation>消息代理地址需要用户名，格式为 USER@HOST</translation>
+    </message>
+    <message>
+        <source>unknown parameter '%1' in the broker address; supported: %2</source>
+        <translation>消息代理地址中有未知参数“%1”；支持的参数：%2</translation>
+    </message>
+    <message>
+        <source>the broker address has no host</source>
+        <translation>消息代理地址缺少主机</translation>
+    </message>
+    <message>
+        <source>only a Kafka address can list several hosts</source>
+        <translation>只有 Kafka 地址可以列出多个主机</translation>
+    </message>
+    <message>
+        <source>expected kafka://HOST/TOPIC, with a topic of letters, digits, '.', '_' and '-'</source>
+        <translation>格式应为 kafka://HOST/TOPIC，主题由字母、数字、“.”、“_”和“-”组成</translation>
+    </message>
+    <message>
+        <source>expected redis://HOST/STREAM; to select a database, add ?db=NUMBER</source>
+        <translation>格式应为 redis://HOST/STREAM；如需选择数据库，请添加 ?db=NUMBER</translation>
+    </message>
+    <message>
+        <source>%1 must contain only the password, as one line of UTF-8</source>
+        <translation>%1 只能包含密码，且为一行 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>a broker address has at most %1 bytes</source>
+        <translation>消息代理地址最多 %1 字节</translation>
+    </message>
+    <message>
+        <source>TLS is not supported for Redis; use redis:// with a local TLS proxy, such as stunnel</source>
+        <translation>不支持通过 TLS 连接 Redis；请使用 redis:// 和本地 TLS 代理，例如 stunnel</translation>
+    </message>
+    <message>
+        <source>a broker address starts with kafka://, kafkas://, amqp://, amqps:// or redis://</source>
+        <translation>消息代理地址应以 kafka://、kafkas://、amqp://、amqps:// 或 redis:// 开头</translation>
+    </message>
+    <message>
+        <source>a broker address must not contain a password; use --password-file, and write '@' in a name as %1</source>
+        <translation>消息代理地址不能包含密码；请使用 --password-file，并将名称中的“@”写作 %1</translation>
+    </message>
+    <message>
+        <source>certificate files apply only to amqps:// and kafkas:// addresses</source>
+        <translation>证书文件仅适用于 amqps:// 和 kafkas:// 地址</translation>
+    </message>
+    <message>
+        <source>--cert-file and --key-file must be given together</source>
+        <translation>--cert-file 和 --key-file 必须同时指定</translation>
+    </message>
+    <message>
+        <source>the user %1 needs a password; use --password-file</source>
+        <translation>用户 %1 需要密码；请使用 --password-file</translation>
+    </message>
+    <message>
+        <source>--password-file needs a user name in the broker address, as in USER@HOST</source>
+        <translation>使用 --password-file 时，消息代理地址需要用户名，格式为 USER@HOST</translation>
+    </message>
+    <message>
+        <source>%1 is not a CA certificate in PEM format</source>
+        <translation>%1 不是 PEM 格式的 CA 证书</translation>
+    </message>
+    <message>
+        <source>%1 and %2 must be a certificate and its unencrypted key in PEM format</source>
+        <translation>%1 和 %2 必须是 PEM 格式的证书及其未加密的私钥</translation>
+    </message>
+    <message>
+        <source>cannot verify the certificate of %1: %2; check the host name and --ca-file</source>
+        <translation>无法验证 %1 的证书：%2；请检查主机名和 --ca-file</translation>
+    </message>
+    <message>
+        <source>cannot connect to RabbitMQ at %1; check that it is running and reachable</source>
+        <translation>无法连接 %1 上的 RabbitMQ；请检查它是否正在运行且可以访问</translation>
+    </message>
+    <message>
+        <source>the handshake with RabbitMQ at %1 failed: %2; check whether this port requires TLS or a client certificate</source>
+        <translation>与 %1 上的 RabbitMQ 握手失败：%2；请检查该端口是否要求 TLS 或客户端证书</translation>
+    </message>
+    <message>
+        <source>the connection to RabbitMQ at %1 failed: %2</source>
+        <translation>与 %1 上的 RabbitMQ 的连接失败：%2</translation>
+    </message>
+    <message>
+        <source>RabbitMQ at %1 reports: %2</source>
+        <translation>%1 上的 RabbitMQ 报告：%2</translation>
+    </message>
+    <message>
+        <source>RabbitMQ has cancelled the consumer; the queue was deleted or is unavailable</source>
+        <translation>RabbitMQ 已取消该消费者；队列已被删除或不可用</translation>
+    </message>
+    <message>
+        <source>RabbitMQ at %1 rejected an event; a queue is full or unavailable</source>
+        <translation>%1 上的 RabbitMQ 拒绝了一个事件；某个队列已满或不可用</translation>
+    </message>
+    <message>
+        <source>RabbitMQ at %1 blocks publishers: %2</source>
+        <translation>%1 上的 RabbitMQ 阻塞了发布者：%2</translation>
+    </message>
+    <message>
+        <source>RabbitMQ at %1 has no queue for the routing key %2; bind one to the exchange</source>
+        <translation>%1 上的 RabbitMQ 没有与路由键 %2 对应的队列；请将队列绑定到交换机</translation>
+    </message>
+    <message>
+        <source>cannot configure the Kafka client: %1</source>
+        <translation>无法配置 Kafka 客户端：%1</translation>
+    </message>
+    <message>
+        <source>cannot publish to Kafka at %1: %2</source>
+        <translation>无法发布到 %1 上的 Kafka：%2</translation>
+    </message>
+    <message>
+        <source>cannot read the Redis configuration, so it is unknown whether Redis keeps confirmed events</source>
+        <translation>无法读取 Redis 配置，因此不能确定 Redis 是否会保留已确认的事件</translation>
+    </message>
+    <message>
+        <source>Redis can lose confirmed events because %1 is '%2'; set it to '%3'</source>
+        <translation>%1 为“%2”，Redis 可能丢失已确认的事件；请将其设为“%3”</translation>
+    </message>
+    <message>
+        <source>Redis at %1 did not respond within %2 seconds</source>
+        <translation>%1 上的 Redis 在 %2 秒内无响应</translation>
+    </message>
+    <message>
+        <source>the connection to Redis at %1 failed: %2</source>
+        <translation>与 %1 上的 Redis 的连接失败：%2</translation>
+    </message>
+    <message>
+        <source>Redis at %1 reports: %2</source>
+        <translation>%1 上的 Redis 报告：%2</translation>
+    </message>
+    <message>
+        <source>unknown event type "%1"; the types are %2</source>
+        <translation>未知的事件类型“%1”；可用的类型有 %2</translation>
+    </message>
+    <message>
+        <source>the PREPARED record of payment %1 is damaged or missing</source>
+        <translation>支付 %1 的 PREPARED 记录已损坏或缺失</translation>
+    </message>
+    <message>
+        <source>the log of node %1 changed while it was read</source>
+        <translation>节点 %1 的日志在读取期间发生了变化</translation>
+    </message>
+    <message>
+        <source>the position names node %1, which this cluster does not have</source>
+        <translation>位置中的节点 %1 不属于此集群</translation>
+    </message>
+    <message>
+        <source>the logs do not contain %1: the cluster was restored, a node lost records, or the position belongs to another cluster. The last common position is %2</source>
+        <translation>日志中不存在 %1：集群已从备份恢复、某个节点丢失了记录，或该位置属于另一个集群。最后的共同位置是 %2</translation>
+    </message>
+    <message>
+        <source>the log of node %1 cannot be read: %2</source>
+        <translation>无法读取节点 %1 的日志：%2</translation>
+    </message>
+    <message>
+        <source>a position has at most %1 bytes</source>
+        <translation>位置最多 %1 字节</translation>
+    </message>
+    <message>
+        <source>"%1" is not a position; expected NODE:INCARNATION:LSN for each node, such as A:1:812,T:2:1544</source>
+        <translation>“%1”不是有效的位置；每个节点应写作 NODE:INCARNATION:LSN，例如 A:1:812,T:2:1544</translation>
+    </message>
+    <message>
+        <source>the position names node %1 twice</source>
+        <translation>位置中节点 %1 出现了两次</translation>
+    </message>
+    <message>
+        <source>the feed cannot continue after record %1 of node %2: %3</source>
+        <translation>事件流无法从节点 %2 的记录 %1 之后继续：%3</translation>
+    </message>
+    <message>
+        <source>disconnected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>connected</source>
+        <translation>已连接</translation>
+    </message>
+    <message>
+        <source>failing</source>
+        <translation>出错</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少 %1</translation>
+    </message>
+    <message>
+        <source>a subscription name has 1 to %1 ASCII letters, digits, dots, hyphens or underscores, and begins with a letter or digit</source>
+        <translation>订阅名称由 1 到 %1 个 ASCII 字母、数字、点、连字符或下划线组成，且以字母或数字开头</translation>
+    </message>
+    <message>
+        <source>invalid JSON at byte %1</source>
+        <translation>第 %1 字节处的 JSON 无效</translation>
+    </message>
+    <message>
         <source>etcd is full; compact and defragment it, and then run: etcdctl alarm disarm</source>
         <translation>etcd 空间已满；请先压缩并整理碎片，然后运行：etcdctl alarm disarm</translation>
     </message>
@@ -7354,66 +7510,6 @@
     <message>
         <source>cannot listen on %1: %2</source>
         <translation>无法在 %1 上监听：%2</translation>
-    </message>
-    <message>
-        <source>unknown event type "%1"; the types are %2</source>
-        <translation>未知的事件类型“%1”；可用的类型有 %2</translation>
-    </message>
-    <message>
-        <source>the PREPARED record of payment %1 is damaged or missing</source>
-        <translation>支付 %1 的 PREPARED 记录已损坏或缺失</translation>
-    </message>
-    <message>
-        <source>the log of node %1 changed while it was read</source>
-        <translation>节点 %1 的日志在读取期间发生了变化</translation>
-    </message>
-    <message>
-        <source>the position names node %1, which this cluster does not have</source>
-        <translation>位置中的节点 %1 不属于此集群</translation>
-    </message>
-    <message>
-        <source>the logs do not contain %1: the cluster was restored, a node lost records, or the position belongs to another cluster. The last common position is %2</source>
-        <translation>日志中不存在 %1：集群已从备份恢复、某个节点丢失了记录，或该位置属于另一个集群。最后的共同位置是 %2</translation>
-    </message>
-    <message>
-        <source>the log of node %1 cannot be read: %2</source>
-        <translation>无法读取节点 %1 的日志：%2</translation>
-    </message>
-    <message>
-        <source>a position has at most %1 bytes</source>
-        <translation>位置最多 %1 字节</translation>
-    </message>
-    <message>
-        <source>"%1" is not a position; expected NODE:INCARNATION:LSN for each node, such as A:1:812,T:2:1544</source>
-        <translation>“%1”不是有效的位置；每个节点应写作 NODE:INCARNATION:LSN，例如 A:1:812,T:2:1544</translation>
-    </message>
-    <message>
-        <source>the position names node %1 twice</source>
-        <translation>位置中节点 %1 出现了两次</translation>
-    </message>
-    <message>
-        <source>the feed cannot continue after record %1 of node %2: %3</source>
-        <translation>事件流无法从节点 %2 的记录 %1 之后继续：%3</translation>
-    </message>
-    <message>
-        <source>disconnected</source>
-        <translation>未连接</translation>
-    </message>
-    <message>
-        <source>connected</source>
-        <translation>已连接</translation>
-    </message>
-    <message>
-        <source>failing</source>
-        <translation>出错</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>at least %1</source>
-        <translation>至少 %1</translation>
     </message>
     <message>
         <source>the statement has no opening balance (OPBD or PRCD)</source>
@@ -8624,12 +8720,76 @@
         <translation>其单元格格式无效</translation>
     </message>
     <message>
-        <source>kill the host of node %1</source>
-        <translation>终止节点 %1 所在的主机</translation>
+        <source>pay</source>
+        <translation>支付</translation>
     </message>
     <message>
-        <source>%1 node %2</source>
-        <translation>节点 %2：%1</translation>
+        <source>review payment</source>
+        <translation>审核支付</translation>
+    </message>
+    <message>
+        <source>mark payment</source>
+        <translation>标记支付</translation>
+    </message>
+    <message>
+        <source>reconcile</source>
+        <translation>对账</translation>
+    </message>
+    <message>
+        <source>resolve differences</source>
+        <translation>处理差异</translation>
+    </message>
+    <message>
+        <source>add fault</source>
+        <translation>注入故障</translation>
+    </message>
+    <message>
+        <source>clear faults</source>
+        <translation>移除故障</translation>
+    </message>
+    <message>
+        <source>set rule</source>
+        <translation>设置告警规则</translation>
+    </message>
+    <message>
+        <source>remove rule</source>
+        <translation>删除告警规则</translation>
+    </message>
+    <message>
+        <source>change silence</source>
+        <translation>更改静默</translation>
+    </message>
+    <message>
+        <source>acknowledge alert</source>
+        <translation>确认告警</translation>
+    </message>
+    <message>
+        <source>test alerts</source>
+        <translation>测试告警</translation>
+    </message>
+    <message>
+        <source>read subscription</source>
+        <translation>读取订阅</translation>
+    </message>
+    <message>
+        <source>change subscription</source>
+        <translation>修改订阅</translation>
+    </message>
+    <message>
+        <source>change people</source>
+        <translation>修改用户</translation>
+    </message>
+    <message>
+        <source>load types</source>
+        <translation>加载支付类型</translation>
+    </message>
+    <message>
+        <source>load risk rules</source>
+        <translation>加载风控规则</translation>
+    </message>
+    <message>
+        <source>download backup</source>
+        <translation>下载备份</translation>
     </message>
     <message>
         <source>%1 or %2</source>
@@ -8646,90 +8806,6 @@
     <message>
         <source>%1. A loan requires both submit and accounts, or act</source>
         <translation>%1。贷款需要同时拥有发起和账户权限，或拥有操作权限</translation>
-    </message>
-    <message>
-        <source>clear faults</source>
-        <translation>移除故障</translation>
-    </message>
-    <message>
-        <source>change people</source>
-        <translation>修改用户</translation>
-    </message>
-    <message>
-        <source>pay</source>
-        <translation>支付</translation>
-    </message>
-    <message>
-        <source>set rule</source>
-        <translation>设置告警规则</translation>
-    </message>
-    <message>
-        <source>change silence</source>
-        <translation>更改静默</translation>
-    </message>
-    <message>
-        <source>acknowledge alert</source>
-        <translation>确认告警</translation>
-    </message>
-    <message>
-        <source>test alerts</source>
-        <translation>测试告警</translation>
-    </message>
-    <message>
-        <source>load types</source>
-        <translation>加载支付类型</translation>
-    </message>
-    <message>
-        <source>load risk rules</source>
-        <translation>加载风控规则</translation>
-    </message>
-    <message>
-        <source>mark payment</source>
-        <translation>标记支付</translation>
-    </message>
-    <message>
-        <source>download backup</source>
-        <translation>下载备份</translation>
-    </message>
-    <message>
-        <source>read subscription</source>
-        <translation>读取订阅</translation>
-    </message>
-    <message>
-        <source>change subscription</source>
-        <translation>修改订阅</translation>
-    </message>
-    <message>
-        <source>reconcile</source>
-        <translation>对账</translation>
-    </message>
-    <message>
-        <source>resolve differences</source>
-        <translation>处理差异</translation>
-    </message>
-    <message>
-        <source>set account: %1</source>
-        <translation>修改账户：%1</translation>
-    </message>
-    <message>
-        <source>withdraw parked: %1</source>
-        <translation>取消预约支付：%1</translation>
-    </message>
-    <message>
-        <source>review payment: %1</source>
-        <translation>审核支付：%1</translation>
-    </message>
-    <message>
-        <source>add fault</source>
-        <translation>注入故障</translation>
-    </message>
-    <message>
-        <source>remove rule</source>
-        <translation>删除告警规则</translation>
-    </message>
-    <message>
-        <source>remove rule: %1</source>
-        <translation>删除告警规则：%1</translation>
     </message>
     <message>
         <source>act</source>
@@ -9770,6 +9846,14 @@
     <message>
         <source>the subscription was paused or removed</source>
         <translation>该订阅已暂停或已移除</translation>
+    </message>
+    <message>
+        <source>kill the host of node %1</source>
+        <translation>终止节点 %1 所在的主机</translation>
+    </message>
+    <message>
+        <source>%1 node %2</source>
+        <translation>节点 %2：%1</translation>
     </message>
     <message>
         <source>xid.counter: out of range</source>
@@ -11134,14 +11218,6 @@
     <message>
         <source>out of memory</source>
         <translation>内存不足</translation>
-    </message>
-    <message>
-        <source>a subscription name has 1 to %1 ASCII letters, digits, dots, hyphens or underscores, and begins with a letter or digit</source>
-        <translation>订阅名称由 1 到 %1 个 ASCII 字母、数字、点、连字符或下划线组成，且以字母或数字开头</translation>
-    </message>
-    <message>
-        <source>invalid JSON at byte %1</source>
-        <translation>第 %1 字节处的 JSON 无效</translation>
     </message>
     <message>
         <source>the branch of %1 at %2 is blocked but not shown as blocked, %3 ms after the start</source>
@@ -13280,30 +13356,6 @@
         <translation>支付已被拒绝</translation>
     </message>
     <message>
-        <source>accounts can be filtered by text and by node, account, party, currency, amount, held, state and kind</source>
-        <translation>账户可按文本以及 node、account、party、currency、amount、held、state 和 kind 筛选</translation>
-    </message>
-    <message>
-        <source>positions can be filtered by text and by node, party, currency, amount, is:open and is:stuck</source>
-        <translation>头寸可按文本以及 node、party、currency、amount、is:open 和 is:stuck 筛选</translation>
-    </message>
-    <message>
-        <source>types can be filtered by text and by type, follows and account</source>
-        <translation>类型可按文本以及 type、follows 和 account 筛选</translation>
-    </message>
-    <message>
-        <source>the state of an account is open, no-payments-out, frozen, closing or closed</source>
-        <translation>账户的 state 只能是 open、no-payments-out、frozen、closing 或 closed</translation>
-    </message>
-    <message>
-        <source>the kind of an account is current, wallet, loan, own, outside, settlement or mirror</source>
-        <translation>账户的 kind 只能是 current、wallet、loan、own、outside、settlement 或 mirror</translation>
-    </message>
-    <message>
-        <source>filter: the state of a scheduled payment is waiting, started, rejected, cancelled or expired; state:held selects those held for review</source>
-        <translation>filter：预约支付的状态为 waiting、started、rejected、cancelled 或 expired；state:held 筛选待审核的支付</translation>
-    </message>
-    <message>
         <source>invalid reminder time "%1": write 14:00, 10 min, tomorrow 9:00, 2026-12-22T09:00 or none</source>
         <translation>提醒时间“%1”无效：请写 14:00、10 分钟、明天 9:00、2026-12-22T09:00 或 无</translation>
     </message>
@@ -13366,6 +13418,130 @@
     <message>
         <source>debits wait only where money is short</source>
         <translation>只有资金不足时借记才等待</translation>
+    </message>
+    <message>
+        <source>the external accounts of %1 have not confirmed %2: %3</source>
+        <translation>%1 的外部账户尚未确认 %2：%3</translation>
+    </message>
+    <message>
+        <source>The accounts of %1 are kept at %2, so their balances are unknown here.</source>
+        <translation>%1 的账户保存在 %2，因此这里无法得知其余额。</translation>
+    </message>
+    <message>
+        <source>waiting at %1: %2</source>
+        <translation>在 %1 等待：%2</translation>
+    </message>
+    <message>
+        <source>committed outside Indoubt</source>
+        <translation>已在 Indoubt 之外提交</translation>
+    </message>
+    <message>
+        <source>rolled back outside Indoubt</source>
+        <translation>已在 Indoubt 之外回滚</translation>
+    </message>
+    <message>
+        <source>Correct the balances in the external accounts of %1, and then forget the branch. Compensation needs the built-in ledger.</source>
+        <translation>请在 %1 的外部账户中更正余额，然后清除该分支。补偿需要内置账本。</translation>
+    </message>
+    <message>
+        <source>the coordinator crashed before it logged this payment</source>
+        <translation>协调者在将此支付写入日志之前崩溃</translation>
+    </message>
+    <message>
+        <source>lost when %1 crashed</source>
+        <translation>因 %1 崩溃而丢失</translation>
+    </message>
+    <message>
+        <source>%1 has lost its records</source>
+        <translation>%1 丢失了记录</translation>
+    </message>
+    <message>
+        <source>%1 voted %2</source>
+        <translation>%1 投 %2</translation>
+    </message>
+    <message>
+        <source>%1 syncing %2</source>
+        <translation>%1 正在将 %2 落盘</translation>
+    </message>
+    <message>
+        <source>COMMIT sent, %1 ACK</source>
+        <translation>已发 COMMIT，%1 个 ACK</translation>
+    </message>
+    <message>
+        <source>PREPARE sent, 0 of %1</source>
+        <translation>已发 PREPARE，0 / %1</translation>
+    </message>
+    <message>
+        <source>%1 asks %2</source>
+        <translation>%1 询问 %2</translation>
+    </message>
+    <message>
+        <source>%1 to %2 lost</source>
+        <translation>%1 → %2 丢失</translation>
+    </message>
+    <message>
+        <source>%1 from %2 held back</source>
+        <translation>来自 %2 的 %1 被暂扣</translation>
+    </message>
+    <message>
+        <source>submitted</source>
+        <translation>已受理</translation>
+    </message>
+    <message>
+        <source>%1 waits for %2</source>
+        <translation>%1 等待 %2</translation>
+    </message>
+    <message>
+        <source>%1 rejected the PREPARE: %2</source>
+        <translation>%1 拒绝了 PREPARE：%2</translation>
+    </message>
+    <message>
+        <source>ABORT, %1</source>
+        <translation>ABORT，%1</translation>
+    </message>
+    <message>
+        <source>rejected, %1</source>
+        <translation>被拒绝，%1</translation>
+    </message>
+    <message>
+        <source>END, all read-only</source>
+        <translation>END，全部只读</translation>
+    </message>
+    <message>
+        <source>END, %1 of %1 ACK</source>
+        <translation>END，%1 / %1 个 ACK</translation>
+    </message>
+    <message>
+        <source>END, %1 read-only</source>
+        <translation>END，%1 只读</translation>
+    </message>
+    <message>
+        <source>PRE-COMMITTED on disk</source>
+        <translation>PRE-COMMITTED 已落盘</translation>
+    </message>
+    <message>
+        <source>COMMIT on disk</source>
+        <translation>COMMIT 已落盘</translation>
+    </message>
+    <message>
+        <source>heuristic damage at %1 compensated</source>
+        <translation>%1 的启发式不一致已补偿</translation>
+    </message>
+    <message>
+        <source>%1 reposted it</source>
+        <translation>%1 已重新入账</translation>
+    </message>
+    <message>
+        <source>%1 pre-aborted</source>
+        <translation>%1 已预中止</translation>
+    </message>
+    <message>
+        <source>%1 forced %2</source>
+        <translation>%1 强制 %2</translation>
+    </message>
+    <message>
+        <source>heuristic damage at %1</source>
+        <translation>%1 存在启发式不一致</translation>
     </message>
     <message>
         <source>no more payments are waiting for locks at %1</source>
@@ -13532,190 +13708,6 @@
         <translation>从 %1 到 %2 的链路已中断：%2 收不到 %1 的消息</translation>
     </message>
     <message>
-        <source>%1 too much</source>
-        <translation>多出 %1</translation>
-    </message>
-    <message>
-        <source>%1 too little</source>
-        <translation>缺少 %1</translation>
-    </message>
-    <message>
-        <source>the coordinator crashed before it logged this payment</source>
-        <translation>协调者在将此支付写入日志之前崩溃</translation>
-    </message>
-    <message>
-        <source>lost when %1 crashed</source>
-        <translation>因 %1 崩溃而丢失</translation>
-    </message>
-    <message>
-        <source>the external accounts of %1 have not confirmed %2: %3</source>
-        <translation>%1 的外部账户尚未确认 %2：%3</translation>
-    </message>
-    <message>
-        <source>The accounts of %1 are kept at %2, so their balances are unknown here.</source>
-        <translation>%1 的账户保存在 %2，因此这里无法得知其余额。</translation>
-    </message>
-    <message>
-        <source>waiting at %1: %2</source>
-        <translation>在 %1 等待：%2</translation>
-    </message>
-    <message>
-        <source>committed outside Indoubt</source>
-        <translation>已在 Indoubt 之外提交</translation>
-    </message>
-    <message>
-        <source>rolled back outside Indoubt</source>
-        <translation>已在 Indoubt 之外回滚</translation>
-    </message>
-    <message>
-        <source>Correct the balances in the external accounts of %1, and then forget the branch. Compensation needs the built-in ledger.</source>
-        <translation>请在 %1 的外部账户中更正余额，然后清除该分支。补偿需要内置账本。</translation>
-    </message>
-    <message>
-        <source>%1 has lost its records</source>
-        <translation>%1 丢失了记录</translation>
-    </message>
-    <message>
-        <source>%1 voted %2</source>
-        <translation>%1 投 %2</translation>
-    </message>
-    <message>
-        <source>%1 syncing %2</source>
-        <translation>%1 正在将 %2 落盘</translation>
-    </message>
-    <message>
-        <source>COMMIT sent, %1 ACK</source>
-        <translation>已发 COMMIT，%1 个 ACK</translation>
-    </message>
-    <message>
-        <source>PREPARE sent, 0 of %1</source>
-        <translation>已发 PREPARE，0 / %1</translation>
-    </message>
-    <message>
-        <source>%1 asks %2</source>
-        <translation>%1 询问 %2</translation>
-    </message>
-    <message>
-        <source>%1 to %2 lost</source>
-        <translation>%1 → %2 丢失</translation>
-    </message>
-    <message>
-        <source>%1 from %2 held back</source>
-        <translation>来自 %2 的 %1 被暂扣</translation>
-    </message>
-    <message>
-        <source>submitted</source>
-        <translation>已受理</translation>
-    </message>
-    <message>
-        <source>%1 waits for %2</source>
-        <translation>%1 等待 %2</translation>
-    </message>
-    <message>
-        <source>%1 rejected the PREPARE: %2</source>
-        <translation>%1 拒绝了 PREPARE：%2</translation>
-    </message>
-    <message>
-        <source>ABORT, %1</source>
-        <translation>ABORT，%1</translation>
-    </message>
-    <message>
-        <source>rejected, %1</source>
-        <translation>被拒绝，%1</translation>
-    </message>
-    <message>
-        <source>END, all read-only</source>
-        <translation>END，全部只读</translation>
-    </message>
-    <message>
-        <source>END, %1 of %1 ACK</source>
-        <translation>END，%1 / %1 个 ACK</translation>
-    </message>
-    <message>
-        <source>END, %1 read-only</source>
-        <translation>END，%1 只读</translation>
-    </message>
-    <message>
-        <source>PRE-COMMITTED on disk</source>
-        <translation>PRE-COMMITTED 已落盘</translation>
-    </message>
-    <message>
-        <source>COMMIT on disk</source>
-        <translation>COMMIT 已落盘</translation>
-    </message>
-    <message>
-        <source>heuristic damage at %1 compensated</source>
-        <translation>%1 的启发式不一致已补偿</translation>
-    </message>
-    <message>
-        <source>%1 reposted it</source>
-        <translation>%1 已重新入账</translation>
-    </message>
-    <message>
-        <source>%1 pre-aborted</source>
-        <translation>%1 已预中止</translation>
-    </message>
-    <message>
-        <source>%1 forced %2</source>
-        <translation>%1 强制 %2</translation>
-    </message>
-    <message>
-        <source>heuristic damage at %1</source>
-        <translation>%1 存在启发式不一致</translation>
-    </message>
-    <message>
-        <source>%1 has %2 of %3</source>
-        <translation>%1 已接受 %3 的 %2</translation>
-    </message>
-    <message>
-        <source>%1 unreachable</source>
-        <translation>%1 不可达</translation>
-    </message>
-    <message>
-        <source>no longer %1</source>
-        <translation>不再是 %1</translation>
-    </message>
-    <message>
-        <source>%1 became unreachable</source>
-        <translation>%1 变为不可达</translation>
-    </message>
-    <message>
-        <source>COMMIT was forced at %1, and ROLLBACK at %2</source>
-        <translation>在 %1 强制了 COMMIT，在 %2 强制了 ROLLBACK</translation>
-    </message>
-    <message>
-        <source>COMMIT was forced at %1</source>
-        <translation>在 %1 强制了 COMMIT</translation>
-    </message>
-    <message>
-        <source>ROLLBACK was forced at %1</source>
-        <translation>在 %1 强制了 ROLLBACK</translation>
-    </message>
-    <message>
-        <source>%1; %2 committed, and %3 rolled back</source>
-        <translation>%1；%2 已提交，%3 已回滚</translation>
-    </message>
-    <message>
-        <source>%1; %2 committed</source>
-        <translation>%1；%2 已提交</translation>
-    </message>
-    <message>
-        <source>%1; %2 rolled back</source>
-        <translation>%1；%2 已回滚</translation>
-    </message>
-    <message>
-        <source>not known from here on: whether this node was up, and which faults there were</source>
-        <translation>从此刻起未知：该节点是否在运行，以及有哪些故障</translation>
-    </message>
-    <message>
-        <source>the daemon was stopped</source>
-        <translation>守护进程已停止</translation>
-    </message>
-    <message>
-        <source>the daemon ended without a clean stop</source>
-        <translation>守护进程异常终止</translation>
-    </message>
-    <message>
         <source>payments take %1</source>
         <translation>支付耗时 %1</translation>
     </message>
@@ -13738,54 +13730,6 @@
     <message>
         <source>%1; new payments are rejected</source>
         <translation>%1；新的支付被拒绝</translation>
-    </message>
-    <message>
-        <source>of trying again: %1</source>
-        <translation>反复尝试 %1</translation>
-    </message>
-    <message>
-        <source>events missing</source>
-        <translation>有事件缺失</translation>
-    </message>
-    <message>
-        <source>1 event missing</source>
-        <translation>缺失 1 个事件</translation>
-    </message>
-    <message>
-        <source>%1 events missing</source>
-        <translation>缺失 %1 个事件</translation>
-    </message>
-    <message>
-        <source>1 more attempt: %1</source>
-        <translation>另有 1 次尝试：%1</translation>
-    </message>
-    <message>
-        <source>%1 more attempts: %2</source>
-        <translation>另有 %1 次尝试：%2</translation>
-    </message>
-    <message>
-        <source>1 more attempt: %1 to %2</source>
-        <translation>另有 1 次尝试：向 %2 发送 %1</translation>
-    </message>
-    <message>
-        <source>%1 more attempts: %2 to %3</source>
-        <translation>另有 %1 次尝试：向 %3 发送 %2</translation>
-    </message>
-    <message>
-        <source>in-doubt</source>
-        <translation>存疑</translation>
-    </message>
-    <message>
-        <source>forgotten</source>
-        <translation>已清除</translation>
-    </message>
-    <message>
-        <source>up</source>
-        <translation>运行中</translation>
-    </message>
-    <message>
-        <source>unreachable</source>
-        <translation>不可达</translation>
     </message>
     <message>
         <source>%1 not yet delivered</source>
@@ -13910,6 +13854,114 @@
     <message>
         <source>no evidence of the decision</source>
         <translation>没有关于决定的证据</translation>
+    </message>
+    <message>
+        <source>forgotten</source>
+        <translation>已清除</translation>
+    </message>
+    <message>
+        <source>not known from here on: whether this node was up, and which faults there were</source>
+        <translation>从此刻起未知：该节点是否在运行，以及有哪些故障</translation>
+    </message>
+    <message>
+        <source>the daemon was stopped</source>
+        <translation>守护进程已停止</translation>
+    </message>
+    <message>
+        <source>the daemon ended without a clean stop</source>
+        <translation>守护进程异常终止</translation>
+    </message>
+    <message>
+        <source>%1 too much</source>
+        <translation>多出 %1</translation>
+    </message>
+    <message>
+        <source>%1 too little</source>
+        <translation>缺少 %1</translation>
+    </message>
+    <message>
+        <source>%1 has %2 of %3</source>
+        <translation>%1 已接受 %3 的 %2</translation>
+    </message>
+    <message>
+        <source>%1 unreachable</source>
+        <translation>%1 不可达</translation>
+    </message>
+    <message>
+        <source>no longer %1</source>
+        <translation>不再是 %1</translation>
+    </message>
+    <message>
+        <source>%1 became unreachable</source>
+        <translation>%1 变为不可达</translation>
+    </message>
+    <message>
+        <source>COMMIT was forced at %1, and ROLLBACK at %2</source>
+        <translation>在 %1 强制了 COMMIT，在 %2 强制了 ROLLBACK</translation>
+    </message>
+    <message>
+        <source>COMMIT was forced at %1</source>
+        <translation>在 %1 强制了 COMMIT</translation>
+    </message>
+    <message>
+        <source>ROLLBACK was forced at %1</source>
+        <translation>在 %1 强制了 ROLLBACK</translation>
+    </message>
+    <message>
+        <source>%1; %2 committed, and %3 rolled back</source>
+        <translation>%1；%2 已提交，%3 已回滚</translation>
+    </message>
+    <message>
+        <source>%1; %2 committed</source>
+        <translation>%1；%2 已提交</translation>
+    </message>
+    <message>
+        <source>%1; %2 rolled back</source>
+        <translation>%1；%2 已回滚</translation>
+    </message>
+    <message>
+        <source>of trying again: %1</source>
+        <translation>反复尝试 %1</translation>
+    </message>
+    <message>
+        <source>events missing</source>
+        <translation>有事件缺失</translation>
+    </message>
+    <message>
+        <source>1 event missing</source>
+        <translation>缺失 1 个事件</translation>
+    </message>
+    <message>
+        <source>%1 events missing</source>
+        <translation>缺失 %1 个事件</translation>
+    </message>
+    <message>
+        <source>1 more attempt: %1</source>
+        <translation>另有 1 次尝试：%1</translation>
+    </message>
+    <message>
+        <source>%1 more attempts: %2</source>
+        <translation>另有 %1 次尝试：%2</translation>
+    </message>
+    <message>
+        <source>1 more attempt: %1 to %2</source>
+        <translation>另有 1 次尝试：向 %2 发送 %1</translation>
+    </message>
+    <message>
+        <source>%1 more attempts: %2 to %3</source>
+        <translation>另有 %1 次尝试：向 %3 发送 %2</translation>
+    </message>
+    <message>
+        <source>in-doubt</source>
+        <translation>存疑</translation>
+    </message>
+    <message>
+        <source>up</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>不可达</translation>
     </message>
     <message>
         <source>PostgreSQL subscription</source>
@@ -14146,10 +14198,6 @@
     <message>
         <source>is not valid UTF-8</source>
         <translation>不是有效的 UTF-8</translation>
-    </message>
-    <message>
-        <source>is missing</source>
-        <translation>缺失</translation>
     </message>
     <message>
         <source>does not fit in 32 bits</source>
@@ -14772,10 +14820,6 @@
         <translation>%1 未能启动：%2；详见 %3</translation>
     </message>
     <message>
-        <source>cannot start setpriv: %1</source>
-        <translation>无法启动 setpriv：%1</translation>
-    </message>
-    <message>
         <source>%1 did not finish within two minutes</source>
         <translation>%1 未在两分钟内结束</translation>
     </message>
@@ -15024,6 +15068,66 @@
         <translation>发现此分支之前，该事务的其他分支已回滚</translation>
     </message>
     <message>
+        <source>prepared when the server last answered</source>
+        <translation>服务器上次响应时为已准备</translation>
+    </message>
+    <message>
+        <source>no longer listed, outcome unknown</source>
+        <translation>已不再列出，结果未知</translation>
+    </message>
+    <message>
+        <source>holds its locks until the server restarts</source>
+        <translation>在服务器重启前一直持有锁</translation>
+    </message>
+    <message>
+        <source>found prepared</source>
+        <translation>发现已准备的分支</translation>
+    </message>
+    <message>
+        <source>no decision in the log</source>
+        <translation>日志中没有决定</translation>
+    </message>
+    <message>
+        <source>decided: %1</source>
+        <translation>已决定：%1</translation>
+    </message>
+    <message>
+        <source>ended, outcome unknown</source>
+        <translation>已结束，结果未知</translation>
+    </message>
+    <message>
+        <source>outcome stated: %1</source>
+        <translation>人工确认结果：%1</translation>
+    </message>
+    <message>
+        <source>not resolved</source>
+        <translation>未处置</translation>
+    </message>
+    <message>
+        <source>claimed</source>
+        <translation>已认领</translation>
+    </message>
+    <message>
+        <source>claim released</source>
+        <translation>已取消认领</translation>
+    </message>
+    <message>
+        <source>marked as repaired</source>
+        <translation>已标记为已修复</translation>
+    </message>
+    <message>
+        <source>leave alone</source>
+        <translation>请勿干预</translation>
+    </message>
+    <message>
+        <source>%1, likely</source>
+        <translation>%1，很可能</translation>
+    </message>
+    <message>
+        <source>%1, certain</source>
+        <translation>%1，确定</translation>
+    </message>
+    <message>
         <source>%1 does not start with a description of its cluster</source>
         <translation>%1 的开头没有集群描述</translation>
     </message>
@@ -15038,6 +15142,22 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>set account: %1</source>
+        <translation type="vanished">修改账户：%1</translation>
+    </message>
+    <message>
+        <source>withdraw parked: %1</source>
+        <translation type="vanished">取消预约支付：%1</translation>
+    </message>
+    <message>
+        <source>review payment: %1</source>
+        <translation type="vanished">审核支付：%1</translation>
+    </message>
+    <message>
+        <source>remove rule: %1</source>
+        <translation type="vanished">删除告警规则：%1</translation>
     </message>
     <message>
         <source>the loss was not accepted, because the mirror on gateway %1 has records that its log lacks. Stop both hosts, replace the node's files with gateway/%2.db* from the data directory of %1, and start with --accept-loss %2 again</source>

@@ -112,7 +112,7 @@ QStringList citation_violations(const QVector<SourceFile>& tree) {
 
 // The rows of the first table under this heading, without its two head lines; each a list of cells.
 QVector<QStringList> table_under(const SourceFile& page, const QString& heading) {
-    static const QRegularExpression head("^#+ ");  // an #include in an example is none
+    static const QRegularExpression head("^#+ ");  // an #include in an example is not a heading
     QVector<QStringList> rows;
     bool under = false;
     for (const QString& line : page.lines) {
@@ -148,7 +148,7 @@ class PagesTest : public QObject {
         m_design = *page_of(m_tree, kInternals + "DESIGN.md");
     }
 
-    void links_lead_somewhere() {
+    void link_targets_exist() {
         const QStringList wrong = link_violations(m_tree);
         QVERIFY2(wrong.isEmpty(), qPrintable('\n' + wrong.join('\n')));
     }
@@ -203,7 +203,7 @@ class PagesTest : public QObject {
         QCOMPARE(listed, registered);
     }
 
-    void threads_bear_the_names_that_pages_give_them() {
+    void thread_names_match_the_manual() {
         QString sources;
         for (const SourceFile& file : m_tree)
             if (file.path.endsWith(".cpp") || file.path.endsWith(".h"))

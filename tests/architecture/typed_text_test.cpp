@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people type stays text: one place of the console and one of the command line decide how (app/console/ui/widgets/typed_text.h,
-// app/cli/common/say.h), and nobody goes past them.
+// User input is displayed as plain text. One module in the console and one in the command line decide how
+// (app/console/ui/widgets/typed_text.h, app/cli/common/say.h), and no code bypasses them.
 #include <QRegularExpression>
 
 #include "architecture/source_tree.h"
@@ -12,8 +12,8 @@ using namespace indoubt::tests::architecture;
 namespace {
 
 struct TextRule {
-    QString top;       // the files that it binds; "app/": the console's
-    QStringList free;  // those that are the one place
+    QString top;       // the files that the rule applies to; "app/" means the console's
+    QStringList free;  // the exempt files, which implement the display
     QString refused;   // a regular expression over one line
     QString instead;
 };
@@ -65,7 +65,7 @@ QStringList text_violations(const QVector<SourceFile>& tree) {
 class TypedTextTest : public QObject {
     Q_OBJECT
   private slots:
-    void nobody_decides_alone_how_a_text_is_shown() {
+    void no_code_bypasses_the_text_display_helpers() {
         const auto tree = read_tree(indoubt::tests::in_source({}));
         QVERIFY(tree.size() > 50);
         const QStringList wrong = text_violations(tree);
@@ -91,7 +91,7 @@ class TypedTextTest : public QObject {
         QCOMPARE(text_violations({{"app/console/places/watch/x.cpp", {good}}}), QStringList());
     }
 
-    void the_command_line_says_everything_in_one_place() {
+    void the_command_line_prints_through_one_module() {
         QCOMPARE(text_violations({{"app/cli/x.cpp", {"fmt::print(\"{}\", name);", "std::cout << name;"}}}).size(), 2);
         QCOMPARE(text_violations({{"app/cli/x.cpp", {"say(\"{}\", name);", "say_json(json.dump(2));"}}}), QStringList());
     }

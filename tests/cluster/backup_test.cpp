@@ -123,6 +123,25 @@ class BackupTest : public QObject {
         }
     }
 
+    void a_client_does_not_fail_over_to_a_restored_copy() {
+        LiveCluster live, copy;
+        QVERIFY(live.start().ok());
+        QTemporaryDir saved;
+        QVERIFY(save(live, saved.filePath("backup").toStdString()).ok());
+        QVERIFY(backup::restore(saved.filePath("backup").toStdString(), copy.path()).ok());
+        QVERIFY(copy.start().ok());
+        std::vector<client::Connection> both;
+        for (LiveCluster* one : {&live, &copy}) both.push_back({one->cluster().address(), one->cluster().token_file().string()});
+        const auto is_rejected = [&] {
+            const auto paid = client::connect(both).value()->submit(tests::story_payment("COPY"), std::nullopt, client::Wait::decided);
+            return !paid && paid.error().message.find("serves a copy") != std::string::npos;
+        };
+        QVERIFY(is_rejected());
+        live.stop();
+        QVERIFY(is_rejected());
+        QVERIFY(copy.client().list({}, 10)->transactions.empty());
+    }
+
     void a_restored_cluster_says_so_at_each_start_and_gives_out_xids_of_its_own() {
         LiveCluster live, copy;
         QVERIFY(live.start().ok());

@@ -17,10 +17,10 @@ class SettlementTest : public QObject {
                                                     std::int64_t minor = 0) {
         client::SettleOrder order{
             action, bank, {minor, action == SettleAction::fund || action == SettleAction::cap ? eur : base::Currency()}, "ana", {}, {}};
-        return live.client().settlement().settle(order);
+        return client::settle(live.client(), order);
     }
     static client::CurrencyPositions euros(tests::LiveCluster& live) {
-        const auto list = live.client().settlement().positions();
+        const auto list = client::positions(live.client());
         if (list)
             for (const auto& one : list->currencies)
                 if (one.currency == eur) return one;
@@ -42,7 +42,7 @@ class SettlementTest : public QObject {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         QCOMPARE(pay(live, "before"), events::Outcome::commit);
-        QVERIFY(live.client().settlement().positions()->agent.empty());
+        QVERIFY(client::positions(live.client())->agent.empty());
         QVERIFY(!order(live, SettleAction::close_window).ok());
         const auto agent = order(live, SettleAction::agent, c);
         QVERIFY2(agent.ok(), agent ? "" : agent.error().message.c_str());
@@ -57,7 +57,7 @@ class SettlementTest : public QObject {
         QCOMPARE(closed->payments.size(), std::size_t{1});
         QCOMPARE(closed->payments.front().outcome, events::Outcome::commit);
         QCOMPARE(closed->payments.front().amount.minor, std::int64_t{12'000});
-        QCOMPARE(euros(live).state, std::string("short"));  // nobody has any money there yet
+        QCOMPARE(euros(live).state, std::string("short"));  // no settlement account is funded yet
         QVERIFY(order(live, SettleAction::close_window)->payments.empty());
 
         const auto refused = order(live, SettleAction::settle);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Payments with a type and no legs, on a live cluster: the card's whole way, two clerks at once, and types that last over a restart.
+// Payments with a type and no legs, on a live cluster: a card payment's life cycle, concurrent clerks, and types that survive a restart.
 #include <future>
 
 #include "client/api/settlement_calls.h"
@@ -29,7 +29,7 @@ struct Cards : tests::LiveCluster {
         return client().submit(payment, std::nullopt, Wait::applied);
     }
     std::vector<client::ChainedPayment> chain(const base::Xid& xid) {
-        auto found = client().rules().types().chain(xid);
+        auto found = client::chain_of(client(), xid);
         return found ? *found : std::vector<client::ChainedPayment>();
     }
     static events::Payment after(const client::ChainedPayment& before, const char* type, std::int64_t minor) {
@@ -94,15 +94,15 @@ class TypedPaymentsTest : public QObject {
         QCOMPARE(cards.client().list("follows:BIKE-7", 10)->transactions.size(), std::size_t(2));
     }
 
-    // What banks owe each other for a payment is no part of what a shop may still capture.
-    void settlement_between_banks_leaves_the_rest_as_it_is() {
+    // Interbank obligations for a payment do not count towards the amount that a shop can still capture.
+    void interbank_settlement_does_not_change_the_remaining_amount() {
         Cards cards;
         QVERIFY(cards.start().ok());
         client::SettleOrder agent;
         agent.action = client::SettleAction::agent;
         agent.bank = base::NodeId::of("C");
         agent.actor = "ana";
-        QVERIFY(cards.client().settlement().settle(agent).ok());
+        QVERIFY(client::settle(cards.client(), agent).ok());
         const auto authorised = cards.begin("card-authorise", "BIKE-8", 10'000);
         QVERIFY(paid(authorised));
         for (const std::int64_t minor : {3'000, 3'000, 4'000}) QVERIFY(paid(cards.go_on(authorised->xid, "card-capture-part", minor)));
@@ -124,7 +124,7 @@ class TypedPaymentsTest : public QObject {
         QCOMPARE(cards.posted("A/reserved"), std::int64_t(10'000));
     }
 
-    void of_two_clerks_at_once_one_is_refused_or_hears_the_first_answer() {
+    void one_of_two_concurrent_clerks_is_rejected_or_gets_the_first_result() {
         Cards cards;
         QVERIFY(cards.start().ok());
         for (int round = 0; round < 5; ++round) {
@@ -142,7 +142,7 @@ class TypedPaymentsTest : public QObject {
             const auto first = one.get(), second = other.get();
             const int said_paid = int(first && first->outcome == Outcome::commit) + int(second && second->outcome == Outcome::commit);
             if (round % 2 == 0) {
-                QCOMPARE(said_paid, 2);  // the same again is one payment
+                QCOMPARE(said_paid, 2);  // identical requests make one payment
                 QCOMPARE(first->xid, second->xid);
             } else {
                 QCOMPARE(said_paid, 1);
@@ -156,12 +156,11 @@ class TypedPaymentsTest : public QObject {
     void loaded_types_last_over_a_restart_and_change_no_payment() {
         Cards cards;
         QVERIFY(cards.start().ok());
-        auto& types = cards.client().rules().types();
-        QVERIFY(!types.load("wages debit payer half; credit payee rest", {"Ana", "a try", "k-1"}).ok());
-        QVERIFY(!types.load("wages debit payer amount; credit payee amount", {"Ana", "", "k-2"}).ok());
-        QVERIFY(
-            types.load("wages debit payer amount; fee payer.bank/fees 0.25EUR; credit payee rest\r\n", {"Ana", "wages have a fee", "k-3"})
-                .ok());
+        QVERIFY(!client::load_types(cards.client(), "wages debit payer half; credit payee rest", {"Ana", "a try", "k-1"}).ok());
+        QVERIFY(!client::load_types(cards.client(), "wages debit payer amount; credit payee amount", {"Ana", "", "k-2"}).ok());
+        QVERIFY(client::load_types(cards.client(), "wages debit payer amount; fee payer.bank/fees 0.25EUR; credit payee rest\r\n",
+                                   {"Ana", "wages have a fee", "k-3"})
+                    .ok());
         const auto before = cards.begin("wages", "WAGES-1", 10'000);
         QVERIFY(paid(before));
         cards.stop();
@@ -170,8 +169,8 @@ class TypedPaymentsTest : public QObject {
         QVERIFY(paid(cards.begin("wages", "WAGES-2", 10'000)));
         QCOMPARE(cards.posted(Cards::shop), shop + 9'975);
         QVERIFY(
-            cards.client().rules().types().load("wages debit payer amount; credit payee amount", {"Ana", "no fee any more", "k-4"}).ok());
-        const auto again = cards.begin("wages", "WAGES-1", 10'000);  // whoever asks again gets the first answer, at the price of then
+            client::load_types(cards.client(), "wages debit payer amount; credit payee amount", {"Ana", "no fee any more", "k-4"}).ok());
+        const auto again = cards.begin("wages", "WAGES-1", 10'000);  // a retry gets the original answer, with the original fee
         QVERIFY(paid(again));
         QCOMPARE(again->xid, before->xid);
         QCOMPARE(cards.posted(Cards::shop), shop + 9'975);
@@ -186,12 +185,13 @@ class TypedPaymentsTest : public QObject {
         auto options = cards.options();
         options.faults = 1;
         QVERIFY(cards.start(options).ok());
-        auto& types = cards.client().rules().types();
-        QVERIFY(types.load("wages debit payer amount; fee payer.bank/fees 0.25EUR; credit payee rest", {"Ana", "a fee", "k-1"}).ok());
+        QVERIFY(client::load_types(cards.client(), "wages debit payer amount; fee payer.bank/fees 0.25EUR; credit payee rest",
+                                   {"Ana", "a fee", "k-1"})
+                    .ok());
         const std::int64_t shop = cards.posted(Cards::shop);
         const auto first = cards.begin("wages", "WAGES-1", 10'000);
         QVERIFY(paid(first));
-        QVERIFY(types.load("wages debit payer amount; credit payee amount", {"Ana", "no fee", "k-2"}).ok());
+        QVERIFY(client::load_types(cards.client(), "wages debit payer amount; credit payee amount", {"Ana", "no fee", "k-2"}).ok());
         const auto again = cards.begin("wages", "WAGES-1", 10'000);
         QVERIFY(paid(again));
         QCOMPARE(again->xid, first->xid);
@@ -227,7 +227,7 @@ class TypedPaymentsTest : public QObject {
         QVERIFY(!reply.ok() && reply.error().code == base::ErrorCode::invalid_argument);
     }
 
-    void what_is_asked_for_wrongly_is_said() {
+    void invalid_requests_are_rejected_with_a_reason() {
         Cards cards;
         QVERIFY(cards.start().ok());
         QVERIFY(cards.begin("refnd", "X-1", 100).error().message.find("did you mean refund") != std::string::npos);

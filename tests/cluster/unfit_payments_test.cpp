@@ -75,13 +75,13 @@ class UnfitPaymentsTest : public QObject {
         return plan ? error(client::close_account(m_live->client(), *plan, {"", std::nullopt, {}, "ana", "moved", "", ""})) : error(plan);
     }
     QString load(const std::string& text) {
-        return error(m_live->client().rules().types().load(text, {"ana", "a reason", "load-" + std::to_string(++m_count)}));
+        return error(client::load_types(m_live->client(), text, {"ana", "a reason", "load-" + std::to_string(++m_count)}));
     }
     QString settle(client::SettleAction action, base::NodeId bank = {}, base::Amount amount = {}) {
-        return error(m_live->client().settlement().settle({action, bank, amount, "ana"}));
+        return error(client::settle(m_live->client(), {action, bank, amount, "ana"}));
     }
     std::int64_t posted(const char* account) { return m_live->posted(account); }
-    // From here on only the logs know what is over.
+    // Restarts the cluster, so that finished payments are only in the logs.
     bool forget() {
         m_live->stop();
         auto options = m_live->options();
@@ -96,8 +96,8 @@ class UnfitPaymentsTest : public QObject {
     }
     void cleanup() { m_live.reset(); }
 
-    // Until then no payment's numbers are looked up before it begins.
-    void the_first_other_name_counts_at_once() {
+    // Until the first alias exists, account numbers are not looked up before a payment begins.
+    void the_first_alias_takes_effect_at_once() {
         QCOMPARE(open(a, "P-1", Kind::current, 500), "done");
         QCOMPARE(open(b, "P-2", Kind::current), "done");
         QCOMPARE(reported(send(with_legs(a, "P-1", b, "P-2"))), "paid");
@@ -108,7 +108,7 @@ class UnfitPaymentsTest : public QObject {
         QCOMPARE(reported(send(with_legs(a, "P-1", b, "noor"))), "paid");
     }
 
-    void no_row_of_a_file_and_no_other_name_takes_from_a_bank() {
+    void file_rows_and_aliases_cannot_debit_a_banks_own_account() {
         QCOMPARE(reported(send(typed("deposit", "", mara, 500))), "paid");
         events::Payment row = with_legs(a, "A/outside", a, mara, 100'000'000);
         row.refs.file = "gift.csv";
@@ -220,7 +220,7 @@ class UnfitPaymentsTest : public QObject {
         for (const auto& row : rows->accounts) QCOMPARE(row.posted_minor, row.node == a ? 7'000 : 12'960);
     }
 
-    void no_follow_up_waits_for_a_day() {
+    void a_follow_up_cannot_be_scheduled() {
         const auto first = typed("transfer", mara, shop, 100);
         QCOMPARE(reported(send(first)), "paid");
         auto later = after(first, 1, "return", 100);
@@ -229,7 +229,7 @@ class UnfitPaymentsTest : public QObject {
         QVERIFY2(reported(send(later)).contains("executed immediately"), qPrintable(reported(send(later))));
     }
 
-    void a_follow_up_with_a_surcharge_stays_within_the_rest() {
+    void a_follow_up_with_a_surcharge_stays_within_the_remaining_amount() {
         QCOMPARE(load("sur after transfer: debit payee amount; debit payee 10%; credit payer rest"), "done");
         const auto first = typed("transfer", mara, shop, 5'000);
         QCOMPARE(reported(send(first)), "paid");
@@ -259,7 +259,7 @@ class UnfitPaymentsTest : public QObject {
         QVERIFY(reported(send(after(first, 1, "return", 12'000))).contains("only 119.40 EUR"));
         QCOMPARE(reported(send(after(first, 1, "return", 0))), "paid");
         QCOMPARE(posted(shop), before);
-        QVERIFY(m_live->client().rules().types().chain(paid->xid)->front().types.empty());
+        QVERIFY(client::chain_of(m_live->client(), paid->xid)->front().types.empty());
         const auto cash = typed("cash", mara, "", 100);
         QCOMPARE(reported(send(cash)), "paid");
         QVERIFY(reported(send(after(cash, 1, "return", 100))).contains("is not a valid follow-up"));

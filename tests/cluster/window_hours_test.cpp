@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
-// Windows close and settle by themselves, on a clock that the test sets; and what holds up one try or one currency holds up no other.
+// Windows close and settle automatically, on a clock that the test sets. A failure of one attempt or currency does not block the others.
 #include <grpcpp/create_channel.h>
 
 #include <QDateTime>
@@ -40,10 +40,10 @@ class WindowHoursTest : public QObject {
         return m_live->start(options).ok();
     }
     base::Result<client::SettleResult> order(Action action, base::NodeId bank = {}, base::Amount amount = {}) {
-        return m_live->client().settlement().settle({action, bank, amount, "ana"});
+        return client::settle(m_live->client(), {action, bank, amount, "ana"});
     }
     std::string state(base::Currency currency = eur) {
-        if (const auto list = m_live->client().settlement().positions())
+        if (const auto list = client::positions(m_live->client()))
             for (const auto& one : list->currencies)
                 if (one.currency == currency) return one.state;
         return {};
@@ -108,7 +108,7 @@ class WindowHoursTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(state(), std::string("settled"), 20'000);
     }
 
-    void an_error_in_one_currency_holds_up_no_other() {
+    void an_error_in_one_currency_does_not_block_the_others() {
         set_clock(18, 30);
         m_live->stop();
         QVERIFY(start());  // no hour of closing comes any more
@@ -127,7 +127,7 @@ class WindowHoursTest : public QObject {
         QCOMPARE(state(yen), std::string("short"));
     }
 
-    // The client library always names a key; a program of somebody else need not.
+    // The client library always sends a key, but a third-party client may not.
     void fundings_without_a_key_are_payments_of_their_own() {
         QVERIFY(order(Action::agent, c).ok());
         QFile token(QString::fromStdString(m_live->cluster().token_file().string()));

@@ -239,36 +239,15 @@ class PaymentListTest : public QObject {
         QCOMPARE(service.client->page({}, cancelled.get_token()).error().code, base::ErrorCode::unavailable);
     }
 
-    void the_pages_of_several_services_are_merged() {
-        tests::FakeService first, second;
-        for (std::uint64_t i = 1; i <= 9; ++i) {
-            const auto payment = tests::in_doubt(i, "INV-" + std::to_string(i));
-            if (i % 3 != 0) first.host.feed(payment);
-            if (i % 3 != 1) second.host.feed(payment);
-        }
-        const auto both =
-            client::connect({{first.address, first.token_file.toStdString()}, {second.address, second.token_file.toStdString()}}).value();
-        client::PageRequest request{"", 2, {view::SortField::best_reference}};
-        PaymentCounters counters;
-        do {
-            const auto page = both->page(request).value();
-            QVERIFY(page.transactions.size() <= 2 && !page.matched);
-            for (const auto& row : page.transactions) counters.push_back(row->xid.counter);
-            request.from = page.next;
-        } while (!request.from.empty());
-        QCOMPARE(counters, counters_down(9, 1));
-        QCOMPARE(both->list("", 100).value().matched.value_or(0), std::uint64_t{9});
-    }
-
-    // The events that tell why payments wait are looked for in all that the service has in memory.
-    void whoever_asks_why_payments_wait_holds_up_no_question_for_one() {
+    // Finding the causes of waiting payments scans everything that the service has in memory.
+    void a_query_for_causes_does_not_block_a_payment_lookup() {
         tests::FakeService service;
         service.host.feed(tests::in_doubt(1, "INV-1"));
         std::promise<void> answered;
         const auto done = answered.get_future().share();
         std::atomic<bool> telling{false};
         std::mutex mutex;
-        std::string teller;  // whoever tells it is held up, with all threads of that kind
+        std::string teller;  // the thread that finds the causes; it is blocked, with all threads of that name
         const std::function<void()> hold_up = [&] {
             std::array<char, 16> name{};
             pthread_getname_np(pthread_self(), name.data(), name.size());

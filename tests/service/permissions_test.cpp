@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Every method of the service asks for a right, and whoever lacks it is turned away before anything happens.
+// Every method of the service requires a permission, and a caller without it is rejected before anything happens.
 #include "service/access/permissions.h"
 
 #include <google/protobuf/dynamic_message.h>
@@ -64,19 +64,19 @@ class SlowHost : public tests::FakeHost {
 
 operators::Attempt one_of_many(std::uint64_t number) {
     const base::Xid xid{base::NodeId::of("T"), 1, number};
-    return {operators::Operation::payment_action, {}, {}, events::OrderKind::abort, xid, "1766-many/" + xid.text()};
+    return {"abort", {}, xid, "1766-many/" + xid.text()};
 }
 
 const google::protobuf::Message& empty_request(const google::protobuf::MethodDescriptor& method) {
     return *google::protobuf::MessageFactory::generated_factory()->GetPrototype(method.input_type());
 }
 
-// Of the one press that was written down there; 0: they are not one.
+// The size of the logged bulk action; 0 if the notes do not form exactly one.
 std::size_t counted_in(const SlowHost& host) {
     std::vector<view::GivenOrder> orders;
     for (const auto& event : host.written) {
         orders.push_back(*view::given_order(event));
-        orders.back().xid = {base::NodeId::of("T"), 1, orders.size()};  // nobody knows these payments here
+        orders.back().xid = {base::NodeId::of("T"), 1, orders.size()};  // these payments are unknown to the host
         orders.back().press = "refused/1766-many";
     }
     const auto bulk_actions = view::bulk_actions_in(orders);
@@ -88,13 +88,31 @@ std::size_t counted_in(const SlowHost& host) {
 class PermissionsTest : public QObject {
     Q_OBJECT
   private slots:
-    void every_method_has_a_right() {
+    void the_table_has_one_row_for_each_method() {
         const auto& service = service_of_operators();
-        for (int i = 0; i < service.method_count(); ++i)
-            QVERIFY2(operators::attempt_of(empty_request(*service.method(i))).operation != operators::Operation::unknown,
-                     (service.method(i)->name() + " has no right: add it to backend/service/convert/attempts.cpp").c_str());
+        QCOMPARE(static_cast<int>(rpcs::policies().size()), service.method_count());
+        for (int i = 0; i < service.method_count(); ++i) {
+            const auto& method = *service.method(i);
+            const rpcs::Policy* policy = rpcs::policy_of(method.name());
+            QVERIFY2(policy, (method.name() + " is missing from backend/rpcs/table.cpp").c_str());
+            QCOMPARE(rpcs::policy_of_request(method.input_type()->name()), policy);
+            if (!policy->audit_field.empty()) QVERIFY(method.input_type()->FindFieldByName(std::string(policy->audit_field)));
+            if (policy->permission == rpcs::Right::look) continue;
+            QVERIFY2(policy->served_by == rpcs::ServedBy::primary, method.name().c_str());
+            QVERIFY2(!operators::attempt_of(empty_request(method)).name.empty(), method.name().c_str());
+        }
     }
-    void whoever_may_only_look_is_turned_away_from_everything_else() {
+    void every_unary_method_has_a_handler() {
+        tests::FakeService service;
+        grpc::GenericStub stub(grpc::CreateChannel(service.address, grpc::InsecureChannelCredentials()));
+        const auto& methods = service_of_operators();
+        for (int i = 0; i < methods.method_count(); ++i) {
+            const auto& method = *methods.method(i);
+            if (method.server_streaming() || method.client_streaming()) continue;
+            QVERIFY2(call_empty(stub, method.name(), "wrong").error_code() == grpc::StatusCode::UNAUTHENTICATED, method.name().c_str());
+        }
+    }
+    void a_read_only_user_is_rejected_by_all_other_methods() {
         tests::FakeService service;
         const auto token = service.client->change_users({Change::add, {"Chen Li"}, {}, "Mara", "", ""});
         QVERIFY2(token.ok(), token ? "" : token.error().message.c_str());
@@ -105,17 +123,17 @@ class PermissionsTest : public QObject {
         for (int i = 0; i < methods.method_count(); ++i) {
             const auto* method = methods.method(i);
             if (method->server_streaming() || method->client_streaming()) continue;
-            const bool may = operators::right_for(operators::attempt_of(empty_request(*method))) == operators::Right::look;
+            const bool may = operators::requirement_of(empty_request(*method)).rights == operators::Right::look;
             const grpc::Status status = call_empty(stub, method->name(), *token);
             QVERIFY2((status.error_code() != grpc::StatusCode::PERMISSION_DENIED) == may,
                      (method->name() + ": " + status.error_message()).c_str());
             turned_away += may ? 0 : 1;
         }
         QVERIFY(turned_away >= 9);
-        QTRY_COMPARE(service.host.refusals.load(), turned_away);  // each is written down
+        QTRY_COMPARE(service.host.refusals.load(), turned_away);  // each rejection is logged
         QCOMPARE(service.host.acts, before);
     }
-    void whoever_may_only_look_sees_no_secret_of_a_webhook() {
+    void a_read_only_user_cannot_see_webhook_secrets() {
         tests::FakeService service;
         const auto token = service.client->change_users({Change::add, {"Chen Li"}, {}, "Mara", "", ""});
         QVERIFY(token.ok());
@@ -129,8 +147,8 @@ class PermissionsTest : public QObject {
             QCOMPARE(chen->rules().list()->channels.webhook, std::string(seen));
         }
     }
-    // But whoever repeats the order later is not told that it is written down already.
-    void refusals_of_one_press_know_each_other() {
+    // A later retry of the action must not be reported as already recorded.
+    void rejections_of_a_bulk_action_are_grouped() {
         SlowHost host;
         for (const std::uint64_t number : {7, 8}) host.feed(tests::in_doubt(number, "INV-" + std::to_string(number)));
         operators::Refusals refusals(host);
@@ -146,8 +164,8 @@ class PermissionsTest : public QObject {
         QCOMPARE(press(0), press(1));
         for (std::size_t i = 0; i < 2; ++i) QVERIFY(host.written[i].record()->order->idempotency_key != keys[i]);
     }
-    // 300 rows would be too many, and 100 would be a lie.
-    void the_row_of_a_press_counts_what_was_refused_of_it() {
+    // Logging 300 rows would be too many, and reporting a count of 100 would be wrong.
+    void the_row_of_a_bulk_action_counts_its_rejections() {
         SlowHost host;
         operators::Refusals refusals(host);
         for (std::uint64_t number = 1; number <= 300; ++number) refusals.write(one_of_many(number), "Ana", true, "it is decided");
@@ -155,8 +173,8 @@ class PermissionsTest : public QObject {
         QVERIFY(host.written.size() < 110);
         QCOMPARE(counted_in(host), std::size_t{300});
     }
-    // A program that takes its time between the payments: its last one is the one that tells how many there were.
-    void a_slow_press_is_counted_to_its_end() {
+    // A client pauses between payments. Its last rejection carries the total.
+    void a_slow_bulk_action_is_counted_completely() {
         tests::OnFakeClock<SlowHost> host;
         operators::Refusals refusals(host);
         constexpr std::uint64_t all = 120;
@@ -169,8 +187,8 @@ class PermissionsTest : public QObject {
         QVERIFY2(host.written.size() < 115, std::to_string(host.written.size()).c_str());
         QCOMPARE(counted_in(host), std::size_t{all});
     }
-    // Why an order was refused may begin with what somebody has typed.
-    void no_reason_passes_for_a_count() {
+    // The reason for a rejection may begin with user input.
+    void a_reason_is_not_mistaken_for_a_count() {
         SlowHost host;
         operators::Refusals refusals(host);
         for (const std::uint64_t number : {1, 2})
@@ -182,14 +200,14 @@ class PermissionsTest : public QObject {
     void a_loop_of_refusals_does_not_fill_the_disk() {
         tests::FakeHost host;
         operators::Refusals refusals(host);
-        for (int i = 0; i < 100'000; ++i) refusals.write({operators::Operation::pay}, "Chen Li", false, "no");
+        for (int i = 0; i < 100'000; ++i) refusals.write({"pay"}, "Chen Li", false, "no");
         refusals.stop();
         QVERIFY2(host.refusals >= 100 && host.refusals < 120, std::to_string(host.refusals).c_str());
     }
-    void nor_does_one_that_makes_up_a_name_each_time() {
+    void rejections_under_changing_names_do_not_fill_the_disk() {
         tests::FakeHost host;
         operators::Refusals refusals(host);
-        for (int i = 0; i < 100'000; ++i) refusals.write({operators::Operation::pay}, "job " + std::to_string(i), true, "no");
+        for (int i = 0; i < 100'000; ++i) refusals.write({"pay"}, "job " + std::to_string(i), true, "no");
         refusals.stop();
         QCOMPARE(host.refusals.load(), 1000);
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A new reader is told when it has everything that was so when it came: half a state looks like an alarm.
+// A new reader is notified when it has received the complete initial state, because a partial state looks like a failure.
 #include <grpc/grpc.h>
 
 #include <mutex>
@@ -11,7 +11,7 @@ using namespace indoubt;
 
 namespace {
 
-// What it was told of being whole, and how many events it had by then.
+// Records each completeness notification and the number of events received by then.
 class Reader : public client::EventSink {
   public:
     using Deliveries = std::vector<std::pair<bool, std::size_t>>;
@@ -53,18 +53,18 @@ class WholeStateTest : public QObject {
   private slots:
     void initTestCase() { grpc_init(); }  // as in PagesTest
 
-    void a_long_past_is_whole_with_its_last_event() {
+    void a_long_history_is_complete_with_its_last_event() {
         tests::FakeService service;
         service.host.feed(payments(10'000));  // goes out in many batches
         Reader reader;
         const auto watching = service.client->watch(reader, 0);
         QTRY_COMPARE_WITH_TIMEOUT(reader.delivered(), (Reader::Deliveries{{false, 0}, {true, 30'000}}), 30'000);
-        service.host.feed(payments(1));  // what comes later is no part of it
+        service.host.feed(payments(1));  // later events are not part of the initial state
         QTRY_COMPARE(reader.seen(), std::size_t{30'003});
         QCOMPARE(reader.delivered().size(), std::size_t{2});
     }
 
-    // The hub tells the state in place of events that it no longer keeps: once, and then what follows.
+    // The hub sends a snapshot once in place of the events that it no longer keeps, and then the later events.
     void a_past_that_is_no_longer_kept_is_reported_once() {
         tests::FakeService service({.events = 40});
         for (std::uint64_t i = 1; i <= 60; ++i) service.host.feed(tests::in_doubt(i, "INV-" + std::to_string(i)));
@@ -77,15 +77,15 @@ class WholeStateTest : public QObject {
         QTRY_COMPARE(reader.seen(), seen + 3);
     }
 
-    void a_cluster_without_a_past_says_so() {
+    void an_empty_history_is_reported_as_complete() {
         tests::FakeService service;
         Reader reader;
         const auto watching = service.client->watch(reader, 0);
         QTRY_COMPARE(reader.delivered(), (Reader::Deliveries{{false, 0}, {true, 0}}));
     }
 
-    // The node had done it when the reader came, and the hub had not heard of it yet.
-    void what_a_node_is_about_to_tell_belongs_to_it() {
+    // The node had produced the event when the reader connected, but the hub had not received it yet.
+    void the_initial_state_includes_undelivered_node_events() {
         tests::FakeService service;
         service.host.feed(payments(1));
         service.host.begin(payments(2));
@@ -96,21 +96,7 @@ class WholeStateTest : public QObject {
         QTRY_COMPARE(reader.delivered(), (Reader::Deliveries{{false, 0}, {true, 9}}));
     }
 
-    void of_several_services_all_have_to_tell() {
-        tests::FakeService one, other;
-        one.host.feed(payments(1));
-        other.host.begin(payments(2));
-        const auto both =
-            client::connect({{one.address, one.token_file.toStdString()}, {other.address, other.token_file.toStdString()}}).value();
-        Reader reader;
-        const auto watching = both->watch(reader, 0);
-        QTRY_COMPARE(reader.seen(), std::size_t{3});
-        other.host.end();
-        QTRY_COMPARE(reader.delivered(), (Reader::Deliveries{{false, 0}, {true, 9}}));
-    }
-
-    // Nobody waits for one that is not there.
-    void a_service_that_does_not_answer_holds_nobody_up() {
+    void an_unreachable_service_does_not_block_the_reader() {
         tests::FakeService one, gone;
         one.host.feed(payments(1));
         const auto both =

@@ -256,7 +256,7 @@ void submit(Context& context, SubmitOptions options) {
     }
     events::Amount amount = options.payment.amount;
     if (amount.minor == 0 && !reply->xid.empty())  // the service has worked out what was left
-        if (const auto chain = client->rules().types().chain(reply->xid))
+        if (const auto chain = client::chain_of(*client, reply->xid))
             for (const auto& one : *chain)
                 if (one.xid == reply->xid) amount = one.payment->amount;
     say("{}  {}  {}\n", reply->xid.empty() ? "not started" : reply->xid.short_text(), amount.minor == 0 ? "remaining amount" : money(amount.minor, amount.currency),

@@ -84,7 +84,7 @@ void print_currency(const client::CurrencyPositions& one, const std::string& age
 }
 
 void show_positions(Context& context, client::OperatorClient& client, const std::string& filter) {
-    auto list = client.settlement().positions_of(filter);
+    auto list = client::positions(client, filter);
     if (!context.take(list)) return;
     if (context.json)
         return context.print(with_coverage(
@@ -105,7 +105,7 @@ void show_positions(Context& context, client::OperatorClient& client, const std:
     }
 }
 
-// In the order in which a treasurer tries it.
+// Suggests remedies for a shortfall, in the order in which a treasurer would try them.
 void tell_lacking(const client::SettlementPayment& payment) {
     const base::Currency currency = payment.amount.currency;
     const std::string in = currency == base::Currency::of("EUR") ? "" : " --currency " + currency.code();
@@ -171,7 +171,7 @@ void order_settlement(Context& context, const SettleOptions& options, SettleActi
     }
     auto* client = context.client();
     if (!client) return;
-    auto done = client->settlement().settle(order);
+    auto done = client::settle(*client, order);
     if (!context.take(done)) return;
     for (const auto& payment : done->payments)
         if (payment.outcome != events::Outcome::commit) context.fail_expectation();

@@ -27,7 +27,7 @@ void print_types(Context& context, const std::vector<client::PaymentType>& types
 }
 
 void list_types(Context& context, client::OperatorClient& client, const std::string& filter) {
-    auto types = client.rules().types().fitting(filter);
+    auto types = client::list_types(client, filter);
     if (context.take(types)) print_types(context, *types);
 }
 
@@ -38,7 +38,7 @@ void load_types(Context& context, const std::string& path, const std::string& re
     if (!text) return context.fail(base::invalid_argument(path + ": " + text.error().message));
     auto* client = context.client();
     if (!client) return;
-    auto types = client->rules().types().load(text->utf8, {context.actor, reason, Context::new_key()});
+    auto types = client::load_types(*client, text->utf8, {context.actor, reason, Context::new_key()});
     if (!types) return context.fail({types.error().code, path + ": " + types.error().message});
     print_types(context, *types);
 }

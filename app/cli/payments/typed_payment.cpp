@@ -23,7 +23,7 @@ namespace {
 using Chain = std::vector<client::ChainedPayment>;
 
 base::Result<types::Type> type_named(client::OperatorClient& client, const std::string& name) {
-    const auto listed = client.rules().types().list();
+    const auto listed = client::list_types(client);
     if (!listed) return listed.error();
     std::string lines;
     for (const auto& one : *listed) lines += one.line + "\n";
@@ -54,7 +54,7 @@ base::Result<client::ChainedPayment> continued_by(const Context& context, client
     if (!type) return type.error();
     const auto xid = find_payment(context, client, of, For::continuing);
     if (!xid) return xid.error();
-    const auto chain = client.rules().types().chain(*xid);
+    const auto chain = client::chain_of(client, *xid);
     if (!chain) return chain.error();
     const auto named = std::find_if(chain->begin(), chain->end(), [&](const auto& one) { return one.xid == *xid; });
     if (named != chain->end() && named->outcome == events::Outcome::abort)
@@ -128,7 +128,7 @@ base::Result<client::SubmitReply> submit_numbered(client::OperatorClient& client
         auto reply = client.submit(payment, protocol, wait);
         // This process has not used the key before, so a duplicate is another caller's follow-up.
         if (reply ? !reply->duplicate : reply.error().code != base::ErrorCode::failed_precondition) return reply;
-        const auto chain = client.rules().types().chain(before.xid);
+        const auto chain = client::chain_of(client, before.xid);
         if (!chain) return chain.error();
         const auto now = std::find_if(chain->begin(), chain->end(), [&](const auto& one) { return one.xid == before.xid; });
         if (now == chain->end() || now->next_key == payment.idempotency_key)
@@ -139,7 +139,7 @@ base::Result<client::SubmitReply> submit_numbered(client::OperatorClient& client
 }
 
 std::string chain_text(client::OperatorClient& client, const base::Xid& xid) {
-    const auto chain = client.rules().types().chain(xid);
+    const auto chain = client::chain_of(client, xid);
     if (!chain || chain->size() < 2) return {};
     std::string text;
     for (const auto& one : *chain)
@@ -156,7 +156,7 @@ std::string chain_text(client::OperatorClient& client, const base::Xid& xid) {
 }
 
 void add_chain(client::OperatorClient& client, const base::Xid& xid, Json& document) {
-    const auto chain = client.rules().types().chain(xid);
+    const auto chain = client::chain_of(client, xid);
     if (!chain) return;
     const auto own = std::find_if(chain->begin(), chain->end(), [&](const auto& one) { return one.xid == xid; });
     if (own == chain->end()) return;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One target: its channel, its token, and calls with deadlines. Internal to client.
+// One target: its endpoints, and calls with deadlines. Internal to client.
 #pragma once
 #include <grpcpp/channel.h>
 #include <grpcpp/client_context.h>
@@ -22,17 +22,14 @@ namespace indoubt::client {
 
 class Target {
   public:
-    explicit Target(Connection connection);
+    explicit Target(const std::vector<Connection>& connections) : m_endpoints(connections) {}
 
-    const std::string& name() const { return m_connection.target.empty() ? m_connection.cluster_file : m_connection.target; }
-    bool has_gateways() const { return !m_connection.cluster_file.empty(); }
+    const std::string& name() const { return m_endpoints.name(); }
+    bool has_gateways() const { return m_endpoints.are_gateways(); }
+    bool fails_over() const { return m_endpoints.fail_over(); }
     Result<Endpoint*> choose(std::size_t skip, const std::function<bool()>& cancelled) { return m_endpoints.choose(skip, cancelled); }
-    // Adds the token, and says which. It is read from its file when first needed, and again after the service turned it away: the cluster
-    // writes a new one at each start.
-    Result<std::string> sign(grpc::ClientContext& context);
-    void forget_token();
-    // Whether another one than that stands in its file by now: the same is not worth a second call.
-    bool has_other_token(const std::string& refused);
+
+    Result<std::string> ask_encoded(std::string_view method, const std::string& request, std::chrono::milliseconds deadline);
 
     template <class Request, class Reply>
     using Method = grpc::Status (Stub::*)(grpc::ClientContext*, const Request&, Reply*);
@@ -42,8 +39,8 @@ class Target {
     Result<Reply> ask(Method<Request, Reply> method, const Request& request, std::chrono::milliseconds deadline, Coverages* coverage = nullptr,
                       const std::stop_token& stop = {}, bool* repeated = nullptr) {
         Reply reply;
-        const auto attempt = [&](Stub& stub, grpc::ClientContext& context) { return (stub.*method)(&context, request, &reply); };
-        const auto done = call(deadline, stop, repeatable(request), repeated, attempt);
+        const auto attempt = [&](Endpoint& endpoint, grpc::ClientContext& context) { return (*endpoint.stub.*method)(&context, request, &reply); };
+        const auto done = call(deadline, stop, repeatable(rpcs::policy_of_request(Request::descriptor()->name())), repeated, attempt);
         if (!done) return done.error();
         if constexpr (requires { reply.coverage(); })
             if (coverage) *coverage = from_message(reply.coverage());
@@ -56,9 +53,9 @@ class Target {
     Result<> read(Stream<Request, Reply> method, const Request& request, std::chrono::milliseconds deadline, const Take& take,
                   const std::stop_token& stop = {}) {
         bool begun = false, complete = false;
-        auto done = call(deadline, stop, repeatable(request), nullptr, [&](Stub& stub, grpc::ClientContext& context) -> Result<grpc::Status> {
+        auto done = call(deadline, stop, repeatable(rpcs::policy_of_request(Request::descriptor()->name())), nullptr, [&](Endpoint& endpoint, grpc::ClientContext& context) -> Result<grpc::Status> {
             if (begun) return base::unavailable(msg("the response from %1 was interrupted; try again", name()));  // a second call would repeat parts
-            auto reader = (stub.*method)(&context, request);
+            auto reader = (*endpoint.stub.*method)(&context, request);
             Result<> taken = base::Ok{};
             for (Reply reply; taken.ok() && reader->Read(&reply); reply.Clear()) {
                 begun = complete = true;
@@ -79,9 +76,7 @@ class Target {
   private:
     // Runs `attempt` with a signed context, and once more if the token was replaced meanwhile. If a gateway fails, it tries the others.
     Result<> call(std::chrono::milliseconds deadline, const std::stop_token& stop, bool may_repeat, bool* repeated,
-                  const std::function<Result<grpc::Status>(Stub&, grpc::ClientContext&)>& attempt);
-    Result<std::string> token_file() const;
-    Result<std::string> token();  // m_mutex
+                  const std::function<Result<grpc::Status>(Endpoint&, grpc::ClientContext&)>& attempt);
     class UnderWay {
       public:
         UnderWay(Target& target, grpc::ClientContext& context);
@@ -91,10 +86,7 @@ class Target {
         Target& m_target;
         grpc::ClientContext& m_context;
     };
-    const Connection m_connection;
     Endpoints m_endpoints;
-    std::mutex m_mutex;
-    std::string m_token;
     mutable std::mutex m_calls_mutex;
     std::set<grpc::ClientContext*> m_calls;  // m_calls_mutex: under way now
     bool m_ended = false;                    // m_calls_mutex

@@ -8,12 +8,9 @@ Result<std::unique_ptr<OperatorClient>> connect(const std::vector<Connection>& t
     if (targets.empty() || (targets.size() == 1 && targets.front().target.empty() && targets.front().cluster_file.empty())) {
         auto running = security::find_running_cluster();
         if (!running) return running.error();
-        return make_grpc_client({running->address, targets.empty() ? running->token_file : targets.front().token_file});
+        return make_grpc_client({Connection{running->address, targets.empty() ? running->token_file : targets.front().token_file}});
     }
-    if (targets.size() == 1) return make_grpc_client(targets.front());
-    std::vector<std::unique_ptr<OperatorClient>> parts;
-    for (const auto& target : targets) parts.push_back(make_grpc_client(target));
-    return make_merged_client(std::move(parts));
+    return make_grpc_client(targets);
 }
 
 std::optional<Connection> running_on(const std::filesystem::path& data_directory) {

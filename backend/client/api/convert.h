@@ -3,6 +3,7 @@
 #pragma once
 #include <grpcpp/support/status.h>
 
+#include "client/api/call.h"
 #include "client/api/operator_client.h"
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/people.pb.h"
@@ -10,8 +11,6 @@
 namespace indoubt::client {
 
 base::Error from_status(const grpc::Status& status, const std::string& target);
-// Mutating calls carry a key made once per intent. A call that names none is an intent of its own.
-std::string key_or_fresh(const std::string& key, const std::string& prefix);
 template <class Reply>
 Text missing_of(const Reply& reply) { return Text::decoded(reply.missing(), reply.missing_ids()); }
 template <class Reply>
@@ -48,6 +47,10 @@ Result<> read_all(const Messages& messages, std::vector<T>& list) {
         list.push_back(std::move(one).value());
     }
     return base::Ok{};
+}
+template <class T>
+void append(std::vector<T>& to, std::vector<T>&& more) {
+    to.insert(to.end(), std::make_move_iterator(more.begin()), std::make_move_iterator(more.end()));
 }
 Result<std::vector<events::Event>> events_of(const v1::EventBatch& batch);
 

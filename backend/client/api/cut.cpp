@@ -12,17 +12,13 @@ constexpr std::chrono::hours download_most{24};
 }  // namespace
 
 Result<LogCut> cut_logs(const std::vector<Connection>& targets) {
-    if (targets.size() > 1)
-        return base::invalid_argument(base::verbatim("connect: a point in time can be read from only one cluster; give one address"));
-    Connection connection;
+    std::vector<Connection> connections = targets;
     if (targets.empty()) {
         auto running = security::find_running_cluster();
         if (!running) return running.error();
-        connection = {running->address, running->token_file};
-    } else {
-        connection = targets.front();
+        connections.push_back({running->address, running->token_file});
     }
-    Target target(std::move(connection));
+    Target target(connections);
     const auto info = target.ask(&Stub::GetInfo, v1::GetInfoRequest(), cut_most);
     if (!info) return info.error();
     auto facts = from_message(*info);
@@ -36,8 +32,9 @@ Result<LogCut> cut_logs(const std::vector<Connection>& targets) {
 
 Result<> download_backup(const Connection& gateway,
                          const std::function<Result<>(const std::string& file, std::string_view content)>& take) {
-    return Target(gateway).read(&Stub::DownloadBackup, v1::DownloadBackupRequest(), download_most,
-                                [&](const v1::DownloadBackupReply& part) { return take(part.file(), part.content()); });
+    return Target(std::vector{gateway})
+        .read(&Stub::DownloadBackup, v1::DownloadBackupRequest(), download_most,
+              [&](const v1::DownloadBackupReply& part) { return take(part.file(), part.content()); });
 }
 
 }  // namespace indoubt::client

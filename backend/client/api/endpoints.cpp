@@ -5,6 +5,7 @@
 #include <random>
 #include <sstream>
 
+#include "client/api/convert.h"
 #include "net/hosts/cluster_file.h"
 #include "net/security/address.h"
 #include "net/transport/channel.h"
@@ -24,41 +25,60 @@ grpc_connectivity_state advance_connection(grpc::Channel& channel) {
     return channel.GetState(false);
 }
 
+Result<v1::ClusterInfo> probe_daemon(const Endpoint& daemon) {
+    grpc::ClientContext context;
+    daemon.credentials->forget_token();  // The daemon may have restarted with a new one.
+    if (const auto token = daemon.credentials->sign(context); !token) return token.error();
+    context.set_deadline(std::chrono::system_clock::now() + connect_timeout);
+    v1::ClusterInfo info;
+    const grpc::Status status = daemon.stub->GetInfo(&context, {}, &info);
+    if (!status.ok()) return from_status(status, daemon.address);
+    return info;
+}
+
 }  // namespace
 
-Endpoints::Endpoints(const Connection& connection) {
-    if (connection.cluster_file.empty())
-        add(connection.target);
-    else
-        m_valid = add_gateways(connection);
+Endpoints::Endpoints(const std::vector<Connection>& connections) : m_gateways(!connections.front().cluster_file.empty()) {
+    for (Connection connection : connections) {
+        connection.target = security::address_given(connection.target);
+        m_name += (m_name.empty() ? "" : ", ") + (connection.target.empty() ? connection.cluster_file : connection.target);
+        if (m_gateways)
+            m_valid = add_gateways(connection);
+        else
+            add(connection.target, std::make_shared<Credentials>(connection));
+    }
 }
 
 Result<> Endpoints::add_gateways(const Connection& connection) {
     const auto cluster = hosts::ClusterFile::read(connection.cluster_file);
     if (!cluster) return cluster.error();
-    m_directory = cluster->directory;
+    const auto credentials = std::make_shared<Credentials>(connection, cluster->directory);
     m_tls = security::TlsTarget{cluster->client_tls(), cluster->gateway_name()};
     std::istringstream given(connection.target);
     for (std::string address; std::getline(given, address, ',');) {
         if (security::socket_of(address) || address.find(':') == std::string::npos)
             return base::invalid_argument(msg("address '%1': with a cluster file, give a gateway as HOST:PORT", address));
-        add(address);
+        add(address, credentials);
     }
     if (!m_all.empty()) return base::Ok{};
-    for (const std::string& address : cluster->gateway_addresses()) add(address);
+    for (const std::string& address : cluster->gateway_addresses()) add(address, credentials);
     std::shuffle(m_all.begin(), m_all.end(), std::random_device());
     return base::Ok{};
 }
 
-void Endpoints::add(const std::string& address) {
+void Endpoints::add(const std::string& address, std::shared_ptr<Credentials> credentials) {
     const auto channel =
         m_tls ? transport::open_channel(address, transport::Use::calls, *m_tls) : transport::open_channel(address, transport::Use::calls);
-    m_all.push_back({address, channel, v1::OperatorService::NewStub(channel)});
+    m_all.push_back({address, channel, v1::OperatorService::NewStub(channel), std::move(credentials)});
 }
 
 Result<Endpoint*> Endpoints::choose(std::size_t skip, const std::function<bool()>& cancelled) {
     if (!m_valid) return m_valid.error();
-    if (!m_tls) return &m_all.front();
+    if (!fail_over()) return &m_all.front();
+    if (!m_gateways) return choose_daemon(skip > 0, cancelled);
+    // A missing token is reported without waiting for a connection.
+    grpc::ClientContext unused;
+    if (const auto token = m_all.front().credentials->sign(unused); !token) return token.error();
     if (const std::lock_guard lock(m_mutex); std::chrono::steady_clock::now() < m_failure_expires) return m_failure;
     std::size_t current = m_current;
     const auto connected = first_connected(current + skip, cancelled);
@@ -71,6 +91,38 @@ Result<Endpoint*> Endpoints::choose(std::size_t skip, const std::function<bool()
     const std::lock_guard lock(m_mutex);
     m_failure_expires = std::chrono::steady_clock::now() + failure_lifetime;
     return m_failure = found.error();
+}
+
+// A connection that has stayed open still leads to the process that was checked. Otherwise all daemons are asked again.
+Result<Endpoint*> Endpoints::choose_daemon(bool after_failure, const std::function<bool()>& cancelled) {
+    const std::lock_guard lock(m_mutex);
+    if (m_checked && !after_failure && m_all[m_current].channel->GetState(false) == GRPC_CHANNEL_READY) return &m_all[m_current];
+    m_checked = false;
+    std::optional<std::size_t> chosen;
+    std::optional<base::Error> failure;
+    for (std::size_t i = 0; i < m_all.size(); ++i) {
+        if (cancelled()) return base::unavailable(msg("the request was cancelled"));
+        const auto info = probe_daemon(m_all[i]);
+        if (!info) {
+            if (!failure) failure = base::Error{info.error().code, {}, info.error().reason};
+            add_clause(failure->message, info.error().message);
+            continue;
+        }
+        if (m_cluster && info->shape().identity() != m_cluster->shape().identity())
+            return base::invalid_argument(
+                msg("the services given with --connect belong to different clusters (%1 and %2); give those "
+                    "of one cluster",
+                    m_cluster->shape().name(), info->shape().name()));
+        // If no daemon has answered before, an earlier address on the list may be the original.
+        if (m_cluster ? info->data_directory() != m_cluster->data_directory() : i > 0 && info->restored())
+            return base::invalid_argument(
+                msg("%1 serves a copy of the cluster, so it is not used for failover; give only one of the addresses", m_all[i].address));
+        if (!m_cluster) m_cluster = *info;
+        if (!chosen) chosen = i;
+    }
+    if (!chosen) return *failure;
+    m_checked = true;
+    return &m_all[m_current = *chosen];
 }
 
 std::optional<std::size_t> Endpoints::first_connected(std::size_t first, const std::function<bool()>& cancelled) {

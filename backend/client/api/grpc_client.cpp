@@ -7,13 +7,11 @@
 #include "base/account_number.h"
 #include "client/api/channel.h"
 #include "client/api/convert.h"
-#include "client/api/merged_parts.h"
 #include "client/api/past.h"
 #include "client/api/payment_lists.h"
 #include "client/api/feed_calls.h"
 #include "client/api/risk_calls.h"
 #include "client/api/rule_calls.h"
-#include "client/api/settlement_calls.h"
 #include "client/api/sources.h"
 #include "client/api/statement_calls.h"
 #include "client/api/watch.h"
@@ -44,8 +42,11 @@ void sign(Request& request, const Order& order, const char* prefix) {
 
 class GrpcClient final : public OperatorClient {
   public:
-    explicit GrpcClient(Connection connection) : m_target(std::make_shared<Target>(std::move(connection))), m_rules(make_rule_calls(m_target)), m_settlement(make_settlement_calls(m_target)) {}
+    explicit GrpcClient(const std::vector<Connection>& connections) : m_target(std::make_shared<Target>(connections)), m_rules(make_rule_calls(m_target)) {}
 
+    Result<std::string> call_encoded(std::string_view method, const std::string& request, std::chrono::milliseconds timeout) override {
+        return m_target->ask_encoded(method, request, timeout);
+    }
     Result<ClusterInfo> info() override {
         const auto reply = m_target->ask(&Stub::GetInfo, v1::GetInfoRequest(), question_most);
         if (!reply) return reply.error();
@@ -191,7 +192,6 @@ class GrpcClient final : public OperatorClient {
     FeedCalls& feed() override { return *m_feed; }
     RiskCalls& risk() override { return *m_risk; }
     RuleCalls& rules() override { return *m_rules; }
-    SettlementCalls& settlement() override { return *m_settlement; }
     StatementCalls statement_calls() override { return StatementCalls(m_target); }
     Result<view::Users> people() override {
         const auto reply = m_target->ask(&Stub::ListPeople, v1::ListPeopleRequest(), question_most);
@@ -246,7 +246,6 @@ class GrpcClient final : public OperatorClient {
     const std::unique_ptr<FeedCalls> m_feed = make_feed_calls(m_target);
     const std::unique_ptr<RiskCalls> m_risk = make_risk_calls(m_target);
     const std::unique_ptr<RuleCalls> m_rules;
-    const std::unique_ptr<SettlementCalls> m_settlement;
     std::atomic<bool> m_reminds = false;  // it was asked, and does
 };
 
@@ -474,6 +473,6 @@ Result<AccountHistory> GrpcClient::history(NodeId node, const std::string& accou
 
 }  // namespace
 
-std::unique_ptr<OperatorClient> make_grpc_client(Connection connection) { return std::make_unique<GrpcClient>(std::move(connection)); }
+std::unique_ptr<OperatorClient> make_grpc_client(const std::vector<Connection>& connections) { return std::make_unique<GrpcClient>(connections); }
 
 }  // namespace indoubt::client

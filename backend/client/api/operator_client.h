@@ -5,6 +5,7 @@
 // Threads: every call may come from any thread; calls block up to their deadline (never call them on the GUI thread: feed/
 // has an executor). Sinks are called on the source's own thread and must not block.
 #pragma once
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
@@ -20,6 +21,7 @@
 #include "events/event.h"
 #include "events/order.h"
 #include "events/risk_forecast.h"
+#include "rpcs/common.h"
 #include "view/filter/payment_query.h"
 #include "view/fold/facts.h"
 #include "view/fold/given_order.h"
@@ -40,8 +42,8 @@ inline void add_clause(Text& text, const Text& clause) {
 }
 
 // Per node: reached or not, as of when. Every answer carries it, or puts it where a call's `coverage` points.
-struct Coverage { NodeId node; bool reached = false; std::int64_t as_of_ns = 0; std::string unreachable_host = {}; };
-using Coverages = std::vector<Coverage>;
+using rpcs::Coverage;
+using rpcs::Coverages;
 
 using NodeStatus = view::NodeFacts;
 using Fault = view::FaultFacts;
@@ -250,12 +252,15 @@ class SubmitSession {  // many payments in flight over one stream
 class FeedCalls;  // client/api/feed_calls.h
 class RiskCalls;        // client/api/risk_calls.h
 class RuleCalls;        // client/api/rule_calls.h
-class SettlementCalls;  // client/api/settlement_calls.h
 class StatementCalls;   // client/api/statement_calls.h
 
 class OperatorClient {
   public:
     virtual ~OperatorClient() = default;
+    // One unary RPC with an encoded request and reply. Use it through call() in client/api/call.h.
+    virtual Result<std::string> call_encoded(std::string_view /*method*/, const std::string& /*request*/, std::chrono::milliseconds /*timeout*/) {
+        return base::Error{base::ErrorCode::unimplemented, msg("this requires a running cluster")};
+    }
     virtual Result<ClusterInfo> info() = 0;
     // Everything the service still has, then live. `tail`: at most that many older events (0 = all kept).
     virtual std::unique_ptr<Subscription> watch(EventSink& sink, std::uint64_t tail = 0) = 0;
@@ -327,7 +332,6 @@ class OperatorClient {
     virtual FeedCalls& feed();
     virtual RiskCalls& risk();
     virtual RuleCalls& rules();  // alerts that reach people; a source that has none says so at every call
-    virtual SettlementCalls& settlement();  // likewise
     // Keep this XID's trace, everywhere.
     virtual Result<> keep_trace(const Xid& xid) = 0;
 
@@ -352,6 +356,7 @@ struct Connection {
 };
 // Connects lazily; errors come with the calls. Empty list: the one running local cluster (found through its
 // registry file); an error if there are several. One connection without a target: the same, with a token of one's own.
+// Several connections are a failover list for one cluster (client/api/endpoints.h).
 Result<std::unique_ptr<OperatorClient>> connect(const std::vector<Connection>& targets);
 // The cluster of this user that runs on that directory now; none: nobody does.
 std::optional<Connection> running_on(const std::filesystem::path& data_directory);

@@ -9,7 +9,6 @@
 #include "client/api/channel.h"
 #include "client/api/convert.h"
 #include "client/api/sources.h"
-#include "client/api/type_calls.h"
 
 namespace indoubt::client {
 namespace {
@@ -18,7 +17,7 @@ constexpr auto rule_question_most = 10s;
 constexpr auto rule_act_most = 20s;
 constexpr auto channel_timeout = 60s;  // a webhook has 10 seconds to answer, and others may be tried before
 constexpr auto trial_most = 10min;     // the service ends it sooner
-constexpr auto causes_most = 60s;      // with hundreds of thousands of payments there is much to tell
+constexpr auto causes_most = 60s;      // the reply is large with hundreds of thousands of payments
 
 view::Cause cause_from(const v1::Cause& message) {
     using Kind = view::Cause::Kind;
@@ -43,7 +42,7 @@ view::Cause cause_from(const v1::Cause& message) {
 
 class GrpcRules final : public RuleCalls {
   public:
-    explicit GrpcRules(std::shared_ptr<Target> target) : m_target(std::move(target)), m_types(make_type_calls(m_target)) {}
+    explicit GrpcRules(std::shared_ptr<Target> target) : m_target(std::move(target)) {}
 
     Result<RuleList> list() override {
         const auto reply = m_target->ask(&Stub::ListRules, v1::ListRulesRequest(), rule_question_most);
@@ -149,7 +148,6 @@ class GrpcRules final : public RuleCalls {
         if (auto done = m_target->read(&Stub::ListCauses, request, causes_most, take); !done) return done.error();
         return wrong;
     }
-    TypeCalls& types() override { return *m_types; }
 
   private:
     template <class Request>
@@ -171,7 +169,6 @@ class GrpcRules final : public RuleCalls {
         return m_target->ask(&Stub::SetRule, request, rule_act_most);
     }
     const std::shared_ptr<Target> m_target;
-    const std::unique_ptr<TypeCalls> m_types;
 };
 
 // A simulation or the dry run of an import has no alert rules.

@@ -17,8 +17,8 @@ namespace indoubt::client {
 
 struct RuleState {
     rules::Rule rule;
-    std::int64_t since_hlc = 0;  // since when it fires; 0: it does not
-    Text says;                   // now, in words
+    std::int64_t since_hlc = 0;  // when it began to fire; 0 if it is not firing
+    Text says;                   // a description of the current state
 };
 struct RuleList {
     std::vector<RuleState> rules;  // by name
@@ -37,52 +37,49 @@ struct RuleList {
 
 struct PastAlert {
     std::int64_t from_hlc = 0, until_hlc = 0;  // until: 0 if it would still be firing
-    Text text;                                 // the worst that it would have said
+    Text text;                                 // the alert's text at its worst point
 };
 struct RuleTrial {
     std::vector<PastAlert> alerts;             // the newest, oldest first
-    std::uint64_t count = 0;                   // of all
-    std::int64_t from_hlc = 0, until_hlc = 0;  // what was looked at
-    std::uint64_t payments = 0;                // that match the filter and ended there
-    Text missing;                              // in words: what could not be looked at; empty: all was
+    std::uint64_t count = 0;                   // the total, including alerts not listed
+    std::int64_t from_hlc = 0, until_hlc = 0;  // the time range examined
+    std::uint64_t payments = 0;                // those that match the filter and ended in that range
+    Text missing;                              // describes what could not be examined; empty if complete
     view::CompleteUntil complete_until = {};   // `missing` includes it
     Coverages coverage;
 };
 
-// What is wrong now, by cause, the most urgent first. `known` has their payments and the nodes, and nothing else.
+// The current problems by cause, most urgent first. `known` holds only their payments and the nodes.
 struct WhatIsWrong {
     std::vector<view::Cause> causes;
     view::View known;
 };
 
-// Who orders it, and why. Without a key each call is an intent of its own.
+// The actor and the reason. Without an idempotency key, each call is a separate action.
 struct By {
     std::string actor, reason = {}, idempotency_key = {};
 };
-
-class TypeCalls;  // client/api/type_calls.h
 
 class RuleCalls {
   public:
     virtual ~RuleCalls() = default;
     virtual Result<RuleList> list() = 0;
-    // The rule as it is kept; it takes the place of one with that name.
+    // Replaces any rule with the same name, and returns the rule as stored.
     virtual Result<rules::Rule> set(const rules::Rule& rule, const By& by) = 0;
-    virtual Result<rules::ChannelSettings> set(const rules::ChannelsChange& channels, const By& by) = 0;  // as they are kept
+    virtual Result<rules::ChannelSettings> set(const rules::ChannelsChange& channels, const By& by) = 0;  // Returns the settings as stored.
     virtual Result<> remove(const std::string& name, const By& by) = 0;
     virtual Result<rules::Silence> add_silence(const std::string& alert, std::int64_t duration_s, const By& by) = 0;
     virtual Result<> remove_silence(const std::string& alert, const By& by) = 0;
     virtual Result<rules::Acknowledgement> acknowledge(const std::string& alert, const By& by) = 0;
-    // What it would have said since then (0: of the last seven days). `progress` hears 0 to 1 on the caller's thread; `stop` ends it with
-    // UNAVAILABLE.
+    // The alerts that the rule would have fired since the given time (0: in the last seven days). `progress` receives 0 to 1 on the
+    // caller's thread. `stop` ends the call with UNAVAILABLE.
     virtual Result<RuleTrial> attempt(const rules::Rule& rule, std::int64_t from_hlc, const std::function<void(double)>& progress = {},
                                       std::stop_token stop = {}) = 0;
-    virtual Result<Text> test(rules::ChannelKind channel, const By& by) = 0;  // what came of it, in words
-    // As the service itself has judged it, of the nodes that it serves. An older one: UNIMPLEMENTED.
+    virtual Result<Text> test(rules::ChannelKind channel, const By& by) = 0;  // returns a description of the result
+    // The service's own diagnosis of the nodes that it serves. An older service returns UNIMPLEMENTED.
     virtual Result<WhatIsWrong> what_is_wrong() {
         return base::Error{base::ErrorCode::unimplemented, base::verbatim("this cluster does not report alerts")};
     }
-    virtual TypeCalls& types();  // of payments; a source that has none says so at every call
 };
 
 }  // namespace indoubt::client

@@ -26,8 +26,8 @@ class Session;
 // One stream; the session opens another when this one broke.
 class PayCall : public grpc::ClientBidiReactor<v1::PayRequest, v1::PayReply> {
   public:
-    PayCall(Session& session, Target& target) : m_session(session), m_target(target) {}
-    bool start(Stub& stub);
+    explicit PayCall(Session& session) : m_session(session) {}
+    bool start(Endpoint& endpoint);
     void write(v1::PayRequest&& request) {
         m_request.Swap(&request);
         StartWrite(&m_request);
@@ -42,7 +42,6 @@ class PayCall : public grpc::ClientBidiReactor<v1::PayRequest, v1::PayReply> {
 
   private:
     Session& m_session;
-    Target& m_target;
     grpc::ClientContext m_context;
     v1::PayRequest m_request;
     v1::PayReply m_reply;
@@ -161,7 +160,7 @@ class Session : public SingleStream {
     }
 
     void done(PayCall& call, const grpc::Status& status) {
-        if (status.error_code() == grpc::StatusCode::UNAUTHENTICATED) m_target->forget_token();
+        if (status.error_code() == grpc::StatusCode::UNAUTHENTICATED) m_endpoint.credentials->forget_token();
         if (m_ended) m_ended(status);
         const base::Error error = from_status(status, m_endpoint.address);
         std::unordered_map<std::uint64_t, Waiting> lost;
@@ -195,11 +194,11 @@ class Session : public SingleStream {
         if (m_closing) return base::unavailable(msg("the session is being closed"));
         if (m_final_error) return *m_final_error;
         if (m_call) return base::Ok{};
-        auto* call = new PayCall(*this, *m_target);
-        if (!call->start(*m_endpoint.stub)) {
+        auto* call = new PayCall(*this);
+        if (!call->start(m_endpoint)) {
             delete call;
             grpc::ClientContext context;  // for its message
-            auto reason = m_target->sign(context);
+            auto reason = m_endpoint.credentials->sign(context);
             return reason ? base::unavailable(msg("cannot open a stream to %1", m_target->name())) : reason.error();
         }
         m_call = call;
@@ -250,9 +249,9 @@ class Session : public SingleStream {
     std::unordered_map<std::uint64_t, Waiting> m_waiting;
 };
 
-bool PayCall::start(Stub& stub) {
-    if (!m_target.sign(m_context)) return false;
-    stub.async()->Pay(&m_context, this);
+bool PayCall::start(Endpoint& endpoint) {
+    if (!endpoint.credentials->sign(m_context)) return false;
+    endpoint.stub->async()->Pay(&m_context, this);
     AddHold();
     StartRead(&m_reply);
     StartCall();
@@ -277,7 +276,7 @@ void PayCall::OnDone(const grpc::Status& status) {
 }  // namespace
 
 std::unique_ptr<SubmitSession> make_session(std::shared_ptr<Target> target) {
-    if (target->has_gateways()) return make_failover_session(std::move(target));
+    if (target->fails_over()) return make_failover_session(std::move(target));
     Endpoint& daemon = **target->choose(0, [] { return false; });
     return std::make_unique<Session>(std::move(target), daemon, nullptr);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What connect() chooses from: one service over gRPC, or several as one. Internal to client.
+// The parts of the gRPC client. Internal to client.
 #pragma once
 #include <memory>
 #include <vector>
@@ -14,17 +14,14 @@ namespace indoubt::client {
 
 struct Endpoint;
 class Target;
-class TypeCalls;
 
-std::unique_ptr<OperatorClient> make_grpc_client(Connection connection);
+std::unique_ptr<OperatorClient> make_grpc_client(const std::vector<Connection>& connections);
 // The parts of that client, which share its channel.
 std::unique_ptr<SubmitSession> make_session(std::shared_ptr<Target> target);
 Result<std::vector<EnqueueResult>> enqueue_messages(Target& target, const std::vector<QueueMessage>& messages, const std::stop_token& stop);
 std::unique_ptr<FeedCalls> make_feed_calls(std::shared_ptr<Target> target);
 std::unique_ptr<RiskCalls> make_risk_calls(std::shared_ptr<Target> target);
 std::unique_ptr<RuleCalls> make_rule_calls(std::shared_ptr<Target> target);
-std::unique_ptr<SettlementCalls> make_settlement_calls(std::shared_ptr<Target> target);
-std::unique_ptr<TypeCalls> make_type_calls(std::shared_ptr<Target> target);
 
 // A session that fails all further payments once its stream has ended.
 class SingleStream : public SubmitSession {
@@ -34,9 +31,5 @@ class SingleStream : public SubmitSession {
 // `ended` is called before the payments in flight fail.
 std::unique_ptr<SingleStream> make_single_stream(std::shared_ptr<Target> target, Endpoint& endpoint, std::function<void(const grpc::Status&)> ended);
 std::unique_ptr<SubmitSession> make_failover_session(std::shared_ptr<Target> target);
-
-// Each daemon serves the nodes it hosts and never forwards, so this routes by node and merges answers. A service that does not
-// answer is told in the coverage; a question fails only when none answers.
-std::unique_ptr<OperatorClient> make_merged_client(std::vector<std::unique_ptr<OperatorClient>> parts);
 
 }  // namespace indoubt::client

@@ -70,14 +70,15 @@ void WatchThread::read() {
         m_trouble = text;
         m_sink.connection(text);
     };
-    if (!m_refused.empty() && !m_target->has_other_token(m_refused)) return;
-    const auto token = m_target->sign(context);
-    if (!token) return trouble(token.error().message);
     const auto endpoint = m_target->choose(m_failures++, [this] {
         std::lock_guard lock(m_mutex);
         return m_stopping;
     });
     if (!endpoint) return trouble(endpoint.error().message);
+    Credentials& credentials = *(*endpoint)->credentials;
+    if (!m_refused.empty() && !credentials.has_other_token(m_refused)) return;
+    const auto token = credentials.sign(context);
+    if (!token) return trouble(token.error().message);
     {
         std::lock_guard lock(m_mutex);
         if (m_stopping) return;

@@ -19,7 +19,7 @@ using events::EventKind;
 
 constexpr auto asked_again_after = std::chrono::milliseconds(500);
 
-// Said now, about when the node was last heard.
+// Adds a synthetic event about the node, dated about when it was last heard from.
 void say(view::View& known, base::NodeId node, base::Incarnation incarnation, EventKind kind, std::uint64_t lsn,
          events::Payload payload = {}) {
     events::Event event;
@@ -64,7 +64,7 @@ void say_how_nodes_are(view::View& known, const client::ClusterInfo& info) {
     }
 }
 
-// How this node went away, if it is away: the last that befell it. Nothing: the cluster does not know, or has not written it down yet.
+// The last event that explains why the node is down, if it is. Empty if the cluster does not know or has not logged it yet.
 std::optional<events::Event> went(const std::vector<events::Event>& marks, const client::NodeStatus& node) {
     if (node.state == "unreachable") return std::nullopt;
     const auto of_node = [&](const events::Event& mark) {
@@ -82,15 +82,15 @@ bool has_not_voted(const view::Transaction& payment, base::NodeId node) {
     return payment.open() && branch && branch->vote == events::Vote::none;
 }
 
-// What is said of a payment that was captured, refunded or returned since has to know of that.
+// Adds later captures, refunds and returns, which the description of a payment must reflect.
 void add_follow_ups(client::OperatorClient& client, std::vector<events::Event>& events) {
     view::View alone;
     for (const auto& event : events) alone.fold(event);
     for (std::size_t i = 0; i < alone.size(); ++i) {
         const view::Transaction& payment = alone.at(i);
         if (!payment.payment || payment.decision != events::Outcome::commit) continue;
-        const auto chain = client.rules().types().chain(payment.xid);
-        if (!chain) continue;  // an older cluster knows no types
+        const auto chain = client::chain_of(client, payment.xid);
+        if (!chain) continue;  // an older cluster has no payment types
         std::vector<std::string> keys{payment.payment->idempotency_key};
         for (const client::ChainedPayment& one : *chain) {
             if (one.outcome != events::Outcome::commit || std::find(keys.begin(), keys.end(), one.payment->follows) == keys.end()) continue;
@@ -140,7 +140,7 @@ view::View known_of(client::OperatorClient& client, std::vector<events::Event> e
     for (const auto& event : events) known.fold(event);
     const auto unreported = [&](const client::NodeStatus& node) { return node.state != "up" && !delivered_already(known, node); };
     if (std::any_of(info.nodes.begin(), info.nodes.end(),
-                    unreported))  // on a busy cluster that is soon further back than the newest events
+                    unreported))  // on a busy cluster, the outage soon predates the newest events
         if (const auto span = client.history_span())
             for (const auto& node : info.nodes)
                 if (const auto how = unreported(node) ? went(span->marks, node) : std::nullopt) known.fold(*how);
@@ -153,7 +153,7 @@ view::Broken broken_around(client::OperatorClient& client, const client::Coverag
     view::Broken broken;
     if (std::none_of(payments.begin(), payments.end(), [](const auto& tx) { return tx->open(); })) return broken;
     if (const auto faults = client.faults()) broken.cuts = view::cuts_of(*faults);
-    // How it is with a node that was not reached the coverage does not say, the cluster does.
+    // The coverage does not give the state of a node that was not reached, so the cluster is asked.
     const auto info = client.info();
     const auto nodes = info ? info->nodes : std::vector<client::NodeStatus>();
     std::optional<client::HistorySpan> span;
@@ -183,7 +183,7 @@ base::Result<view::View> Surroundings::read(client::OperatorClient& client) {
 view::View Surroundings::now(client::OperatorClient& client) {
     const std::lock_guard lock(m_mutex);
     if (Clock::now() - m_asked < asked_again_after) return m_known;
-    if (const auto info = client.info()) {  // without an answer an order will tell
+    if (const auto info = client.info()) {  // if this fails, the operator action reports the error
         for (const auto& node : info->nodes)
             if (node.state != "unreachable" && view::is_unreachable(m_known, node.node))
                 m_known.fold(view::reachable_event(node.node, node.host, m_known.last_hlc() + 1));

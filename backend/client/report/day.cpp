@@ -60,7 +60,7 @@ base::Result<DayReport> read_day(client::OperatorClient& client, const std::stri
     if (!range) return range.error();
     report.range = std::move(*range);
     report.complete_until = view::earlier_of(report.complete_until, report.range.complete_until);
-    if (auto positions = client.settlement().positions())
+    if (auto positions = client::positions(client))
         report.positions = std::move(*positions);
     else
         report.positions_unknown = positions.error().message;

@@ -5,7 +5,6 @@
 #include <bit>
 #include <chrono>
 
-#include "engine/runtime/faults.h"
 #include "events/legacy_notes.h"
 #include "events/notes.h"
 #include "service/history/past.h"
@@ -22,29 +21,21 @@ constexpr std::size_t users_counted_max = 1000, bulk_actions_counted_max = 1000;
 constexpr std::chrono::seconds bulk_action_idle{1};  // without a further refusal, after which a bulk action counts as ended
 constexpr int waits_doubled_most = 6;                // about a minute
 
-// What was refused may be no text at all.
+// A rejected value may not be valid UTF-8.
 Text as_text(const Text& given, std::size_t most) { return base::valid_utf8(given.english()) ? cut_to(given, most) : Text(); }
 
-// The key of the order, so that those of one press are found together (view/audit/bulk_actions.h). With a word before it: whoever repeats
-// the order with its key asks whether it was carried out.
+// The action's idempotency key, which groups the entries of a bulk action (view/audit/bulk_actions.h). It is prefixed so that a retry with
+// the same key does not take the rejection for a completed action.
 std::string rejection_key(const std::string& given) {
     const std::string key = "refused/" + given;
     return !given.empty() && key.size() <= base::limits::text_bytes_max && base::valid_utf8(key) ? key : std::string();
 }
 
-// What the keys of all orders of one press begin with; empty: it stands for itself.
+// The key prefix shared by all parts of a bulk action; empty for a single action.
 std::string press_of(const events::OperatorNote& note, const Xid& xid) {
     const std::string end = "/" + xid.text();
     const bool one_of_many = !xid.empty() && note.idempotency_key.ends_with(end);
     return one_of_many ? note.idempotency_key.substr(0, note.idempotency_key.size() - end.size()) : std::string();
-}
-
-NodeId target_of(const Attempt& attempt) {
-    if (attempt.operation == Operation::control_node)
-        if (const auto node = NodeId::parse(attempt.object)) return *node;
-    if (attempt.operation == Operation::add_fault)
-        if (const auto rule = runtime::parse_fault(attempt.object)) return rule->at;
-    return {};
 }
 
 }  // namespace
@@ -61,7 +52,7 @@ std::uint64_t Refusals::number_of(const std::string& actor) {
     const std::int64_t now = m_host.now_ns();
     if (m_lately.size() >= users_counted_max)
         std::erase_if(m_lately, [&](const auto& one) { return now - one.second.since_ns > lately_ns; });
-    // Names that somebody makes up anew each time count as one.
+    // Once the table is full, all new names share one counter.
     const std::uint64_t count =
         m_lately[m_lately.size() < users_counted_max || m_lately.contains(actor) ? actor : std::string()].add_one(now);
     if (count > all_up_to && !std::has_single_bit(count)) return 0;
@@ -80,8 +71,8 @@ void Refusals::write(const Attempt& attempt, const std::string& actor, bool owne
     if (count == 0 && press.empty()) return;
     note = events::with_facts(std::move(note), {.kind = events::NoteKind::rejection,
                                                 .comment = as_text(why, base::limits::reason_bytes_max),
-                                                .rejection = {.action = as_text(audit_name(attempt), base::limits::text_bytes_max)}});
-    note.facts.target = target_of(attempt);
+                                                .rejection = {.action = as_text(attempt.name, base::limits::text_bytes_max)}});
+    note.facts.target = attempt.target;
     const auto add_number = [&note](std::uint64_t number, bool bulk) {
         note.facts.rejection.number = number;
         note.facts.rejection.bulk = bulk;
@@ -135,7 +126,7 @@ void Refusals::stop() {
 }
 
 void Refusals::write_down(const Xid& xid, events::OperatorNote note) {
-    // Of a payment that nobody knows it would be the first word, and make a payment of it.
+    // A note on an unknown XID would be its first event and would create a payment.
     const bool known = !xid.empty() && (m_host.hub().find(xid) || past_transaction(m_host, xid, false).transaction);
     if (const auto node = writer_of(m_host, nullptr))
         static_cast<void>(m_host.remark(*node, known ? xid : Xid(), std::make_shared<events::OperatorNote>(std::move(note)),

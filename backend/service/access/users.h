@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The users who have a token of their own, their permissions, and the amounts above which a forced outcome needs approval. Thread-safe.
 //
-// The cluster's own token, which is written anew at each start, is its owner's: it has all rights, and no name but the one that a request
-// gives. In a sandbox or a drill each such name counts as a person, so that one can practise alone; elsewhere the owner is one person.
+// The cluster's own token is regenerated at each start and belongs to the owner. It has all permissions, and no name except the one that a
+// request gives. In a sandbox or a drill each such name counts as a separate user, so that one person can practise alone. Elsewhere the
+// owner is one user.
 #pragma once
 #include <functional>
 #include <optional>
@@ -14,20 +15,18 @@
 
 #include "base/result.h"
 #include "base/text.h"
+#include "rpcs/table.h"
 #include "view/fold/transaction.h"
 #include "view/fold/users.h"
 
 namespace indoubt::operators {
 
-// One of them, or several together. Everybody may look, and `act` includes the last three.
-struct Right {
-    enum : unsigned { look = 0, act = 1, approve = 2, administer = 4, resolve = 8, submit = 16, accounts = 32 };
-};
+// A permission or a set of them. Every user has `look`, and `act` includes the last three.
+using rpcs::Right;
 bool has(const view::Person& person, unsigned any_of);
 Text words_of(unsigned rights);                     // "act or approve"
 Text permissions_text(const view::Person& person);  // "act, approve"
 
-// Who makes a call.
 struct Caller {
     view::Person person;
     bool owner = false;
@@ -52,20 +51,20 @@ class Users {
 
     static Caller owner() { return {{{}, true, true, true}, true}; }
     std::optional<Caller> with_token(std::string_view token) const;
-    // Why that token is worth nothing any more; empty: it is as good as it was.
+    // Why the caller's token is no longer valid; empty if it still is.
     Text why_gone(const Caller& caller) const;
     view::Users seen_by(const Caller& caller) const;
 
-    // Whether this can be done; what it would change stays as it is.
+    // Validates the change without applying it.
     base::Result<> check(const view::UserChange& order) const;
-    // The new token, where there is one. On an error nothing has changed.
+    // Returns the new token, if one is issued. On an error nothing has changed.
     base::Result<std::string> change(const view::UserChange& order);
 
-    // The amount above which this payment needs a second person; nothing: it needs none.
+    // The amount above which this payment needs four-eyes approval; empty if it needs none.
     std::optional<events::Amount> second_above(const view::Transaction& payment) const;
-    // Who has one of these rights, but for one of them: "Ben Roth, Chen Li".
+    // The users who have any of these permissions, except `but_for`: "Ben Roth, Chen Li".
     Text who_may(unsigned any_of, std::string_view but_for = {}) const;
-    // An owner who practises is whom each request names.
+    // Whether the owner counts as the user that each request names.
     bool practises() const { return m_environment == "sandbox" || m_environment == "drill"; }
 
   private:
@@ -77,7 +76,7 @@ class Users {
     State m_state;  // m_mutex
 };
 
-// Names that people would take for one.
+// Whether a reader would take the two names for the same person.
 bool same_person(std::string_view a, std::string_view b);
 
 }  // namespace indoubt::operators

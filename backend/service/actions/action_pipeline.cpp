@@ -30,8 +30,7 @@ class ActionPipeline::Job {
           m_action(request.action) {}
 
     Result<ActionReply> run() {
-        const Attempt attempt{.operation = Operation::payment_action, .action = m_action, .pays_file = m_request.pays_file};
-        if (auto allowed = authorise(m_users, m_caller, attempt); !allowed) return allowed.error();
+        if (auto allowed = authorise(m_users, m_caller, requirement_of(m_action, m_request.pays_file)); !allowed) return allowed.error();
         if (auto valid = validate(); !valid) return valid.error();
         if (!concerns_payment()) return write_remark();
         if (auto loaded = serialise(); !loaded) return loaded.error();

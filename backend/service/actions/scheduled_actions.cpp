@@ -106,8 +106,7 @@ Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, const 
     const auto row = find_unpaid(host, name);
     if (!row) return row.error();
     if (const auto& series = row->payment()->recurrence; series && series->is_loan())
-        if (auto allowed = authorise(users, caller, {.operation = Operation::withdraw_scheduled, .loan = true}); !allowed)
-            return allowed.error();
+        if (auto allowed = authorise(users, caller, {.rights = Right::submit, .loan = true}); !allowed) return allowed.error();
     const view::View payments = host.hub().snapshot();
     if (const auto begun = begun_as(payments, row->key())) {
         if (begun->state == view::PaymentState::committing || begun->state == view::PaymentState::committed)

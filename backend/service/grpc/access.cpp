@@ -3,8 +3,6 @@
 
 #include <grpc/grpc.h>
 
-#include <cstring>
-
 #include "base/text.h"
 #include "service/convert/attempts.h"
 #include "service/convert/convert.h"
@@ -33,10 +31,9 @@ Admission Gate::admit(const grpc::ServerContextBase& context) const {
 Admission Gate::admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const {
     Admission admission = admit(context);
     if (!admission.status.ok()) return admission;
-    const Attempt attempt = attempt_of(request);
-    if (const auto allowed = authorise(m_users, admission.caller, attempt); !allowed) {
+    if (const auto allowed = authorise(m_users, admission.caller, requirement_of(request)); !allowed) {
         admission.status = to_status(allowed.error());
-        m_refusals.write(attempt, admission.caller.person.name, false, allowed.error().message);
+        m_refusals.write(attempt_of(request), admission.caller.person.name, false, allowed.error().message);
     }
     return admission;
 }
@@ -73,9 +70,6 @@ class GuardFactory : public grpc::experimental::ServerInterceptorFactoryInterfac
   public:
     GuardFactory(const Gate& gate, LastingCalls& calls, ExemptMethods exempt) : m_gate(gate), m_calls(calls), m_exempt(std::move(exempt)) {}
     grpc::experimental::Interceptor* CreateServerInterceptor(grpc::experimental::ServerRpcInfo* info) override {
-        // Our own check for themselves, and those with one answer are soon over: they pass at no cost.
-        const char* own = "/indoubt.v1.";
-        if (std::strncmp(info->method(), own, std::strlen(own)) == 0 && info->type() == grpc::experimental::ServerRpcInfo::Type::UNARY) return nullptr;
         if (m_exempt(info->method())) return nullptr;
         return new Guard(info, m_gate, m_calls);
     }

@@ -10,6 +10,7 @@
 
 #include "base/limits.h"
 #include "base/utf8.h"
+#include "service/convert/attempts.h"
 #include "service/convert/convert.h"
 #include "service/payments/queued_requests.h"
 #include "view/fold/xa.h"
@@ -106,7 +107,7 @@ grpc::Status enqueue(Host& host, PaymentAdmission& admission, Refusals& refusals
         if (is_permanent(stored.error())) {
             result.set_disposition(v1::DISPOSITION_DEAD_LETTER);
             reason = dead_letter_text(id, reason);
-            refusals.write({Operation::pay}, caller.owner ? "queue" : caller.person.name, caller.owner, reason);
+            refusals.write(attempt_of(request), caller.owner ? "queue" : caller.person.name, caller.owner, reason);
         }
         to_fields(reason, result.mutable_reason(), result.mutable_reason_ids());
     }

@@ -8,14 +8,9 @@
 #include <utility>
 
 #include "base/reason_code.h"
-#include "indoubt/v1/feed.pb.h"
-#include "indoubt/v1/risk.pb.h"
-#include "indoubt/v1/rules.pb.h"
-#include "indoubt/v1/types.pb.h"
 #include "net/security/token.h"
 #include "net/transport/channel.h"
 #include "net/transport/status.h"
-#include "service/convert/attempts.h"
 #include "service/grpc/reactors.h"
 
 namespace indoubt::operators {
@@ -109,28 +104,6 @@ class ForwardedCall final : public grpc::ServerGenericBidiReactor {
 
 }  // namespace
 
-const google::protobuf::ServiceDescriptor& operator_service_descriptor() {
-    static const auto* service = google::protobuf::DescriptorPool::generated_pool()->FindServiceByName("indoubt.v1.OperatorService");
-    return *service;
-}
-
-bool needs_primary(const google::protobuf::MethodDescriptor& method) {
-    const auto* request = method.input_type();
-    // These read the state of the alert evaluator, payment admission and the subscriptions, which a standby does not run.
-    if (request == v1::ListRulesRequest::descriptor() || request == v1::ListTypesRequest::descriptor() ||
-        request == v1::GetFollowUpsRequest::descriptor() || request == v1::ReadFeedRequest::descriptor() ||
-        request == v1::ListSubscriptionsRequest::descriptor() || request == v1::GetRiskRulesRequest::descriptor())
-        return true;
-    return attempt_of(*google::protobuf::MessageFactory::generated_factory()->GetPrototype(request)).operation != Operation::read;
-}
-
-bool needs_primary(std::string_view path) {
-    const auto& service = operator_service_descriptor();
-    const std::string prefix = "/" + service.full_name() + "/";
-    const auto* method = path.starts_with(prefix) ? service.FindMethodByName(std::string(path.substr(prefix.size()))) : nullptr;
-    return method && needs_primary(*method);
-}
-
 void Forwarder::follow(const GatewayRole& role) {
     const std::lock_guard lock(m_mutex);
     m_no_primary_cause = role.no_primary_cause.empty() ? msg("none has been elected yet") : role.no_primary_cause;
@@ -141,9 +114,8 @@ void Forwarder::follow(const GatewayRole& role) {
                     : transport::open_channel(m_address, transport::Use::calls, security::TlsTarget{role.tls, role.gateway_name});
 }
 
-grpc::ServerGenericBidiReactor* Forwarder::CreateReactor(grpc::GenericCallbackServerContext* context) {
+grpc::ServerGenericBidiReactor* Forwarder::forward(grpc::GenericCallbackServerContext* context) {
     using Rejected = Refused<grpc::ServerGenericBidiReactor>;
-    if (!needs_primary(context->method())) return new Rejected({grpc::UNIMPLEMENTED, ""});
     std::unique_lock lock(m_mutex);
     const auto channel = m_channel;
     std::string address = m_address;

@@ -2,16 +2,19 @@
 #include "service/grpc/queries.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <utility>
 
 #include "base/text.h"
 #include "service/accounts/account_settings.h"
 #include "service/convert/convert.h"
+#include "service/grpc/coverage.h"
 #include "service/grpc/handlers.h"
 #include "service/host/barrier.h"
 #include "service/host/page_token.h"
 #include "service/history/past.h"
+#include "storage/disk/directory_files.h"
 #include "view/fold/accounts/account_choice.h"
 #include "view/filter/account_words.h"
 #include "view/filter/filter.h"
@@ -53,6 +56,35 @@ void add_past(Host& host, const Xid& xid, std::vector<events::Event>& events) {
 }
 
 }  // namespace
+
+Status get_info(Host& host, v1::ClusterInfo& reply) {
+    to_message(host.facts(), reply);
+    reply.set_compares_files(true);
+    reply.set_keeps_dated(true);
+    reply.set_repeats_payments(true);
+    reply.set_reminds(true);
+    std::error_code ignored;
+    reply.set_restored(std::filesystem::exists(std::filesystem::path(host.facts().data_directory) / storage::restored_file, ignored));
+    const events::ClusterShape shape = host.facts().shape;
+    for (auto& node : host.nodes()) {
+        if (shape.has_external_accounts(node.node))
+            host.hub().with_view([&](const view::View& view) {
+                if (const view::NodeRow* row = view.node(node.node)) node.accounts_problem = row->accounts_problem;
+            });
+        to_message(node, *reply.add_nodes());
+    }
+    for (const auto& one : host.hosts()) to_message(one, *reply.add_hosts());
+    return covered(host, reply);
+}
+
+Status get_clock(Host& host, v1::GetClockReply& reply) {
+    Hub& hub = host.hub();
+    hub.catch_up();
+    reply.set_told_hlc(hub.watermark());  // read first, so that every event before the watermark is in the view below
+    reply.set_newest_hlc(hub.with_view([](const view::View& view) { return view.last_hlc(); }));
+    reply.set_now_hlc(host.now_ns());
+    return Status::OK;
+}
 
 Status get_transaction(Host& host, const v1::GetTransactionRequest& request, v1::GetTransactionReply& reply) {
     auto xid = own_xid(host, request.xid());

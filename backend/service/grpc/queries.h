@@ -12,6 +12,8 @@
 
 namespace indoubt::operators {
 
+grpc::Status get_info(Host& host, v1::ClusterInfo& reply);
+grpc::Status get_clock(Host& host, v1::GetClockReply& reply);
 grpc::Status list_transactions(Host& host, const v1::ListTransactionsRequest& request, v1::ListTransactionsReply& reply,
                                const GivenUp& given_up = {});
 // Occupies a job of `worker` for as long as the client reads.

@@ -6,6 +6,7 @@
 #include "service/grpc/handlers.h"
 #include "service/host/act_parts.h"
 #include "service/settlement/positions.h"
+#include "wire/by_fields.h"
 
 namespace indoubt::operators {
 namespace {
@@ -19,47 +20,12 @@ static_assert([] {
            same_number(pay_guarantee, v1::SETTLEMENT_ACTION_GUARANTEE) && same_number(repay_guarantee, v1::SettlementAction_MAX);
 }());
 
-void fill_position(const BankPosition& position, v1::BankPosition& out) {
-    const clearing::BankStanding& bank = position.standing;
-    out.set_bank(bank.bank.name());
-    out.set_title(position.title);
-    out.set_owes_minor(bank.owes_minor);
-    out.set_due_minor(bank.due_minor);
-    out.set_may_owe_minor(bank.may_owe_minor);
-    out.set_may_get_minor(bank.may_get_minor);
-    if (bank.money_minor) out.set_money_minor(*bank.money_minor);
-    out.set_cap_minor(position.cap_minor);
-    out.set_credit_minor(bank.credit_minor);
-    out.set_lacks_minor(bank.lacks_minor());
-    out.set_owes_fund_minor(bank.owes_fund_minor);
-}
-
 }  // namespace
 
 grpc::Status get_positions(Host& host, const v1::GetPositionsRequest& request, v1::GetPositionsReply& reply) {
     const auto positions = current_positions(host, request.filter());
     if (!positions) return to_status(positions.error());
-    if (!positions->agent.empty()) reply.set_agent(positions->agent.name());
-    for (const CurrencyPositions& one : positions->currencies) {
-        auto& out = *reply.add_currencies();
-        out.set_currency(one.currency.code());
-        out.set_state(one.state);
-        out.set_guarantee_minor(one.guarantee_minor);
-        for (const BankPosition& bank : one.banks) fill_position(bank, *out.add_banks());
-        for (const clearing::Window& window : one.windows) {
-            auto& listed = *out.add_windows();
-            listed.set_number(window.number);
-            listed.set_due_minor(window.due_minor);
-            listed.set_closed_hlc(window.closed_hlc);
-            listed.set_settled_hlc(window.settled_hlc);
-        }
-        for (const clearing::Flow& flow : one.flows) {
-            auto& listed = *out.add_flows();
-            listed.set_from(flow.from.name());
-            listed.set_to(flow.to.name());
-            listed.set_minor(flow.minor);
-        }
-    }
+    wire::to_generated(*positions, reply);
     return covered(host, reply);
 }
 
@@ -81,17 +47,14 @@ grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const 
     }
     const auto made = scheduler.execute(asked);
     if (!made) return to_status(made.error());
+    rpcs::SettleResult result;
     for (const SettlementPayment& payment : *made) {
-        auto& out = *reply.add_payments();
-        to_message(payment.result.xid, *out.mutable_xid());
-        out.set_outcome(static_cast<v1::Outcome>(payment.result.outcome));
-        to_fields(payment.result.text, out.mutable_text(), out.mutable_text_ids());
-        to_message(payment.amount, *out.mutable_amount());
-        out.set_window(payment.window);
-        out.set_covers(payment.covers);
+        result.payments.push_back(
+            {payment.result.xid, payment.window, payment.amount, payment.result.outcome, payment.result.text, payment.covers});
         for (const auto& bank : payment.lacking)
-            fill_position(position_of(host.hub().snapshot(), bank, payment.amount.currency), *out.add_lacking());
+            result.payments.back().lacking.push_back(position_of(host.hub().snapshot(), bank, payment.amount.currency));
     }
+    wire::to_generated(result, reply);
     return covered(host, reply);
 }
 

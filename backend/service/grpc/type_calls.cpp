@@ -2,13 +2,14 @@
 // The handlers for payment types and follow-ups.
 #include "base/text.h"
 #include "payments/types/request_limits.h"
+#include "rpcs/types.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
 #include "service/grpc/handlers.h"
 #include "service/host/act_parts.h"
 #include "service/payments/type_checks.h"
 #include "view/filter/row_filter.h"
-#include "wire/codec.h"
+#include "wire/by_fields.h"
 
 namespace indoubt::operators {
 
@@ -23,17 +24,17 @@ template <class Reply>
 grpc::Status tell_types(Host& host, TypeRegistry& type_registry, Reply& reply, const view::RowFilter& filter = {}) {
     const auto book = type_registry.book();
     if (!book) return to_status(book.error());
-    for (const types::Type& type : book->types) {
-        if (!type_fits(filter, type)) continue;
-        auto& out = *reply.add_types();
-        out.set_name(type.name);
-        out.set_line(types::written(type));
-        for (const std::string& before : type.after) out.add_after(before);
-        out.set_asks_payer(type.asks_payer());
-        out.set_asks_payee(type.asks_payee());
-        out.set_asks_amount(type.asks_amount());
-        out.set_loaded(type_registry.is_loaded(type.name));
-    }
+    rpcs::TypeList list;
+    for (const types::Type& type : book->types)
+        if (type_fits(filter, type))
+            list.types.push_back({type.name,
+                                  types::written(type),
+                                  {type.after.begin(), type.after.end()},
+                                  type.asks_payer(),
+                                  type.asks_payee(),
+                                  type.asks_amount(),
+                                  type_registry.is_loaded(type.name)});
+    wire::to_generated(list, reply);
     return covered(host, reply);
 }
 
@@ -64,20 +65,18 @@ grpc::Status get_follow_ups(Host& host, TypeRegistry& type_registry, const v1::G
     if (!book) return to_status(book.error());
     const auto chain = chain_of(host, *xid, type_registry.started_ns());
     if (!chain) return to_status(chain.error());
+    rpcs::Chain listed;
     for (const ChainLink& link : *chain) {
-        const events::Payment& payment = *link.transaction->payment;
-        if (payment.idempotency_key.empty()) continue;  // another program's, at a database: nothing here continues it
+        if (link.transaction->payment->idempotency_key.empty()) continue;  // Another program's XA transaction has no follow-ups.
         const events::Outcome outcome = outcome_of(*link.transaction);
-        auto& out = *reply.add_payments();
-        to_message(link.transaction->xid, *out.mutable_xid());
-        out.mutable_payment()->ParseFromString(wire::encode_payment(payment));
-        out.set_outcome(static_cast<v1::Outcome>(outcome));
-        out.set_left_minor(outcome == events::Outcome::abort ? 0 : link.left.left_minor);
-        out.set_next_key(link.left.next_key());
-        if (outcome != events::Outcome::commit || link.left.left_minor <= 0) continue;
+        const std::int64_t left_minor = outcome == events::Outcome::abort ? 0 : link.left.left_minor;
+        listed.payments.push_back({link.transaction->xid, link.transaction->payment, outcome, left_minor, link.left.next_key()});
+        if (outcome != events::Outcome::commit || left_minor <= 0) continue;
         for (const types::Type& type : book->types)
-            if (may_continue(type, *link.transaction, host.now_ns()) && types::left_for(type, link.left) > 0) out.add_types(type.name);
+            if (may_continue(type, *link.transaction, host.now_ns()) && types::left_for(type, link.left) > 0)
+                listed.payments.back().types.push_back(type.name);
     }
+    wire::to_generated(listed, reply);
     return covered(host, reply);
 }
 

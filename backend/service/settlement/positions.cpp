@@ -33,32 +33,41 @@ std::vector<clearing::Window> closed_windows(Host& host, NodeId agent, base::Cur
     return clearing::windows_of(alone, currency);
 }
 
-BankPosition position_of(const view::View& view, const clearing::BankStanding& bank, base::Currency currency) {
+rpcs::BankPosition position_of(const view::View& view, const clearing::BankStanding& bank, base::Currency currency) {
     const auto* node = view.node(bank.bank);
     const auto account = view.account(bank.bank, events::clearing_account(bank.bank, currency));
-    return {bank, node ? node->title : std::string(), account ? account->ceiling_minor : 0};
+    return {.bank = bank.bank,
+            .title = node ? node->title : std::string(),
+            .owes_minor = bank.owes_minor,
+            .due_minor = bank.due_minor,
+            .may_owe_minor = bank.may_owe_minor,
+            .may_get_minor = bank.may_get_minor,
+            .money_minor = bank.money_minor,
+            .cap_minor = account ? account->ceiling_minor : 0,
+            .credit_minor = bank.credit_minor,
+            .lacks_minor = bank.lacks_minor(),
+            .owes_fund_minor = bank.owes_fund_minor};
 }
 
-Result<Positions> current_positions(Host& host, const std::string& filter_text) {
+Result<rpcs::PositionList> current_positions(Host& host, const std::string& filter_text) {
     const auto filter = view::RowFilter::parse(filter_text, view::RowsOf::positions);
     if (!filter) return filter.error();
     host.hub().catch_up();
     const view::View view = host.hub().snapshot();
-    Positions all{clearing::agent_of(view)};
+    rpcs::PositionList all{clearing::agent_of(view)};
     for (const base::Currency currency : clearing::cleared(view)) {
         const auto standing = clearing::standing_of(view, currency);
         if (!standing) continue;
-        CurrencyPositions one{currency, settlement_state(*standing), standing->guarantee_minor};
+        rpcs::CurrencyPositions one{currency, settlement_state(*standing), standing->guarantee_minor};
         for (const auto& bank : standing->banks)
             if (clearing::bank_fits(*filter, bank, currency, view)) one.banks.push_back(position_of(view, bank, currency));
         if (one.banks.empty()) continue;
         const auto closed = closed_windows(host, all.agent, currency);
-        one.windows.assign(closed.rbegin(), closed.rbegin() + static_cast<std::ptrdiff_t>(std::min(closed.size(), windows_listed)));
-        one.flows = clearing::open_flows(view, *standing, closed);
-        std::erase_if(one.flows, [&](const clearing::Flow& flow) {
-            return std::ranges::none_of(
-                one.banks, [&](const BankPosition& bank) { return bank.standing.bank == flow.from || bank.standing.bank == flow.to; });
-        });
+        for (auto window = closed.rbegin(); window != closed.rend() && one.windows.size() < windows_listed; ++window)
+            one.windows.push_back({window->number, window->due_minor, window->closed_hlc, window->settled_hlc});
+        const auto is_listed = [&](NodeId bank) { return std::ranges::count(one.banks, bank, &rpcs::BankPosition::bank) > 0; };
+        for (const clearing::Flow& flow : clearing::open_flows(view, *standing, closed))
+            if (is_listed(flow.from) || is_listed(flow.to)) one.flows.push_back({flow.from, flow.to, flow.minor});
         all.currencies.push_back(std::move(one));
     }
     return all;

@@ -52,8 +52,7 @@ class RecordReader {
 
     Connection* m_connection = nullptr;
     Statement m_one, m_rows, m_block;
-    bool m_looked = false;  // whether there is a table of blocks
-    std::string m_bytes;    // of the record that was asked for last
+    std::string m_bytes;  // of the record that was asked for last
     Range m_lost;
 };
 

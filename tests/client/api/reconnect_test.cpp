@@ -124,7 +124,43 @@ class ReconnectTest : public QObject {
         QCOMPARE(*both->resolve_reference("MERGED"), paid->xid);
         auto paused = both->node(NodeId::of("B"), client::NodeAction::pause, "Ana");
         QVERIFY(paused.ok());
-        QCOMPARE(both->node(NodeId::of("Z"), client::NodeAction::pause, "Ana").error().code, ErrorCode::unavailable);
+        QCOMPARE(both->node(NodeId::of("Z"), client::NodeAction::pause, "Ana").error().code, live.client().node(NodeId::of("Z"), client::NodeAction::pause, "Ana").error().code);
+    }
+
+    void an_address_that_is_given_twice_counts_once() {
+        tests::LiveCluster live;
+        QVERIFY(live.start().ok());
+        const client::Connection there{live.cluster().address(), live.cluster().token_file().string()};
+        const auto twice = client::connect({there, there}).value();
+        const auto once = live.client().accounts({}, 0).value(), listed = twice->accounts({}, 0).value();
+        QVERIFY(once.matched > 0);
+        QCOMPARE(listed.matched, once.matched);
+        QCOMPARE(listed.accounts.size(), once.accounts.size());
+        QCOMPARE(twice->info()->nodes.size(), std::size_t{4});
+    }
+
+    void a_client_does_not_fail_over_to_another_cluster_and_returns_to_its_own() {
+        tests::LiveCluster live, other;
+        const auto socket_of = [](const tests::LiveCluster& cluster) {
+            return client::Connection{"unix:" + cluster.path() + "/run/operator.sock", cluster.path() + "/token"};
+        };
+        QVERIFY(live.start().ok());
+        QCOMPARE(live.cluster().address(), socket_of(live).target);
+        const auto client = client::connect({socket_of(live), socket_of(other)}).value();
+        QVERIFY(client->submit(tests::story_payment("FIRST"), std::nullopt, Wait::applied).ok());
+        live.stop();
+
+        QVERIFY(other.start().ok());
+        const auto is_rejected = [&] {
+            const auto paid = client->submit(tests::story_payment("SECOND"), std::nullopt, Wait::decided);
+            return !paid && paid.error().message.find("different clusters") != std::string::npos;
+        };
+        QTRY_VERIFY(is_rejected());
+        QVERIFY(other.client().list({}, 10)->transactions.empty());
+        other.stop();
+
+        QVERIFY(live.start().ok());
+        QTRY_VERIFY(client->resolve_reference("FIRST").ok());
     }
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
-// Who may only look finds everything off that gives an order, in whatever place, and reads why. Whoever may act has it on.
+// For a read-only user, the controls for operator actions are disabled in every view and show the reason. They are enabled for a user with
+// the act permission.
 #include <QAbstractButton>
 #include <QSettings>
 
@@ -33,7 +34,7 @@ class ShellPermissionsTest : public QObject {
         {"lab", "link.A to T", &view::Person::act},
     };
 
-    // Those that are not as they should be.
+    // The controls that are in the wrong state.
     static QStringList wrong(tests::ConsoleUnderTest& console, bool mayAct, view::Permission granted = nullptr) {
         QStringList all;
         console.context().navigator->run(QStringLiteral("open.lab.faults"));
@@ -61,7 +62,7 @@ class ShellPermissionsTest : public QObject {
   private slots:
     void init() { QSettings().clear(); }
 
-    void whoever_may_only_look_finds_every_order_off_and_why() {
+    void every_action_is_disabled_with_a_reason_for_a_read_only_user() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(console.client().add_fault("crash before force COMMIT at T", "Ana Ruiz").ok());
@@ -78,7 +79,7 @@ class ShellPermissionsTest : public QObject {
         QCOMPARE(session.roleWord(), QStringLiteral("owner"));
         session.setUsers(looker);
         QCOMPARE(session.roleWord(), QStringLiteral("read-only"));
-        // The window reads again and again who may do what, and learns each time that the owner sits here.
+        // The window polls the permissions, and finds each time that the user is the owner.
         const auto stays =
             connect(&session, &console::feed::Session::personChanged, this, [&session, looker] { session.setUsers(looker); });
         QCOMPARE(wrong(console, false).join(u'\n'), QString());

@@ -22,7 +22,7 @@ class BusinessPicturesTest : public QObject {
         if (*bank) order.bank = base::NodeId::of(bank);
         if (minor != 0) order.amount = {minor, eur};
         order.actor = "Ana Ruiz";
-        const auto done = console.client().settlement().settle(order);
+        const auto done = client::settle(console.client(), order);
         if (!done) qWarning("%s", done.error().message.c_str());
         return done.ok();
     }
@@ -68,7 +68,7 @@ class BusinessPicturesTest : public QObject {
 
         QVERIFY(settle(console, SettleAction::close_window) && settle(console, SettleAction::settle));
         QTRY_VERIFY2_WITH_TIMEOUT(!headline().contains(QStringLiteral("400.00")), qPrintable(headline()), 10'000);
-        const auto standing = console.client().settlement().positions();
+        const auto standing = client::positions(console.client());
         QVERIFY(standing.ok() && standing->currencies.front().state == "settled");
     }
 

@@ -33,7 +33,7 @@ class WorkingDayTest : public QObject {
         client::SettleOrder order;
         order.action = action;
         if (*bank) order.bank = base::NodeId::of(bank);
-        return m_console->client().settlement().settle(order).ok();
+        return client::settle(m_console->client(), order).ok();
     }
     bool opens(const char* button, const char* dialog) {
         return m_console->press(button) && QTest::qWaitFor([&] { return m_console->find<QDialog>(dialog) != nullptr; }, 8'000);
@@ -94,7 +94,7 @@ class WorkingDayTest : public QObject {
 
     void a_type_of_ones_own_that_continues_another_is_a_button() {
         const std::string line = "goodwill after transfer: debit payee amount; credit payer amount";
-        QVERIFY(m_console->client().rules().types().load(line, {"ana", "shops asked for it", "types-1"}).ok());
+        QVERIFY(client::load_types(m_console->client(), line, {"ana", "shops asked for it", "types-1"}).ok());
         m_console->context().navigator->openPayment("timeline", paid("INV-1"));
         QVERIFY(opens("follow.goodwill", "followDialog"));
         QCOMPARE(m_console->find<QAbstractButton>("follow.goodwill")->text(), QString("Goodwill"));
@@ -167,7 +167,7 @@ class WorkingDayTest : public QObject {
         QVERIFY2(line.startsWith("DE37 .. 1108 → LU28 .. 1200  ·"), qPrintable(line));
     }
 
-    void its_locks_tell_the_money_once() {
+    void the_locks_of_a_payment_show_the_amount_once() {
         QVERIFY(ordered(Action::agent, "C"));
         m_console->context().navigator->openPayment("timeline", paid("INV-1"));
         const auto locks = [&] {
@@ -188,7 +188,7 @@ class WorkingDayTest : public QObject {
         QCOMPARE(m_console->find<QWidget>("nettingPicture")->accessibleName(), QString("120.00 EUR remains to be paid."));
     }
 
-    void what_a_cap_does_takes_no_room_from_its_field() {
+    void the_explanation_of_a_cap_does_not_shrink_its_field() {
         QVERIFY(runsShort() && opens("positions.cap", "settlementCap") && m_console->type("settlementAmount", "0"));
         QCoreApplication::processEvents();
         const auto* field = m_console->find<QLineEdit>("settlementAmount");

@@ -33,7 +33,7 @@ class WorkingWordsTest : public QObject {
         return made(payment);
     }
     base::Xid followed(const base::Xid& xid, const char* type, std::int64_t minor) {
-        const auto chain = m_console->client().rules().types().chain(xid);
+        const auto chain = client::chain_of(m_console->client(), xid);
         events::Payment payment;
         payment.type = type;
         for (const auto& one : chain ? *chain : std::vector<client::ChainedPayment>()) {
@@ -48,7 +48,7 @@ class WorkingWordsTest : public QObject {
         client::SettleOrder order;
         order.action = action;
         if (*bank) order.bank = base::NodeId::of(bank);
-        return m_console->client().settlement().settle(order).ok();
+        return client::settle(m_console->client(), order).ok();
     }
     QString toCustomer(const base::Xid& xid) {
         const view::View& view = m_console->feed().newest();
@@ -216,7 +216,7 @@ class WorkingWordsTest : public QObject {
         QVERIFY(m_console->row("positionsTable", "B").contains("receives 119.40 EUR"));
         auto* field = m_console->find<console::widgets::FilterField>("positionsFilter");
         field->setText("is:open age>3s");
-        QVERIFY(field->verdict().message.contains("positions can be filtered by") && field->verdict().errorFrom == 8);
+        QVERIFY(field->verdict().message.contains("the fields are node, party, currency") && field->verdict().errorFrom == 8);
         QVERIFY(!console::feed::accountsLanguage()->check("node:B age>3s").ok && console::feed::accountsLanguage()->check("held 1200").ok);
         field->clear();
         QTRY_COMPARE(banks(), 3);

@@ -4,7 +4,7 @@
 #include <future>
 #include <set>
 
-#include "service/grpc/forwarder.h"
+#include "service/grpc/methods.h"
 #include "service/standby/gateway_pair.h"
 #include "support/test_main.h"
 #include "wire/codec.h"

@@ -98,7 +98,7 @@ void SettlementActs::setUp() {
     box->open();
 }
 
-// A cap and a credit line are bounds: an empty field takes them away. Everything else moves money, and needs some.
+// A cap and a credit line are limits, and an empty field removes them. All other actions move money and require an amount.
 void SettlementActs::askAmount(widgets::DialogFrame* box, const Question& question) {
     const bool cap = question.action == SettleAction::cap, credit = question.action == SettleAction::credit, bound = cap || credit;
     box->beginRow();
@@ -109,7 +109,7 @@ void SettlementActs::askAmount(widgets::DialogFrame* box, const Question& questi
     if (reason) reason->setObjectName(QStringLiteral("settlementReason"));
     box->endRow();
     auto* consequence = question.consequence ? box->addWords({}) : nullptr;
-    if (consequence) {  // a second line takes no room from the fields
+    if (consequence) {  // a second line must not shrink the fields
         consequence->setMinimumHeight(2 * consequence->fontMetrics().lineSpacing() + 4);
         consequence->setAlignment(Qt::AlignTop);
     }
@@ -261,7 +261,7 @@ void SettlementActs::settle(const clearing::Standing& standing) {
 void SettlementActs::order(client::SettleOrder wanted) {
     wanted.actor = m_context.session->actor();
     m_context.executor->run(
-        this, tr("settle"), [wanted](client::OperatorClient& client) { return client.settlement().settle(wanted); },
+        this, tr("settle"), [wanted](client::OperatorClient& client) { return client::settle(client, wanted); },
         [this, wanted](const base::Result<client::SettleResult>& answer) {
             if (answer.ok())
                 tell(wanted, *answer);

@@ -39,8 +39,8 @@ bool canFollow(const client::ChainedPayment& one, const std::string& type) {
     return type.empty() ? !one.types.empty() : std::find(one.types.begin(), one.types.end(), type) != one.types.end();
 }
 
-// Of those that have paid or reserved something that is left: `xid` itself, else the one that it continues, else the newest. An empty
-// type is any.
+// Chooses among the payments with a remaining paid or reserved amount: `xid` itself, else the one that it continues, else the newest. An
+// empty type matches any.
 const client::ChainedPayment* toContinue(const Chain& chain, const base::Xid& xid, const std::string& type = {}) {
     const auto own = std::find_if(chain.begin(), chain.end(), [&](const auto& one) { return one.xid == xid; });
     if (own == chain.end()) return nullptr;
@@ -67,7 +67,7 @@ FollowUps::FollowUps(const feed::Context& context, QWidget* parent)
     auto* whole = new QHBoxLayout(this);
     whole->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 0);
     whole->addWidget(m_words, 1);
-    m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);  // a long chain gives way, and widens no pane
+    m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);  // a long chain must not widen the pane
     m_line = new QHBoxLayout(m_words);
     m_line->setContentsMargins(0, 0, 0, 0);
     m_row = new QHBoxLayout(m_buttons);
@@ -95,7 +95,7 @@ bool FollowUps::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-// While a payment is open the Desk is about ending it.
+// While a payment is open, the Desk is for resolving it.
 void FollowUps::followSelection() {
     if (!parentWidget()->isVisible()) return;
     const base::Xid xid = m_context.selection->xid();
@@ -126,9 +126,9 @@ void FollowUps::ask() {
     if (m_xid.empty() || !m_context.executor->hasClient()) return;
     m_begun = m_context.feed->newest().begun();
     m_context.executor->run(
-        this, {}, [xid = m_xid](client::OperatorClient& c) { return c.rules().types().chain(xid); },
+        this, {}, [xid = m_xid](client::OperatorClient& c) { return client::chain_of(c, xid); },
         [this, xid = m_xid](const base::Result<std::vector<client::ChainedPayment>>& chain) {
-            if (xid != m_xid || !chain) return;  // an older cluster knows no types, and a log may be away: then nothing is offered
+            if (xid != m_xid || !chain) return;  // no follow-ups are offered if the cluster predates types or a log is unavailable
             m_chain = *chain;
             showChain();
             showButtons();
@@ -157,10 +157,10 @@ void FollowUps::showChain() {
     clearLine(m_line);
     m_links.clear();
     m_more = nullptr;
-    std::vector<const client::ChainedPayment*> stands;  // what was aborted has moved nothing
+    std::vector<const client::ChainedPayment*> stands;  // aborted payments moved no money
     for (const auto& one : m_chain)
         if (one.outcome != events::Outcome::abort) stands.push_back(&one);
-    // With its buttons it is there before the cluster has answered: else all below it would jump with each payment that is chosen.
+    // If it has buttons, it is shown before the cluster answers. Otherwise the widgets below would jump whenever a payment is selected.
     const bool wanted = stands.size() > 1 || (m_alone && m_paid && m_context.executor->hasClient());
     setVisible(wanted);
     setAccessibleName({});
@@ -206,7 +206,7 @@ void FollowUps::showChain() {
 }
 
 QString FollowUps::leftText() const {
-    // What a card has reserved can still be captured: it is no part of what was paid.
+    // An amount reserved on a card can still be captured, so it does not count as paid.
     std::int64_t reserved = 0;
     for (const auto& one : m_chain)
         if (one.outcome != events::Outcome::abort && one.payment->type == "card-authorise") reserved += one.left_minor;
@@ -222,7 +222,7 @@ QString FollowUps::leftText() const {
     return parts.isEmpty() ? tr("net paid 0") : parts.join(QStringLiteral(" · "));
 }
 
-// The oldest links go first. The dots in their place have the whole chain in their tool tip.
+// Drops the oldest links first. The ellipsis that replaces them shows the whole chain in its tooltip.
 void FollowUps::fitChain() {
     if (!m_more) return;
     const int room = width() - 2 * theme::grid::pad - (m_alone ? m_row->sizeHint().width() + layout()->spacing() : 0);
@@ -250,7 +250,7 @@ void FollowUps::showButtons() {
     if (offered != m_offered) {
         clearLine(m_row);
         for (const auto& offer : offered) {
-            // Here the customer pays: that must not read like what gives them money.
+            // Returning a refund debits the customer, so the label must not suggest a credit.
             const bool undoes = offer.first == m_xid && offer.second == "return" && payment->payment->type == "refund";
             const QString words = undoes ? tr("Reverse this refund") : feed::localized(types::title(offer.second));
             auto* button = widgets::secondaryButton(words, m_buttons, true);
@@ -270,11 +270,11 @@ void FollowUps::showButtons() {
     for (auto* button : m_buttons->findChildren<QPushButton*>()) feed::allow(button, whyNot);
 }
 
-// The cluster is asked: whoever comes from another place has no chain here yet.
+// Queries the cluster, because the chain is not loaded yet when the user comes from another view.
 void FollowUps::goOn(const base::Xid& xid, const std::string& type) {
     if (const QString why = feed::whyNoOrder(m_context, &view::Person::submit); !why.isEmpty()) return m_context.navigator->say(why, true);
     m_context.executor->run(
-        this, {}, [xid](client::OperatorClient& c) { return c.rules().types().chain(xid); },
+        this, {}, [xid](client::OperatorClient& c) { return client::chain_of(c, xid); },
         [this, xid, type](const base::Result<Chain>& chain) {
             if (!chain) return m_context.navigator->say(feed::errorText(chain.error()), true);
             if (const auto* before = toContinue(*chain, xid, type)) return begin(*before, type);
@@ -282,16 +282,16 @@ void FollowUps::goOn(const base::Xid& xid, const std::string& type) {
         });
 }
 
-// The type is asked for anew: somebody may have loaded other fees since.
+// Fetches the type again, because its fees may have changed.
 void FollowUps::begin(const client::ChainedPayment& before, const std::string& type) {
     if (std::exchange(m_opening, true)) return;
     m_context.executor->run(
-        this, {}, [](client::OperatorClient& c) { return c.rules().types().list(); },
+        this, {}, [](client::OperatorClient& c) { return client::list_types(c); },
         [this, type, before](const base::Result<std::vector<client::PaymentType>>& known) {
             m_opening = false;
             if (!known) return m_context.navigator->say(feed::errorText(known.error()), true);
             const auto found = std::find_if(known->begin(), known->end(), [&](const auto& one) { return one.name == type; });
-            if (found == known->end()) return ask();  // it is gone, and so its button goes
+            if (found == known->end()) return ask();  // the type no longer exists, so remove its button
             const auto read = readType(*found);
             if (!read) return m_context.navigator->say(feed::errorText(read.error()), true);
             auto* dialog = new FollowDialog(m_context, before, *read, window());

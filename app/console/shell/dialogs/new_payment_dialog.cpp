@@ -354,7 +354,7 @@ void NewPaymentDialog::fillProtocols() {
 
 // Follow-ups begin at the payment that they continue.
 void NewPaymentDialog::askTypes() {
-    m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.rules().types().list(); }, [this](const base::Result<std::vector<client::PaymentType>>& known) {
+    m_context.executor->run(this, {}, [](client::OperatorClient& c) { return client::list_types(c); }, [this](const base::Result<std::vector<client::PaymentType>>& known) {
         if (!known.ok()) return;  // an older cluster knows none
         for (const auto& type : *known) {
             if (!type.after.empty() || (type.name == "transfer" && !type.loaded)) continue;

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The worker and the handler of each unary RPC.
+#include "service/grpc/acts.h"
+#include "service/grpc/enqueue.h"
+#include "service/grpc/handlers.h"
+#include "service/grpc/queries.h"
+#include "service/grpc/reactors.h"
+#include "service/grpc/risk_calls.h"
+#include "service/grpc/statement_calls.h"
+#include "service/grpc/subscription_calls.h"
+#include "service/grpc/unary_calls.h"
+
+namespace indoubt::operators {
+namespace {
+
+void add_cluster_routes(UnaryCalls& calls, Components& c) {
+    calls.add<v1::GetInfoRequest, v1::ClusterInfo>(c.queries,
+                                                   [&c](const auto&, auto& reply, const Call&) { return get_info(c.host, reply); });
+    calls.add<v1::GetClockRequest, v1::GetClockReply>(c.clock,
+                                                      [&c](const auto&, auto& reply, const Call&) { return get_clock(c.host, reply); });
+    calls.add_change<v1::ControlNodeRequest, v1::ControlNodeReply>(
+        c.control, [&c](const auto& request, auto& reply, const Call&) { return control_node(c.host, request, reply); });
+    calls.add_change<v1::AddFaultRequest, v1::AddFaultReply>(
+        c.control, [&c](const auto& request, auto& reply, const Call&) { return add_fault(c.host, request, reply); });
+    calls.add_change<v1::ClearFaultsRequest, v1::ClearFaultsReply>(
+        c.control, [&c](const auto& request, auto& reply, const Call&) { return clear_faults(c.host, request, reply); });
+    calls.add<v1::ListFaultsRequest, v1::ListFaultsReply>(c.queries, [&c](const auto&, auto& reply, const Call&) {
+        for (const auto& fault : c.host.faults()) to_message(fault, *reply.add_faults());
+        return covered(c.host, reply);
+    });
+    calls.add<v1::ListPeopleRequest, v1::ListPeopleReply>(c.queries, [&c](const auto&, auto& reply, const Call& call) {
+        to_message(c.users.seen_by(call.caller), reply);
+        return grpc::Status::OK;
+    });
+    calls.add_change<v1::ChangePeopleRequest, v1::ChangePeopleReply>(c.orders, [&c](const auto& request, auto& reply, const Call&) {
+        auto changed = change_users(c.host, c.users, request, reply);
+        c.lasting.end_of_who_is_gone();
+        // The caller's next request may go to another gateway.
+        if (c.gateway && changed.ok()) c.host.clock().sleep_for(c.gateway->settings_delay);
+        return changed;
+    });
+}
+
+void add_payment_routes(UnaryCalls& calls, Components& c) {
+    calls.add<v1::EnqueueRequest, v1::EnqueueReply>(c.queued, [&c](const auto& request, auto& reply, const Call& call) {
+        return enqueue(c.host, *c.admission, c.refusals, call.caller, request, reply);
+    });
+    calls.add_query<v1::ListTransactionsRequest, v1::ListTransactionsReply>(
+        c.searches,
+        [&c](const auto& request, auto& reply, const Call& call) { return list_transactions(c.host, request, reply, call.cancelled); });
+    calls.add_query<v1::ResolveReferenceRequest, v1::ResolveReferenceReply>(
+        c.payments,
+        [&c](const auto& request, auto& reply, const Call& call) { return resolve_reference(c.host, request, reply, call.cancelled); });
+    calls.add_query<v1::GetTransactionRequest, v1::GetTransactionReply>(
+        c.payments, [&c](const auto& request, auto& reply, const Call&) { return get_transaction(c.host, request, reply); });
+    calls.add_query<v1::GetTimelineRequest, v1::GetTimelineReply>(
+        c.payments, [&c](const auto& request, auto& reply, const Call&) { return get_timeline(c.host, request, reply); });
+    calls.add<v1::KeepTraceRequest, v1::KeepTraceReply>(c.queries, [&c](const auto& request, auto& reply, const Call&) {
+        const auto xid = own_xid(c.host, request.xid());
+        if (!xid) return to_status(xid.error());
+        c.host.keep_trace(*xid);
+        return covered(c.host, reply);
+    });
+    calls.add_change<v1::OrderRequest, v1::OrderReply>(c.orders, [&c](const auto& request, auto& reply, const Call& call) {
+        return order(c.host, c.actions, call.caller, request, reply);
+    });
+    calls.add_query<v1::ListParkedRequest, v1::ListParkedReply>(
+        c.queries, [&c](const auto& request, auto& reply, const Call&) { return list_scheduled(c.host, request, reply); });
+    calls.add_change<v1::WithdrawParkedRequest, v1::WithdrawParkedReply>(
+        c.orders, [&c](const auto& request, auto& reply, const Call& call) {
+            return withdraw_scheduled(c.host, c.users, call.caller, request, reply);
+        });
+    calls.add_change<v1::DecideReviewRequest, v1::DecideReviewReply>(c.orders, [&c](const auto& request, auto& reply, const Call& call) {
+        return decide_review(c.host, c.users, call.caller, request, reply);
+    });
+    calls.add<v1::ListTypesRequest, v1::ListTypesReply>(c.queries, [&c](const auto& request, auto& reply, const Call&) {
+        return list_types(c.host, c.admission->types(), request, reply);
+    });
+    calls.add_change<v1::LoadTypesRequest, v1::LoadTypesReply>(
+        c.orders, [&c](const auto& request, auto& reply, const Call&) { return load_types(c.host, c.admission->types(), request, reply); });
+    calls.add<v1::GetFollowUpsRequest, v1::GetFollowUpsReply>(c.payments, [&c](const auto& request, auto& reply, const Call&) {
+        return get_follow_ups(c.host, c.admission->types(), request, reply);
+    });
+}
+
+void add_history_routes(UnaryCalls& calls, Components& c) {
+    calls.add<v1::ReadRecordsRequest, v1::ReadRecordsReply>(c.records, [&c](const auto& request, auto& reply, const Call&) {
+        grpc::Status status = read_records(c.host, request, reply);
+        if (const auto node = NodeId::parse(request.node())) cover(c.host, *node, *reply.mutable_coverage());
+        return status;
+    });
+    calls.add<v1::CutLogsRequest, v1::CutLogsReply>(c.records, [&c](const auto&, auto& reply, const Call&) {
+        const auto cut = c.host.cut_logs();
+        if (!cut) return to_status(cut.error());
+        reply.set_hlc(*cut);
+        return covered(c.host, reply);
+    });
+    calls.add<v1::GetHistorySpanRequest, v1::GetHistorySpanReply>(c.past, [&c](const auto& request, auto& reply, const Call&) {
+        return get_history_span(c.host, c.host.history().keyframes(), request, reply);
+    });
+    calls.add_query<v1::GetSummaryRequest, v1::GetSummaryReply>(c.reports, [&c](const auto& request, auto& reply, const Call& call) {
+        return get_summary(c.host, request, reply, call.cancelled);
+    });
+    calls.add_query<v1::ListOrdersRequest, v1::ListOrdersReply>(
+        c.audit, [&c](const auto& request, auto& reply, const Call& call) { return list_orders(c.host, request, reply, call.cancelled); });
+}
+
+void add_account_routes(UnaryCalls& calls, Components& c) {
+    calls.add_query<v1::ListAccountsRequest, v1::ListAccountsReply>(
+        c.queries, [&c](const auto& request, auto& reply, const Call&) { return list_accounts(c.host, request, reply); });
+    calls.add<v1::GetAccountHistoryRequest, v1::GetAccountHistoryReply>(c.payments, [&c](const auto& request, auto& reply, const Call&) {
+        c.host.hub().catch_up();
+        grpc::Status status = get_account_history(c.host, request, reply);
+        if (const auto node = NodeId::parse(reply.account().node())) cover(c.host, *node, *reply.mutable_coverage());
+        return status;
+    });
+    calls.add_change<v1::OpenAccountsRequest, v1::OpenAccountsReply>(
+        c.accounts, [&c](const auto& request, auto& reply, const Call&) { return open_accounts(c.host, request, reply); });
+    calls.add_change<v1::SetAccountRequest, v1::SetAccountReply>(c.orders, [&c](const auto& request, auto& reply, const Call&) {
+        return set_account(c.host, request, reply, c.admission->types().started_ns());
+    });
+    calls.add<v1::GetStatementRequest, v1::GetStatementReply>(
+        c.reports, [&c](const auto& request, auto& reply, const Call&) { return get_statement(c.host, request, reply); });
+    calls.add<v1::ListDifferencesRequest, v1::ListDifferencesReply>(
+        c.differences, [&c](const auto& request, auto& reply, const Call&) { return list_differences(c.host, request, reply); });
+    calls.add_change<v1::RecordReconciliationRequest, v1::RecordReconciliationReply>(
+        c.differences, [&c](const auto& request, auto& reply, const Call&) { return record_reconciliation(c.host, request, reply); });
+    calls.add_change<v1::ResolveDifferencesRequest, v1::ResolveDifferencesReply>(
+        c.differences, [&c](const auto& request, auto& reply, const Call&) { return close_differences(c.host, request, reply); });
+    calls.add<v1::GetPositionsRequest, v1::GetPositionsReply>(
+        c.queries, [&c](const auto& request, auto& reply, const Call&) { return get_positions(c.host, request, reply); });
+    calls.add_change<v1::SettleRequest, v1::SettleReply>(c.settling, [&c](const auto& request, auto& reply, const Call&) {
+        return order_settlement(c.host, *c.settlement, request, reply);
+    });
+}
+
+void add_risk_routes(UnaryCalls& calls, Components& c) {
+    calls.add<v1::GetRiskRulesRequest, v1::RiskRules>(
+        c.queries, [&c](const auto&, auto& reply, const Call&) { return get_risk_rules(c.admission->risk(), reply); });
+    calls.add_change<v1::LoadRiskRulesRequest, v1::RiskRules>(
+        c.orders, [&c](const auto& request, auto& reply, const Call&) { return load_risk_rules(c.admission->risk(), request, reply); });
+    calls.add<v1::TryRiskRulesRequest, v1::TryRiskRulesReply>(c.trials, [&c](const auto& request, auto& reply, const Call& call) {
+        return try_risk_rules(c.host, request, reply, call.cancelled);
+    });
+    calls.add_change<v1::MarkPaymentRequest, v1::MarkPaymentReply>(
+        c.orders, [&c](const auto& request, auto&, const Call&) { return mark_payment(c.host, c.admission->risk(), request); });
+}
+
+void add_alert_routes(UnaryCalls& calls, Components& c) {
+    calls.add<v1::ListRulesRequest, v1::ListRulesReply>(
+        c.queries, [&c](const auto&, auto& reply, const Call& call) { return list_rules(c.host, *c.alerts, call.caller, reply); });
+    calls.add_change<v1::SetRuleRequest, v1::SetRuleReply>(c.rule_calls, [&c](const auto& request, auto& reply, const Call& call) {
+        if (c.gateway)
+            if (const auto allowed = authorise_webhook(*c.alerts, call.caller, request); !allowed) return to_status(allowed.error());
+        return set_rule(c.host, *c.alerts, request, reply);
+    });
+    calls.add_change<v1::RemoveRuleRequest, v1::RemoveRuleReply>(
+        c.rule_calls, [&c](const auto& request, auto& reply, const Call&) { return remove_rule(c.host, *c.alerts, request, reply); });
+    calls.add_change<v1::AddSilenceRequest, v1::AddSilenceReply>(
+        c.rule_calls, [&c](const auto& request, auto& reply, const Call&) { return add_silence(c.host, *c.alerts, request, reply); });
+    calls.add_change<v1::RemoveSilenceRequest, v1::RemoveSilenceReply>(
+        c.rule_calls, [&c](const auto& request, auto& reply, const Call&) { return remove_silence(c.host, *c.alerts, request, reply); });
+    calls.add_change<v1::AcknowledgeAlertRequest, v1::AcknowledgeAlertReply>(
+        c.rule_calls, [&c](const auto& request, auto& reply, const Call&) { return acknowledge_alert(c.host, *c.alerts, request, reply); });
+    calls.add_change<v1::TestWayRequest, v1::TestWayReply>(
+        c.rule_calls, [&c](const auto& request, auto& reply, const Call&) { return test_channel(c.host, *c.alerts, request, reply); });
+}
+
+void add_subscription_routes(UnaryCalls& calls, Components& c) {
+    calls.add<v1::AckFeedRequest, v1::AckFeedReply>(
+        c.subscription_calls, [&c](const auto& request, auto&, const Call&) { return acknowledge_feed(c.subscriptions, request); });
+    calls.add<v1::ListSubscriptionsRequest, v1::ListSubscriptionsReply>(
+        c.subscription_calls, [&c](const auto&, auto& reply, const Call&) { return list_subscriptions(*c.lag, reply); });
+    calls.add_change<v1::SetSubscriptionRequest, v1::SetSubscriptionReply>(
+        c.subscription_calls,
+        [&c](const auto& request, auto& reply, const Call&) { return set_subscription(c.subscriptions, *c.lag, request, reply); });
+}
+
+}  // namespace
+
+void add_routes(UnaryCalls& calls, Components& components) {
+    add_cluster_routes(calls, components);
+    add_payment_routes(calls, components);
+    add_history_routes(calls, components);
+    add_account_routes(calls, components);
+    add_risk_routes(calls, components);
+    add_alert_routes(calls, components);
+    add_subscription_routes(calls, components);
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Serves the unary RPCs of OperatorService. For each call it decodes the request, checks the permission, and runs the handler on a worker,
+// because gRPC's own threads must not wait. Add all handlers before the first call; after that it is thread-safe.
+#pragma once
+#include <grpcpp/generic/async_generic_service.h>
+
+#include <functional>
+#include <unordered_map>
+#include <utility>
+
+#include "service/actions/once.h"
+#include "service/convert/convert.h"
+#include "service/grpc/components.h"
+#include "service/grpc/coverage.h"
+#include "service/host/barrier.h"
+
+namespace indoubt::operators {
+
+struct Call {
+    const Caller& caller;
+    std::function<bool()> cancelled;
+};
+
+// A handler has the parameters (const Request&, Reply&, const Call&), and returns a grpc::Status or a Result<>.
+class UnaryCalls {
+  public:
+    explicit UnaryCalls(Components& components) : m_components(components) {}
+
+    // Runs the handler as it is.
+    template <class Request, class Reply, class Handler>
+    void add(Worker& worker, Handler handler) {
+        m_routes[Request::descriptor()] = {
+            &worker, [handler](Message& request, Message& reply, const Call& call) {
+                return as_status(handler(static_cast<const Request&>(request), static_cast<Reply&>(reply), call));
+            }};
+    }
+
+    // The answer includes everything that the caller was told before, and its coverage lists all nodes.
+    template <class Request, class Reply, class Handler>
+    void add_query(Worker& worker, Handler handler) {
+        add<Request, Reply>(worker, [&host = m_components.host, handler](const Request& request, Reply& reply, const Call& call) {
+            if (const auto current = await_barrier(host); !current) return to_status(current.error());
+            cover_unreachable(host, *reply.mutable_coverage());
+            grpc::Status status = as_status(handler(request, reply, call));
+            cover(host, *reply.mutable_coverage());
+            return status;
+        });
+    }
+
+    // A repeated idempotency key gets the first answer, and a rejection is audited. The request's actor is the authenticated user.
+    template <class Request, class Reply, class Handler>
+    void add_change(Worker& worker, Handler handler) {
+        m_routes[Request::descriptor()] = {
+            &worker, [this, handler](Message& message, Message& reply, const Call& call) {
+                auto& request = static_cast<Request&>(message);
+                request.set_actor(acting_name(call.caller, request.actor()));
+                const auto change = [&] { return as_result(handler(request, static_cast<Reply&>(reply), call)); };
+                return run_once(request, request.idempotency_key(), request.actor(), call.caller, reply, change);
+            }};
+    }
+
+    bool serves(const google::protobuf::MethodDescriptor& method) const { return m_routes.contains(method.input_type()); }
+    grpc::ServerGenericBidiReactor* start(const google::protobuf::MethodDescriptor& method, grpc::CallbackServerContext& context);
+
+  private:
+    using Message = google::protobuf::Message;
+    struct Route {
+        Worker* worker = nullptr;
+        std::function<grpc::Status(Message& request, Message& reply, const Call& call)> run;
+    };
+    class Reactor;
+
+    static grpc::Status as_status(grpc::Status status) { return status; }
+    static grpc::Status as_status(const Result<>& result) { return result ? grpc::Status::OK : to_status(result.error()); }
+    static Result<> as_result(Result<> result) { return result; }
+    static Result<> as_result(const grpc::Status& status) { return status.ok() ? Result<>(base::Ok{}) : to_error(status); }
+    grpc::Status run_once(const Message& request, const std::string& key, const std::string& actor, const Caller& caller, Message& reply,
+                          const std::function<Result<>()>& change);
+
+    Components& m_components;
+    OnceTable m_once;
+    std::unordered_map<const google::protobuf::Descriptor*, Route> m_routes;  // by the type of the request
+};
+
+// Adds the handler of every unary RPC except Submit, which does not use a worker.
+void add_routes(UnaryCalls& calls, Components& components);
+
+}  // namespace indoubt::operators
