@@ -38,6 +38,6 @@ ctl submit --demo --wait applied
 echo
 ctl tx timeline INV-2042
 echo
-echo "Three YES on disk (#) before one word of commit. The accounts afterwards:"
+echo "All three banks log their YES vote (#) before the coordinator commits. The accounts afterwards:"
 echo
 ctl account list
