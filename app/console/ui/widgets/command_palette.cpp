@@ -13,7 +13,6 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
-#include "ui/widgets/completion_popup.h"
 #include "ui/widgets/labels.h"
 
 namespace indoubt::console::widgets {
@@ -22,6 +21,11 @@ using theme::TextRole;
 namespace grid = theme::grid;
 
 namespace {
+
+// How many rows an arrow or page key moves the choice in a list; 0 for any other key.
+int rowsMovedBy(int key, int page) {
+    return key == Qt::Key_Down ? 1 : key == Qt::Key_Up ? -1 : key == Qt::Key_PageDown ? page : key == Qt::Key_PageUp ? -page : 0;
+}
 constexpr int paletteWidth = 640, fieldHigh = 40, mostRows = 12, mostPerProvider = 50;
 
 // 3: it is a word of the text, 2: a word begins so, 1: it stands within one, 0: nowhere.

@@ -58,6 +58,7 @@ CompletionPopup::CompletionPopup(FilterField* field) : m_field(field), m_complet
     m_completer->setModel(m_rows);
     m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
     m_completer->setMaxVisibleItems(mostChoices);
+    m_completer->setWrapAround(false);
     m_completer->setWidget(field);
     m_completer->setPopup(this);
     setItemDelegate(new Delegate(*this));
@@ -96,8 +97,6 @@ QString CompletionPopup::footText() const {
     const int all = std::max(m_list.all, static_cast<int>(m_list.items.size())), seen = visibleRows();
     return seen == all ? QStringLiteral("%1 %2").arg(all).arg(m_list.noun) : tr("%1 of %2 %3").arg(seen).arg(all).arg(m_list.noun);
 }
-
-void CompletionPopup::move(int rows) { setCurrentIndex(model()->index(std::clamp(current() + rows, 0, model()->rowCount() - 1), 0)); }
 
 bool CompletionPopup::event(QEvent* event) {
     if (event->type() == QEvent::Paint) {

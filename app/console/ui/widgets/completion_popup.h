@@ -10,17 +10,11 @@ class QStandardItemModel;
 
 namespace indoubt::console::widgets {
 
-// How many rows an arrow or page key moves the choice in a list; 0 for any other key.
-inline int rowsMovedBy(int key, int page) {
-    return key == Qt::Key_Down ? 1 : key == Qt::Key_Up ? -1 : key == Qt::Key_PageDown ? page : key == Qt::Key_PageUp ? -page : 0;
-}
-
 class CompletionPopup : public QListView {
     Q_OBJECT
   public:
     explicit CompletionPopup(FilterField* field);
     void show(const CompletionList& list, int cursorX);
-    void move(int rows);
     int current() const { return currentIndex().row(); }
     const CompletionList& list() const { return m_list; }
     QString footText() const;    // "7 of 26 kinds": how many are in sight and how many there are

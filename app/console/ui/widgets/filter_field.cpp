@@ -263,7 +263,6 @@ void FilterField::announce() {
 
 void FilterField::keyPressEvent(QKeyEvent* event) {
     if (completionOpen()) {
-        if (const int rows = rowsMovedBy(event->key(), 7)) return m_popup->move(rows);
         if (event->key() == Qt::Key_Tab) return take(m_popup->current());
         if (event->key() == Qt::Key_Escape) return closeCompletion();
     }

@@ -161,9 +161,8 @@ void WidgetsFilterTest::filter_completes_with_tab_and_keeps_focus() {
     QCOMPARE(qobject_cast<CompletionPopup*>(field->findChild<QCompleter*>()->popup())->footText(), QString("7 of 26 kinds"));
     if (const QString folder = qEnvironmentVariable("INDOUBT_SHOTS"); !folder.isEmpty())
         gallery::shot(*field->findChild<QCompleter*>()->popup(), 1).save(QDir(folder).filePath("completion.png"));
-    QTest::keyClick(field, Qt::Key_Down);
-    QTest::keyClick(field, Qt::Key_Down);
-    QTest::keyClick(field, Qt::Key_Tab);
+    // While it is open, the popup receives the keys. Up stays on the first row.
+    for (const Qt::Key key : {Qt::Key_Up, Qt::Key_Down, Qt::Key_Down, Qt::Key_Tab}) QTest::keyClick(QApplication::activePopupWidget(), key);
     QCOMPARE(field->text(), QString("node:B since:15m kind:decide"));
     QVERIFY(field->hasFocus());
     QTest::keyClick(field, Qt::Key_Z, Qt::ControlModifier);
