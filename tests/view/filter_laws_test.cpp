@@ -2,6 +2,7 @@
 // Every filtered list obeys the laws of and, or and not. TransactionFilterTest does the same for XA transactions.
 #include "support/filter_laws.h"
 
+#include <QDateTime>
 #include "support/test_main.h"
 #include "view/filter/account_words.h"
 #include "view/filter/event_filter.h"
@@ -33,6 +34,7 @@ class FilterLawsTest : public QObject {
         events::Payment made;
         made.refs.reference = "S-" + std::to_string(i % 7);
         made.debtor.name = name(i);
+        made.by = i % 4 == 0 ? "Ana" : "Ben";
         made.amount = {1000 * i, base::Currency::of("EUR")};
         return std::make_shared<const events::Payment>(made);
     }
@@ -64,7 +66,7 @@ class FilterLawsTest : public QObject {
 
     void scheduled_payments() {
         QCOMPARE(violation({"state:waiting", "state:held", "state:cancelled", "state:withdrawn,started", "status:rejected", "state:refused",
-                            "state:expired", "ref:S-1", "amount>300", "Mara"},
+                            "state:expired", "state:scheduled", "node:B", "by:ana", "ref:S-1", "amount>300", "Mara"},
                            &view::ScheduledFilter::parse,
                            [](const view::ScheduledFilter& filter, int i) {
                                return filter.matches(scheduled(i, static_cast<events::ParkedEnd>(i % 5)), {});
@@ -77,6 +79,23 @@ class FilterLawsTest : public QObject {
         QVERIFY(filter.matches(scheduled(1, events::ParkedEnd::none), {}));
         QVERIFY(!filter.matches(scheduled(1, events::ParkedEnd::withdrawn), {}));
         QVERIFY(!filter.matches(scheduled(2, events::ParkedEnd::withdrawn), {}));
+    }
+
+    void a_payment_without_a_deadline_is_due_on_its_execution_date() {
+        view::FilterContext context;
+        context.now_hlc = QDateTime::fromString("2029-12-31T12:00:00Z", Qt::ISODate).toMSecsSinceEpoch() * 1'000'000;
+        const auto row = scheduled(0, events::ParkedEnd::none);
+        QVERIFY(view::ScheduledFilter::parse("due<13h")->matches(row, context));
+        QVERIFY(!view::ScheduledFilter::parse("due<11h")->matches(row, context));
+    }
+
+    void a_name_or_number_that_reads_as_an_expression_is_still_found() {
+        view::AccountRow row;
+        row.account = "LU289990000000471200";
+        row.holder = "Not Just Cakes";
+        QVERIFY(view::AccountWords("not just cakes").fit(row));
+        QVERIFY(view::AccountWords("-9990").fit(row));
+        QVERIFY(!view::AccountWords("not cakes").fit(row));
     }
 
     void accounts() {

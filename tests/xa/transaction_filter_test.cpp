@@ -104,7 +104,7 @@ class TransactionFilterTest : public QObject {
         };
         const QString unknown = error("database:shop colour:red");
         QVERIFY2(unknown.contains("character 15") && unknown.contains("owner") && !unknown.contains("amount"), qPrintable(unknown));
-        QVERIFY(error("advice:comit").contains("expected one of commit"));
+        QVERIFY(error("advice:comit").contains("expected one of certain"));
     }
 
     void a_name_finds_its_transaction() {

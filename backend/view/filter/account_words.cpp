@@ -9,6 +9,7 @@ namespace indoubt::view {
 
 AccountWords::AccountWords(std::string_view typed, bool held_is_a_word) : m_number(account_key(typed)), m_held_is_a_word(held_is_a_word) {
     if (RowFilter::is_expression(typed)) {
+        m_words.emplace_back(typed);
         if (auto terms = RowFilter::parse(typed, RowsOf::accounts))
             m_terms = std::move(*terms);
         else
@@ -30,6 +31,7 @@ AccountWords::AccountWords(std::string_view typed, bool held_is_a_word) : m_numb
 
 bool AccountWords::fit(const AccountRow& row, std::string_view shown) const {
     if (!m_problem.empty() || (m_only_held && row.held_minor == 0)) return false;
+    if (m_terms && m_words.front().within(row.holder)) return true;  // A name such as "Not Just Cakes" also reads as an expression.
     if (m_terms)
         return m_terms->matches({.node = row.node,
                                  .party = row.holder,

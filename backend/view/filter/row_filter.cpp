@@ -103,9 +103,10 @@ base::Result<RowFilter> RowFilter::parse(std::string_view text, RowsOf rows) {
 bool RowFilter::is_expression(std::string_view text) {
     const std::string plain = plain_filter(text).text;
     const auto tokens = tokenize_filter(plain);
-    const auto is_operator = [](const FilterToken& token) {
+    const auto is_operator = [&plain](const FilterToken& token) {
         using enum FilterToken::Kind;
-        return token.kind == word_and || token.kind == word_or || token.kind == word_not || token.kind == minus || token.kind == open;
+        if (token.kind == minus) return !is_digit(plain[token.to]);  // "-9990" is a part of a number.
+        return token.kind == word_and || token.kind == word_or || token.kind == word_not || token.kind == open;
     };
     if (std::ranges::any_of(tokens, [](const FilterToken& token) { return token.field != nullptr; })) return true;
     return std::ranges::any_of(tokens, is_operator) && parse(text, RowsOf::accounts).ok();
