@@ -2,7 +2,7 @@
 // Parts that many requests and replies share.
 //
 // The structs in this folder correspond to messages of OperatorService, whose .proto files describe the fields. Each has a list of its
-// field numbers (see events/fields.h), from which the service and the client encode and decode it.
+// field numbers (see events/fields.h), from which a client encodes a request and decodes a reply, and the service encodes a reply.
 #pragma once
 #include <cstdint>
 #include <string>

@@ -844,6 +844,10 @@
         <translation>程序在收到响应之前已退出</translation>
     </message>
     <message>
+        <source>the daemon failed during the request; check whether it took effect before you repeat it</source>
+        <translation>守护进程在处理请求时发生故障；重试前请先确认请求是否已生效</translation>
+    </message>
+    <message>
         <source>the gateway failed during the request; check whether it took effect before you repeat it</source>
         <translation>网关在处理请求时发生故障；重试前请确认请求是否已生效</translation>
     </message>

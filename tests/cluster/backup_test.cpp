@@ -134,9 +134,12 @@ class BackupTest : public QObject {
         for (LiveCluster* one : {&live, &copy}) both.push_back({one->cluster().address(), one->cluster().token_file().string()});
         const auto is_rejected = [&] {
             const auto paid = client::connect(both).value()->submit(tests::story_payment("COPY"), std::nullopt, client::Wait::decided);
-            return !paid && paid.error().message.find("serves a copy") != std::string::npos;
+            return !paid && paid.error().message.find(copy.cluster().address() + " serves a copy") != std::string::npos;
         };
-        QVERIFY(is_rejected());
+        for (int order = 0; order < 2; ++order) {
+            QVERIFY(is_rejected());
+            std::swap(both.front(), both.back());
+        }
         live.stop();
         QVERIFY(is_rejected());
         QVERIFY(copy.client().list({}, 10)->transactions.empty());

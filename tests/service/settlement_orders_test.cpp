@@ -109,11 +109,11 @@ class SettlementOrdersTest : public QObject {
         SettlingService service;
         QVERIFY(service.scheduler.execute({.action = SettlementAction::set_agent, .bank = service.host.b}).ok());
         const auto owed = [&](const char* filter) {
-            const operators::Positions positions = operators::current_positions(service.host, filter).value();
+            const rpcs::PositionList positions = operators::current_positions(service.host, filter).value();
             std::string text = positions.agent.name() + ":";
             for (const auto& one : positions.currencies) {
                 text += " " + one.currency.code() + " " + one.state;
-                for (const auto& bank : one.banks) text += " " + bank.standing.bank.name() + "=" + std::to_string(bank.standing.owes_minor);
+                for (const auto& bank : one.banks) text += " " + bank.bank.name() + "=" + std::to_string(bank.owes_minor);
             }
             return text;
         };

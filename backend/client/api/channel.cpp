@@ -63,7 +63,7 @@ Result<> Target::call(std::chrono::milliseconds deadline, const std::stop_token&
         const GatewayFailure failure = fails_over() ? gateway_failure(*status) : GatewayFailure::none;
         if (failure == GatewayFailure::none) return error;
         if (failure == GatewayFailure::outcome_unknown && !may_repeat)
-            return base::unavailable(msg("the gateway failed during the request; check whether it took effect before you repeat it"));
+            return base::unavailable(!has_gateways() ? msg("the daemon failed during the request; check whether it took effect before you repeat it") : msg("the gateway failed during the request; check whether it took effect before you repeat it"));
         const auto now = std::chrono::steady_clock::now();
         if (failures++ == 0) failover_ends = now + std::min(deadline, failover_timeout);
         if (now >= failover_ends) return uncertain ? interrupted(error) : error;

@@ -114,9 +114,11 @@ Result<Endpoint*> Endpoints::choose_daemon(bool after_failure, const std::functi
                     "of one cluster",
                     m_cluster->shape().name(), info->shape().name()));
         // If no daemon has answered before, an earlier address on the list may be the original.
-        if (m_cluster ? info->data_directory() != m_cluster->data_directory() : i > 0 && info->restored())
+        if (m_cluster ? info->data_directory() != m_cluster->data_directory() : i > 0 && info->restored()) {
+            const std::string& copy = m_cluster && m_cluster->restored() && !info->restored() ? m_cluster->address() : m_all[i].address;
             return base::invalid_argument(
-                msg("%1 serves a copy of the cluster, so it is not used for failover; give only one of the addresses", m_all[i].address));
+                msg("%1 serves a copy of the cluster, so it is not used for failover; give only one of the addresses", copy));
+        }
         if (!m_cluster) m_cluster = *info;
         if (!chosen) chosen = i;
     }

@@ -39,7 +39,8 @@ class Endpoints {
     bool are_gateways() const { return m_gateways; }
     bool fail_over() const { return m_gateways || m_all.size() > 1; }
     // Returns the current gateway, or the next one that accepts a connection. It can block for several seconds, and its error names the
-    // cause for each gateway. A retry passes `skip` to start further along the list. A single daemon is returned at once.
+    // cause for each gateway. A retry passes `skip` to start further along the list. A single daemon is returned at once, and of a list the
+    // first that answers.
     Result<Endpoint*> choose(std::size_t skip, const std::function<bool()>& cancelled);
 
   private:

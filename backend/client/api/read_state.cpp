@@ -42,7 +42,7 @@ class StateReader final : public EventSink {
     base::Result<> wait(std::int64_t asked_ns) {
         using namespace std::chrono_literals;
         std::unique_lock lock(m_mutex);
-        // With several services, one may disconnect while the others continue.
+        // A broken stream may resume, also at another address.
         const auto comes = [&](const bool& what) {
             const auto news = [&] { return what || !m_trouble.empty(); };
             // keep waiting while events arrive

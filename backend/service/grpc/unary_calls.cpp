@@ -5,6 +5,7 @@
 
 #include <memory>
 
+#include "base/check.h"
 #include "service/convert/attempts.h"
 
 namespace indoubt::operators {
@@ -59,6 +60,12 @@ class UnaryCalls::Reactor final : public grpc::ServerGenericBidiReactor {
     const std::unique_ptr<Message> m_request, m_reply;
     grpc::ByteBuffer m_bytes;  // first the request, then the reply
 };
+
+bool UnaryCalls::serves(const google::protobuf::MethodDescriptor& method) const {
+    const auto route = m_routes.find(method.input_type());
+    INDOUBT_CHECK(route == m_routes.end() || route->second.reply == method.output_type(), "a route has the reply type of its method");
+    return route != m_routes.end();
+}
 
 grpc::ServerGenericBidiReactor* UnaryCalls::start(const google::protobuf::MethodDescriptor& method, grpc::CallbackServerContext& context) {
     return new Reactor(m_components, m_routes.at(method.input_type()), method, context);

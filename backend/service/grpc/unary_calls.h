@@ -30,7 +30,7 @@ class UnaryCalls {
     template <class Request, class Reply, class Handler>
     void add(Worker& worker, Handler handler) {
         m_routes[Request::descriptor()] = {
-            &worker, [handler](Message& request, Message& reply, const Call& call) {
+            &worker, Reply::descriptor(), [handler](Message& request, Message& reply, const Call& call) {
                 return as_status(handler(static_cast<const Request&>(request), static_cast<Reply&>(reply), call));
             }};
     }
@@ -51,7 +51,7 @@ class UnaryCalls {
     template <class Request, class Reply, class Handler>
     void add_change(Worker& worker, Handler handler) {
         m_routes[Request::descriptor()] = {
-            &worker, [this, handler](Message& message, Message& reply, const Call& call) {
+            &worker, Reply::descriptor(), [this, handler](Message& message, Message& reply, const Call& call) {
                 auto& request = static_cast<Request&>(message);
                 request.set_actor(acting_name(call.caller, request.actor()));
                 const auto change = [&] { return as_result(handler(request, static_cast<Reply&>(reply), call)); };
@@ -59,13 +59,14 @@ class UnaryCalls {
             }};
     }
 
-    bool serves(const google::protobuf::MethodDescriptor& method) const { return m_routes.contains(method.input_type()); }
+    bool serves(const google::protobuf::MethodDescriptor& method) const;
     grpc::ServerGenericBidiReactor* start(const google::protobuf::MethodDescriptor& method, grpc::CallbackServerContext& context);
 
   private:
     using Message = google::protobuf::Message;
     struct Route {
         Worker* worker = nullptr;
+        const google::protobuf::Descriptor* reply = nullptr;
         std::function<grpc::Status(Message& request, Message& reply, const Call& call)> run;
     };
     class Reactor;
