@@ -50,7 +50,7 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
     const bool away = cause.repaired_hlc == 0 && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended);
     if (fault && !away) return heal;
     const batch::Prospects prospects = batch::prospects_of(view, cause.payments, actor);
-    const std::string step = batch::next_step(view, cause, prospects).text.english();
+    std::string step = batch::next_step(view, cause, prospects).text.english();
     if (cause.repaired_hlc != 0) return step;
     switch (cause.kind) {
         case Kind::node_down:

@@ -16,11 +16,16 @@ std::string key_or_fresh(const std::string& key, const std::string& prefix);
 
 // Request names its RPC in `method`, and the type of its reply in `Reply`.
 template <class Request>
-Result<typename Request::Reply> call(OperatorClient& client, Request request,
+Result<typename Request::Reply> call(OperatorClient& client, const Request& request,
                                      std::chrono::milliseconds timeout = std::chrono::seconds(20)) {
-    if constexpr (requires { request.idempotency_key; }) request.idempotency_key = key_or_fresh(request.idempotency_key, "");
     std::string encoded;
-    wire::Encoder(encoded).body(request);
+    if constexpr (requires { request.idempotency_key; }) {
+        Request keyed = request;
+        keyed.idempotency_key = key_or_fresh(request.idempotency_key, "");
+        wire::Encoder(encoded).body(keyed);
+    } else {
+        wire::Encoder(encoded).body(request);
+    }
     const auto answer = client.call_encoded(Request::method, encoded, timeout);
     if (!answer) return answer.error();
     typename Request::Reply reply;

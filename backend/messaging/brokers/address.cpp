@@ -56,8 +56,10 @@ bool has_control_characters(std::string_view text) {
 base::Result<> decode_name(std::string_view text, std::string& name) {
     bool malformed = false;
     name = base::percent_decoded(text, &malformed);
-    if (malformed) return base::invalid_argument(msg("a percent sign in a broker address must be followed by two hexadecimal digits"));
-    if (name.size() > name_bytes_max || !base::valid_utf8(name) || has_control_characters(name))
+    const bool has_nul = text.find("%00") != std::string_view::npos;
+    if (malformed && !has_nul)
+        return base::invalid_argument(msg("a percent sign in a broker address must be followed by two hexadecimal digits"));
+    if (name.size() > name_bytes_max || !base::valid_utf8(name) || has_nul || has_control_characters(name))
         return base::invalid_argument(
             msg("a name in a broker address must be at most %1 bytes of UTF-8 without control characters", name_bytes_max));
     return base::Ok{};
