@@ -2,6 +2,7 @@
 #include "ui/widgets/completion_popup.h"
 
 #include <QCompleter>
+#include <QEvent>
 #include <QPainter>
 #include <QStandardItemModel>
 #include <QStyledItemDelegate>
