@@ -226,7 +226,7 @@ void Core::wait_with_scheduled(Outputs& outputs) {
 // Handles the result of a payment that is, or may be, scheduled.
 void Core::scheduled_answered(const base::Digest128& key, const OutAnswer& answer, std::uint64_t token, Outputs& outputs) {
     const auto* entry = m_scheduled.find(key);
-    // A commit counts whoever started the payment: an earlier incarnation may have started it and crashed before logging the end.
+    // A commit also counts if an earlier incarnation started the payment and crashed before it logged the end.
     if (!entry || !entry->waits() || entry->step == Step::ends || (entry->step != Step::begins && answer.outcome != Outcome::commit))
         return;
     const RecordPtr scheduled = entry->scheduled;

@@ -10,7 +10,7 @@
 
 namespace indoubt::view {
 
-// "done", "refused" (its reason says why), "waits for a second person", "without effect", "not known". `payment` is the current state of
+// Says whether the action is done, rejected, awaiting approval, without effect, or unknown. `payment` is the current state of
 // the action's payment; null if there is none or it is unknown. `events` supplies the payment's events, and is called only if the state is
 // not enough.
 Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events);
