@@ -14804,6 +14804,14 @@
         <translation>需要密码，但密码文件中没有 %1 的条目</translation>
     </message>
     <message>
+        <source>%1 did not finish within two minutes</source>
+        <translation>%1 未在两分钟内结束</translation>
+    </message>
+    <message>
+        <source>%1 failed: %2</source>
+        <translation>%1 失败：%2</translation>
+    </message>
+    <message>
         <source>no free local port</source>
         <translation>没有空闲的本地端口</translation>
     </message>
@@ -14822,14 +14830,6 @@
     <message>
         <source>%1 did not start: %2; see %3</source>
         <translation>%1 未能启动：%2；详见 %3</translation>
-    </message>
-    <message>
-        <source>%1 did not finish within two minutes</source>
-        <translation>%1 未在两分钟内结束</translation>
-    </message>
-    <message>
-        <source>%1 failed: %2</source>
-        <translation>%1 失败：%2</translation>
     </message>
     <message>
         <source>an earlier version recorded opposite decisions: %1 (%2) and %3 (%4)</source>

@@ -9,6 +9,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "base/child_process.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -29,6 +30,20 @@ class SpawnTest : public QObject {
         std::ifstream log(folder / "log");
         const std::string once = folder.string() + "\na b;$c\n";
         QCOMPARE(std::string(std::istreambuf_iterator<char>(log), {}), once + once);
+    }
+
+    void a_child_process_reports_its_end_and_ends_with_its_owner() {
+        pid_t sleeper = 0;
+        {
+            base::ChildProcess child;
+            for (const std::string program : {"true", "false"}) {
+                QVERIFY(child.start({program}, {.parent_death_signal = SIGTERM}).ok() && child.wait(std::chrono::seconds(30)));
+                QCOMPARE(child.succeeded(), program == "true");
+            }
+            QVERIFY(child.start({"sleep", "600"}, {.parent_death_signal = SIGTERM}).ok() && child.running());
+            sleeper = child.pid();
+        }
+        QCOMPARE(::kill(sleeper, 0), -1);
     }
 
     void a_missing_program_is_named() {

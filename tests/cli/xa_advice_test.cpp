@@ -12,7 +12,7 @@
 #include "cli/stuck_databases.h"
 #include "support/test_main.h"
 #include "xa/drill/manager_logs.h"
-#include "xa/drill/process.h"
+#include "xa/drill/private_server.h"
 #include "xa/manager_log_files.h"
 
 using namespace indoubt;
@@ -181,8 +181,8 @@ class XaAdviceTest : public QObject {
         QVERIFY(facts);
         server.kill();
         const auto reset =
-            drill::Process::run({databases::text(facts->front(), 1) + "/pg_resetwal", "-f", "-e", "3", databases::text(facts->front(), 0)},
-                                logs("resetwal"), "postgres");
+            drill::run_program({databases::text(facts->front(), 1) + "/pg_resetwal", "-f", "-e", "3", databases::text(facts->front(), 0)},
+                               logs("resetwal"), "postgres");
         QVERIFY(server.restart());
         QVERIFY2(reset, reset ? "" : reset.error().message.c_str());
         QVERIFY(postgres().command(preparing("wrapped")));

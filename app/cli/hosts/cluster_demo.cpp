@@ -10,7 +10,8 @@
 #include <sstream>
 #include <thread>
 
-#include "cli/common/child_process.h"
+#include "base/child_process.h"
+#include "cli/common/daemon_process.h"
 #include "cli/common/render.h"
 #include "cli/hosts/cluster_commands.h"
 #include "net/hosts/file_names.h"
@@ -66,7 +67,7 @@ base::Result<int> find_ports() {
 struct Server {
     std::vector<std::string> command;
     fs::path log;
-    ChildProcess process;
+    base::ChildProcess process;
     std::optional<Clock::time_point> restart_at;
 };
 
@@ -130,7 +131,10 @@ class Demo {
         m_servers[name].command = std::move(command);
         m_servers[name].log = log;
     }
-    base::Result<> start(Server& server) const { return server.process.start(server.command, server.log, m_cluster.directory); }
+    base::Result<> start(Server& server) const {
+        return server.process.start(server.command,
+                                    {.output = server.log, .directory = m_cluster.directory, .parent_death_signal = SIGTERM});
+    }
 
     // What keeps the gateway at `address` from serving payments, or an empty string.
     std::string obstacle(const std::string& address) const {
@@ -153,7 +157,7 @@ class Demo {
                  std::this_thread::sleep_for(poll_interval)) {
                 for (auto& [name, server] : m_servers)
                     if (!server.process.running())
-                        return base::failed_precondition(name + " did not start: " + server.process.last_output_line());
+                        return base::failed_precondition(name + " did not start: " + last_output_line(server.log));
                 if (Clock::now() > deadline) return base::failed_precondition("the demo cluster did not become ready: " + problem);
             }
         return base::Ok{};

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/common/child_process.h"
+#include "base/child_process.h"
 #include "client/api/operator_client.h"
 
 namespace indoubt::cli {
@@ -28,7 +28,7 @@ class OwnCluster {
     base::Result<> wait_until_up();
 
     std::filesystem::path m_directory;
-    ChildProcess m_daemon;
+    base::ChildProcess m_daemon;
     std::unique_ptr<client::OperatorClient> m_client;
 };
 

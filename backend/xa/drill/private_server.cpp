@@ -4,6 +4,7 @@
 #include <arpa/inet.h>
 #include <sys/socket.h>
 #include <unistd.h>
+#include <iterator>
 
 #include <algorithm>
 #include <chrono>
@@ -67,6 +68,17 @@ Result<> accepts_connections(Engine engine, const std::string& uri) {
 
 }  // namespace
 
+Result<> run_program(const std::vector<std::string>& command, const files::path& output, const std::string& user) {
+    base::ChildProcess process;
+    // An interrupt from the keyboard reaches only this program, which then ends the other in an orderly way.
+    const auto started = process.start(command, {.output = output, .own_group = true, .parent_death_signal = SIGKILL, .user = user});
+    if (!started) return started.error();
+    if (!process.wait(std::chrono::minutes(2))) return base::unavailable(msg("%1 did not finish within two minutes", command.front()));
+    if (process.succeeded()) return base::Ok{};
+    std::ifstream text(output);
+    return base::unavailable(msg("%1 failed: %2", command.front(), std::string(std::istreambuf_iterator<char>(text), {})));
+}
+
 Result<std::unique_ptr<PrivateServer>> PrivateServer::start(Engine engine, ServerSetup setup) {
     std::unique_ptr<PrivateServer> server(new PrivateServer(engine, std::move(setup)));
     if (const auto prepared = server->prepare(); !prepared) return prepared.error();
@@ -96,11 +108,11 @@ Result<> PrivateServer::prepare_postgres() {
     write(kept, "127.0.0.1:" + std::to_string(m_port) + ":*:drill:" + m_password + "\n");
     // The server refuses to run as root.
     if (::geteuid() == 0)
-        if (const auto given = Process::run({"chown", "postgres:postgres", m_directory, first}, m_directory / "log", {}); !given)
+        if (const auto given = run_program({"chown", "postgres:postgres", m_directory, first}, m_directory / "log", {}); !given)
             return given.error();
-    const auto made = Process::run({m_setup.programs / "initdb", "-D", m_directory / "data", "-U", "drill", "-A", "scram-sha-256",
-                                    "--pwfile", first, "-N", "-E", "UTF8", "--locale", "C"},
-                                   m_directory / "log", "postgres");
+    const auto made = run_program({m_setup.programs / "initdb", "-D", m_directory / "data", "-U", "drill", "-A", "scram-sha-256",
+                                   "--pwfile", first, "-N", "-E", "UTF8", "--locale", "C"},
+                                  m_directory / "log", "postgres");
     if (!made) return made.error();
     m_uri = "postgresql://drill@127.0.0.1:" + std::to_string(m_port) + "/postgres?passfile=" + databases::escaped(kept);
     return base::Ok{};
@@ -112,9 +124,9 @@ Result<> PrivateServer::prepare_mariadb() {
         return base::failed_precondition(msg("the MariaDB server is not installed: apt install mariadb-server-core mariadb-client-core"));
     // A new server lets root log in without a password, under several local host names.
     write_account("mariadb", "DELETE FROM mysql.global_priv WHERE User NOT IN ('drill', 'mariadb.sys');\nFLUSH PRIVILEGES;\n");
-    return Process::run({"mariadb-install-db", "--no-defaults", "--datadir=" + (m_directory / "data").string(), "--skip-test-db",
-                         "--auth-root-authentication-method=normal", own_temporary_tables(m_directory)},
-                        m_directory / "log", {});
+    return run_program({"mariadb-install-db", "--no-defaults", "--datadir=" + (m_directory / "data").string(), "--skip-test-db",
+                        "--auth-root-authentication-method=normal", own_temporary_tables(m_directory)},
+                       m_directory / "log", {});
 }
 
 Result<> PrivateServer::prepare_mysql() {
@@ -130,7 +142,7 @@ Result<> PrivateServer::prepare_mysql() {
                                         "--innodb-redo-log-capacity=32M",
                                         own_temporary_tables(m_directory)};
     if (::geteuid() == 0) initialize.emplace_back("--user=root");
-    return Process::run(std::move(initialize), m_directory / "log", {});
+    return run_program(std::move(initialize), m_directory / "log", {});
 }
 
 // The server runs first.sql at each start, before it takes connections.
@@ -168,7 +180,7 @@ std::vector<std::string> PrivateServer::command() const {
     return words;
 }
 
-void PrivateServer::kill() { m_process.reset(); }
+void PrivateServer::kill() { m_process.stop(); }
 
 Result<> PrivateServer::restart(std::vector<std::string> options) {
     m_setup.options = std::move(options);
@@ -176,17 +188,18 @@ Result<> PrivateServer::restart(std::vector<std::string> options) {
 }
 
 Result<> PrivateServer::restart() {
-    m_process.reset();
+    const bool postgres = m_engine == Engine::postgresql;
     // PostgreSQL leaves its shared memory behind if it is killed.
-    auto process = Process::start(command(), m_directory / "log", m_engine == Engine::postgresql ? "postgres" : "",
-                                  m_engine == Engine::postgresql ? SIGQUIT : SIGKILL);
-    if (!process) return process.error();
-    m_process = std::make_unique<Process>(std::move(*process));
+    const auto started = m_process.start(command(), {.output = m_directory / "log",
+                                                     .own_group = true,
+                                                     .parent_death_signal = postgres ? SIGQUIT : SIGKILL,
+                                                     .user = postgres ? "postgres" : ""});
+    if (!started) return started.error();
     const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(60);
     for (;;) {
         const auto answers = accepts_connections(m_engine, m_uri);
         if (answers) return base::Ok{};
-        if (!m_process->running() || std::chrono::steady_clock::now() > until)
+        if (!m_process.running() || std::chrono::steady_clock::now() > until)
             return base::unavailable(
                 msg("%1 did not start: %2; see %3", databases::name(m_engine), answers.error().message, (m_directory / "log").string()));
         std::this_thread::sleep_for(std::chrono::milliseconds(50));

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "base/child_process.h"
 #include "xa/databases/drill_directory.h"
 #include "xa/databases/server.h"
-#include "xa/drill/process.h"
 
 namespace indoubt::drill {
 
@@ -49,7 +49,10 @@ class PrivateServer {
     std::filesystem::path m_directory;
     int m_port = 0;
     std::string m_uri, m_password;
-    std::unique_ptr<Process> m_process;  // last, so that it ends before its directory is removed
+    base::ChildProcess m_process;  // last, so that it ends before its directory is removed
 };
+
+// Runs one of a server's tools to completion, as `user` if this process is root. An error includes its output.
+base::Result<> run_program(const std::vector<std::string>& command, const std::filesystem::path& output, const std::string& user);
 
 }  // namespace indoubt::drill
