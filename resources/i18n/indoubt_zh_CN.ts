@@ -15038,6 +15038,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Copy XID</source>
         <translation>复制 XID</translation>
     </message>
+    <message>
+        <source>matches</source>
+        <translation>笔匹配</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::RuleEditor</name>

@@ -361,7 +361,7 @@ void PaymentsPane::showCounts() {
     if (counting) m_count->setText(tr("counting…"));
     else if (exact) m_count->setText(feed::countText(count));
     else m_count->setText(count == 0 ? QStringLiteral("?") : feed::countText(count) + u'+');
-    m_countWords->setText(counting ? QString() : !m_filter.isEmpty() ? tr("match") : count == 1 ? tr("payment") : tr("payments"));
+    m_countWords->setText(counting ? QString() : !m_filter.isEmpty() ? (count == 1 ? tr("match") : tr("matches")) : count == 1 ? tr("payment") : tr("payments"));
     // An empty list shows the notice itself. One that is gone within a moment does not move the table.
     m_notice->setText(notice);
     if (notice.isEmpty() || m_model->rowCount() == 0) m_noticeLater.stop(), m_notice->hide();

@@ -191,7 +191,7 @@ void FilterField::paintEvent(QPaintEvent* event) {
         }
         p.restore();
 
-        // Hint after the text, count or key at the right.
+        // The hint in an empty field, and the count or key at the right.
         const qreal end = text().isEmpty() ? lead : origin + at(static_cast<int>(text().size())) + 12;
         qreal right = width() - 8;
         const QString said = rightText();
@@ -211,8 +211,7 @@ void FilterField::paintEvent(QPaintEvent* event) {
                 right -= key.width() + 4;
             }
         }
-        const double hintRoom = text().isEmpty() ? 60 : QFontMetricsF(theme::font(TextRole::Small)).horizontalAdvance(m_hint);
-        if (!m_hint.isEmpty() && m_verdict.ok && !completionOpen() && end + hintRoom < right) {
+        if (text().isEmpty() && !completionOpen() && end + 60 < right) {
             p.setPen(t.muted);
             p.drawText(QRectF(end, 0, right - end, height()), Qt::AlignLeft | Qt::AlignVCenter,
                        QFontMetricsF(p.font()).elidedText(m_hint, Qt::ElideRight, right - end));
