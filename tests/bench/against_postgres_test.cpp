@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: label=bench timeout=900 serial
+// ctest: label=bench timeout=1500 serial
 // Committed payments over three participants, beside three PostgreSQL servers that commit the same payment in two phases: by turns, in the
 // same minutes, on the same disk, so that the ratio holds where a figure alone would not. resources/docs/reference/benchmarks.md has the
 // figures. It prints them, and fails only where money or counts are wrong, or the subscriber has missed events.
@@ -18,13 +18,15 @@ namespace {
 
 constexpr int accounts = 100'000;
 
-TransferLoad indoubt_transfers(const Daemon& user, int clients, double seconds, QByteArray& problem, const QStringList& options = {}) {
+TransferLoad indoubt_transfers(const Daemon& user, int clients, double seconds, QByteArray& problem, const QStringList& options = {},
+                               QJsonObject* daemon = nullptr) {
     const Answer answer = user.json(QStringList{"bench", "commit", "--clients", QString::number(clients), "--seconds", QString::number(seconds), "--accounts",
                                      QString::number(accounts), "--participants", "3", "--trace", "sampled"} + options);
     const auto found = answer.json();
     // A figure counts only if nothing was given up for it.
     const bool whole = found.value("oracle").toObject().value("equal").toBool() && found.value("gaps_seen").toInteger(-1) == 0;
     if (answer.code != 0 || !whole) problem = answer.text();
+    if (daemon) *daemon = found.value("daemon").toObject();
     const auto us = [&](const char* which, const char* percentile) { return found.value(which).toObject().value(percentile).toInteger(); };
     return {found.value("committed_per_s").toDouble(), us("decided", "p50_us"), us("applied", "p50_us"), us("applied", "p99_us"), {}};
 }
@@ -45,45 +47,57 @@ std::int64_t run_sql(const QString& uri, const std::string& statement) {
     return rows && !rows->empty() ? number<std::int64_t>(rows->front(), 0) : 0;
 }
 
+struct Turns {
+    int clients = 0;
+    double warm_up_s = 0, seconds = 0;
+    int rounds = 0;
+};
+
+void by_turns(const Turns& turns) {
+    const PostgresServers servers(PostgresServers::programs(), 3);
+    QVERIFY2(servers.problem().isEmpty(), qPrintable(servers.problem()));
+    const std::string opened = open_postgres_accounts(servers.loopback(), accounts);
+    QVERIFY2(opened.empty(), opened.c_str());
+    const Daemon user(QStringList{"--version"});
+    std::vector<double> rates, latencies;
+    for (int round = 0; round < turns.rounds; ++round) {
+        QByteArray problem;
+        QJsonObject daemon;
+        const TransferLoad ours = indoubt_transfers(user, turns.clients, turns.seconds, problem, {"--warm-up", QString::number(turns.warm_up_s)}, &daemon);
+        QVERIFY2(problem.isEmpty(), problem);
+        print("Indoubt", turns.clients, ours);
+        fmt::print("  history at most {:.1f} s behind; per payment {:.0f} us of processor time and {:.1f} kB written; peak memory {:.0f} MB\n",
+                   daemon["history_lag_s"].toDouble(-1), daemon["processor_us_per_payment"].toDouble(-1),
+                   daemon["bytes_written_per_payment"].toDouble() / 1e3, daemon["peak_memory_bytes"].toDouble() / 1e6);
+        const TransferLoad theirs = run_postgres_transfers(servers.loopback(), user.file("decisions").toStdString(), accounts, turns.clients, turns.warm_up_s, turns.seconds);
+        QVERIFY2(theirs.problem.empty(), theirs.problem.c_str());
+        print("PostgreSQL, TCP", turns.clients, theirs);
+        std::fflush(stdout);
+        rates.push_back(ours.per_second / theirs.per_second);
+        latencies.push_back(ratio(ours.applied_p50_us, theirs.applied_p50_us));
+    }
+    for (auto& [what, ratios] : {std::pair("rate", &rates), std::pair("p50", &latencies)}) {
+        std::ranges::sort(*ratios);
+        fmt::print("Indoubt's {} is {:.2f} times PostgreSQL's (median; {:.2f} to {:.2f})\n", what, (*ratios)[ratios->size() / 2], ratios->front(), ratios->back());
+    }
+}
+
 }  // namespace
 
 class AgainstPostgresTest : public QObject {
     Q_OBJECT
   private slots:
-    void the_same_payment_by_turns() {
-        const QString programs = PostgresServers::programs();
-        if (programs.isEmpty()) QSKIP("PostgreSQL is not installed (Debian: apt-get install postgresql)");
-        const PostgresServers servers(programs, 3);
-        QVERIFY2(servers.problem().isEmpty(), qPrintable(servers.problem()));
-        const std::string opened = open_postgres_accounts(servers.loopback(), accounts);
-        QVERIFY2(opened.empty(), opened.c_str());
-        const Daemon user(QStringList{"--version"});
-        const std::string decisions = user.file("decisions").toStdString();
-
-        for (int round = 1; round <= 3; ++round) {
-            fmt::print("round {}\n", round);
-            for (const int clients : {1, 32, 64}) {
-                QByteArray problem;
-                const TransferLoad ours = indoubt_transfers(user, clients, 5, problem);
-                QVERIFY2(problem.isEmpty(), problem);
-                print("Indoubt", clients, ours);
-                for (const bool loopback : {true, false}) {
-                    const TransferLoad theirs = run_postgres_transfers(loopback ? servers.loopback() : servers.sockets(), decisions, accounts, clients, 1, 4);
-                    QVERIFY2(theirs.problem.empty(), theirs.problem.c_str());
-                    print(loopback ? "PostgreSQL, TCP" : "PostgreSQL, unix sockets", clients, theirs);
-                    fmt::print("{:24}              {:7.2f} x            {:20.2f} x {:19.2f} x {:9.2f} x\n", "  ratio", ours.per_second / theirs.per_second,
-                               ratio(ours.decided_p50_us, theirs.decided_p50_us), ratio(ours.applied_p50_us, theirs.applied_p50_us), ratio(ours.applied_p99_us, theirs.applied_p99_us));
-                }
-                std::fflush(stdout);
-            }
-        }
+    void initTestCase() {
+        if (PostgresServers::programs().isEmpty()) QSKIP("PostgreSQL is not installed (Debian: apt-get install postgresql)");
     }
 
-    // Indoubt's participants keep their accounts in the servers that the plain client uses. The goal is 70 % of its rate.
+    // The warm-up fills every cache and lets snapshots and checkpoints begin, so that no work is postponed beyond the measurement.
+    void sustained_rate_by_turns() { by_turns({.clients = 32, .warm_up_s = 50, .seconds = 40, .rounds = 3}); }
+    void one_client_by_turns() { by_turns({.clients = 1, .warm_up_s = 1, .seconds = 5, .rounds = 5}); }
+
+    // Indoubt's participants keep their accounts in the servers that the plain client uses.
     void postgres_participants_by_turns() {
-        const QString programs = PostgresServers::programs();
-        if (programs.isEmpty()) QSKIP("PostgreSQL is not installed (Debian: apt-get install postgresql)");
-        const PostgresServers servers(programs, 3);
+        const PostgresServers servers(PostgresServers::programs(), 3);
         QVERIFY2(servers.problem().isEmpty(), qPrintable(servers.problem()));
         constexpr std::int64_t opening = 100'000'000;
         constexpr int clients = 32;

@@ -12,6 +12,7 @@
 #include "accounts/factory/factory.h"
 #include "cli/lab/bench.h"
 #include "cli/lab/closed_loop.h"
+#include "cli/lab/daemon_meter.h"
 #include "engine/commit/cost.h"
 #include "cli/lab/own_cluster.h"
 #include "cli/common/render.h"
@@ -125,8 +126,29 @@ std::string check_sums(const AccountTotals& expected, const base::Result<Account
                : fmt::format("the account total is {} too {}", money(std::abs(difference), eur), difference > 0 ? "high" : "low");
 }
 
+// What the daemon did during the measurement. Its use of the machine is known only if the benchmark has started it.
+struct DaemonFigures {
+    std::optional<std::int64_t> history_lag_ns;
+    std::optional<ProcessUse> each_payment;
+};
+
+Json json_of(const DaemonFigures& daemon) {
+    const auto& use = daemon.each_payment;
+    return {{"history_lag_s", daemon.history_lag_ns ? Json(static_cast<double>(*daemon.history_lag_ns) / 1e9) : Json()},
+            {"processor_us_per_payment", use ? Json(use->processor_seconds * 1e6) : Json()},
+            {"bytes_written_per_payment", use ? Json(use->bytes_written) : Json()},
+            {"peak_memory_bytes", use ? Json(use->peak_memory_bytes) : Json()}};
+}
+
+void print(const DaemonFigures& daemon) {
+    if (daemon.history_lag_ns) say("the payment history was at most {:.1f} s behind\n", static_cast<double>(*daemon.history_lag_ns) / 1e9);
+    if (const auto& use = daemon.each_payment)
+        say("per payment, the daemon used {:.0f} us of processor time and wrote {:.1f} kB; its peak memory was {} MB\n",
+            use->processor_seconds * 1e6, use->bytes_written / 1e3, use->peak_memory_bytes / 1'000'000);
+}
+
 void report(Context& context, const BenchOptions& options, LoadResult& load, const Counts& counts, const Counter::Heard& heard,
-            const std::string& sums, const Machine& here) {
+            const std::string& sums, const Machine& here, const DaemonFigures& daemon) {
     const Percentiles decided = percentiles(load.decided_us), applied = percentiles(load.applied_us);
     const double per_second = static_cast<double>(load.committed_in_time) / load.seconds;
     const auto expected = commit::cost_seen(options.protocol, static_cast<std::uint32_t>(options.participants), static_cast<std::size_t>(2 * options.faults + 1), 0, 0);
@@ -167,6 +189,7 @@ void report(Context& context, const BenchOptions& options, LoadResult& load, con
              {"problem", sums.empty() ? load.problem : sums},
              {"events_seen", heard.events},
              {"gaps_seen", heard.gaps},
+             {"daemon", json_of(daemon)},
              {"conditions",
               {{"cores", here.cores}, {"processor", here.processor}, {"file_system", here.file_system}, {"subscribers", 1}}}});
     }
@@ -186,6 +209,7 @@ void report(Context& context, const BenchOptions& options, LoadResult& load, con
     costs.row({"messages", count_text(counts.messages), fmt::format("{:.3f}", each(counts.messages)), expected ? std::to_string(expected->messages) : "-"});
     costs.row({"syncs (grouped)", count_text(counts.syncs), fmt::format("{:.3f}", each(counts.syncs)), ""});
     costs.print();
+    print(daemon);
     say("{}; {}; {} events received by the subscriber{}\n",
                !fault_free ? "counts not checked: some payments did not commit"
                : !expected ? "no expected counts: this protocol batches the decisions of many payments"
@@ -196,7 +220,8 @@ void report(Context& context, const BenchOptions& options, LoadResult& load, con
     if (!load.problem.empty()) context.message(load.problem);
 }
 
-void measure_commits(Context& context, client::OperatorClient& client, const BenchOptions& options, const std::string& run) {
+void measure_commits(Context& context, client::OperatorClient& client, const BenchOptions& options, const std::string& run,
+                     std::optional<pid_t> process) {
     const Machine here = machine(options.directory.empty() ? std::filesystem::temp_directory_path().string()
                                                            : std::filesystem::absolute(options.directory).string());
     std::vector<base::NodeId> participants;
@@ -228,13 +253,22 @@ void measure_commits(Context& context, client::OperatorClient& client, const Ben
     const auto before = settled_counts(client);
     if (!before) return context.fail(before.error());
     const Counter::Heard heard_before = counter.since({});
+    const auto use = [&] { return process ? use_of_process(*process) : std::nullopt; };
+    const auto use_before = use();
+    const HistoryLagMeter lag(client);
     LoadResult load = loop.run(options.seconds);
+    DaemonFigures daemon{lag.longest_ns(), {}};
+    if (const auto use_after = use(); use_before && use_after && load.committed > 0) {
+        const auto payments = static_cast<double>(load.committed);
+        daemon.each_payment = {(use_after->processor_seconds - use_before->processor_seconds) / payments,
+                               (use_after->bytes_written - use_before->bytes_written) / payments, use_after->peak_memory_bytes};
+    }
     const auto after = settled_counts(client);
     if (!after) return context.fail(after.error());
     const std::string sums = options.external.empty() ? check_sums(*expected, account_totals(client, participants)) : "";
     if (load.committed == 0 && load.problem.empty() && !options.external.empty())
         load.problem = "no payment committed; check that the external accounts are reachable, and contain the accounts that --help describes";
-    report(context, options, load, *after - *before, counter.since(heard_before), sums, here);
+    report(context, options, load, *after - *before, counter.since(heard_before), sums, here, daemon);
 }
 
 void bench_own_cluster(Context& context, const BenchOptions& options) {
@@ -244,7 +278,7 @@ void bench_own_cluster(Context& context, const BenchOptions& options) {
                                        "--faults", std::to_string(options.faults), "--trace", options.trace};
     for (const std::string& accounts : options.external) arguments.push_back("--accounts=" + accounts);
     auto own = OwnCluster::start(options.directory, arguments);
-    if (context.take(own)) measure_commits(context, (*own)->client(), options, std::to_string(getpid()));
+    if (context.take(own)) measure_commits(context, (*own)->client(), options, std::to_string(getpid()), (*own)->process());
 }
 
 void bench_running_cluster(Context& context, client::OperatorClient& client, const CLI::App& command, BenchOptions options) {
@@ -262,7 +296,7 @@ void bench_running_cluster(Context& context, client::OperatorClient& client, con
     options.trace = info->trace;
     for (const auto& member : info->shape.members)
         if (!member.accounts.empty()) options.external.push_back(member.node.name() + "=" + member.accounts);
-    measure_commits(context, client, options, std::to_string(now_ns() / 1000));
+    measure_commits(context, client, options, std::to_string(now_ns() / 1000), std::nullopt);
 }
 
 }  // namespace
@@ -299,6 +333,7 @@ void add_bench_commit(CLI::App& bench, Context& context) {
     command->add_option("--seed", options->seed, "the random seed")->capture_default_str();
     command->footer(
         "Each payment debits one account and credits one at every other participant. Exit code 1: a total or count is wrong.\n"
+        "A few seconds show a peak. For the sustained rate, use --warm-up 50 --seconds 40.\n"
         "With --cluster, it measures that running cluster and leaves its accounts and payments there.");
     command->callback([&context, command, options] {
         if (context.cluster_file.empty()) return bench_own_cluster(context, *options);

@@ -16,10 +16,11 @@ class OwnCluster {
     // `parent`: where its directory is made (the file system that is measured); empty: the temporary directory. `arguments` go to indoubtd.
     // Waits until it answers. Errors carry the last lines that it said.
     static base::Result<std::unique_ptr<OwnCluster>> start(const std::string& parent, const std::vector<std::string>& arguments);
-    ~OwnCluster();  // SIGTERM, after five seconds SIGKILL; removes the directory
+    ~OwnCluster();  // SIGTERM, after ten seconds SIGKILL; removes the directory
     OwnCluster(const OwnCluster&) = delete;
 
     client::OperatorClient& client() { return *m_client; }
+    pid_t process() const { return m_daemon.pid(); }
     const std::filesystem::path& directory() const { return m_directory; }
 
   private:

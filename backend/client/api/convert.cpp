@@ -146,6 +146,7 @@ Result<ClusterInfo> from_message(const v1::ClusterInfo& message) {
     info.compares_files = message.compares_files();
     info.keeps_dated = message.keeps_dated();
     info.repeats_payments = message.repeats_payments();
+    if (message.has_history_lag_ns()) info.history_lag_ns = message.history_lag_ns();
     info.reminds = message.reminds();
     return info;
 }
