@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "cluster/config/copies.h"
 #include "cluster/config/memory.h"
-#include "net/security/address.h"
 
 extern "C" __attribute__((weak)) void MallocExtension_ReleaseFreeMemory();  // of the programs' allocator; sanitizers have none
 
@@ -58,18 +57,15 @@ base::Result<> PaymentHost::prepare() {
     m_facts.shape = m_members.shape();
     m_facts.faults_allowed = allows_faults(m_options);
     const MemoryShares shares = share_out(m_options.memory_mb, m_members.shape().members.size());
-    const auto sockets = prepare_service(shares);
-    if (!sockets) return sockets.error();
-    for (const auto& member : m_members.shape().members) add_node(member, *sockets, shares.trace_events);
+    if (const auto prepared = prepare_service(shares); !prepared) return prepared.error();
+    for (const auto& member : m_members.shape().members) add_node(member, shares.trace_events);
     return base::Ok{};
 }
 
-void PaymentHost::add_node(const events::ClusterShape::Member& member, const std::filesystem::path& sockets, std::size_t trace_events) {
+void PaymentHost::add_node(const events::ClusterShape::Member& member, std::size_t trace_events) {
     const base::NodeId id = member.node;
     LifeSettings settings = m_node_control.settings_for(id, m_options, m_clock, m_faults);
     settings.database = m_directory.database(id);
-    settings.listen = security::socket_address(sockets / (id.name() + ".sock"));
-    settings.token = m_token;
     settings.screening = &screening();
     Sampler sampler(m_hub.add_source(), m_options.trace, [this](const base::Xid& xid) { m_node_control.announce(xid); }, trace_events);
     m_members.add(std::make_unique<Node>(member, std::move(settings), std::move(sampler)));

@@ -36,19 +36,19 @@ class PaymentHost final : public RoutingHost {
 
   private:
     base::Result<> prepare();  // shape, token, nodes; nothing runs yet
-    void add_node(const events::ClusterShape::Member& member, const std::filesystem::path& sockets, std::size_t trace_events);
+    void add_node(const events::ClusterShape::Member& member, std::size_t trace_events);
     base::Result<> open_first_accounts();
 
     Started m_started;  // to be remembered once it runs
     runtime::FaultBox m_faults;
+    LocalNetwork m_network;
     Members m_members;
-    Links m_links{m_members};
     const Audit m_audit{m_members, m_log};
     LostRecords m_lost_records{m_members, m_hub, m_log};
     HistoryReplay m_history_replay{m_members, m_hub, m_clock, replayed_records_max(m_options)};
     FaultControl m_fault_control{m_members, m_faults, m_audit, *this};
     Opening m_opening{m_members, m_lost_records, m_options};
-    NodeControl m_node_control{m_members, m_links, m_opening.checks(m_history_replay), m_audit, m_log};
+    NodeControl m_node_control{m_members, m_network, m_opening.checks(m_history_replay), m_audit, m_log};
     std::unique_ptr<LogRepairer> m_repairer;    // of nodes that have lost records
     std::future<void> m_tidied;
     bool m_stopped = false;

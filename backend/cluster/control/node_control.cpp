@@ -12,17 +12,14 @@ namespace indoubt::cluster {
 namespace {
 using namespace std::chrono_literals;
 using operators::NodeAction;
-constexpr std::int64_t links_most_ms = 2000;
-constexpr std::int64_t relink_most_ms = 1000;
-constexpr int silent_most_ms = 100;
 constexpr auto promote_most = 100ms;
 }  // namespace
 
-NodeControl::NodeControl(Members& members, Links& links, Checks checks, const Audit& audit, ProgramLog log)
-    : m_members(members), m_links(links), m_checks(std::move(checks)), m_audit(audit), m_log(std::move(log)) {}
+NodeControl::NodeControl(Members& members, LocalNetwork& network, Checks checks, const Audit& audit, ProgramLog log)
+    : m_members(members), m_network(network), m_checks(std::move(checks)), m_audit(audit), m_log(std::move(log)) {}
 
 LifeSettings NodeControl::settings_for(base::NodeId id, const ClusterOptions& options, HostClock& clock, runtime::FaultBox& faults) {
-    LifeSettings settings{{}, {}, {}, {}, options.disk ? options.disk(id) : nullptr, clock, faults, {}, {}, {}};
+    LifeSettings settings{{}, {}, {}, options.disk ? options.disk(id) : nullptr, clock, faults, m_network, {}, {}};
     settings.core.self = id;
     settings.core.shape = m_members.shared_shape();
     settings.core.prepare_timeout_ms = options.prepare_timeout_ms;
@@ -32,24 +29,14 @@ LifeSettings NodeControl::settings_for(base::NodeId id, const ClusterOptions& op
     settings.attach_accounts = options.attach_accounts;
     settings.snapshot_records = share_out(options.memory_mb, m_members.shape().members.size()).snapshot_records;
     settings.ended = [this, id](base::Incarnation incarnation, const Text& why, bool broken) { ended(id, incarnation, why, broken); };
-    settings.linked = [this, id](base::NodeId peer) { m_links.linked(id, peer); };
     settings.log_line = [this](const std::string& line) { m_log(Remark::trouble, line); };
     return settings;
-}
-
-void NodeControl::launch(Node& node) {
-    std::map<base::NodeId, std::string> addresses;
-    for (const auto& other : m_members) addresses[other->id()] = other->address();
-    node.go(addresses, [this, &node](base::NodeId to) { return m_links.eager(node.id(), to); });
-    for (const auto& other : m_members)
-        if (auto life = other->life(); life && other.get() != &node) life->network().hurry(node.id());
 }
 
 void NodeControl::run() {
     std::lock_guard lock(m_mutex);
     for (auto& node : m_members)
-        if (node->life()) launch(*node);  // the others stay down until an operator restarts them
-    if (!m_links.wait(links_most_ms, nullptr)) m_log(Remark::trouble, "some nodes are not connected yet");
+        if (const auto life = node->life()) life->go();  // the others stay down until an operator restarts them
 }
 
 base::Result<> NodeControl::bring_up(Node& node, const events::OperatorNote* accepted) {
@@ -80,34 +67,28 @@ void NodeControl::replace(Node& node, const Text& problem) {
 base::Result<> NodeControl::begin(Node& node) {
     if (auto begun = node.begin(m_members.shared_shape()); !begun) return begun;
     m_checks.begun(node);
-    launch(node);
-    m_links.wait(relink_most_ms, &node);
+    node.life()->go();
+    node.life()->wait_until_published();
     m_log(Remark::progress, "node " + node.id().name() + " is up");
     return base::Ok{};
 }
 
 void NodeControl::take_down(Node& node, const Text& why, bool gently, Text problem) {
     node.end(why, gently, std::move(problem));
-    m_links.gone(node.id());
     report_failure(node.id());
 }
 
 // The failure detector. This process knows which of its nodes has ended, so no timeouts are needed, a suspended or partitioned node is
-// never reported as dead, and the report arrives before the node can restart. Messages that the node had sent are read first. There are two
-// limits: frames in flight when the streams are cut are lost, and a crash of the whole process is never reported.
+// never reported as dead, and the report arrives before the node can restart. It follows the node's last messages in each mailbox. A crash
+// of the whole process is never reported.
 void NodeControl::report_failure(base::NodeId id) {
-    for (const auto& other : m_members) {
-        auto life = other->life();
-        if (!life || other->id() == id) continue;
-        if (!life->network().wait_silent(id, silent_most_ms))
-            m_log(Remark::trouble, "node " + other->id().name() + " still has a connection from node " + id.name() + ", which is down");
-        life->post(runtime::PeerDown{id});
-    }
+    for (const auto& other : m_members)
+        if (const auto life = other->life(); life && other->id() != id) life->post(runtime::PeerDown{id});
 }
 
 void NodeControl::ended(base::NodeId id, base::Incarnation incarnation, const Text& why, bool broken) {
     m_worker.run([this, id, incarnation, why, broken] {
-        // Messages from the node's last step are still in flight, and closing the streams at once would lose them.
+        // Messages from the node's last step to other hosts are still in flight, and closing the streams at once would lose them.
         if (!broken) std::this_thread::sleep_for(10ms);
         std::lock_guard lock(m_mutex);
         Node* node = m_members.find(id);

@@ -15,7 +15,7 @@
 
 #include "base/text.h"
 #include "cluster/control/audit.h"
-#include "cluster/node/links.h"
+#include "cluster/node/members.h"
 #include "service/host/host.h"
 #include "service/host/worker.h"
 
@@ -29,7 +29,7 @@ class NodeControl {
         std::function<base::Result<>(Node&, const events::OperatorNote* accepted)> opened;  // after an error it stays down
         std::function<void(Node&)> begun;                                                   // it does not run yet
     };
-    NodeControl(Members& members, Links& links, Checks checks, const Audit& audit, ProgramLog log);
+    NodeControl(Members& members, LocalNetwork& network, Checks checks, const Audit& audit, ProgramLog log);
 
     // The settings of a node that reports to this object. The caller adds its database and address.
     LifeSettings settings_for(base::NodeId id, const ClusterOptions& options, HostClock& clock, runtime::FaultBox& faults);
@@ -52,7 +52,6 @@ class NodeControl {
 
   private:
     base::Result<> begin(Node& node);                                                     // m_mutex
-    void launch(Node& node);                                                              // an open node begins to run; m_mutex
     base::Result<> bring_up(Node& node, const events::OperatorNote* accepted = nullptr);  // m_mutex
     void take_down(Node& node, const Text& why, bool gently, Text problem = {});
     void report_failure(base::NodeId node);
@@ -60,7 +59,7 @@ class NodeControl {
     void promote_later(Node& node, std::function<void()> done);
 
     Members& m_members;
-    Links& m_links;
+    LocalNetwork& m_network;
     const Checks m_checks;
     const Audit& m_audit;
     const ProgramLog m_log;

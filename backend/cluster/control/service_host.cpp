@@ -20,7 +20,7 @@ ServiceHost::ServiceHost(ClusterOptions options, DataDirectory directory)
 
 ServiceHost::~ServiceHost() = default;
 
-base::Result<std::filesystem::path> ServiceHost::prepare_service(const MemoryShares& shares) {
+base::Result<> ServiceHost::prepare_service(const MemoryShares& shares) {
     auto token = security::make_token();
     if (!token) return token.error();
     m_token = std::move(token).value();
@@ -35,7 +35,7 @@ base::Result<std::filesystem::path> ServiceHost::prepare_service(const MemorySha
     m_facts.prepare_timeout_ms = m_options.prepare_timeout_ms;
     m_hub.limit(hub_limits(m_options, shares));
     m_memory.emplace(m_hub, hub_limits(m_options, shares), m_options.memory_mb);
-    return sockets;
+    return base::Ok{};
 }
 
 base::Result<> ServiceHost::serve() {

@@ -46,8 +46,8 @@ class ServiceHost : public operators::Host {
     base::Result<> save_setting(std::string_view name, const std::string& content) override;
 
   protected:
-    // Makes the token, chooses the address and limits the hub's memory. Returns the directory for sockets.
-    base::Result<std::filesystem::path> prepare_service(const MemoryShares& shares);
+    // Makes the token, chooses the address and limits the hub's memory.
+    base::Result<> prepare_service(const MemoryShares& shares);
     base::Result<> serve();
     // Serves as a gateway instead. Call it again when the role may have changed, or after an error, but not during or after stop_serving().
     // A promotion or demotion restarts the service, which waits for the calls in progress.

@@ -112,24 +112,23 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
         return begun;
     }
 
-    transport::PeerSettings peer;
-    peer.self = m_settings.core.self;
-    peer.incarnation = m_incarnation;
-    peer.cluster = m_settings.core.shape->name;
-    peer.token = m_settings.token;
-    peer.listen = m_settings.listen;
-    if (const RemotePeers* remote = m_settings.remote) {
-        peer.tls = remote->tls;
-        peer.host_names = remote->host_names;
-        if (remote->open_store && m_settings.core.manages())
-            m_store = remote->open_store(peer.self, [this](events::Envelope answer) { post(std::move(answer)); });
-    }
-    auto network = transport::PeerNetwork::start(std::move(peer), *this);
+    if (m_settings.remote)
+        if (auto connected = connect_hosts(*m_settings.remote); !connected) return connected;
+    m_settings.local.join(m_settings.core.self, m_incarnation, *this);
+    return base::Ok{};
+}
+
+base::Result<> Life::connect_hosts(const RemotePeers& remote) {
+    const runtime::CoreConfig& core = m_settings.core;
+    if (remote.open_store && core.manages()) m_store = remote.open_store(core.self, [this](events::Envelope answer) { post(std::move(answer)); });
+    auto network = transport::PeerNetwork::start({core.self, m_incarnation, core.shape->name, m_settings.listen, remote.tls, remote.host_names}, *this);
     if (!network) {
         finish(msg("it cannot listen: %1", network.error().message), false);
         return network.error();
     }
     m_network = std::move(network).value();
+    // Participants connect to each other only with their first message.
+    for (const auto& [node, address] : remote.addresses) m_network->connect(node, address, core.manages() || core.shape->manages(node));
     return base::Ok{};
 }
 
@@ -189,7 +188,7 @@ void Life::wait_until_published() {
 
 // ---- the loop ----
 
-// gRPC's thread has decoded the messages, as a rule on the other core.
+// Another thread has made the messages, usually on another core.
 void Life::fetch_messages_ahead(std::span<const Input> rest) {
     const auto message = [rest](std::size_t steps) {
         const auto* envelope = steps < rest.size() ? std::get_if<events::Envelope>(std::get_if<runtime::DriverInput>(&rest[steps])) : nullptr;
@@ -230,7 +229,7 @@ void Life::run() {
             (void)m_sampler.take_submitted();  // of a payment whose day has come: nobody waits for its XID
         }
         // What a step released before a fault struck has left the node; what an order or the disk cut off has not.
-        if (!m_ending.load()) m_network->flush();
+        if (!m_ending.load()) flush_messages();
         turn.end();  // other nodes are at work while this one answers its clients
         m_sampler.flush();
         if (m_driver->announced()) m_sampler.hub().idle();
@@ -303,7 +302,7 @@ void Life::stand_still(base::Turn& turn) {
     }
     m_driver->handle(runtime::Suspension{true, std::move(suspended)});
     turn.end();
-    m_network->flush();
+    flush_messages();
     m_sampler.flush();
     m_sampler.hub().idle();
     {
@@ -339,7 +338,6 @@ void Life::received(std::vector<events::Envelope>&& envelopes) {
 void Life::connected(base::NodeId node, base::Incarnation incarnation) {
     m_mailbox.push_unbounded(Input(runtime::DriverInput(runtime::PeerUp{node, incarnation})));
     if (m_settings.core.shape->manages(node)) m_mailbox.push_unbounded(Input(runtime::DriverInput(runtime::AskNow{node})));
-    m_settings.linked(node);
 }
 
 void Life::rejected(const std::string& why) { m_settings.log_line("node " + m_name + ": " + why); }
@@ -347,7 +345,13 @@ void Life::rejected(const std::string& why) { m_settings.log_line("node " + m_na
 void Life::send(const events::Envelope& envelope) {
     if (envelope.keep_trace) m_sampler.keep(envelope.message->xid);
     if (m_store && envelope.message->to == commit::etcd::store_node()) m_store->send(envelope);
+    else if (!m_settings.remote || !m_settings.remote->addresses.contains(envelope.message->to)) m_outbox.send(envelope);
     else if (m_network) m_network->send(envelope);
+}
+
+void Life::flush_messages() {
+    m_outbox.flush();
+    if (m_network) m_network->flush();
 }
 
 std::optional<base::Error> Life::broken() const {
@@ -428,6 +432,7 @@ void Life::finish(const Text& why, bool gently, events::NoteTopic topic) {
     }
     m_state_changed.notify_all();
     m_mailbox.close();
+    if (m_driver) m_settings.local.leave(m_settings.core.self);
     if (m_thread.joinable()) m_thread.join();
     else if (m_driver) tell_crash(why, topic);  // it started and never ran: its restart must not stand alone
     m_store.reset();

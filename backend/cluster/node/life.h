@@ -2,7 +2,7 @@
 // One incarnation of a node: everything a crash takes away. Log, driver, peer network, mailbox, the callers that wait, and the
 // loop thread that ties them together. It begins with open() and start(), runs after go(), and ends exactly once.
 //
-// Crash (DESIGN.md, what a crash is): mailbox, held effects, unsent frames and the writer's queue are dropped; streams are torn
+// Crash (DESIGN.md, what a crash is): mailbox, held effects, unsent messages and the writer's queue are dropped; streams are torn
 // down; a sync in flight may land, its completion is discarded; the next incarnation opens the file only after this one let go.
 //
 // Threads: open, start, go, and finish on the shell's control thread; post, submit and the rest from any.
@@ -22,6 +22,7 @@
 #include "base/turn.h"
 #include "cluster/node/clock.h"
 #include "cluster/config/log_shape.h"
+#include "cluster/node/local_network.h"
 #include "cluster/node/member.h"
 #include "cluster/node/requests.h"
 #include "cluster/node/sampler.h"
@@ -35,7 +36,7 @@ namespace indoubt::cluster {
 // What a node needs in a cluster on several hosts.
 struct RemotePeers {
     security::TlsFiles tls;
-    std::map<base::NodeId, std::string> addresses, host_names;
+    std::map<base::NodeId, std::string> addresses, host_names;  // `addresses`: only of the nodes on other hosts
     // etcd-2pc only: connects a coordinator to the decision store, and reports on the loop thread that it needs a new incarnation.
     std::function<std::unique_ptr<ports::Network>(base::NodeId, std::function<void(events::Envelope)>)> open_store;
     std::function<void(base::NodeId)> fenced;
@@ -43,13 +44,13 @@ struct RemotePeers {
 
 struct LifeSettings {
     runtime::CoreConfig core;
-    std::string database, listen, token;
+    std::string database, listen;                             // `listen`: only with `remote`
     std::shared_ptr<storage::VfsShim> disk;                   // null: its own
     HostClock& clock;
     runtime::FaultBox& faults;
+    LocalNetwork& local;
     // The incarnation ended by itself: a fault or its disk. On the loop thread, as its last act; must only enqueue.
     std::function<void(base::Incarnation incarnation, const Text& why, bool broken)> ended;
-    std::function<void(base::NodeId peer)> linked;          // its link to a peer is up; must only enqueue
     std::function<void(const std::string&)> log_line;       // for the program's log; any thread
     bool accept_loss = false;                               // somebody has decided that it goes on although records are gone
     std::uint64_t snapshot_records = base::limits::snapshot_records;  // between two snapshots; a smaller value saves memory at a start
@@ -86,7 +87,7 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     // not fit this shape.
     base::Result<> start(std::shared_ptr<const events::ClusterShape> shape);
 
-    transport::PeerNetwork& network() { return *m_network; }  // connect() before go()
+    std::vector<transport::BrokenLink> broken_links() const { return m_network ? m_network->broken_links() : std::vector<transport::BrokenLink>(); }
     const ports::Recovered& recovered() const override { return m_opened.recovered; }
     const runtime::Core& core() const override { return m_driver->core(); }  // before go() only
     const std::vector<std::string>& remarks() const { return m_opened.remarks; }
@@ -128,6 +129,8 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
 
     base::Result<> avoid_xids_of_original();
     base::Result<> connect_accounts();
+    base::Result<> connect_hosts(const RemotePeers& remote);
+    void flush_messages();
     void run();
     static void fetch_messages_ahead(std::span<const Input> rest);
     void snapshot_if_due();
@@ -147,7 +150,8 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     events::Losses m_losses;
     std::int64_t m_whole_until = 0;
     std::unique_ptr<storage::SqliteLog> m_log;
-    std::unique_ptr<transport::PeerNetwork> m_network;
+    LocalNetwork::Outbox m_outbox{m_settings.local};
+    std::unique_ptr<transport::PeerNetwork> m_network;  // to other hosts; null without them
     std::unique_ptr<ports::Network> m_store;
     std::unique_ptr<ports::Accounts> m_accounts;
     std::unique_ptr<runtime::Driver> m_driver;

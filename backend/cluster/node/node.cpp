@@ -39,7 +39,6 @@ base::Result<> Node::begin(std::shared_ptr<const events::ClusterShape> shape) {
     for (const auto& remark : life->remarks()) m_settings.log_line("node " + id().name() + ": " + remark);
     std::lock_guard lock(m_mutex);
     m_life = std::move(life);
-    m_address = m_life->network().address();
     m_problem.clear();
     m_broken.reset();
     m_new = !m_life->core().books().external() && m_life->core().books().accounts() == 0 && !m_life->core().losses().any() && m_settings.core.participates();
@@ -58,13 +57,6 @@ base::Error Node::failed(const base::Error& error) {
     std::lock_guard lock(m_mutex);
     m_problem = error.message;
     return {error.code, msg("node %1: %2", id().name(), error.message), error.reason};
-}
-
-void Node::go(const std::map<base::NodeId, std::string>& addresses, const std::function<bool(base::NodeId)>& eager) {
-    auto own = life();
-    for (const auto& [node, address] : m_settings.remote ? m_settings.remote->addresses : addresses)
-        if (node != id() && !address.empty()) own->network().connect(node, address, eager(node));
-    own->go();
 }
 
 void Node::end(const Text& why, bool gently, Text problem, events::NoteTopic topic) {
@@ -155,11 +147,6 @@ base::Result<std::shared_ptr<Endpoint>> Node::reach() const {
     }
 }
 
-std::string Node::address() const {
-    std::lock_guard lock(m_mutex);
-    return m_address.empty() ? m_settings.listen : m_address;  // the others dial it also where it has not been up yet
-}
-
 LifeFigures Node::last_figures() const {
     std::lock_guard lock(m_mutex);
     return m_last;
@@ -173,7 +160,7 @@ operators::NodeFacts Node::facts() const {
     facts.bic = m_member.bic;
     facts.state = !m_life ? "down" : m_life->paused() ? "suspended" : "up";
     facts.coordinator = m_settings.core.manages() && !m_settings.core.participates();
-    facts.address = m_address;
+    facts.address = m_settings.remote ? m_settings.listen : "in-process";
     facts.database = m_settings.database;
     facts.problem = m_problem;
     const LifeFigures figures = m_life ? m_life->figures() : m_last;

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A node's shell: what outlives a crash. It knows the node's place (file, address, trace ring) and has at most one Life.
-// open, begin, go and end on one control thread at a time; the rest from any.
+// open, begin and end on one control thread at a time; the rest from any.
 #pragma once
 #include <deque>
-#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -29,8 +28,6 @@ class Node final : public Member {
     Life& opening() { return *m_opening; }
     void put_away(const base::Error& why);                             // it does not begin
     base::Result<> begin(std::shared_ptr<const events::ClusterShape> shape);
-    // Dials its peers and runs. `eager`: dial now. Addresses of peers that never listened are left out.
-    void go(const std::map<base::NodeId, std::string>& addresses, const std::function<bool(base::NodeId)>& eager);
     void end(const Text& why, bool gently, Text problem = {}, events::NoteTopic topic = {});
 
     // Somebody has a reason to keep this payment's trace, also what this node made before it went down: its ring is the shell's.
@@ -44,7 +41,6 @@ class Node final : public Member {
     base::Result<std::shared_ptr<Endpoint>> reach() const override;
     std::shared_ptr<Endpoint> endpoint() const override { return life(); }
     std::shared_ptr<const RecoveredLog> recovered_log() const override { return life(); }
-    std::string address() const;
     operators::NodeFacts facts() const override;
     LifeFigures last_figures() const;                                  // of the last life in this process; none: zeroes
     // Reads the durable log in any state of the node. It waits for open(), begin() and end().
@@ -63,7 +59,6 @@ class Node final : public Member {
     mutable std::mutex m_mutex;
     std::shared_ptr<Life> m_opening;                                   // control thread
     std::shared_ptr<Life> m_life;
-    std::string m_address;
     Text m_problem;
     std::optional<base::Error> m_broken;                               // what ended the last life
     // Wanted since nobody runs, and the last ones told to the Life at hand: one that has crashed reads its mailbox no more.

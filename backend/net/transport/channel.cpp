@@ -79,11 +79,6 @@ std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use,
     return grpc::CreateCustomChannel(security::uri_of(address), grpc::InsecureChannelCredentials(), arguments);
 }
 
-void hurry(grpc::Channel& channel) {
-    grpc::experimental::ChannelResetConnectionBackoff(&channel);
-    channel.GetState(true);
-}
-
 void add_server_arguments(grpc::ServerBuilder& builder) {
     quieten_library();
     builder.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);

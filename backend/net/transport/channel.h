@@ -25,8 +25,6 @@ std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use)
 // The same over TLS. New connections use the current content of the files. Keepalive ends the calls on a dead connection within 4 s
 // for a link, and within 10 s otherwise.
 std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use, const security::TlsTarget& tls);
-// Tries again at once, as the other side is known to be up.
-void hurry(grpc::Channel& channel);
 
 // A builder that listens there, and nowhere else. `port` receives the bound TCP port (0 until built, or for unix sockets).
 // Errors: invalid_argument (not loopback, path too long, not an address), failed_precondition (somebody listens there).

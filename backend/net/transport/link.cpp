@@ -28,7 +28,6 @@ class LinkCall : public grpc::ClientBidiReactor<v1::Frame, v1::Frame> {
         auto* hello = m_out.mutable_hello();
         hello->set_node(settings.self.name());
         hello->set_incarnation(settings.incarnation);
-        if (!settings.tls) hello->set_token(settings.token);
         hello->set_cluster(settings.cluster);
         hello->set_version(1);
         hello->set_to(m_link->peer().name());
@@ -55,7 +54,7 @@ class LinkCall : public grpc::ClientBidiReactor<v1::Frame, v1::Frame> {
             m_context.TryCancel();
             return m_link->failing(*this);
         }
-        const std::int64_t expires_ns = m_link->settings().tls ? peer_of(m_context.auth_context().get()).expires_ns : 0;
+        const std::int64_t expires_ns = peer_of(m_context.auth_context().get()).expires_ns;
         if (!m_link->greeted(*this, m_in.hello().incarnation(), expires_ns)) return m_link->failing(*this);  // cancelled meanwhile: let go, or it never ends
         StartRead(&m_in);  // nothing more comes: its end tells that the peer is gone
     }
@@ -81,7 +80,7 @@ class LinkCall : public grpc::ClientBidiReactor<v1::Frame, v1::Frame> {
 };
 
 Link::Link(const PeerSettings& settings, Receiver& receiver, base::NodeId peer, const std::string& address)
-    : m_settings(settings), m_receiver(receiver), m_peer(peer), m_address(address), m_channel(settings.tls ? nullptr : open_channel(address, Use::link)) {}
+    : m_settings(settings), m_receiver(receiver), m_peer(peer), m_address(address) {}
 
 Link::~Link() = default;
 
@@ -91,13 +90,11 @@ void Link::dial() {
     {
         std::lock_guard lock(m_mutex);
         if (m_cancelled || m_call) return;
-        if (m_settings.tls) {
-            // A connection keeps the certificates of its handshake, so each stream gets a new one.
-            previous = std::exchange(m_channel, open_channel(m_address, Use::link, tls_target()));
-            if (m_down_since_ns == 0) {
-                m_down_since_ns = security::system_time_ns();
-                m_next_probe = std::chrono::steady_clock::now() + first_probe_after;
-            }
+        // A connection keeps the certificates of its handshake, so each stream gets a new one.
+        previous = std::exchange(m_channel, open_channel(m_address, Use::link, tls_target()));
+        if (m_down_since_ns == 0) {
+            m_down_since_ns = security::system_time_ns();
+            m_next_probe = std::chrono::steady_clock::now() + first_probe_after;
         }
         m_call = call = new LinkCall(shared_from_this());
         m_writing = true;  // the handshake
@@ -105,13 +102,6 @@ void Link::dial() {
     call->start();
     std::lock_guard lock(m_mutex);
     if (m_cancelled && m_call == call) call->cancel();
-}
-
-void Link::hurry() {
-    std::lock_guard lock(m_mutex);
-    if (m_cancelled || !m_channel) return;
-    transport::hurry(*m_channel);
-    if (m_waiting) m_alarm.Cancel();
 }
 
 void Link::queue(const events::Envelope& envelope) {
@@ -183,7 +173,7 @@ void Link::done(LinkCall& call, const std::string& why, bool refused) {
         m_up = m_writing = m_first = false;
         m_outbox.clear();
         again = !m_cancelled;
-        if (refused && m_settings.tls) {
+        if (refused) {
             repeated = std::exchange(m_problem, rejection) == rejection;
             m_next_probe = std::chrono::steady_clock::now() + probe_interval;
         }
@@ -205,7 +195,7 @@ void Link::done(LinkCall& call, const std::string& why, bool refused) {
     if (refused && again && !repeated) m_receiver.rejected(rejection.english());
 }
 
-security::TlsTarget Link::tls_target() const { return {*m_settings.tls, m_settings.host_names.at(m_peer)}; }
+security::TlsTarget Link::tls_target() const { return {m_settings.tls, m_settings.host_names.at(m_peer)}; }
 
 void Link::close_if_expired(std::int64_t now_ns) {
     std::lock_guard lock(m_mutex);

@@ -22,13 +22,12 @@ class Link : public std::enable_shared_from_this<Link> {
     ~Link();
 
     void dial();   // no effect while a stream is up or under way
-    void hurry();
     void queue(const events::Envelope& envelope);  // loop thread; dropped while the link is down, but not before it was first up
     void flush();                                   // loop thread
     void cancel();                                  // no stream after this
     bool wait_idle(std::chrono::steady_clock::time_point until);
 
-    // With TLS only; any thread.
+    // Any thread.
     void close_if_expired(std::int64_t now_ns);
     std::optional<BrokenLink> broken() const;
     // Probes the peer if the link is down and has not been probed recently, and then returns true. Blocks for a few seconds at most.

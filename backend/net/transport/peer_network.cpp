@@ -5,7 +5,6 @@
 #include <thread>
 
 #include "base/text.h"
-#include "net/security/address.h"
 #include "net/security/certificates.h"
 #include "net/transport/link.h"
 #include "net/transport/peer_server.h"
@@ -14,18 +13,14 @@ namespace indoubt::transport {
 PeerNetwork::PeerNetwork(PeerSettings settings, Receiver& receiver) : m_settings(std::move(settings)), m_receiver(receiver) {}
 
 base::Result<std::unique_ptr<PeerNetwork>> PeerNetwork::start(PeerSettings settings, Receiver& receiver) {
-    if (!settings.tls && !security::socket_of(settings.listen))
-        return base::invalid_argument(msg("node %1 cannot listen on %2: nodes communicate over Unix sockets only", settings.self.name(), settings.listen));
     std::unique_ptr<PeerNetwork> self(new PeerNetwork(std::move(settings), receiver));
     auto server = PeerServer::start(self->m_settings, receiver);
     if (!server) return server.error();
     self->m_server = std::move(server).value();
     self->m_address = self->m_server->address();
-    if (self->m_settings.tls) {
-        self->m_monitor = std::make_unique<base::PeriodicTask>(base::real_clock(), "link-monitor", std::chrono::milliseconds(500),
-                                                               [network = self.get()] { network->monitor_links(); });
-        self->m_monitor->start();
-    }
+    self->m_monitor = std::make_unique<base::PeriodicTask>(base::real_clock(), "link-monitor", std::chrono::milliseconds(500),
+                                                           [network = self.get()] { network->monitor_links(); });
+    self->m_monitor->start();
     return self;
 }
 
@@ -36,16 +31,11 @@ PeerNetwork::~PeerNetwork() {
 }
 
 void PeerNetwork::connect(base::NodeId node, const std::string& address, bool eager) {
-    if (m_settings.tls && !m_settings.host_names.contains(node)) return m_receiver.rejected("node " + node.name() + " has no host");
-    if (!m_settings.tls && !security::socket_of(address)) return m_receiver.rejected("node " + node.name() + " cannot be reached at " + address + ": nodes communicate over Unix sockets only");
+    if (!m_settings.host_names.contains(node)) return m_receiver.rejected("node " + node.name() + " has no host");
     auto link = std::make_shared<Link>(m_settings, m_receiver, node, address);
     std::lock_guard lock(m_links_mutex);
     m_links[node] = link;
     if (eager) link->dial();
-}
-
-void PeerNetwork::hurry(base::NodeId node) {
-    if (auto found = m_links.find(node); found != m_links.end()) found->second->hurry();
 }
 
 std::vector<BrokenLink> PeerNetwork::broken_links() const {
@@ -84,8 +74,6 @@ void PeerNetwork::flush() {
     for (Link* link : m_touched) link->flush();
     m_touched.clear();
 }
-
-bool PeerNetwork::wait_silent(base::NodeId node, int deadline_ms) { return m_server->wait_silent(node, deadline_ms); }
 
 bool PeerNetwork::stop(int deadline_ms) {
     const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(deadline_ms);

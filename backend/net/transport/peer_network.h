@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A node's side of the peer network, for one incarnation: its gRPC server and its links to the other nodes.
+// A node's side of the peer network, for one incarnation: its gRPC server and its links to the nodes on other hosts.
 // One stream per ordered pair carries this node's messages; the peer's come on the stream that the peer opened.
 // What was queued while the last frame was written goes in the next one. A broken link drops what it had queued (the
 // protocols cope), and is dialled again with a small back-off; each new link starts with a handshake.
 //
-// A link shows the cluster's token before the other side has shown anything. So nodes meet on unix sockets, in a directory that only
-// their owner may enter, and nowhere else: a TCP port is anybody's while its node is down.
-// Nodes on several hosts use mutual TLS instead of the token: each end must have the certificate of the host that owns its node.
+// Links use mutual TLS: each end must have the certificate of the host that owns its node.
 //
 // Threads: send() and flush() on the node's loop thread; Receiver is called on library threads and must only enqueue;
-// start and connect before that thread runs, hurry on any thread, stop when it has ended. After stop() returned no Receiver call runs or will run.
+// start and connect before that thread runs, stop when it has ended. After stop() returned no Receiver call runs or will run.
 #pragma once
 #include <map>
 #include <memory>
@@ -37,10 +35,9 @@ struct PeerSettings {
     base::NodeId self;
     base::Incarnation incarnation = 0;
     std::string cluster;  // nodes of another cluster are refused
-    std::string token;
-    std::string listen;   // "unix:PATH", or "HOST:PORT" with TLS
-    std::optional<security::TlsFiles> tls = {};
-    std::map<base::NodeId, std::string> host_names = {};  // with TLS: the certificate name of each node's host
+    std::string listen;   // "HOST:PORT"
+    security::TlsFiles tls;
+    std::map<base::NodeId, std::string> host_names;  // the certificate name of each node's host
 };
 
 struct BrokenLink {
@@ -54,27 +51,21 @@ class PeerServer;
 
 class PeerNetwork : public ports::Network {
   public:
-    // Listens. Errors: as transport::listen_on, invalid_argument for TCP without TLS, unavailable when the server does not start.
+    // Listens. Errors: as transport::listen_on, unavailable when the server does not start.
     static base::Result<std::unique_ptr<PeerNetwork>> start(PeerSettings settings, Receiver& receiver);
     ~PeerNetwork() override;
 
     const std::string& address() const { return m_address; }
 
-    // Where a peer listens; a TCP address without TLS is rejected and never dialled. `eager`: dial now; else with the first message to it.
+    // Where a peer listens. `eager`: dial now; else with the first message to it.
     void connect(base::NodeId node, const std::string& address, bool eager);
-    // It is known to be up (again): dial now instead of after the back-off.
-    void hurry(base::NodeId node);
 
-    // The outgoing TLS links that have been dialled and are down. Any thread.
+    // The outgoing links that have been dialled and are down. Any thread.
     std::vector<BrokenLink> broken_links() const;
 
     void send(const events::Envelope& envelope) override;
     // Writes what was sent since the last flush: called once after each batch of inputs, so that a batch makes one frame.
     void flush();
-
-    // Of a node that is down: returns once all that it had sent here is with the receiver, so that what is said of its end comes after.
-    // Any thread. False: its streams are still open after `deadline_ms`.
-    bool wait_silent(base::NodeId node, int deadline_ms);
 
     // Resets every stream, drops what was not written. Returns within `deadline_ms`, with no reaction running and nobody else
     // holding a link; false: a callback has not let go in time, ask again. A link that is held even when this goes is left to its callback
@@ -92,7 +83,7 @@ class PeerNetwork : public ports::Network {
     std::vector<Link*> m_touched;  // links with something queued since the last flush
     bool m_stopped = false;
     mutable std::mutex m_links_mutex;               // lets other threads read m_links during connect()
-    std::unique_ptr<base::PeriodicTask> m_monitor;  // with TLS only
+    std::unique_ptr<base::PeriodicTask> m_monitor;
 };
 
 }  // namespace indoubt::transport

@@ -5,14 +5,12 @@
 
 #include <atomic>
 #include <chrono>
-#include <condition_variable>
 #include <map>
 #include <mutex>
 
 #include "base/text.h"
 #include "indoubt/v1/peer_service.grpc.pb.h"
 #include "net/security/certificates.h"
-#include "net/security/token.h"
 #include "net/transport/channel.h"
 #include "wire/checksum.h"
 #include "wire/codec.h"
@@ -24,15 +22,6 @@ class PeerServer::Service : public v1::Peer::CallbackService {
     Service(const PeerSettings& settings, Receiver& receiver) : m_settings(settings), m_receiver(receiver) {}
     grpc::ServerBidiReactor<v1::Frame, v1::Frame>* Link(grpc::CallbackServerContext* context) override { return new Accepted(*this, *context); }
 
-    void count(base::NodeId peer, int change) {
-        std::lock_guard lock(m_mutex);
-        m_streams[peer] += change;
-        m_changed.notify_all();
-    }
-    bool wait_silent(base::NodeId peer, int deadline_ms) {
-        std::unique_lock lock(m_mutex);
-        return m_changed.wait_for(lock, std::chrono::milliseconds(deadline_ms), [&] { return m_streams[peer] == 0; });
-    }
     void close_expired(std::int64_t now_ns) {
         std::lock_guard lock(m_mutex);
         std::erase_if(m_authenticated, [&](const auto& entry) {
@@ -91,7 +80,6 @@ class PeerServer::Service : public v1::Peer::CallbackService {
         void OnCancel() override { end({grpc::StatusCode::CANCELLED, "the link was closed"}); }
         void OnDone() override {  // no reaction runs any more: all that came was handed on
             m_service.forget(m_context);
-            if (m_greeted) m_service.count(m_peer, -1);
             delete this;
         }
 
@@ -100,7 +88,6 @@ class PeerServer::Service : public v1::Peer::CallbackService {
             const PeerSettings& own = m_service.m_settings;
             if (!m_in.has_hello()) return {grpc::StatusCode::FAILED_PRECONDITION, "the first frame of a link must be a hello"};
             const auto& given = m_in.hello();
-            if (!own.tls && !security::same_token(given.token(), own.token)) return {grpc::StatusCode::UNAUTHENTICATED, "the peer did not present this cluster's token"};
             if (given.cluster() != own.cluster)
                 return {grpc::StatusCode::FAILED_PRECONDITION, "node " + given.node() + " belongs to the cluster '" + given.cluster() + "'"};
             if (given.version() != 1) return {grpc::StatusCode::FAILED_PRECONDITION, "node " + given.node() + " uses an incompatible protocol version"};
@@ -108,11 +95,9 @@ class PeerServer::Service : public v1::Peer::CallbackService {
                 return {grpc::StatusCode::FAILED_PRECONDITION, "this is node " + own.self.name() + ", not " + given.to()};
             auto peer = base::NodeId::parse(given.node());
             if (!peer) return {grpc::StatusCode::FAILED_PRECONDITION, peer.error().message.english()};
-            if (own.tls)
-                if (grpc::Status status = m_service.authenticate(m_context, *peer); !status.ok()) return status;
+            if (grpc::Status status = m_service.authenticate(m_context, *peer); !status.ok()) return status;
             m_peer = *peer;
             m_greeted = true;
-            m_service.count(m_peer, 1);
             auto* answer = m_out.mutable_hello();
             answer->set_node(own.self.name());
             answer->set_incarnation(own.incarnation);
@@ -148,8 +133,6 @@ class PeerServer::Service : public v1::Peer::CallbackService {
     };
 
     std::mutex m_mutex;
-    std::condition_variable m_changed;
-    std::map<base::NodeId, int> m_streams;  // open ones, by peer
     std::map<grpc::CallbackServerContext*, Authenticated> m_authenticated;  // open TLS streams
 };
 
@@ -169,7 +152,7 @@ base::Result<std::unique_ptr<PeerServer>> PeerServer::start(const PeerSettings& 
     self->m_service = std::make_unique<Service>(settings, receiver);
     grpc::ServerBuilder builder;
     int port = 0;
-    const auto listening = settings.tls ? listen_on(builder, settings.listen, &port, *settings.tls, true) : listen_on(builder, settings.listen, &port);
+    const auto listening = listen_on(builder, settings.listen, &port, settings.tls, true);
     if (!listening) return listening.error();
     builder.SetOption(std::make_unique<NoPlugins>());
     builder.RegisterService(self->m_service.get());
@@ -185,8 +168,6 @@ void PeerServer::stop(int deadline_ms) {
     m_server->Shutdown(std::chrono::system_clock::now() + std::chrono::milliseconds(deadline_ms));
     m_server.reset();
 }
-
-bool PeerServer::wait_silent(base::NodeId peer, int deadline_ms) { return m_service->wait_silent(peer, deadline_ms); }
 
 void PeerServer::close_expired(std::int64_t now_ns) { m_service->close_expired(now_ns); }
 

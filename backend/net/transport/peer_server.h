@@ -16,8 +16,7 @@ class PeerServer {
     ~PeerServer();
     const std::string& address() const { return m_address; }
     void stop(int deadline_ms);
-    bool wait_silent(base::NodeId peer, int deadline_ms);  // see PeerNetwork
-    void close_expired(std::int64_t now_ns);               // closes the streams whose caller's certificate has expired
+    void close_expired(std::int64_t now_ns);  // closes the streams whose caller's certificate has expired
 
   private:
     class Service;

@@ -53,7 +53,6 @@ HostedNodes::HostedNodes(const ClusterOptions& options, const hosts::ClusterFile
     m_members.take_shape(std::move(shape));
     m_remote.tls = file.host_tls();
     for (const auto& member : m_members.shape().members) {
-        m_remote.addresses[member.node] = file.node_address(member.node);
         m_remote.host_names[member.node] = file.host_name(file.host_of(member.node)->name);
     }
     m_remote.fenced = [this](base::NodeId id) {
@@ -70,7 +69,10 @@ base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirecto
     };
     for (const auto& member : shape.members) {
         const base::NodeId id = member.node;
-        if (m_file.host_of(id) != &host) continue;
+        if (m_file.host_of(id) != &host) {
+            m_remote.addresses[id] = m_file.node_address(id);
+            continue;
+        }
         LifeSettings settings = m_control.settings_for(id, m_options, m_clock, m_faults);
         settings.database = directory.database(id);
         settings.listen = m_file.node_address(id);
@@ -232,7 +234,7 @@ void HostedNodes::describe(HostStatus& status) const {
         } else if (const auto life = node->life()) {
             own.whole_until = life->whole_until();
             own.unbooked = life->unbooked();
-            for (const auto& link : life->network().broken_links())
+            for (const auto& link : life->broken_links())
                 status.facts.broken_links.push_back({node->id(), link.peer, link.since_ns, link.why});
         }
     }

@@ -52,10 +52,10 @@ class HostedNodes {
     runtime::FaultBox m_faults;
     // Its numbers start at the current time, so that a late answer to an earlier process matches no request.
     operators::ScreeningQueue m_screening{static_cast<std::uint64_t>(m_clock.now_ns())};
+    LocalNetwork m_network;
     Members m_members;
-    Links m_links{m_members};
     const Audit m_audit{m_members, m_log};
-    NodeControl m_control{m_members, m_links, checks(), m_audit, m_log};
+    NodeControl m_control{m_members, m_network, checks(), m_audit, m_log};
     std::int64_t m_waiting_since_ns = 0;  // uptime
     std::set<Node*> m_suspended;          // because of the clock
     std::map<Node*, Text> m_unopened;     // until the clock can date their refusal
