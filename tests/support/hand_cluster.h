@@ -34,9 +34,9 @@ struct HandLog final : ports::Log {
     void ask(ports::PaidQuestion question) override { asked.push_back(std::move(question)); }
     bool knows_all() const override { return true; }
     void append(const ports::AppendPtr& event, bool) override { queued.push_back(event); }
-    void snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records) override {
+    void snapshot(std::uint64_t lsn, ports::Snapshot snapshot) override {
         snapshot_lsn = lsn;
-        snapshot_records = std::move(records);
+        snapshot_records = snapshot.records();
     }
     ports::Recovered recovered(bool with_snapshot = false) const {
         ports::Recovered r;

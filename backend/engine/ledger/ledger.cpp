@@ -26,12 +26,6 @@ bool checks(const Leg& leg) { return leg.kind == LegKind::check; }
 bool spends(const Leg& leg) { return debits(leg) && !leg.exempt; }  // counts towards the payment limit and the daily limit
 bool takes_lock(const Leg& leg) { return debits(leg) || credits(leg) || checks(leg); }
 
-bool names_bank(const std::string& name, const Account& account) { return !account.bank.empty() && name.ends_with("@" + account.bank); }
-
-AccountLine line_of(const std::string& name, const Account& account) {
-    return account.line(names_bank(name, account) ? name.substr(0, name.size() - account.bank.size() - 1) : name);
-}
-
 // Of an account without a bank in its name: payments have named this bank for it, perhaps among others.
 bool may_be_at(const Account& account, const std::string& bank) { return (" " + account.bank + " ").find(" " + bank + " ") != std::string::npos; }
 
@@ -88,9 +82,8 @@ base::Result<std::size_t> Ledger::open(const std::vector<AccountLine>& lines) {
     }
     std::size_t opened = 0;
     for (const AccountLine& line : lines) {
-        const auto [it, is_new] = m_accounts.try_emplace(line.name());
-        if (!is_new) continue;
-        it->second.restore(line);
+        if (find(line.name())) continue;
+        m_accounts.edit(line.name()).restore(line);
         ++opened;
     }
     return opened;
@@ -114,7 +107,7 @@ base::Result<std::vector<AccountLine>> Ledger::unopened(const std::vector<Accoun
 }
 
 void Ledger::restore_accounts(const std::vector<AccountLine>& lines) {
-    for (const AccountLine& line : lines) m_accounts[line.name()].restore(line);
+    for (const AccountLine& line : lines) m_accounts.edit(line.name()).restore(line);
 }
 
 base::Result<> Ledger::may_set(const std::string& name, const AccountLine& line) const {
@@ -137,10 +130,10 @@ base::Result<> Ledger::may_set(const std::string& name, const AccountLine& line)
 }
 
 void Ledger::set(const std::string& name, const AccountLine& line, std::vector<Granted>& granted) {
-    const auto it = m_accounts.find(name);
-    if (it == m_accounts.end()) return;
-    it->second.set(line);
-    if (!names_bank(name, it->second)) it->second.bank = line.bank;
+    if (!find(name)) return;
+    Account& account = m_accounts.edit(name);
+    account.set(line);
+    if (!names_bank(name, account)) account.bank = line.bank;
     grant_waiters(name, granted);
 }
 
@@ -370,7 +363,7 @@ void Ledger::take(const Xid& xid, const Payment& branch, std::vector<Touch>& tou
     for (const Leg& leg : branch.legs) {
         if (!takes_lock(leg)) continue;
         std::string name = leg.name();
-        Account& account = m_accounts.at(name);
+        Account& account = m_accounts.edit(name);
         bool sums_hold = true;
         if (credits(leg)) {
             sums_hold = add_minor(account.expected_minor, leg.amount.minor);
@@ -407,7 +400,7 @@ std::vector<Touch> Ledger::release(const Xid& xid, bool post, std::vector<Grante
     for (const Leg& leg : payment->legs) {
         if (!takes_lock(leg)) continue;
         std::string name = leg.name();
-        Account& account = m_accounts.at(name);
+        Account& account = m_accounts.edit(name);
         if (debits(leg)) account.held_minor -= leg.amount.minor;
         if (credits(leg)) account.expected_minor -= leg.amount.minor;
         else m_locks.at(name).leave(xid);
@@ -430,9 +423,9 @@ void Ledger::grant_waiters(const std::string& name, std::vector<Granted>& grante
     if (found == m_locks.end()) return;
     Locks& locks = found->second;
     if (!locks.waiters.empty()) {
-        const Account& account = m_accounts.at(name);
         const std::vector<Waiter> queue = std::exchange(locks.waiters, {});  // those who stay are put back: each has before it who came before
         for (auto waiter = queue.begin(); waiter != queue.end(); ++waiter) {
+            const Account& account = m_accounts.at(name);  // decide() below may move it
             if (locks.waiters.empty() && waiter != queue.begin()) locks.forget_passed();  // another is the first now
             if (account.state == AccountState::open && answer(account, locks, waiter->asked_minor, waiter->withheld_minor, waiter->asked_minor == 0) == Answer::waits) {
                 if (account.alone) {  // and so does everybody behind it
@@ -461,10 +454,7 @@ const Ledger::Locks& Ledger::locks_of(const std::string& account) const {
     return found == m_locks.end() ? nobody : found->second;
 }
 
-const Account* Ledger::find(const std::string& account) const {
-    const auto it = m_accounts.find(account);
-    return it == m_accounts.end() ? nullptr : &it->second;
-}
+const Account* Ledger::find(const std::string& account) const { return m_accounts.find(account); }
 
 std::size_t Ledger::waiting(const std::string& account) const { return locks_of(account).waiters.size(); }
 
@@ -475,44 +465,26 @@ std::optional<AccountLine> Ledger::line(const std::string& name) const {
 }
 
 std::vector<AccountLine> Ledger::lines() const {
-    // The node handles no payments during a snapshot. Sorting copies of the names is much faster than sorting whole lines.
-    std::vector<std::pair<std::string, const Account*>> by_name;
-    by_name.reserve(m_accounts.size());
-    for (const auto& [name, account] : m_accounts) by_name.emplace_back(name, &account);
-    std::sort(by_name.begin(), by_name.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
     std::vector<AccountLine> lines;
-    lines.reserve(by_name.size());
-    for (const auto& [name, account] : by_name) {
-        lines.push_back(line_of(name, *account));
-        if (!names_bank(name, *account)) lines.back().bank.clear();  // With the bank, the line would name another account.
-    }
+    lines.reserve(m_accounts.size());
+    for (const auto* entry : m_accounts.snapshot().by_name()) lines.push_back(opening_line(*entry));
     return lines;
-}
-
-std::vector<std::pair<std::string, AccountLine>> Ledger::with_bank_set() const {
-    std::vector<std::pair<std::string, AccountLine>> list;
-    for (const auto& [name, account] : m_accounts)
-        if (!account.bank.empty() && !names_bank(name, account)) list.emplace_back(name, *line(name));
-    std::sort(list.begin(), list.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
-    return list;
 }
 
 std::map<Currency, std::int64_t> Ledger::sums() const {
     std::map<Currency, std::int64_t> sums;
-    for (const auto& [name, account] : m_accounts) {
+    m_accounts.each([&](const std::string&, const Account& account) {
         std::int64_t& sum = sums[account.currency];
         // Each balance fits, a hostile set of openings may not: the sum then stands at its limit instead of wrapping.
         if (!add_minor(sum, account.posted_minor)) sum = std::numeric_limits<std::int64_t>::max();
-    }
+    });
     return sums;
 }
 
 std::uint64_t Ledger::hash() const {
     // Sums of element hashes: equal ledgers may keep their maps in different orders.
     std::uint64_t accounts = 0, locks = 0, branches = 0;
-    for (const auto& [name, account] : m_accounts) {
-        accounts += base::Hasher().add(name).add(account.hash()).value();
-    }
+    m_accounts.each([&](const std::string& name, const Account& account) { accounts += base::Hasher().add(name).add(account.hash()).value(); });
     for (const auto& [name, who] : m_locks) {
         base::Hasher hasher;
         hasher.add(name);

@@ -37,7 +37,7 @@
 
 #include "base/text.h"
 #include "events/record.h"
-#include "engine/ledger/account.h"
+#include "engine/ledger/account_table.h"
 
 namespace indoubt::ledger {
 
@@ -114,12 +114,11 @@ class Ledger {
     std::vector<Touch> undo(const Xid& xid, std::vector<Granted>& granted);
 
     const Account* find(const std::string& name) const;  // events::account_name
-    const std::unordered_map<std::string, Account>& accounts() const { return m_accounts; }
+    const AccountTable& accounts() const { return m_accounts; }
     bool holds(const Xid& xid) const { return m_branches.contains(xid); }  // locks, or a place in a queue
     std::size_t waiting(const std::string& account) const;
     std::optional<AccountLine> line(const std::string& name) const;
-    std::vector<std::pair<std::string, AccountLine>> with_bank_set() const;  // by name: what lines() cannot tell of them
-    std::vector<AccountLine> lines() const;  // sorted by account, for snapshots
+    std::vector<AccountLine> lines() const;  // sorted by account
     std::map<Currency, std::int64_t> sums() const;
 
     friend bool operator==(const Ledger&, const Ledger&) = default;
@@ -180,7 +179,7 @@ class Ledger {
     void grant_waiters(const std::string& account, std::vector<Granted>& granted);
     const Locks& locks_of(const std::string& account) const;
 
-    std::unordered_map<std::string, Account> m_accounts;
+    AccountTable m_accounts;
     std::unordered_map<std::string, Locks> m_locks;
     std::unordered_map<Xid, Branch, base::IdHash> m_branches;
     Today m_today;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the driver needs from the outside world. Live: SQLite, gRPC, the system clock. Simulated: simulation/.
 #pragma once
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <vector>
@@ -22,6 +23,25 @@ struct Recovered {
     std::int64_t last_hlc = 0;                     // of the newest record; what comes after it must be later
 };
 
+// The records of a snapshot. They are made only when they are read, which any thread may do, while the node goes on.
+class Snapshot {
+  public:
+    using Take = std::function<void(events::RecordPtr)>;
+    explicit Snapshot(std::function<void(const Take&)> produce) : m_produce(std::move(produce)) {}
+    explicit Snapshot(std::vector<events::RecordPtr> records)
+        : m_produce([records = std::move(records)](const Take& take) { std::ranges::for_each(records, take); }) {}
+
+    void each(const Take& take) const { m_produce(take); }
+    std::vector<events::RecordPtr> records() const {
+        std::vector<events::RecordPtr> all;
+        each([&all](events::RecordPtr record) { all.push_back(std::move(record)); });
+        return all;
+    }
+
+  private:
+    std::function<void(const Take&)> m_produce;
+};
+
 // A node's durable log. Called by the node's loop thread only.
 class Log {
   public:
@@ -30,7 +50,7 @@ class Log {
     // construction: synced(lsn, duration) once everything up to lsn is durable; lazy ones wait for the next forced group or flush_ms.
     virtual void append(const AppendPtr& event, bool forced) = 0;
     // Replaces older snapshots once durable. Lazily written; the log before `lsn` stays readable.
-    virtual void snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records) = 0;
+    virtual void snapshot(std::uint64_t lsn, Snapshot snapshot) = 0;
 
     // The index of what was paid (paid.h). None of these blocks.
     // Adds to it. Reported through the completion given at construction, kept(list), once it is on disk; and that it is before any

@@ -2,6 +2,8 @@
 #include "engine/runtime/books.h"
 
 #include <algorithm>
+#include <map>
+#include <span>
 
 #include "base/text.h"
 #include "engine/ledger/wording.h"
@@ -14,6 +16,38 @@ using events::RecordKind;
 namespace {
 
 constexpr std::size_t lines_of_a_record = 500;
+
+void write_accounts(const ledger::AccountTable::Snapshot& accounts, const std::vector<events::RecordPtr>& posted_again,
+                    const ports::Snapshot::Take& take) {
+    std::multimap<std::string, std::pair<const events::Record*, const events::Leg*>> posted;
+    for (const auto& prepared : posted_again)
+        for (const auto& leg : prepared->payment->legs) posted.emplace(leg.name(), std::pair(prepared.get(), &leg));
+    const auto entries = accounts.by_name();
+    for (std::size_t first = 0; first < entries.size(); first += lines_of_a_record) {
+        auto record = std::make_shared<events::Record>();
+        record->kind = RecordKind::account;
+        record->accounts.reserve(std::min(lines_of_a_record, entries.size() - first));
+        for (const auto* entry : std::span(entries).subspan(first, std::min(lines_of_a_record, entries.size() - first))) {
+            events::AccountLine& line = record->accounts.emplace_back(ledger::opening_line(*entry));
+            for (auto [at, end] = posted.equal_range(entry->first); at != end; ++at) {
+                const auto [prepared, leg] = at->second;
+                line.posted_minor -= leg->signed_minor();
+                if (events::takes(leg->kind) && !prepared->text.empty() && prepared->text == line.spent_day)
+                    line.spent_minor -= leg->amount.minor;
+            }
+        }
+        take(std::move(record));
+    }
+    for (const auto* entry : entries) {
+        const auto& [name, account] = *entry;
+        if (account.bank.empty() || ledger::names_bank(name, account)) continue;
+        auto record = std::make_shared<events::Record>();
+        record->kind = RecordKind::account_set;
+        record->text = base::verbatim(name);
+        record->accounts = {ledger::line_of(name, account)};
+        take(std::move(record));
+    }
+}
 
 }  // namespace
 
@@ -106,34 +140,10 @@ void Books::post(const Xid& xid, const events::PaymentPtr& legs, Granted& grante
     m_ledger.apply(xid, granted);
 }
 
-std::vector<events::RecordPtr> Books::records(const std::vector<events::RecordPtr>& posted_again) const {
-    auto lines = m_ledger.lines();
-    for (const auto& prepared : posted_again)
-        for (const auto& leg : prepared->payment->legs) {
-            const std::string name = leg.name();
-            const auto before = [](const auto& line, const std::string& wanted) { return line.name() < wanted; };
-            const auto at = std::lower_bound(lines.begin(), lines.end(), name, before);
-            if (at == lines.end() || at->name() != name) continue;
-            at->posted_minor -= leg.signed_minor();
-            if (events::takes(leg.kind) && !prepared->text.empty() && prepared->text == at->spent_day) at->spent_minor -= leg.amount.minor;
-        }
-    std::vector<events::RecordPtr> list;
-    for (std::size_t i = 0; i < lines.size(); i += lines_of_a_record) {
-        const auto from = lines.begin() + static_cast<std::ptrdiff_t>(i);
-        const auto to = lines.begin() + static_cast<std::ptrdiff_t>(std::min(i + lines_of_a_record, lines.size()));
-        auto record = std::make_shared<events::Record>();
-        record->kind = RecordKind::account;
-        record->accounts.assign(std::make_move_iterator(from), std::make_move_iterator(to));
-        list.push_back(std::move(record));
-    }
-    for (auto& [name, line] : m_ledger.with_bank_set()) {
-        auto record = std::make_shared<events::Record>();
-        record->kind = RecordKind::account_set;
-        record->text = base::verbatim(name);
-        record->accounts = {std::move(line)};
-        list.push_back(std::move(record));
-    }
-    return list;
+ports::Snapshot Books::snapshot(std::vector<events::RecordPtr> posted_again) const {
+    return ports::Snapshot([accounts = m_ledger.accounts().snapshot(), posted_again = std::move(posted_again)](const auto& take) {
+        write_accounts(accounts, posted_again, take);
+    });
 }
 
 }  // namespace indoubt::runtime

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "engine/ledger/ledger.h"
+#include "engine/ports/ports.h"
 #include "engine/runtime/external_accounts.h"
 
 namespace indoubt::runtime {
@@ -84,7 +85,7 @@ class Books {
     void post(const Xid& xid, const events::PaymentPtr& legs, Granted& granted);
     // Returns the accounts and their settings as snapshot records. `posted_again` lists the PREPARED records of branches that the balances
     // already include, and that replaying their own records in the snapshot will post again.
-    std::vector<events::RecordPtr> records(const std::vector<events::RecordPtr>& posted_again) const;
+    ports::Snapshot snapshot(std::vector<events::RecordPtr> posted_again) const;
 
     const ledger::Ledger& ledger() const { return m_ledger; }  // for tests only
     friend bool operator==(const Books& a, const Books& b) { return a.m_ledger == b.m_ledger && a.m_external == b.m_external; }

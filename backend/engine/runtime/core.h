@@ -161,7 +161,7 @@ class Core {
 
     // Records whose replay equals the replay of every record appended so far (lsn < next_lsn()). The log writes them behind
     // those records, so they may be taken at any moment, unsynced records included.
-    std::vector<events::RecordPtr> snapshot() const;
+    ports::Snapshot snapshot() const;
     // How much a snapshot has to say, roughly.
     std::size_t snapshot_entries() const { return m_books.accounts() + m_keys.to_hand_over() + m_scheduled.size(); }
     const ScheduledPayments& scheduled() const { return m_scheduled; }

@@ -282,7 +282,7 @@ void Core::resume_instances(Outputs& outputs) {
     }
 }
 
-std::vector<events::RecordPtr> Core::snapshot() const {
+ports::Snapshot Core::snapshot() const {
     std::vector<events::RecordPtr> list;
     auto start = std::make_shared<events::Record>();
     start->kind = RecordKind::incarnation;
@@ -304,7 +304,7 @@ std::vector<events::RecordPtr> Core::snapshot() const {
     for (const auto& [key, instance] : m_instances)
         for (const auto& record : instance.records)
             if (instance.posted && record->kind == RecordKind::prepared) forced.push_back(record);
-    for (auto& record : m_books.records(forced)) list.push_back(std::move(record));
+    std::vector<events::RecordPtr> before_accounts = std::exchange(list, {});
     for (auto& record : m_finished.records()) list.push_back(std::move(record));
     for (const auto& record : m_ended.records()) {
         auto of_managers = std::make_shared<events::Record>(*record);
@@ -315,7 +315,11 @@ std::vector<events::RecordPtr> Core::snapshot() const {
     for (auto& record : m_scheduled.records()) list.push_back(std::move(record));
     for (const Key& key : sorted_keys())
         for (const auto& record : m_instances.at(key).records) list.push_back(with_own_lsn(key.coordinator, record, m_instances.at(key).proof_lsn));
-    return list;
+    return ports::Snapshot([before = std::move(before_accounts), accounts = m_books.snapshot(std::move(forced)), after = std::move(list)](const auto& take) {
+        std::ranges::for_each(before, take);
+        accounts.each(take);
+        std::ranges::for_each(after, take);
+    });
 }
 
 // Without words only what is not on disk yet has a place that matters, and that counts from where the disk is.

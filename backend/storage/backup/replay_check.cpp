@@ -77,7 +77,7 @@ void ReplayCheck::replay() {
     m_balances.clear();
     for (const auto& line : core->books().lines()) m_balances[line.currency] += line.posted_minor;
     m_unopened = core->losses().unopened();
-    m_part.snapshot = core->snapshot();
+    m_part.snapshot = core->snapshot().records();
     m_part.snapshot_lsn = m_part.last_lsn;
     m_part.tail.clear();
     m_part_most = std::max(part_least, core->snapshot_entries());
@@ -90,7 +90,7 @@ void ReplayCheck::compare(const std::vector<events::RecordPtr>& computed) {
     trusted.snapshot = std::move(m_snapshot.records);
     runtime::Outputs outputs;
     const auto core = runtime::Core::recover(m_config, trusted, 1, outputs);
-    const std::string what = core ? difference(computed, core->snapshot()) : core.error().message.english();
+    const std::string what = core ? difference(computed, core->snapshot().records()) : core.error().message.english();
     if (!what.empty())
         m_problems.push_back("its snapshot at record " + std::to_string(m_snapshot.lsn) + " does not match the preceding records: " + what);
 }

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include "base/give_way.h"
 #include "base/text.h"
 #include "base/turn.h"
 #include "events/fetch_ahead.h"
@@ -170,13 +171,30 @@ void SqliteLog::Writer::append(const ports::AppendPtr& event, bool forced) {
     if (wake) base::Turn::at_end(this, [this] { m_wake.notify_one(); });  // one sync for all records of the node's turn
 }
 
-void SqliteLog::Writer::snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records) {
+void SqliteLog::Writer::snapshot(std::uint64_t lsn, ports::Snapshot snapshot) {
     std::lock_guard lock(m_mutex);
     if (m_stop != Stop::none || m_stats.failed) return;
     INDOUBT_CHECK(lsn <= m_stats.appended_lsn, "a snapshot is of records that exist");
-    m_new_snapshot = NewSnapshot{lsn, std::move(records), m_lists_given};
+    m_unencoded = {lsn, std::move(snapshot), m_lists_given};
     m_paid.hurry();
-    m_wake.notify_one();
+    if (std::exchange(m_encoding, true)) return;
+    if (m_encoder.joinable()) m_encoder.join();  // It has left its loop.
+    m_encoder = std::thread([this] { encode_snapshots(); });
+}
+
+void SqliteLog::Writer::encode_snapshots() {
+    pthread_setname_np(pthread_self(), (m_options.node + "-snapshot").substr(0, 15).c_str());
+    base::give_way();
+    std::unique_lock lock(m_mutex);
+    while (auto next = std::exchange(m_unencoded, std::nullopt)) {
+        lock.unlock();
+        NewSnapshot<EncodedSnapshot> encoded{next->lsn, encode_snapshot(next->lsn, next->content), next->lists};
+        next.reset();
+        lock.lock();
+        m_new_snapshot = std::move(encoded);
+        m_wake.notify_one();
+    }
+    m_encoding = false;
 }
 
 LogActivity SqliteLog::Writer::activity() const {
@@ -225,7 +243,7 @@ void SqliteLog::Writer::run() {
             m_forced_queued = false;
             // One under way is finished first: under a load that asks for the next too soon, none would ever be.
             if (snapshot_due() && !m_snapshots.writing() && m_new_snapshot->lsn <= m_stats.synced_lsn + group.size()) {
-                m_snapshots.begin(m_new_snapshot->lsn, std::move(m_new_snapshot->records));
+                m_snapshots.begin(std::move(m_new_snapshot->content));
                 m_new_snapshot.reset();
             }
             for (PaidJob& job : std::exchange(m_new_paid, {})) m_paid_writer.add(std::move(job));
@@ -348,6 +366,7 @@ void SqliteLog::Writer::stop(Stop how) {
         m_index_changed.notify_all();
     }
     if (m_thread.joinable()) m_thread.join();
+    if (m_encoder.joinable()) m_encoder.join();
     m_checkpointer.stop();
     m_reader.close();
     m_paid.stop();

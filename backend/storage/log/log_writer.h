@@ -27,7 +27,7 @@ class SqliteLog::Writer {
     ~Writer() { stop(Stop::abandon); }
 
     void append(const ports::AppendPtr& event, bool forced);
-    void snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records);
+    void snapshot(std::uint64_t lsn, ports::Snapshot snapshot);
     void keep(ports::PaidList list);
     PaidIndex& paid() { return m_paid; }
     base::Result<> begin_incarnation(std::uint64_t number);
@@ -42,9 +42,10 @@ class SqliteLog::Writer {
   private:
     using Clock = std::chrono::steady_clock;
     using Late = ArchiveIndexer::Late;
+    template <class Content>
     struct NewSnapshot {
         std::uint64_t lsn = 0;
-        std::vector<events::RecordPtr> records;
+        Content content;
         std::uint64_t lists = 0;         // of what was paid, given before it: they come first
     };
     // The maintenance tasks that are due now, and when the next one is.
@@ -61,6 +62,7 @@ class SqliteLog::Writer {
     base::Result<std::uint64_t> start_paid();  // OpenedLog::paid_unread
     void report_paid();                           // writer thread, after a commit
     bool snapshot_due() const { return m_new_snapshot && m_lists_written >= m_new_snapshot->lists; }  // m_mutex
+    void encode_snapshots();
     void run();
     bool write_group(const std::vector<ports::AppendPtr>& group, bool snapshot_step);
     bool insert(const events::Event& event);
@@ -86,7 +88,9 @@ class SqliteLog::Writer {
     std::vector<ports::AppendPtr> m_queue;
     Clock::time_point m_oldest_queued, m_last_large_group;
     bool m_forced_queued = false;
-    std::optional<NewSnapshot> m_new_snapshot;
+    std::optional<NewSnapshot<ports::Snapshot>> m_unencoded;  // A newer snapshot replaces one that still waits.
+    std::optional<NewSnapshot<EncodedSnapshot>> m_new_snapshot;
+    bool m_encoding = false;
     std::vector<PaidJob> m_new_paid;
     std::uint64_t m_lists_given = 0, m_lists_written = 0;
     Stop m_stop = Stop::none;
@@ -106,7 +110,7 @@ class SqliteLog::Writer {
     ReferenceCleaner m_cleaner;
     RecordPacker m_packer;
 
-    std::thread m_thread;
+    std::thread m_thread, m_encoder;
     PaidIndex m_paid;                        // last: it calls the others
 };
 

@@ -18,43 +18,41 @@ base::Result<> SnapshotWriter::prepare(Connection& connection) {
                         {&m_drop_snapshots, "DELETE FROM snapshot WHERE lsn < ?1"}});
 }
 
-void SnapshotWriter::begin(std::uint64_t lsn, std::vector<events::RecordPtr> records) {
-    m_job = Job{};
-    m_job->lsn = lsn;
-    m_job->records = std::move(records);
+EncodedSnapshot encode_snapshot(std::uint64_t lsn, const ports::Snapshot& snapshot) {
+    constexpr std::size_t part_bytes = std::size_t{128} * 1024;
+    std::string whole;
+    snapshot.each([&whole](const events::RecordPtr& record) { wire::add_record_to_batch(whole, *record); });
+    EncodedSnapshot encoded{lsn, {}, std::ssize(whole), wire::crc32c(whole)};
+    for (std::size_t at = 0; at < whole.size(); at += part_bytes) encoded.parts.push_back(whole.substr(at, part_bytes));
+    return encoded;
 }
 
-bool SnapshotWriter::write_part(Job& job) {
-    constexpr std::size_t snapshot_part_bytes = std::size_t{128} * 1024;
-    while (job.pending.size() < snapshot_part_bytes && job.next_record < job.records.size()) {
-        const std::size_t before = job.pending.size();
-        wire::add_record_to_batch(job.pending, *job.records[job.next_record]);
-        job.records[job.next_record++].reset();
-        job.checksum = wire::crc32c(std::string_view(job.pending).substr(before), job.checksum);
-    }
-    const std::string_view part = std::string_view(job.pending).substr(0, snapshot_part_bytes);
-    if (!part.empty()) {
-        m_part.bind(1, static_cast<std::int64_t>(job.lsn));
-        m_part.bind(2, job.parts++);
-        m_part.bind(3, part);
+void SnapshotWriter::begin(EncodedSnapshot snapshot) {
+    m_snapshot = std::move(snapshot);
+    m_next_part = 0;
+}
+
+bool SnapshotWriter::write_part(const EncodedSnapshot& snapshot) {
+    if (m_next_part < snapshot.parts.size()) {
+        m_part.bind(1, static_cast<std::int64_t>(snapshot.lsn));
+        m_part.bind(2, static_cast<std::int64_t>(m_next_part));
+        m_part.bind(3, snapshot.parts[m_next_part++]);
         if (!m_part.run()) return false;
-        job.bytes += static_cast<std::int64_t>(part.size());
-        job.pending.erase(0, part.size());
     }
-    if (!job.pending.empty() || job.next_record < job.records.size()) return true;
-    m_done.bind(1, static_cast<std::int64_t>(job.lsn));
-    m_done.bind(2, job.parts);
-    m_done.bind(3, job.bytes);
-    m_done.bind(4, static_cast<std::int64_t>(job.checksum));
+    if (m_next_part < snapshot.parts.size()) return true;
+    m_done.bind(1, static_cast<std::int64_t>(snapshot.lsn));
+    m_done.bind(2, std::ssize(snapshot.parts));
+    m_done.bind(3, snapshot.bytes);
+    m_done.bind(4, static_cast<std::int64_t>(snapshot.checksum));
     if (!m_done.run()) return false;
-    m_last_lsn = job.lsn;
-    m_job.reset();
+    m_last_lsn = snapshot.lsn;
+    m_snapshot.reset();
     m_drop_older = true;
     return true;
 }
 
 bool SnapshotWriter::step(Connection& connection) {
-    if (m_job) return write_part(*m_job);
+    if (m_snapshot) return write_part(*m_snapshot);
     m_drop_snapshots.bind(1, static_cast<std::int64_t>(m_last_lsn));
     m_drop_part.bind(1, static_cast<std::int64_t>(m_last_lsn));
     if (!m_drop_snapshots.run() || !m_drop_part.run()) return false;

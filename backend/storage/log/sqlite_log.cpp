@@ -43,7 +43,7 @@ SqliteLog::SqliteLog(std::unique_ptr<Writer> writer) : m_writer(std::move(writer
 SqliteLog::~SqliteLog() = default;
 
 void SqliteLog::append(const ports::AppendPtr& event, bool forced) { m_writer->append(event, forced); }
-void SqliteLog::snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records) { m_writer->snapshot(lsn, std::move(records)); }
+void SqliteLog::snapshot(std::uint64_t lsn, ports::Snapshot snapshot) { m_writer->snapshot(lsn, std::move(snapshot)); }
 void SqliteLog::keep(ports::PaidList list) { m_writer->keep(std::move(list)); }
 bool SqliteLog::may_know(const base::Digest128& key) const { return m_writer->paid().may_know(key); }
 void SqliteLog::ask(ports::PaidQuestion question) { m_writer->paid().ask(std::move(question)); }

@@ -110,7 +110,7 @@ class SqliteLog final : public ports::Log {
     ~SqliteLog() override;  // as abandon()
 
     void append(const ports::AppendPtr& event, bool forced) override;
-    void snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records) override;
+    void snapshot(std::uint64_t lsn, ports::Snapshot snapshot) override;
     void keep(ports::PaidList list) override;
     bool may_know(const base::Digest128& key) const override;
     void ask(ports::PaidQuestion question) override;

@@ -13,7 +13,7 @@ void Disk::append(const ports::AppendPtr& event, bool forced) {
     else arm_flush();
 }
 
-void Disk::snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records) { m_pending_snapshots.push_back({lsn, std::move(records), m_lists_given}); }
+void Disk::snapshot(std::uint64_t lsn, ports::Snapshot snapshot) { m_pending_snapshots.push_back({lsn, snapshot.records(), m_lists_given}); }
 
 // Of a life of its own, which draws nothing from the seed's: mostly at once, sometimes long after.
 void Disk::after_a_while(std::function<void()> action) {

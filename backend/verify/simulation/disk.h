@@ -19,7 +19,7 @@ class Disk final : public ports::Log {
     Disk(Scheduler& scheduler, base::Prng& prng, Synced synced) : m_scheduler(&scheduler), m_prng(&prng), m_synced(std::move(synced)) {}
 
     void append(const ports::AppendPtr& event, bool forced) override;
-    void snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records) override;
+    void snapshot(std::uint64_t lsn, ports::Snapshot snapshot) override;
     void keep(ports::PaidList list) override;
     bool may_know(const base::Digest128& key) const override;
     void ask(ports::PaidQuestion question) override;

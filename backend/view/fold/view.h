@@ -196,6 +196,9 @@ class View {
     std::vector<events::Event> unsynced(NodeId node) const;
     std::uint64_t begun() const;                              // payments, each by its BEGIN; with those of before, if this state was told with them
     void set_retained_max(std::size_t count);
+    // The nodes, accounts, scheduled payments, alerts and flow, without payments, holds or postings. It shares little that a later fold
+    // changes, so it is cheap to keep.
+    View without_payments() const;
     // Any reference, IBAN tail (>= 4 characters), amount ("120.00"), xid (whole, short, or prefix >= 4): newest first.
     std::vector<Xid> search(std::string_view text, std::size_t most) const;
     // XIDs that changed since the last call of the same View object; clears the list. For models.

@@ -13,7 +13,7 @@ base::Result<StartGate> StartGate::of(const Life& opened, const runtime::CoreCon
     if (!core) return core.error();
     StartGate gate;
     gate.m_summary = {log.last_lsn, log.last_hlc, std::max(core->incarnation(), opened.remembered() ? opened.last_begun() : 0)};
-    for (const auto& record : core->snapshot())
+    for (const auto& record : core->snapshot().records())
         if (!record->xid.empty() || record->kind == events::RecordKind::finished)
             wire::add_record_to_batch(gate.m_summary.records, *record);
     gate.m_missing = opened.missing();

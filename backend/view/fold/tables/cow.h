@@ -4,36 +4,18 @@
 // One writer per container object; copies may be read and written on other threads (chunks are shared by counted pointers).
 #pragma once
 #include <array>
-#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <utility>
 #include <vector>
 
+#include "base/copy_on_write.h"
 #include "base/hash.h"
 
 namespace indoubt::view {
 
-// True when nobody else can reach what `pointer` owns. The fence orders our writes after the last reads of an owner that has
-// just let go on another thread.
-template <class T>
-bool sole_owner(const std::shared_ptr<T>& pointer) {
-    if (pointer.use_count() != 1) return false;
-#if defined(__SANITIZE_THREAD__)
-    const std::shared_ptr<T> probe = pointer;  // its release does what the fence does, in a way the sanitizer understands
-#else
-    std::atomic_thread_fence(std::memory_order_acquire);
-#endif
-    return true;
-}
-
-// The one way to write through a shared pointer: clones when anyone else holds it.
-template <class T>
-T& own(std::shared_ptr<T>& pointer) {
-    if (!sole_owner(pointer)) pointer = std::make_shared<T>(*pointer);
-    return *pointer;
-}
+using base::own;
 
 // A deque of values in chunks of N; grows at the back, shrinks at the front.
 template <class T, std::size_t N>
