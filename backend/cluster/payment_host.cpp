@@ -31,6 +31,7 @@ base::Result<> PaymentHost::start() {
     m_facts.shape = m_members.shape();  // now with its identity
     m_roster = static_cast<const Roster&>(m_members);
     m_history_replay.tell_history();
+    m_all_replayed = std::ranges::all_of(m_members, [](const auto& node) { return node->life() != nullptr; });
     m_hub.start();
     for (const auto& node : m_members)
         if (const auto life = node->life()) start.last_record_hlc = std::max(start.last_record_hlc, life->recovered().last_hlc);
@@ -95,6 +96,16 @@ base::Result<> PaymentHost::open_first_accounts() {
         if (const auto answer = future.get(); answer.code != base::ErrorCode::ok) return failed({answer.code, msg("cannot open the initial accounts: %1", answer.text)});
     }
     return base::Ok{};
+}
+
+std::int64_t PaymentHost::view_complete_since() const {
+    std::int64_t since = 0;
+    for (const auto& node : m_members) {
+        const auto life = node->life();
+        if (!m_all_replayed || !life || life->paused() || life->losses().any()) return 0;
+        since = std::max(since, life->started_hlc());
+    }
+    return since;
 }
 
 void PaymentHost::stop() {

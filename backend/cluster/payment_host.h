@@ -33,6 +33,7 @@ class PaymentHost final : public RoutingHost {
     }
 
     base::Result<std::int64_t> cut_logs() override { return journalled(cut_of(m_members, m_clock)); }
+    std::int64_t view_complete_since() const override;
 
   private:
     base::Result<> prepare();  // shape, token, nodes; nothing runs yet
@@ -51,6 +52,7 @@ class PaymentHost final : public RoutingHost {
     NodeControl m_node_control{m_members, m_network, m_opening.checks(m_history_replay), m_audit, m_log};
     std::unique_ptr<LogRepairer> m_repairer;    // of nodes that have lost records
     std::future<void> m_tidied;
+    bool m_all_replayed = false;  // Every node started with the cluster, so the view has the state of each.
     bool m_stopped = false;
 };
 

@@ -101,6 +101,7 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
         return driver.error();
     }
     m_driver = std::move(driver).value();
+    m_started_hlc = m_settings.clock.host_ns();
     m_incarnation = m_driver->core().incarnation();
     m_losses = m_driver->core().losses();
     m_whole_until = runtime::whole_until(m_opened.recovered);

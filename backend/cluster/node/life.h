@@ -107,6 +107,7 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     bool resume(const Text& why);
     bool paused() const { return m_paused.load(); }
     base::Incarnation incarnation() const override { return m_incarnation; }
+    std::int64_t started_hlc() const { return m_started_hlc; }  // after the first records of this incarnation
     events::Losses losses() const override { return m_losses; }   // as this life began
     std::int64_t whole_until() const override { return m_whole_until; }  // engine/runtime/repair_records.h; from then on others may know what is lost here
     std::uint64_t unbooked() const override { return m_unbooked.load(std::memory_order_relaxed); }
@@ -148,7 +149,7 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     storage::OpenedLog m_opened;  // what opening the log found; the log itself is m_log
     LogShape m_shape;
     events::Losses m_losses;
-    std::int64_t m_whole_until = 0;
+    std::int64_t m_whole_until = 0, m_started_hlc = 0;
     std::unique_ptr<storage::SqliteLog> m_log;
     LocalNetwork::Outbox m_outbox{m_settings.local};
     std::unique_ptr<transport::PeerNetwork> m_network;  // to other hosts; null without them

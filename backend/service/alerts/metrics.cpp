@@ -8,6 +8,7 @@
 #include "messaging/outbox/subscription_text.h"
 #include "service/alerts/disk_use.h"
 #include "service/alerts/open_payments.h"
+#include "service/history/payment_history.h"
 
 namespace indoubt::operators {
 namespace {
@@ -96,6 +97,13 @@ void add_disk_metrics(Page& page, const Host& host) {
     page.gauge("indoubt_disk_size_bytes", "Size of the file system of the data directory.", disk.size_bytes);
 }
 
+void add_history_metrics(Page& page, Host& host) {
+    const auto lag_ns = host.history().lag_ns();
+    page.metric("indoubt_history_lag_seconds", "gauge",
+                "Age of the oldest log record that the payment history lacks. NaN if it is unknown.");
+    page.value({}, lag_ns ? seconds_text(*lag_ns / 1'000'000) : "NaN");
+}
+
 void add_subscription_metrics(Page& page, const std::vector<outbox::Subscription>& list) {
     if (list.empty()) return;
     page.metric("indoubt_subscription_lag_seconds", "gauge", "Age of the oldest unacknowledged event. NaN if it is unknown.");
@@ -145,6 +153,7 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     page.gauge("indoubt_payments_damaged", "Payments with a forced outcome that contradicts the decision.", counters.damage);
     add_open_payment_metrics(page, open);
     add_disk_metrics(page, host);
+    add_history_metrics(page, host);
     page.metric("indoubt_node_up", "gauge", "Whether the node is up (1) or not (0).");
     for (const auto& node : nodes) page.value(label("node", node.node.name()), node.state == "up" ? 1U : 0U);
     if (!host.hosts().empty()) {

@@ -94,7 +94,7 @@ class CausesStream : public AnswerStream<v1::ListCausesReply> {
 
 void tell_evidence(const History& history, const view::View& view, const std::vector<view::Cause>& causes,
                    const std::function<void(std::string&&)>& take) {
-    Folded::Xids payments;
+    Xids payments;
     for (const view::Cause& cause : causes) payments.insert(cause.payments.begin(), cause.payments.end());
     std::unordered_set<std::uint64_t> tags;
     for (const base::Xid& xid : payments) tags.insert(base::hash_value(xid));
@@ -102,7 +102,7 @@ void tell_evidence(const History& history, const view::View& view, const std::ve
     const auto delivered = [&] {
         if (batch.size() >= evidence_bytes) take(std::exchange(batch, {}));
     };
-    history.folded().restate(payments, [&](events::Event&& event) {
+    history.first_state()->restate(payments, [&](events::Event&& event) {
         wire::add_event_to_batch(batch, event);
         delivered();
     });

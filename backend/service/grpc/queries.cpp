@@ -11,6 +11,7 @@
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
 #include "service/grpc/handlers.h"
+#include "service/history/payment_history.h"
 #include "service/host/barrier.h"
 #include "service/host/page_token.h"
 #include "service/history/past.h"
@@ -63,6 +64,7 @@ Status get_info(Host& host, v1::ClusterInfo& reply) {
     reply.set_keeps_dated(true);
     reply.set_repeats_payments(true);
     reply.set_reminds(true);
+    if (const auto lag_ns = host.history().lag_ns()) reply.set_history_lag_ns(*lag_ns);
     std::error_code ignored;
     reply.set_restored(std::filesystem::exists(std::filesystem::path(host.facts().data_directory) / storage::restored_file, ignored));
     const events::ClusterShape shape = host.facts().shape;

@@ -4,8 +4,6 @@
 #include <pthread.h>
 
 #include <algorithm>
-#include <cmath>
-#include <ctime>
 #include <utility>
 
 #include "base/give_way.h"
@@ -21,50 +19,21 @@ constexpr std::chrono::milliseconds hurry_after_query{1000};  // a query that fo
 // first.
 constexpr std::chrono::seconds keyframes_delay_at_start{3};
 constexpr std::uint64_t long_logs_records = 200'000;
-constexpr std::uint64_t batch_records = 6000, busy_batch_records = 2000;
-// While payments are being made, the thread rests this many times as long as it has worked. A moderate load leaves it enough to keep up.
-// It could not keep up with a peak, so it leaves the processor to the nodes and catches up afterwards.
-constexpr int rest_at_moderate_load = 2, rest_at_peak_load = 24;
-constexpr std::chrono::seconds longest_rest{2};  // the load may have ended meanwhile
-constexpr double idle_records_per_second = 1000, peak_records_per_second = 9000;
-
-std::chrono::nanoseconds thread_cpu_time() {
-    timespec time{};
-    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
-    return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
-}
-
-// Estimates the cluster's load from the growth of its logs. A peak is judged by a moving average over about one second, so that a burst
-// does not start one and a slow disk sync does not end one.
-class LogGrowth {
-  public:
-    int rest_factor(std::uint64_t written) {
-        const auto now = std::chrono::steady_clock::now();
-        if (now - m_since < commit_interval) return m_factor;
-        const double seconds = std::chrono::duration<double>(now - m_since).count();
-        const double rate = static_cast<double>(written - std::min(written, m_written.value_or(written))) / seconds;
-        m_since = now;
-        m_written = written;
-        m_average = std::lerp(rate, m_average, std::exp(-seconds));
-        m_factor = rate < idle_records_per_second ? 0 : rest_at_moderate_load;
-        if (m_average >= peak_records_per_second) m_factor = rest_at_peak_load;
-        return m_factor;
-    }
-
-  private:
-    std::chrono::steady_clock::time_point m_since;
-    std::optional<std::uint64_t> m_written;
-    double m_average = 0;
-    int m_factor = 0;
-};
+constexpr std::uint64_t row_batch_records = 18'000, keyframe_batch_records = 6000;  // 2,000 payments among three banks make one commit
+// Without events, it still looks for a deleted file or a repaired log. Keyframes trail the last event by two seconds.
+constexpr std::chrono::seconds idle_after{3}, idle_interval{2};
+constexpr std::int64_t current_lag_ns = 1'000'000'000, overload_lag_ns = 2'000'000'000;
+constexpr std::chrono::seconds overload_lasts{1}, stalled_after{5};
 
 }  // namespace
 
-Follower::Follower(Host& host, Keyframes& keyframes, const std::string& path) : m_keyframes(keyframes) {
+Follower::Follower(Host& host, Keyframes& keyframes, const std::string& path)
+    : m_host(host), m_keyframes(keyframes), m_last_events(Clock::now()) {
+    m_listener = host.hub().add_listener([this] { events_arrived(); });
     if (!path.empty()) m_rows.emplace(host, path);
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), "history");
-        base::give_way();  // Its rests limit its share. A lower priority would starve it on a machine that other programs keep busy.
+        base::give_way();  // A lower priority would starve it on a machine that other programs keep busy.
         run();
     });
 }
@@ -76,7 +45,10 @@ void Follower::stop() {
     }
     m_wanted.notify_all();
     m_progressed.notify_all();
-    if (m_thread.joinable()) m_thread.join();
+    if (m_thread.joinable()) {
+        m_host.hub().remove_listener(m_listener);
+        m_thread.join();
+    }
     m_rows.reset();
 }
 
@@ -127,44 +99,62 @@ RowFollower::Step Follower::follow_rows(std::uint64_t most, bool yields) {
     return step;
 }
 
+void Follower::events_arrived() {
+    const std::lock_guard lock(m_mutex);
+    m_last_events = Clock::now();
+    if (!std::exchange(m_idle, false)) return;
+    m_active_since_hlc = m_host.now_ns();
+    m_woken = true;
+    m_wanted.notify_all();
+}
+
+std::optional<std::int64_t> Follower::lag_ns() const {
+    const std::lock_guard lock(m_mutex);
+    if (m_status.read_hlc == 0) return std::nullopt;
+    return m_idle ? 0 : std::max<std::int64_t>(m_host.now_ns() - std::max(m_status.read_hlc, m_recovering ? 0 : m_active_since_hlc), 0);
+}
+
+void Follower::judge_load(RowFollower::Step step, std::int64_t read_before_hlc, Clock::time_point began) {
+    const auto lag = lag_ns();
+    const bool backlog = step == RowFollower::Step::more || m_host.hub().is_far_behind();
+    const std::lock_guard lock(m_mutex);
+    const bool disturbed = !lag || m_status.rebuilding || !m_status.unwritable.empty() || Clock::now() - began > stalled_after;
+    m_recovering = disturbed || (m_recovering && *lag > current_lag_ns);
+    const bool overloaded = !m_recovering && backlog && m_status.read_hlc > read_before_hlc && *lag > overload_lag_ns;
+    m_overloaded_until = overloaded ? Clock::now() + overload_lasts : Clock::time_point();
+}
+
 void Follower::run() {
     using Step = RowFollower::Step;
-    LogGrowth growth;
-    int rest_factor = 0;
     bool yields = false;
-    const auto started = std::chrono::steady_clock::now();
-    for (std::chrono::steady_clock::time_point keyframes_due;;) {
-        const auto began = std::chrono::steady_clock::now();
-        const auto cpu_before = thread_cpu_time();
-        const std::uint64_t most = rest_factor > 0 ? busy_batch_records : batch_records;
-        const Step step = follow_rows(most, yields);
+    const auto started = Clock::now();
+    for (Clock::time_point keyframes_due;;) {
+        const auto began = Clock::now();
+        const std::int64_t read_before_hlc = status().read_hlc;
+        const Step step = follow_rows(row_batch_records, yields);
         const bool rows_left = step == Step::more || step == Step::stale;
+        judge_load(step, read_before_hlc, began);
 
         // Queries depend on the rows, so the keyframes wait for a rebuild and for a query.
         std::unique_lock lock(m_mutex);
-        const bool urgent = rows_left && (m_status.rebuilding || std::chrono::steady_clock::now() < m_hurried_until);
+        const bool urgent = rows_left && (m_status.rebuilding || Clock::now() < m_hurried_until);
         if (m_status.records_written > long_logs_records) keyframes_due = std::max(keyframes_due, started + keyframes_delay_at_start);
         lock.unlock();
         bool keyframes_left = false;
-        if (!urgent && std::chrono::steady_clock::now() >= keyframes_due) {
-            keyframes_left = !m_keyframes.follow(busy_batch_records, yields);
-            if (!keyframes_left && m_rows) keyframes_due = std::chrono::steady_clock::now() + commit_interval;
+        if (!urgent && Clock::now() >= keyframes_due) {
+            keyframes_left = !m_keyframes.follow(rows_left ? row_batch_records : keyframe_batch_records, yields);
+            if (!keyframes_left && m_rows) keyframes_due = Clock::now() + commit_interval;
         }
 
         lock.lock();
-        rest_factor = growth.rest_factor(m_status.records_written);
-        const bool hurried = m_waiters > 0 || std::chrono::steady_clock::now() < m_hurried_until;
-        if (hurried && rows_left) rest_factor = 0;
-        // Time that it has spent waiting for the disk or for a processor counts as rest.
-        const auto worked = thread_cpu_time() - cpu_before;
-        const auto waited = std::chrono::steady_clock::now() - began - worked;
-        auto rest = std::clamp<std::chrono::nanoseconds>(worked * rest_factor - waited, std::chrono::nanoseconds::zero(), longest_rest);
-        if (!rows_left && !keyframes_left) rest = std::max<std::chrono::nanoseconds>(rest, commit_interval);
-        if (m_waiters > 0) rest = std::min<std::chrono::nanoseconds>(rest, awaited_interval);
-        if (step == Step::failed && !keyframes_left) rest = unwritable_interval;
-        m_wanted.wait_for(lock, rest, [this] { return m_stopping || m_woken; });
+        const bool left = rows_left || keyframes_left;
+        m_idle = !left && step == Step::done && m_waiters == 0 && Clock::now() > m_last_events + idle_after;
+        auto next = m_idle ? Clock::now() + idle_interval : began + commit_interval;
+        if (m_waiters > 0) next = Clock::now() + awaited_interval;
+        if (step == Step::failed) next = Clock::now() + unwritable_interval;
+        if (!left) m_wanted.wait_until(lock, next, [this] { return m_stopping || m_woken; });
         m_woken = false;
-        yields = m_waiters == 0 && (rest_factor > 0 || (!rows_left && !keyframes_left));  // not while it catches up at full speed
+        yields = m_waiters == 0 && !left;  // not while it catches up
         if (m_stopping) return;
     }
 }

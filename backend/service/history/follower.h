@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The thread that follows the nodes' logs and writes the read model and the keyframes. While the cluster is busy it uses a small share of
-// one processor. It runs at full speed when the cluster is idle or a query needs it. Any thread.
+// The thread that follows the nodes' logs and writes the read model and the keyframes. It never postpones work: if
+// it cannot keep up, it reports an overload, which slows admission. Any thread.
 #pragma once
+#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
@@ -30,17 +31,30 @@ class Follower {
     FollowerStatus wait(const std::function<bool(const FollowerStatus&)>& enough, std::chrono::steady_clock::time_point deadline);
     void rebuild(std::uint64_t generation);  // the file of this generation is damaged
 
+    std::optional<std::int64_t> lag_ns() const;  // the age of the oldest record that it has not read; empty if that is unknown
+    // It is working, but records arrive faster. This is false while it is stalled, rebuilds the file or catches up after either.
+    bool overloaded() const { return Clock::now() < m_overloaded_until.load(); }
+
   private:
+    using Clock = std::chrono::steady_clock;
+
     void run();
+    void judge_load(RowFollower::Step step, std::int64_t read_before_hlc, Clock::time_point began);
+    void events_arrived();
     RowFollower::Step follow_rows(std::uint64_t most, bool yields);
     void invalidate();
 
+    Host& m_host;
     Keyframes& m_keyframes;
     std::optional<RowFollower> m_rows;  // used only by the thread
     mutable std::mutex m_mutex;
     std::condition_variable m_progressed, m_wanted;
     FollowerStatus m_status;
-    std::chrono::steady_clock::time_point m_hurried_until;
+    Clock::time_point m_hurried_until, m_last_events;
+    std::atomic<Clock::time_point> m_overloaded_until{};
+    std::int64_t m_active_since_hlc = 0;  // when events last ended an idle period
+    std::uint64_t m_listener = 0;
+    bool m_idle = false, m_recovering = true;
     int m_waiters = 0;
     bool m_woken = false, m_stopping = false, m_damaged = false;
     std::thread m_thread;

@@ -9,11 +9,12 @@
 #include "base/give_way.h"
 #include "service/history/journal.h"
 #include "service/hub/folded_logs.h"
+#include "view/fold/flow_summary.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
 namespace {
-constexpr std::int64_t minute_ns = 60'000'000'000;
+constexpr std::int64_t ns_per_second = 1'000'000'000, minute_ns = 60 * ns_per_second;
 constexpr std::uint64_t compression = 5;  // the approximate compression ratio of a state in the file
 constexpr std::uint64_t bytes_of_account = 64;
 
@@ -41,12 +42,27 @@ class Keyframes::Builder {
   public:
     Builder(Host& host, storage::HistoryFile& file, const KeyframeSettings& settings) : m_host(host), m_file(file), m_settings(settings) {}
 
-    bool read(std::uint64_t most, bool yields);  // True: nothing is left to read for now.
-    bool due() const;                            // whether a keyframe is due
+    bool read(std::uint64_t most, bool yields);                            // True: nothing is left to read for now.
+    bool ready() const { return m_copying ? m_copying->reached : due(); }  // to write a keyframe
     void write();
     Known known() const { return {std::max(m_hlc, m_edge), m_minutes}; }
 
   private:
+    // The records are only counted, because the hub's view has folded them.
+    struct Copying {
+        std::int64_t complete_since = 0;          // Host::view_complete_since()
+        std::int64_t first_second = 0;            // The view has the flow from here on.
+        std::vector<events::Event> earlier_flow;  // before that second
+        std::uint64_t begun_offset = 0;           // added to the view's count of payments, modulo 2^64
+        std::optional<Hub::State> state = {};     // for the next keyframe, once its records are on disk
+        bool reached = false;                     // The places are those of that state.
+    };
+
+    bool due() const;
+    bool start_copying(std::int64_t next_hlc, std::int64_t edge);
+    bool count_until(std::int64_t hlc);
+    bool follow_view(std::int64_t edge);
+    void restate_copy(const TakeEvent& take);
     void look();  // checks for new records and node events
     bool drop_outdated();
     void resume();
@@ -58,7 +74,9 @@ class Keyframes::Builder {
     storage::HistoryFile& m_file;
     const KeyframeSettings& m_settings;
     std::optional<LogCursor> m_cursor;
-    FoldedLogs m_folded;
+    FoldedLogs m_folded;  // empty while m_copying is set
+    std::optional<Copying> m_copying;
+    std::size_t m_copied_accounts = 0;
     std::map<NodeId, storage::Keyframe::Place> m_places;
     std::deque<events::Event> m_marks;  // not folded yet
     storage::HistoryFile::Minutes m_minutes;
@@ -86,6 +104,8 @@ void Keyframes::Builder::open_cursor() {
 // Resumes from the latest valid keyframe. Records that were damaged when a keyframe was made may have been repaired since.
 void Keyframes::Builder::resume() {
     m_folded = FoldedLogs();
+    m_copying.reset();
+    m_copied_accounts = 0;
     m_places.clear();
     m_minutes.clear();
     m_records = m_since = m_state_bytes = 0;
@@ -127,7 +147,7 @@ bool Keyframes::Builder::drop_outdated() {
 void Keyframes::Builder::look() {
     const std::int64_t edge = std::min(m_host.now_ns() - m_settings.behind_ns, m_host.appended_hlc());
     m_host.journal().flush();
-    if (!m_cursor) {
+    if (!m_cursor || (m_copying && m_copying->complete_since != m_host.view_complete_since())) {
         resume();
     } else if (!m_cursor->look_again()) {
         if (!left_some_out(places(), m_records) && are_of_these_logs(m_host, places()))
@@ -161,8 +181,9 @@ bool Keyframes::Builder::read(std::uint64_t most, bool yields) {
         return false;
     }
     const std::int64_t edge = std::exchange(m_edge, m_hlc);
-    for (std::uint64_t work = 0; work < most && !due();) {
+    for (std::uint64_t work = 0; !m_copying && work < most && !due();) {
         const events::Event* next = m_cursor->peek();
+        if (start_copying(next ? std::min(next->hlc, edge) : edge, edge)) break;
         if (!next || next->hlc > edge) {
             m_edge = edge;
             return true;
@@ -176,12 +197,97 @@ bool Keyframes::Builder::read(std::uint64_t most, bool yields) {
         take(std::move(*m_cursor->next()));
         if (yields) base::let_others_pass();
     }
-    return false;
+    return m_copying && follow_view(edge);
+}
+
+// The change happens between two seconds, so that each second's flow comes from one source. A short history is cheaper to fold than to
+// fold again at each failure.
+bool Keyframes::Builder::start_copying(std::int64_t next_hlc, std::int64_t edge) {
+    constexpr std::int64_t near_ns = 3 * ns_per_second;
+    const std::int64_t second = next_hlc / ns_per_second;
+    if (second <= m_hlc / ns_per_second || edge - next_hlc > near_ns) return false;
+    if (m_records + m_folded.view().account_count() < m_settings.every_records || left_some_out(places(), m_records)) return false;
+    const std::int64_t since = m_host.view_complete_since();
+    if (since == 0 || second <= since / ns_per_second + 1) return false;
+    const std::uint64_t begun_before = m_host.hub().with_view([second](const view::View& view) {
+        std::uint64_t begun = view.begun();
+        for (const view::FlowBucket& bucket : view.flow(second)) begun -= bucket.begun;
+        return begun;
+    });
+    m_copying = {since, second, view::flow_summary(m_folded.view(), m_folded.flow_since(), 0), m_folded.view().begun() - begun_before};
+    m_folded = FoldedLogs();
+    return true;
+}
+
+// Moves past the records up to that time, minute by minute, without reading most of them. False: a log cannot be read.
+bool Keyframes::Builder::count_until(std::int64_t hlc) {
+    for (const events::Event* next = m_cursor->peek(); next && next->hlc <= hlc; next = m_cursor->peek()) {
+        const std::int64_t minute = next->hlc / minute_ns;
+        m_cursor->skip_to(std::min(hlc, (minute + 1) * minute_ns - 1));
+        for (const LogPlace& place : m_cursor->places()) {
+            storage::Keyframe::Place& known = m_places[place.node];
+            if (place.lsn == known.lsn) continue;
+            const auto last = m_host.records(place.node, place.lsn - 1, 1);
+            if (!last || last->events.empty()) return false;
+            const std::uint64_t count = place.lsn - known.lsn;
+            known = {place.node, place.lsn, last->events.front().hlc};
+            m_hlc = std::max(m_hlc, known.last_hlc);
+            m_minutes[minute] += count;
+            m_records += count;
+            m_since += count;
+        }
+    }
+    return m_cursor->unread().empty();
+}
+
+// True: nothing is left to do for now.
+bool Keyframes::Builder::follow_view(std::int64_t edge) {
+    m_marks.clear();  // The view has them.
+    m_copied_accounts = m_host.hub().with_view([](const view::View& view) { return view.account_count(); });
+    auto& state = m_copying->state;
+    if (!state && due()) state = m_host.hub().state();
+    const bool reached = state && state->hlc - 1 <= edge;
+    const std::int64_t until = reached ? state->hlc - 1 : edge;
+    if (!count_until(until)) {
+        resume();
+        return false;
+    }
+    m_edge = until;
+    if (!reached) return true;
+    const auto is_at_its_place = [this](const view::NodeRow& node) { return m_places[node.node].lsn == node.last_lsn + 1; };
+    m_copying->reached = std::ranges::all_of(state->copy.tables().nodes(), is_at_its_place);
+    if (m_copying->reached)
+        m_hlc = std::max(m_hlc, until);  // The state may end with a node event.
+    else
+        state.reset();  // Some of its records are not on disk yet.
+    return !m_copying->reached;
+}
+
+// A keyframe has no trace events, and says that all its records are on disk.
+void Keyframes::Builder::restate_copy(const TakeEvent& take) {
+    const StateCopy copy = std::move(std::exchange(m_copying->state, std::nullopt)->copy);
+    m_copying->reached = false;
+    for (const events::Event& event : m_copying->earlier_flow) take(events::Event(event));
+    for (auto& event : copy.flow(m_copying->first_second, copy.tables().begun() + m_copying->begun_offset)) take(std::move(event));
+    copy.restate([&take](events::Event&& event) {
+        if (event.kind != events::EventKind::append && !event.xid.empty()) return;
+        event.durable = false;
+        take(std::move(event));
+    });
+    for (const view::NodeRow& node : copy.tables().nodes()) {
+        events::Event last;
+        last.node = node.node;
+        last.incarnation = node.incarnation;
+        last.hlc = m_places[node.node].last_hlc;
+        last.lsn = node.last_lsn;
+        take(sync_after(last));
+    }
 }
 
 bool Keyframes::Builder::due() const {
     if (m_since < m_settings.every_records) return false;
-    const std::uint64_t bytes = std::max(m_state_bytes, m_folded.accounts() * bytes_of_account);  // estimated for the first keyframe
+    const std::uint64_t bytes = std::max(
+        m_state_bytes, (m_folded.view().account_count() + m_copied_accounts) * bytes_of_account);  // estimated for the first keyframe
     return m_since >= m_settings.records_max || bytes / compression <= m_since * m_settings.bytes_per_record;
 }
 
@@ -191,7 +297,11 @@ void Keyframes::Builder::write() {
     keyframe.records = m_records;
     keyframe.places = places();
     keyframe.state.reserve(m_state_bytes + m_state_bytes / 16);
-    m_folded.restate([&keyframe](events::Event&& event) { wire::add_event_to_batch(keyframe.state, event); });
+    const auto encode = [&keyframe](events::Event&& event) { wire::add_event_to_batch(keyframe.state, event); };
+    if (m_copying)
+        restate_copy(encode);
+    else
+        m_folded.restate(encode);
     m_state_bytes = keyframe.state.size();
     m_since = 0;
     if (m_file.add(keyframe, m_minutes)) m_minutes.clear();  // otherwise the next keyframe includes them
@@ -214,7 +324,7 @@ bool Keyframes::follow(std::uint64_t most, bool yields) {
     if (!m_builder) m_builder = std::make_unique<Builder>(m_host, *m_file, m_settings);
     const bool all = m_builder->read(most, yields);
     const std::lock_guard lock(m_mutex);
-    if (m_builder->due()) m_builder->write();  // under the lock, because the minutes move from the builder to the file
+    if (m_builder->ready()) m_builder->write();  // under the lock, because the minutes move from the builder to the file
     m_known = m_builder->known();
     return all;
 }

@@ -2,6 +2,9 @@
 // Stores the cluster's state at intervals of records (storage/history/history_file.h), so that any past point in time is a fold over at
 // most a few hundred thousand records. The follower's thread calls follow(); the rest may be called from any thread.
 //
+// While the hub's view has everything that the logs have, a keyframe is a copy of that view. Otherwise the logs are folded: after a start,
+// around a node's failure, and on a gateway.
+//
 // The log of a node that is down is skipped. If it has earlier records when the node returns, the keyframes since then are rebuilt.
 #pragma once
 #include <memory>

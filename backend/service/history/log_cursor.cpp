@@ -57,6 +57,11 @@ void LogCursor::go_to(const LogPlaces& places) {
 }
 
 void LogCursor::go_behind(std::int64_t hlc) {
+    go_to({});
+    skip_to(hlc);
+}
+
+void LogCursor::skip_to(std::int64_t hlc) {
     for (Log& log : m_logs) {
         log.ahead.clear();
         log.behind.clear();
@@ -66,7 +71,7 @@ void LogCursor::go_behind(std::int64_t hlc) {
 }
 
 std::uint64_t LogCursor::first_behind(Log& log, std::int64_t hlc) {
-    std::uint64_t from = 1, to = log.last + 1;
+    std::uint64_t from = log.place, to = log.last + 1;
     while (from < to) {
         const std::uint64_t middle = from + (to - from) / 2;
         auto found = read(log, middle, 1);

@@ -30,6 +30,7 @@ class LogCursor {
 
     void go_to(const LogPlaces& places);  // nodes that are not named: to their first record
     void go_behind(std::int64_t hlc);     // to the first records after this time
+    void skip_to(std::int64_t hlc);       // the same, if the cursor is not beyond them; it reads less
     LogPlaces places() const;
 
     // Returns the record at the cursor and advances; empty at the end of all logs. The record is marked as being on disk.
@@ -68,7 +69,7 @@ class LogCursor {
     void fail(Log& log);
     std::uint64_t readable_beside(Log& log, std::uint64_t damaged, bool ahead);
     void leave_out(Log& log, bool ahead);
-    std::uint64_t first_behind(Log& log, std::int64_t hlc);
+    std::uint64_t first_behind(Log& log, std::int64_t hlc);  // from its place on
 
     std::optional<std::uint64_t> last_of(NodeId node);
     Result<Host::Records> records(NodeId node, std::uint64_t lsn, std::size_t most);

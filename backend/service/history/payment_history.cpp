@@ -247,6 +247,16 @@ void PaymentHistory::stop() {
     if (const auto run = current()) run->follower.stop();
 }
 
+std::optional<std::int64_t> PaymentHistory::lag_ns() const {
+    const auto run = current();
+    return run ? run->follower.lag_ns() : std::nullopt;
+}
+
+bool PaymentHistory::overloaded() const {
+    const auto run = current();
+    return run && run->follower.overloaded();
+}
+
 Keyframes& PaymentHistory::keyframes() { return current()->keyframes; }
 
 Result<HistoryReading> PaymentHistory::read(Needs needs, const read_model::Cancelled& cancelled, std::chrono::milliseconds patience) {

@@ -86,6 +86,10 @@ class PaymentHistory {
     base::Result<HistoryReading> read(Needs needs, const read_model::Cancelled& cancelled = {},
                                       std::chrono::milliseconds patience = std::chrono::seconds(3));
 
+    // These two are as in Follower, and quick.
+    std::optional<std::int64_t> lag_ns() const;
+    bool overloaded() const;
+
     Keyframes& keyframes();  // only after start()
 
   private:

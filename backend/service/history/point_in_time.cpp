@@ -111,7 +111,7 @@ Result<PastState> moment_at(Host& host, const Keyframes& keyframes, std::int64_t
         if (auto folded = fold.fold(begin, std::move(earlier), behind, cursor, host, gone); !folded) return folded.error();
         moment.state = fold.state().restate(first_incarnations(moment.events));
         lives = fold.state().lives();
-        if (fold.state().accounts() > kept_accounts_max || moment.events.empty() || !cursor.missing().empty()) fold.forget();
+        if (fold.state().view().account_count() > kept_accounts_max || moment.events.empty() || !cursor.missing().empty()) fold.forget();
     }
     add_gap_markers(moment.events, std::move(lives));
     if (const Text unread = cursor.missing(); !unread.empty())

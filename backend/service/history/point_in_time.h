@@ -12,7 +12,7 @@
 namespace indoubt::operators {
 
 struct PastState {
-    std::vector<events::Event> state;   // from Folded::restate()
+    std::vector<events::Event> state;   // from StateCopy::restate()
     std::vector<events::Event> events;  // in the global order
     std::int64_t from_hlc = 0, until_hlc = 0;
     bool first = false, last = false;  // no older, or no newer, record is on disk

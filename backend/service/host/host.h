@@ -143,6 +143,8 @@ class Host {
     virtual Result<Records> stored_records(NodeId node, std::uint64_t from_lsn, std::size_t most) { return records(node, from_lsn, most); }
     // A recent time up to which every record has been appended, and every event is in the hub's view.
     virtual std::int64_t appended_hlc();
+    // Since this time all nodes have been running, and the hub's view has had everything that their logs have. 0: that is not so now.
+    virtual std::int64_t view_complete_since() const { return 0; }
     // A moment (hlc) up to which every node's log is on disk, and no record comes any more.
     virtual Result<std::int64_t> cut_logs() = 0;
 

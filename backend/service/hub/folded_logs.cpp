@@ -12,21 +12,17 @@ namespace {
 constexpr std::uint64_t sync_every = 1024;  // records
 constexpr std::int64_t second_ns = 1'000'000'000;
 
-bool begins_payment(const events::Event& event) {
-    return event.kind == events::EventKind::append && event.record() && event.record()->kind == events::RecordKind::begin;
-}
+}  // namespace
 
-events::Event synced(const events::Event& last) {
+events::Event sync_after(const events::Event& record) {
     events::Event event;
-    event.node = last.node;
-    event.incarnation = last.incarnation;
-    event.hlc = event.at_ns = last.hlc;
-    event.lsn = last.lsn;
+    event.node = record.node;
+    event.incarnation = record.incarnation;
+    event.hlc = event.at_ns = record.hlc;
+    event.lsn = record.lsn;
     event.kind = events::EventKind::sync;
     return event;
 }
-
-}  // namespace
 
 std::optional<events::Event> DeliveredIncarnations::gap_behind(const events::Event& event) {
     if (event.kind == events::EventKind::restart) m_last[event.node] = event.incarnation;
@@ -40,8 +36,6 @@ std::optional<events::Event> DeliveredIncarnations::gap_behind(const events::Eve
 FoldedLogs::FoldedLogs(std::vector<events::Event>&& state) {
     for (auto& event : state) {
         if (event.kind == events::EventKind::sync) m_synced[event.node] = event;
-        m_begun += begins_payment(event) ? 1 : 0;
-        if (m_flow_since == 0 && view::tells_flow(event)) m_begun += view::bucket_of(event).begun_before;
         if (m_flow_since == 0 && view::tells_flow(event)) m_flow_since = event.hlc / second_ns;
         take(std::move(event));
     }
@@ -49,9 +43,8 @@ FoldedLogs::FoldedLogs(std::vector<events::Event>&& state) {
 
 void FoldedLogs::fold(events::Event&& event) {
     if (m_flow_since == 0) m_flow_since = std::max<std::int64_t>(event.hlc / second_ns, 1);
-    m_begun += begins_payment(event) ? 1 : 0;
     if (event.kind != events::EventKind::append) return take(std::move(event));
-    auto& last = m_synced[event.node] = synced(event);
+    auto& last = m_synced[event.node] = sync_after(event);
     take(std::move(event));
     if (last.lsn % sync_every == 0) m_folded.fold(events::Event(last));
 }
@@ -68,13 +61,11 @@ std::vector<events::Event> FoldedLogs::restate(const Lsns& until) {
     return state;
 }
 
-void FoldedLogs::restate(const Folded::Take& take, const Lsns& until) {
+void FoldedLogs::restate(const TakeEvent& take, const Lsns& until) {
     for (const auto& [node, last] : m_synced) m_folded.fold(events::Event(last));
-    std::uint64_t open = 0;
-    m_folded.restate_open([&open](events::Event&& event) { open += begins_payment(event) ? 1 : 0; });
-    for (auto& event : view::flow_summary(m_folded.over(), m_flow_since, m_begun - open))
-        take(std::move(event));  // first, because all other events are later
-    m_folded.restate(take);
+    const StateCopy state = m_folded.state();
+    for (auto& event : state.flow(m_flow_since, view().begun())) take(std::move(event));  // first, because all other events are later
+    state.restate(take);
     for (const auto& [node, last] : m_synced) {
         events::Event sync = last;
         if (const auto known = until.find(node); known != until.end()) sync.lsn = std::max(last.lsn, known->second);

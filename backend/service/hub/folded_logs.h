@@ -20,6 +20,9 @@ class DeliveredIncarnations {
     std::unordered_map<base::NodeId, base::Incarnation, base::IdHash> m_last;
 };
 
+// The event which says that the log is on disk up to this record.
+events::Event sync_after(const events::Event& record);
+
 class FoldedLogs {
   public:
     using Lsns = std::unordered_map<base::NodeId, std::uint64_t, base::IdHash>;
@@ -29,9 +32,10 @@ class FoldedLogs {
     void fold(events::Event&& event);                         // a record or a node event
     // Events that bring an empty view to this state. `until` is the LSN up to which each log is known to be on disk.
     std::vector<events::Event> restate(const Lsns& until = {});
-    void restate(const Folded::Take& take, const Lsns& until = {});  // streams the events
+    void restate(const TakeEvent& take, const Lsns& until = {});  // streams the events
     const DeliveredIncarnations& lives() const { return m_lives; }
-    std::size_t accounts() const { return m_folded.over().account_count(); }
+    const view::View& view() const { return m_folded.view(); }
+    std::int64_t flow_since() const { return m_flow_since; }
 
   private:
     void take(events::Event&& event);
@@ -39,7 +43,6 @@ class FoldedLogs {
     DeliveredIncarnations m_lives;
     std::unordered_map<base::NodeId, events::Event, base::IdHash> m_synced;  // the sync event of each node's log
     std::int64_t m_flow_since = 0;                                           // the second of the first record
-    std::uint64_t m_begun = 0;                                               // payments begun since then
 };
 
 }  // namespace indoubt::operators

@@ -10,6 +10,8 @@
 
 namespace indoubt::operators {
 
+constexpr std::size_t states_within_limit = 4;
+
 static std::size_t bytes_of(const Batch& batch) {
     return batch.encoded.capacity() + batch.xid_tags.capacity() * sizeof(std::uint64_t) + batch.ends.capacity() * sizeof(std::uint32_t);
 }
@@ -54,8 +56,9 @@ std::vector<std::string> encoded_batches(const std::vector<events::Event>& event
 void History::append(BatchPtr batch) {
     m_next = batch->last();
     m_bytes += bytes_of(*batch);
-    m_came += bytes_of(*batch);
+    m_bytes_since_state += bytes_of(*batch);
     m_batches.push_back(std::move(batch));
+    drop_oldest();
 }
 
 BatchPtr History::at(std::uint64_t index) const {
@@ -64,7 +67,7 @@ BatchPtr History::at(std::uint64_t index) const {
 }
 
 std::vector<events::Event> History::of(const base::Xid& xid) const {
-    std::vector<events::Event> result = m_folded.of(xid);
+    std::vector<events::Event> result = first_state()->open().of(xid);
     const std::uint64_t tag = base::hash_value(xid);
     std::string own;  // its events alone, which are a batch too
     for (const auto& batch : m_batches) {
@@ -87,47 +90,38 @@ std::int64_t History::hlc_at(std::uint64_t index) const {
     return batch ? batch->begin_hlc : 0;
 }
 
-static void fold_batch(const Batch& batch, Folded& state) {
-    auto events = wire::decode_events(batch.encoded, wire::Origin::own);
-    if (events)
-        for (auto& event : *events) state.fold(std::move(event));
+void History::limit(std::size_t events_max, std::size_t bytes_max) {
+    m_events_max = events_max;
+    m_bytes_max = bytes_max;
+    drop_oldest();
 }
 
-bool History::recent_lags() const {
-    const BatchPtr batch = at(recent_first());
-    return batch && m_next - batch->last() >= recent_events_min;
+std::size_t History::events_between_states() const { return std::clamp<std::size_t>(m_events_max / states_within_limit, 1, recent_events_min); }
+
+bool History::state_due(std::size_t state_bytes) const {
+    const bool spaced = m_next - m_states.back().index >= events_between_states() || m_bytes_since_state >= m_bytes_max / states_within_limit;
+    return spaced && m_bytes_since_state >= state_bytes;
 }
 
-void History::advance_recent(std::int64_t now_hlc) {
-    constexpr std::int64_t busy_ns = 2'000'000'000;  // the recent events took less than this: about 900 payments a second or more
-    constexpr std::uint64_t events_at_once = 1024;   // a few milliseconds
-    if (!recent_lags() || now_hlc - hlc_at(m_next - recent_events_min) < busy_ns) return;
-    if (!m_recent) {
-        m_recent = m_folded;
-        m_recent_first = m_first;
+void History::add_state(StatePtr state, std::size_t state_bytes) {
+    m_states.push_back({m_next, std::move(state), state_bytes});
+    m_bytes += state_bytes;
+    m_bytes_since_state = 0;
+    drop_oldest();
+}
+
+const History::State& History::recent() const {
+    const auto found = std::find_if(m_states.rbegin(), m_states.rend(), [this](const State& one) { return m_next - one.index >= recent_events_min; });
+    return found == m_states.rend() ? m_states.front() : *found;
+}
+
+// The batches after the last state but one always stay, so that a subscriber which keeps up misses nothing.
+void History::drop_oldest() {
+    while (m_states.size() > 2 && (m_next - m_states[1].index >= m_events_max || m_bytes > m_bytes_max)) {
+        m_bytes -= m_states.front().bytes;
+        m_states.pop_front();
+        for (; m_batches.front()->first < first(); m_batches.pop_front()) m_bytes -= bytes_of(*m_batches.front());
     }
-    for (const std::uint64_t until = m_recent_first + events_at_once; m_recent_first < until && recent_lags();) {
-        const BatchPtr batch = at(m_recent_first);
-        fold_batch(*batch, *m_recent);
-        m_recent_first = batch->last();
-    }
-}
-
-void History::fold_oldest() {
-    if (m_batches.empty()) return;
-    fold_batch(*m_batches.front(), m_folded);
-    m_first = m_batches.front()->last();
-    m_bytes -= bytes_of(*m_batches.front());
-    m_batches.pop_front();
-    if (m_first >= m_recent_first) m_recent.reset();
-}
-
-// By their bytes: batches of a quiet hour are far smaller than those that come when the load rises.
-void History::make_room(bool quiet) {
-    constexpr int batches_at_once = 4;
-    const std::size_t before = m_bytes, wanted = 2 * std::exchange(m_came, 0);
-    if (quiet && over()) fold_oldest();
-    for (int batches = 0; far_over() && (batches < batches_at_once || before - m_bytes < wanted); ++batches) fold_oldest();
 }
 
 }  // namespace indoubt::operators

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <chrono>
 #include <limits>
-#include <optional>
 
 #include "base/give_way.h"
 #include "base/prng.h"
@@ -25,8 +24,7 @@ constexpr std::uint64_t inbox_events_max = 49'152;  // a kilobyte or two each, w
 constexpr std::size_t slice_bytes_max = 1u << 20;
 constexpr std::size_t node_events_max = 65536;
 constexpr std::size_t untaken_max = 20'000;  // payments; they are taken twice a second
-constexpr std::size_t patient_events_max = 2048;  // in one cycle
-constexpr std::size_t quiet_events_max = 64;  // in one cycle: there is time to fold old ones away
+constexpr std::size_t patient_events_min = 64, patient_events_max = 8192;  // in one cycle
 
 // What is before the edge may be told; the rest waits for it.
 void split(std::vector<events::Event>&& events, std::int64_t edge, std::vector<events::Event>& ready, std::vector<events::Event>& later) {
@@ -103,6 +101,8 @@ std::uint64_t Hub::backlog() {
     return m_inbox_events;
 }
 
+bool Hub::is_far_behind() { return backlog() > inbox_events_max; }
+
 void Hub::take(std::vector<events::Event>&& events) {
     bool wake = false;
     {
@@ -175,7 +175,7 @@ void Hub::run() {
             if (m_inbox.empty() && !m_stopping && m_hurried == 0) {
                 m_sleeping = true;
                 const auto asked = [this] { return m_end_asked > m_edge_done; };
-                if (m_pending.empty() && !asked() && !m_recent_lags) m_wakeup.wait(lock, [&] { return !m_inbox.empty() || m_stopping || m_hurried > 0 || asked(); });
+                if (m_pending.empty() && !asked()) m_wakeup.wait(lock, [&] { return !m_inbox.empty() || m_stopping || m_hurried > 0 || asked(); });
                 else m_wakeup.wait_for(lock, edge_retry);
                 m_sleeping = false;
             }
@@ -231,7 +231,7 @@ bool Hub::cycle() {
     for (auto& events : inbox) split(std::move(events), edge, ready, later);
     m_pending = std::move(later);
     if (overrun > 0 && !ready.empty()) ready.push_back(overrun_gap(ready.front(), overrun));
-    const bool any = !ready.empty(), quiet = ready.size() < quiet_events_max;
+    const bool any = !ready.empty();
     if (any) publish(ready, stopping ? now : edge);
     bool answered = false;
     {
@@ -245,10 +245,6 @@ bool Hub::cycle() {
     }
     m_caught_up.notify_all();
     if (answered) wake_listeners();
-    std::lock_guard lock(m_history_mutex);
-    m_history.make_room(quiet);
-    if (m_hurried == 0) m_history.advance_recent(now);
-    m_recent_lags = m_history.recent_lags();
     return any;
 }
 
@@ -272,32 +268,57 @@ void Hub::fold(const events::Event& event) {
     m_other_names.store(m_view.has_other_account_names(), std::memory_order_release);
 }
 
-void Hub::publish(const std::vector<events::Event>& ready, std::int64_t edge) {
+void Hub::publish(std::vector<events::Event>& ready, std::int64_t edge) {
     // Events are large: their order is sorted, not they.
-    std::vector<const events::Event*> order;
+    std::vector<events::Event*> order;
     order.reserve(ready.size());
-    for (const auto& event : ready) order.push_back(&event);
+    for (auto& event : ready) order.push_back(&event);
     std::sort(order.begin(), order.end(), [](const events::Event* a, const events::Event* b) { return events::position(*a) < events::position(*b); });
     // Nodes go first, unless somebody waits for the view or it falls behind.
-    const auto patient = [&] { return order.size() >= quiet_events_max && order.size() < patient_events_max && m_hurried == 0; };
+    const auto patient = [&] { return order.size() >= patient_events_min && order.size() < patient_events_max && m_hurried == 0; };
+    const std::lock_guard publishing(m_publish_mutex);
+    std::unique_lock history_lock(m_history_mutex);
+    const std::size_t slice_max = std::min(base::limits::batch_events_max, m_history.events_between_states());
+    history_lock.unlock();
     std::unique_lock view_lock(m_view_mutex);
-    for (std::size_t i = 0; i < order.size(); ++i) {
-        events::fetch_ahead(order, i);
-        fold(*order[i]);
+    for (std::span<events::Event*> rest(order); !rest.empty(); rest = rest.subspan(std::min(rest.size(), slice_max))) {
+        const auto slice = rest.first(std::min(rest.size(), slice_max));
         // Between two new events the view is a cut like any other. What is told late, with its old times, appears all at once.
-        if (!patient() || order[i]->hlc < m_live_hlc) continue;
-        view_lock.unlock();
-        base::let_others_pass();
-        view_lock.lock();
+        for (std::size_t i = 0; i < slice.size(); ++i) {
+            events::fetch_ahead(slice, i);
+            fold(*slice[i]);
+            if (!patient() || slice[i]->hlc < m_live_hlc) continue;
+            view_lock.unlock();
+            base::let_others_pass();
+            view_lock.lock();
+        }
+        if (slice.back()->hlc >= m_live_hlc) view_lock.unlock();
+        auto batches = make_batches(next_index(), slice, patient() && !view_lock.owns_lock());
+        for (events::Event* event : slice) m_open.add(std::move(*event));
+        if (!view_lock.owns_lock()) view_lock.lock();
+        keep(std::move(batches));
     }
     view_lock.unlock();
-    std::vector<BatchPtr> batches = make_batches(next_index(), order, patient());
-    {
-        std::lock_guard lock(m_history_mutex);
-        for (auto& batch : batches) m_history.append(std::move(batch));
-        m_live_hlc = edge;
-    }
+    history_lock.lock();
+    m_live_hlc = edge;
+    history_lock.unlock();
     wake_listeners();
+}
+
+// With m_publish_mutex and m_view_mutex. The batches end with the last event that the view has folded.
+void Hub::keep(std::vector<BatchPtr> batches) {
+    if (m_open.prune_due()) m_open.prune(m_view);
+    const std::lock_guard lock(m_history_mutex);
+    for (auto& batch : batches) m_history.append(std::move(batch));
+    if (!m_history.state_due(StateCopy::bytes(m_view, m_open))) return;
+    auto state = std::make_shared<const StateCopy>(m_view, m_open);
+    m_history.add_state(std::move(state), StateCopy::bytes(m_view, m_open));
+}
+
+Hub::State Hub::state() {
+    const std::lock_guard publishing(m_publish_mutex);
+    const std::lock_guard lock(m_view_mutex);
+    return {m_live_hlc, {m_view, m_open}};
 }
 
 std::int64_t Hub::ask_for_end() {
@@ -379,7 +400,7 @@ History Hub::history() const {
 
 Hub::Slice Hub::read(std::uint64_t cursor, bool recent) const {
     Slice slice;
-    std::optional<Folded> before;
+    History::StatePtr before;
     slice.end_hlc = m_edge_done;  // before the end is read: it may only be behind it
     {
         std::lock_guard lock(m_history_mutex);
@@ -391,7 +412,7 @@ Hub::Slice Hub::read(std::uint64_t cursor, bool recent) const {
             slice.lost = first - cursor;
             slice.next = first;
             slice.lost_until_hlc = m_history.hlc_at(first) != 0 ? m_history.hlc_at(first) : m_live_hlc;
-            before = skips ? m_history.recent() : m_history.folded();  // a copy: thousands of open payments take a while to tell
+            before = skips ? m_history.recent_state() : m_history.first_state();
         } else {
             while (slice.events < base::limits::batch_events_max && slice.encoded.size() < slice_bytes_max) {
                 BatchPtr batch = m_history.at(slice.next);

@@ -55,7 +55,7 @@ class Hub {
     Hub(const Hub&) = delete;
     Hub& operator=(const Hub&) = delete;
 
-    void limit(const HubLimits& limits);                // any thread: what is too much goes little by little
+    void limit(const HubLimits& limits);                // any thread
     HubSource& add_source();                            // before start()
     void start();
     void stop();                                        // folds what is left, then wakes subscribers a last time
@@ -66,6 +66,7 @@ class Hub {
     // was called, or 0 if one of them did not answer in time. Set it before start().
     void set_barrier(std::function<std::int64_t()> barrier) { m_barrier = std::move(barrier); }
     std::uint64_t backlog();                            // events that were pushed and are not folded yet
+    bool is_far_behind();                               // so far that it drops trace events
     // What was made before this hlc is in the view, as of the last fold: after catch_up() that is now, or the hub is late. Ages are judged as of
     // then, for what would end them may be on its way.
     std::int64_t watermark() const { return m_edge_done; }
@@ -83,6 +84,11 @@ class Hub {
     std::vector<events::Event> events_of(const base::Xid& xid) const;
     // All that late subscribers are told from, as of now. It shares the batches.
     History history() const;
+    struct State {
+        std::int64_t hlc = 0;  // It has every event before this time, and no later one.
+        StateCopy copy;
+    };
+    State state();  // as of the last fold
 
     // For the journal, since the last call: node events, rejections, and the first event of each payment that a fault touched.
     std::vector<events::Event> take_node_events();
@@ -117,7 +123,7 @@ class Hub {
         std::int64_t end_hlc = 0;       // ...this
     };
     // What follows `cursor`. Empty with ended = false: wait to be woken.
-    // `recent`: a reader that has nothing yet, or has fallen behind, continues from History::recent().
+    // `recent`: a reader that has nothing yet, or has fallen behind, continues from History::recent_state().
     Slice read(std::uint64_t cursor, bool recent = false) const;
     // Now. Listeners are woken, with or without new events, once a slice's end_hlc has reached it.
     std::int64_t ask_for_end();
@@ -141,7 +147,8 @@ class Hub {
     bool cycle();                                       // true: something was folded
     std::int64_t edge_now(std::int64_t now);
     void fold(const events::Event& event);
-    void publish(const std::vector<events::Event>& ready, std::int64_t edge);
+    void publish(std::vector<events::Event>& ready, std::int64_t edge);
+    void keep(std::vector<BatchPtr> batches);
     void wake_listeners();
 
     const std::function<std::int64_t()> m_host_ns;
@@ -161,7 +168,9 @@ class Hub {
 
     std::vector<events::Event> m_pending;               // hub thread; events from the last edge on: they wait for a later one
     std::int64_t m_pending_from = 0;                    // hub thread; that last edge
-    bool m_recent_lags = false;                         // hub thread; cycles continue without new events
+
+    std::mutex m_publish_mutex;                         // held while events are folded; taken before the mutexes below
+    OpenEvents m_open;                                  // m_publish_mutex
 
     mutable std::mutex m_view_mutex;
     view::View m_view;

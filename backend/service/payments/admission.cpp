@@ -10,6 +10,7 @@
 #include "events/likeness.h"
 #include "service/accounts/aliases.h"
 #include "service/accounts/client_legs.h"
+#include "service/history/payment_history.h"
 #include "service/payments/account_resolver.h"
 #include "service/payments/series_admission.h"
 #include "view/fold/causes/reachability.h"
@@ -200,7 +201,8 @@ Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<event
         if (auto allowed = client_may_pay(m_host, *named->payment); !allowed) return allowed;
     // The risk rules must see the rows of a file in their order, so a row does not overtake a payment that waits for the worker.
     const bool would_overtake = !on_worker && m_resolving != 0 && events::comes_from_file(*payment);
-    if (!named->unowned.empty() || would_overtake)
+    const bool slowed = !on_worker && (m_slowed != 0 || m_host.history().overloaded());
+    if (!named->unowned.empty() || would_overtake || slowed)
         return admit_on_worker(std::move(payment), std::move(named->unowned), std::move(protocol), std::move(progress), by);
     payment = m_cleared.with_positions(std::move(named->payment));
     if (auto fits = check_leg_count(*payment); !fits) return fits;
@@ -213,14 +215,20 @@ Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<event
 
 Result<> PaymentAdmission::admit_on_worker(events::PaymentPtr payment, decltype(NamedPayment::unowned) unowned,
                                            std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by) {
+    constexpr std::chrono::milliseconds slowed_at_most{1000}, recheck_after{10};
+    const auto latest = m_host.clock().now() + slowed_at_most;
+    const bool slowed = m_slowed != 0 || m_host.history().overloaded();
+    m_slowed += slowed ? 1 : 0;
     ++m_resolving;
-    const bool queued = m_worker.run([this, payment = std::move(payment), by, unowned = std::move(unowned), protocol = std::move(protocol),
+    const bool queued = m_worker.run([=, this, payment = std::move(payment), unowned = std::move(unowned), protocol = std::move(protocol),
                                       progress = std::move(progress)] {
+        while (slowed && m_host.history().overloaded() && m_host.clock().now() < latest) m_host.clock().sleep_for(recheck_after);
         Result<> done = base::Ok{};
         for (const auto& [account, bank] : unowned)
             if (done) done = settle_bank(m_host, account, bank);
         if (done) done = admit(payment, protocol, progress, by, true);
         --m_resolving;
+        m_slowed -= slowed ? 1 : 0;
         if (!done) progress(failed_with(done.error()));
     });
     return queued ? Result<>(base::Ok{}) : cluster_stopping();

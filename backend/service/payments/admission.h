@@ -3,7 +3,8 @@
 // payment its legs, and admit() lists those that follow.
 //
 // A payment with legs runs through all steps on the caller's thread. Steps that read a log continue on a worker: the comparison of file
-// rows, type expansion, and the first payment that names an account's bank. Thread-safe.
+// rows, type expansion, and the first payment that names an account's bank. While the payment history is overloaded, payments wait
+// there for up to a second. Thread-safe.
 #pragma once
 #include <atomic>
 #include <memory>
@@ -60,6 +61,7 @@ class PaymentAdmission {
     Cleared m_cleared;
     RiskControl m_risk{m_host, [this] { return m_types.book(); }};
     std::atomic<std::size_t> m_resolving = 0;  // payments that wait for m_worker
+    std::atomic<std::size_t> m_slowed = 0;     // those of them that wait for the history; later payments do not overtake them
     Worker m_worker{"operator-bank"};
     TypeRegistry m_types;
     DuplicateDetector m_duplicates;

@@ -49,6 +49,15 @@ void take(std::istringstream& in, FlowBucket::Latency& latency) {
     for (std::size_t i = 0; i < std::min(kept, samples_most) && in >> us; ++i) latency.us.push_back(us);
 }
 
+void subtract_added(std::vector<FlowBucket>& flow, const std::vector<FlowBucket>& with_more) {
+    for (FlowBucket& bucket : flow) {
+        const auto more = std::ranges::lower_bound(with_more, bucket.second, {}, &FlowBucket::second);
+        if (more == with_more.end() || more->second != bucket.second) continue;
+        for (const auto count : {&FlowBucket::begun, &FlowBucket::committed, &FlowBucket::aborted})
+            bucket.*count -= std::min(bucket.*count, (*more).*count - bucket.*count);
+    }
+}
+
 events::Event delivered(NodeId node, const FlowSummary& of) {
     const FlowBucket& bucket = of.bucket;
     std::ostringstream text;
@@ -66,11 +75,12 @@ bool tells_flow(const events::Event& event) {
     return event.kind == events::EventKind::note && event.seq == 0 && event.xid.empty() && event.topic() == events::NoteTopic::flow_summary;
 }
 
-std::vector<events::Event> flow_summary(const View& view, std::int64_t since, std::uint64_t begun) {
+std::vector<events::Event> flow_summary(const View& view, std::int64_t since, std::uint64_t begun, const View* refolded) {
     std::vector<events::Event> events;
     if (view.nodes().empty()) return events;
     const NodeId node = view.nodes().front().node;
-    const auto flow = view.flow(since);
+    auto flow = view.flow(since);
+    if (refolded) subtract_added(flow, refolded->flow(since));
     const std::int64_t newest = flow.empty() ? since : flow.back().second, committed = view.last_commit_hlc() / second_ns;
     // The first event marks the time from which the figures are complete, even if its bucket is empty.
     FlowSummary sum{.bucket = {}, .begun_before = begun, .last_commit_hlc = committed < since ? view.last_commit_hlc() : 0};

@@ -10,8 +10,9 @@ namespace indoubt::view {
 
 bool tells_flow(const events::Event& event);
 // Summarises flow() of a view that has every payment from the second `since` on. Older buckets are wider, as in the chart of a day. `begun`
-// is the number of payments that the state omits because they have ended.
-std::vector<events::Event> flow_summary(const View& view, std::int64_t since, std::uint64_t begun);
+// is the number of payments that the state omits because they have ended. `refolded` is the same view after it has folded the
+// state's payments once more. The summary leaves out what they add, because its reader will count them.
+std::vector<events::Event> flow_summary(const View& view, std::int64_t since, std::uint64_t begun, const View* refolded = nullptr);
 
 struct FlowSummary {
     FlowBucket bucket;

@@ -140,6 +140,18 @@ void View::set_retained_max(std::size_t count) {
     m_state->payments.evict(m_state->accounts);
 }
 
+View View::without_payments() const {
+    View copy;
+    State& state = copy.edit();
+    state.nodes = m_state->nodes;
+    state.accounts = m_state->accounts.without_activity();
+    state.scheduled = m_state->scheduled;
+    state.alerts = m_state->alerts;
+    state.flow = m_state->flow;
+    state.last = m_state->last;
+    return copy;
+}
+
 std::vector<Xid> View::take_changed() {
     std::vector<Xid> changed;
     if (m_all_changed) {

@@ -48,16 +48,27 @@ class AccountTable {
     std::vector<AccountRow> by_alias(std::string_view alias) const;  // one, if nobody made a mistake
     bool has_other_names() const { return !m_at_banks.unused() || !m_aliases.unused(); }
     std::map<Currency, std::int64_t> sums() const;  // saturated where they do not fit
+    AccountTable without_activity() const;  // Only the settings and the balances remain.
 
   private:
+    // An account is kept in three arrays, so that a copy goes on sharing the settings while payments change the rest.
     struct Entry {
-        AccountRow row;
-        CowDeque<Posting, 8> postings;              // most accounts have few, and a chunk is allocated whole
+        AccountRow row;                            // Its balance and the members of Activity are not current.
         std::shared_ptr<const AccountRow> before;  // its node lost records, and has not named it since
     };
+    struct Activity {
+        std::int64_t held_minor = 0, changed_hlc = 0, known_hlc = 0, known_minor = 0;
+        bool opened = false;
+        CowDeque<Posting, 4> postings;  // most accounts have few, and a chunk is allocated whole
+    };
     std::uint64_t slot_of(NodeId node, std::string_view account) const;
-    void take_settings(std::uint64_t slot, const events::AccountLine& line);
+    void read(std::uint64_t slot, AccountRow& row) const;
+    AccountRow row_at(std::uint64_t slot) const;
+    void store(std::uint64_t slot, AccountRow row);
+    void take_settings(std::uint64_t slot, AccountRow& row, const events::AccountLine& line);
     CowDeque<std::shared_ptr<Entry>, 64> m_entries;
+    CowDeque<std::int64_t, 512> m_posted;
+    CowDeque<Activity, 64> m_activity;
     CowIndex m_index;
     CowIndex m_at_banks;  // by node and bare number: each payment asks, and a search in the sorted list would cost it twenty comparisons
     CowIndex m_aliases;   // by the hash of each that an account has or had

@@ -21,6 +21,9 @@ using base::own;
 template <class T, std::size_t N>
 class CowDeque {
   public:
+    CowDeque() = default;
+    // Holds `size` default values, which share one chunk.
+    explicit CowDeque(std::size_t size) : m_chunks((size + N - 1) / N, std::make_shared<Chunk>()), m_end(size) {}
     std::size_t size() const { return m_end - m_begin; }
     bool empty() const { return m_end == m_begin; }
     const T& operator[](std::size_t index) const {
