@@ -18,6 +18,7 @@
 #include "base/text.h"
 #include "base/version.h"
 #include "cluster/cluster.h"
+#include "daemon/huge_pages.h"
 #include "daemon/ready_line.h"
 #include "daemon/run_host.h"
 #include "daemon/xa_start.h"
@@ -53,6 +54,7 @@ sigset_t block_stop_signals() {
 
 int main(int argc, char** argv) {
     using namespace indoubt;
+    indoubt::daemon::use_huge_pages();
     const sigset_t signals = block_stop_signals();
 
     cluster::ClusterOptions options;

@@ -26,7 +26,9 @@ void read_behind_index(const RecoveredLog& life, std::uint64_t from, std::uint64
         const auto read = log->each(from, [&](const storage::StoredRecord& record) {
             if (record.lsn > until) return false;
             from = record.lsn + 1;
-            if (record.kind != static_cast<std::int64_t>(events::RecordKind::order) && !keys.contains(record.xid)) return true;
+            const bool may_be_order =
+                record.kind == storage::StoredRecord::unknown_kind || record.kind == static_cast<std::int64_t>(events::RecordKind::order);
+            if (!may_be_order && !keys.contains(record.xid)) return true;
             if (auto event = wire::decode_event(record.event, wire::Origin::own)) take(std::move(*event));
             return true;
         });
@@ -51,7 +53,8 @@ std::vector<events::Event> open_orders(const RecoveredLog& life, const std::set<
     };
     if (open.empty() || until == 0) return {};
     const auto stats = life.log().stats();
-    std::uint64_t known = std::max(stats.indexed_lsn, stats.findable_lsn);
+    std::uint64_t known = stats.indexed_lsn;
+    bool damaged = stats.index_broken;
     const std::vector<base::Xid> xids(open.begin(), open.end());
     const auto take_all = [&](std::span<const base::Xid> some) {
         auto payments = life.log().payments(some);
@@ -64,9 +67,13 @@ std::vector<events::Event> open_orders(const RecoveredLog& life, const std::set<
         const auto some = left.first(std::min(left.size(), payments_at_once));
         if (take_all(some)) continue;
         for (const base::Xid& one : some)
-            if (!take_all({&one, 1})) known = 0;
+            if (!take_all({&one, 1})) {
+                known = 0;
+                damaged = true;
+            }
     }
-    read_behind_index(life, std::max(known, until - std::min(until, most_read)) + 1, until, open, take);
+    if (damaged) known = std::max(known, until - std::min(until, most_read));
+    read_behind_index(life, known + 1, until, open, take);
     std::vector<events::Event> orders;
     for (auto& [lsn, event] : found) orders.push_back(replayed(std::move(event)));
     return orders;

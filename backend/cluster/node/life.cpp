@@ -35,7 +35,6 @@ base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings, Sampler& s
     options.vfs = life->m_settings.disk;
     options.accept_loss = life->m_settings.accept_loss;
     options.paid_reader = [core = life->m_settings.core] { return runtime::read_paid(core); };
-    options.begins_are_here = life->m_settings.core.is_coordinator() && life->m_settings.core.shape->managers().size() == 1;
     storage::LogCallbacks callbacks;
     callbacks.synced = [life](const storage::SyncDone& done) {
         life->m_mailbox.push_unbounded(Input(runtime::DriverInput(runtime::Synced{done.lsn, done.duration_ns, done.records})));

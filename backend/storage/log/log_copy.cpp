@@ -18,10 +18,10 @@ namespace {
 // The last record at or before this time. Times never decrease within a log.
 base::Result<std::uint64_t> last_until(Connection& from, std::int64_t until_hlc) {
     const auto first = first_record(from);
-    const auto last = from.number("SELECT max(lsn) FROM records");
+    const auto last = last_record(from);
     if (!first.ok()) return first.error();
     if (!last.ok()) return last.error();
-    std::uint64_t low = std::max<std::uint64_t>(*first, 1) - 1, high = static_cast<std::uint64_t>(*last);
+    std::uint64_t low = std::max<std::uint64_t>(*first, 1) - 1, high = *last;
     while (low < high) {
         const std::uint64_t middle = high - (high - low) / 2;
         const auto record = read_records(from, middle, 1);
@@ -79,10 +79,9 @@ struct Source {
 base::Result<Source> open_source(const std::string& path, std::int64_t until_hlc, std::uint64_t durable_lsn) {
     auto log = open_log(path, Connection::Mode::read_only);
     if (!log.ok()) return log.error();
-    const auto newest = log->number("SELECT max(lsn) FROM records");
+    const auto newest = last_record(*log);
     if (!newest.ok()) return newest.error();
-    if (const Text older = what_is_older(path, static_cast<std::uint64_t>(*newest), durable_lsn); !older.empty())
-        return base::data_loss(older);
+    if (const Text older = what_is_older(path, *newest, durable_lsn); !older.empty()) return base::data_loss(older);
     const auto last = last_until(*log, until_hlc);
     if (!last.ok()) return last.error();
     return Source{std::move(*log), *last};
@@ -93,7 +92,7 @@ base::Result<> finish_copy(const std::string& path, LogCopy& copy) {
         auto log = Connection::open(path, Connection::Mode::existing, nullptr);
         if (!log.ok()) return log.error();
         // The node that uses the copy rebuilds its indexes from the records, in the background.
-        if (auto unread = log->execute(all_unread); !unread.ok()) return unread;
+        if (auto unread = mark_all_unread(*log); !unread.ok()) return unread;
         if (copy.last_lsn > 0) {
             const auto newest = read_records(*log, copy.last_lsn, 1);
             if (!newest.ok()) return newest.error();
@@ -111,10 +110,8 @@ base::Result<LogCopy> copy_source(Source& from, const std::string& to_path, cons
     const auto snapshot = copy_snapshot(from.log, *to, from.last_lsn);
     if (!snapshot.ok()) return snapshot.error();
     copy.snapshot_lsn = *snapshot;
-    const auto packed = copy_blocks(from.log, *to, from.last_lsn, progress);
-    if (!packed.ok()) return packed.error();
     const auto copied = copy_records(
-        from.log, *packed, *to, [&](const StoredRecord& record) { return record.lsn <= from.last_lsn; }, progress);
+        from.log, *to, [&](const StoredRecord& record) { return record.lsn <= from.last_lsn; }, progress);
     if (!copied.ok()) return copied.error();
     copy.last_lsn = copied->last_lsn;
     if (copy.last_lsn < from.last_lsn)

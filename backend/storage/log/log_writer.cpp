@@ -17,17 +17,11 @@
 #include "storage/log/log_copy.h"
 #include "storage/tables/recovery.h"
 #include "storage/tables/schema.h"
-#include "wire/checksum.h"
 #include "wire/codec.h"
 
 namespace indoubt::storage {
 
 namespace {
-
-// A large commit group indicates heavy load. A pause after it is usually a stall, such as another node's snapshot, and maintenance would
-// prolong that stall. The log therefore waits longer before it counts as quiet.
-constexpr std::size_t large_group_records = 8;
-constexpr int pause_factor_after_load = 4;
 
 base::Error records_lost(const Text& what, const std::string& path) { return base::data_loss(msg("%1; %2", what, put_back(path))); }
 
@@ -101,8 +95,8 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     if (opened.copied) opened.last_incarnation = copied_life(static_cast<base::Incarnation>(opened.last_incarnation), FileLock::place_of(path));
     writer->m_stats.appended_lsn = writer->m_stats.synced_lsn = opened.recovered.last_lsn;
     writer->m_stats.snapshot_lsn = opened.recovered.snapshot_lsn;
-    if (auto read = writer->m_indexer.read_position(writer->m_connection); !read.ok()) return read.error();
-    writer->publish_maintenance();
+    const LogOptions& own = writer->m_options;
+    writer->m_indexer.start({own.node + "-index", writer->m_vfs->name(), own.accept_loss, opened.copied || opened.missing, opened.recovered.last_lsn});
     const auto unread = writer->start_paid();
     if (!unread.ok()) return unread.error();
     opened.paid_unread = *unread;
@@ -114,15 +108,13 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
 base::Result<> SqliteLog::Writer::prepare() {
     if (auto done = m_connection.prepare(m_options.synchronous_full); !done.ok()) return done;
     if (auto done = m_checkpointer.open(m_path, m_vfs->name(), m_options.synchronous_full); !done.ok()) return done;
-    const char* const insert_sql = "INSERT INTO records(lsn, kind, xid, event, checksum) VALUES(?1, ?2, ?3, ?4, ?5)";
-    if (auto done = prepare_all(m_connection, {{&m_insert, insert_sql}}); !done.ok()) return done;
+    auto records = StreamWriter::prepare(m_connection, m_options.stream_records);
+    if (!records.ok()) return records.error();
+    m_records = std::move(*records);
     if (auto done = m_snapshots.prepare(m_connection); !done.ok()) return done;
-    if (auto done = m_indexer.prepare(m_connection, m_options); !done.ok()) return done;
-    if (auto done = m_cleaner.prepare(m_connection); !done.ok()) return done;
     auto paid = PaidWriter::prepare(m_connection);
     if (!paid.ok()) return paid.error();
     m_paid_writer = std::move(*paid);
-    if (auto done = m_packer.prepare(m_connection, m_options); !done.ok()) return done;
     m_counts_at_open = m_vfs->counts();
     return base::Ok{};
 }
@@ -143,14 +135,13 @@ base::Result<> SqliteLog::Writer::read_folded(Examined& examined) {
         examined.recovered = std::move(*recovered);
         return base::Ok{};
     }
-    const auto last = m_connection.number("SELECT max(lsn) FROM records");
+    const auto last = last_record(m_connection);
     if (!last.ok()) return last.error();
-    if (static_cast<std::uint64_t>(*last) == examined.recovered.last_lsn) return base::Ok{};
+    if (*last == examined.recovered.last_lsn) return base::Ok{};
     return base::data_loss(msg("records of %1 disappeared while they were being read: it had %2 and now has %3; the disk may be faulty", m_path, examined.recovered.last_lsn, *last));
 }
 
 void SqliteLog::Writer::start() {
-    m_settled_at = Clock::now() + std::chrono::milliseconds(m_options.settle_ms);
     m_checkpointer.start(m_connection, {m_options.node + "-checkpoint", m_options.checkpoint_pages, [this](base::Error error) { fail(std::move(error)); }});
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), (m_options.node + "-log").substr(0, 15).c_str());  // the kernel keeps 15 characters
@@ -197,49 +188,23 @@ void SqliteLog::Writer::encode_snapshots() {
     m_encoding = false;
 }
 
-LogActivity SqliteLog::Writer::activity() const {
-    const auto pause = std::chrono::milliseconds(m_options.index_quiet_ms);
-    const auto quiet_at = std::max(m_oldest_queued + pause, m_last_large_group + pause_factor_after_load * pause);
-    return {m_stats.synced_lsn, m_queue.empty(), m_settled_at, quiet_at, m_index_wanted, m_late_wanted};
-}
-
-SqliteLog::Writer::Due SqliteLog::Writer::maintenance_due() const {
-    if (m_stop != Stop::none) return {};
-    const LogActivity log = activity();
-    const auto now = Clock::now(), late_at = m_indexer.late_due_at(log);
-    // The old index of references answers for earlier payments until PaidIndex has read them all.
-    const auto clean_at = m_paid.knows_all() ? m_cleaner.due_at(log) : LogActivity::never;
-    const auto pack_at = m_indexer.awaited(log) ? LogActivity::never : m_packer.due_at(log);
-    return {m_indexer.due(log, now), now >= late_at, now >= clean_at, now >= pack_at, std::min({m_indexer.due_at(log), late_at, clean_at, pack_at})};
-}
-
 void SqliteLog::Writer::run() {
     std::vector<ports::AppendPtr> group;
     const auto flush = std::chrono::milliseconds(m_options.flush_ms);
-    const auto current_activity = [this] {
-        std::lock_guard lock(m_mutex);
-        return activity();
-    };
     for (;;) {
-        Due due;
         {
             std::unique_lock lock(m_mutex);
             for (;;) {
                 if (m_stop == Stop::abandon || m_stats.failed || (m_stop == Stop::close && m_queue.empty())) return;
                 if (m_stop == Stop::close || m_forced_queued || snapshot_due() || m_snapshots.busy() || !m_new_paid.empty() || m_paid_writer.busy()) break;
-                due = maintenance_due();
-                if (due.index || due.late || due.clean || due.pack) break;
                 if (m_queue.empty()) {
-                    if (due.next == LogActivity::never) m_wake.wait(lock);
-                    else m_wake.wait_until(lock, due.next);
+                    m_wake.wait(lock);
                 } else if (m_wake.wait_until(lock, m_oldest_queued + flush) == std::cv_status::timeout) {
                     break;
                 }
             }
-            due = maintenance_due();
             group.clear();
             group.swap(m_queue);
-            if (group.size() >= large_group_records) m_last_large_group = Clock::now();
             m_forced_queued = false;
             // One under way is finished first: under a load that asks for the next too soon, none would ever be.
             if (snapshot_due() && !m_snapshots.writing() && m_new_snapshot->lsn <= m_stats.synced_lsn + group.size()) {
@@ -252,10 +217,6 @@ void SqliteLog::Writer::run() {
         if (!group.empty() || snapshot_work) {
             if (!write_group(group, snapshot_work) || !after_commit()) return;
         }
-        if (due.index && !after_step(m_indexer.step(m_connection, current_activity()))) return;
-        if (due.late && !after_step(m_indexer.late_step(m_connection))) return;
-        if (due.clean && !after_step(m_cleaner.step(m_connection))) return;
-        if (due.pack && !after_step(m_packer.step(m_connection, current_activity()))) return;
     }
 }
 
@@ -266,24 +227,6 @@ bool SqliteLog::Writer::after_commit() {
     return step.ok();
 }
 
-bool SqliteLog::Writer::after_step(const base::Result<>& result) {
-    if (!result.ok()) {
-        fail(result.error());
-        (void)m_connection.rollback();
-        return false;
-    }
-    publish_maintenance();
-    return after_commit();
-}
-
-void SqliteLog::Writer::publish_maintenance() {
-    std::lock_guard lock(m_mutex);
-    m_indexer.report(m_stats);
-    m_stats.packed_lsn = m_packer.packed_lsn();
-    m_late = m_indexer.late();
-    m_index_changed.notify_all();
-}
-
 bool SqliteLog::Writer::write_group(const std::vector<ports::AppendPtr>& group, bool with_snapshot) {
     // A transaction of a snapshot part alone makes no record durable: its sync is counted with the checkpoints'.
     std::optional<VfsShim::CheckpointScope> scope;
@@ -292,9 +235,12 @@ bool SqliteLog::Writer::write_group(const std::vector<ports::AppendPtr>& group, 
     std::uint64_t forced = 0;
     for (std::size_t i = 0; i < group.size(); ++i) {
         events::fetch_ahead(group, i);
-        if (!insert(*group[i])) return fail(Operation::writing), false;
+        m_buffer.clear();
+        wire::append_event(m_buffer, *group[i]);
+        if (!m_records.add(group[i]->lsn, m_buffer)) return fail(Operation::writing), false;
         forced += group[i]->durable ? 1 : 0;
     }
+    if (!m_records.flush()) return fail(Operation::writing), false;
     if (with_snapshot) {
         if (!(m_paid_writer.busy() ? m_paid_writer.step(m_connection) : m_snapshots.step(m_connection))) return fail(Operation::writing_snapshot), false;
         std::lock_guard lock(m_mutex);
@@ -315,6 +261,7 @@ bool SqliteLog::Writer::write_group(const std::vector<ports::AppendPtr>& group, 
     {
         std::lock_guard lock(m_mutex);
         if (m_stop == Stop::abandon || m_stats.failed) return false;  // it landed, and nobody hears of it
+        m_indexer.add(group);
         m_stats.synced_lsn = done.lsn;
         m_stats.records += group.size();
         m_stats.forced_records += forced;
@@ -322,19 +269,6 @@ bool SqliteLog::Writer::write_group(const std::vector<ports::AppendPtr>& group, 
     }
     if (m_callbacks.synced) m_callbacks.synced(done);
     return true;
-}
-
-bool SqliteLog::Writer::insert(const events::Event& event) {
-    m_buffer.clear();
-    wire::append_event(m_buffer, event);
-    const std::string xid = event.xid.empty() ? std::string() : xid_key(event.xid);
-    m_insert.bind(1, static_cast<std::int64_t>(event.lsn));
-    m_insert.bind(2, static_cast<std::int64_t>(event.record()->kind));
-    if (event.xid.empty()) m_insert.bind_null(3);
-    else m_insert.bind(3, xid);
-    m_insert.bind(4, m_buffer);
-    m_insert.bind(5, static_cast<std::int64_t>(record_checksum(event.lsn, m_buffer)));
-    return m_insert.run();
 }
 
 void SqliteLog::Writer::fail(Operation doing) {
@@ -349,7 +283,6 @@ void SqliteLog::Writer::fail(base::Error error) {
         if (std::exchange(m_stats.failed, true)) return;
         m_queue.clear();
         m_new_snapshot.reset();
-        m_index_changed.notify_all();
         m_wake.notify_one();
         if (m_stop == Stop::abandon) return;
     }
@@ -363,20 +296,17 @@ void SqliteLog::Writer::stop(Stop how) {
         if (m_stop == Stop::abandon) m_queue.clear();
         how = m_stop;
         m_wake.notify_one();
-        m_index_changed.notify_all();
     }
     if (m_thread.joinable()) m_thread.join();
     if (m_encoder.joinable()) m_encoder.join();
     m_checkpointer.stop();
     m_reader.close();
     m_paid.stop();
-    m_insert.finalize();
+    m_records = StreamWriter{};
     m_snapshots = SnapshotWriter{};
-    m_indexer = ArchiveIndexer{};
-    m_cleaner = ReferenceCleaner{};
-    m_packer = RecordPacker{};
     m_paid_writer = PaidWriter{};
     const bool orderly = how == Stop::close && !stats().failed;
+    m_indexer.stop(orderly);
     const VfsShim::CheckpointScope scope;
     m_connection.close(orderly);  // after a crash nothing more is written: recovery reads the write-ahead log as it is
     m_lock = FileLock{};
@@ -386,6 +316,7 @@ LogStats SqliteLog::Writer::stats() const {
     const VfsShim::Counts now = m_vfs->counts();
     std::lock_guard lock(m_mutex);
     LogStats stats = m_stats;
+    m_indexer.report(stats);
     stats.commit_syncs = now.commit_syncs - m_counts_at_open.commit_syncs;
     stats.checkpoint_syncs =
         now.checkpoint_syncs + now.reset_syncs - m_counts_at_open.checkpoint_syncs - m_counts_at_open.reset_syncs;
@@ -395,15 +326,12 @@ LogStats SqliteLog::Writer::stats() const {
 base::Result<std::uint64_t> SqliteLog::Writer::start_paid() {
     auto unread = m_connection.number("SELECT lsn FROM paid_unread");
     if (!unread.ok()) return unread.error();
-    auto searchable = m_connection.number("SELECT searchable FROM paid_unread");
-    if (!searchable.ok()) return searchable.error();
     PaidIndex::Settings settings;
     settings.path = m_path;
     settings.vfs = m_vfs->name();
     settings.thread = m_options.node + "-paid";
     settings.reader = m_options.paid_reader;
     settings.accept_loss = m_options.accept_loss;
-    settings.searchable = m_options.begins_are_here && *searchable >= *unread;
     settings.answered = [this](const ports::PaidAnswer& answer) {
         if (m_callbacks.answered) m_callbacks.answered(answer);
     };
@@ -437,25 +365,6 @@ void SqliteLog::Writer::report_paid() {
         if (m_callbacks.kept)
             for (const auto& list : job.lists) m_callbacks.kept(list);
     }
-}
-
-bool SqliteLog::Writer::knows_late(std::int64_t most_ms) {
-    std::unique_lock lock(m_mutex);
-    m_late_wanted = m_late == Late::unread;
-    if (m_late_wanted) m_wake.notify_one();
-    m_index_changed.wait_for(lock, std::chrono::milliseconds(most_ms),
-                             [&] { return m_late != Late::unread || m_stop != Stop::none || m_stats.failed; });
-    return m_late == Late::known;
-}
-
-bool SqliteLog::Writer::catch_up(std::int64_t most_ms) {
-    std::unique_lock lock(m_mutex);
-    const std::uint64_t wanted = m_stats.synced_lsn;
-    m_index_wanted = std::max(m_index_wanted, wanted);
-    m_wake.notify_one();
-    m_index_changed.wait_for(lock, std::chrono::milliseconds(most_ms),
-                             [&] { return m_stats.indexed_lsn >= wanted || m_stats.index_broken || m_stop != Stop::none || m_stats.failed; });
-    return m_stats.indexed_lsn >= wanted;
 }
 
 }  // namespace indoubt::storage

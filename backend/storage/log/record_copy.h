@@ -19,13 +19,8 @@ struct CopiedRecords {
     std::uint64_t last_lsn = 0;
     std::string problem;  // why the next record could not be read; empty if there is none, or it was not wanted
 };
-// Copies and verifies the blocks of old records, from the first record up to at most `last_lsn`. It stops silently at a missing or damaged
-// block; copy_records reports the reason. Fails if `to` cannot be written.
-base::Result<std::uint64_t> copy_blocks(Connection& from, Connection& to, std::uint64_t last_lsn,
-                                        const std::function<void(std::uint64_t records)>& progress);
-// Copies and verifies the records after `after`, for as long as `wants` returns true. Fails if `to` cannot be written.
-base::Result<CopiedRecords> copy_records(Connection& from, std::uint64_t after, Connection& to,
-                                         const std::function<bool(const StoredRecord&)>& wants,
+// Copies and verifies the records from the first on, for as long as `wants` returns true. Fails if `to` cannot be written.
+base::Result<CopiedRecords> copy_records(Connection& from, Connection& to, const std::function<bool(const StoredRecord&)>& wants,
                                          const std::function<void(std::uint64_t records)>& progress);
 
 struct ReadablePart {

@@ -4,7 +4,9 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "events/fetch_ahead.h"
 #include "storage/log/log_writer.h"
+#include "storage/tables/duplicate_index.h"
 #include "storage/tables/recovery.h"
 #include "storage/log/salvage.h"
 #include "storage/tables/schema.h"
@@ -52,25 +54,32 @@ base::Result<> SqliteLog::begin_incarnation(std::uint64_t number) { return m_wri
 void SqliteLog::close() { m_writer->stop(Writer::Stop::close); }
 void SqliteLog::abandon() { m_writer->stop(Writer::Stop::abandon); }
 base::Result<std::vector<events::Event>> SqliteLog::read(std::uint64_t from_lsn, std::size_t most) const {
-    return m_writer->reader().ask<std::vector<events::Event>>([&](Connection& reader) { return read_records(reader, std::max<std::uint64_t>(from_lsn, 1), most); });
+    const auto recent = m_writer->indexer().recent().read(std::max<std::uint64_t>(from_lsn, 1), most);
+    if (recent.empty())
+        return m_writer->reader().ask<std::vector<events::Event>>([&](Connection& reader) { return read_records(reader, std::max<std::uint64_t>(from_lsn, 1), most); });
+    std::vector<events::Event> events;
+    events.reserve(recent.size());
+    for (std::size_t i = 0; i < recent.size(); ++i) {
+        events::fetch_ahead(recent, i);
+        events.push_back(*recent[i]);
+    }
+    return events;
 }
-bool SqliteLog::catch_up(std::int64_t most_ms) const { return m_writer->catch_up(most_ms); }
+bool SqliteLog::catch_up(std::int64_t most_ms) const { return m_writer->indexer().catch_up(most_ms); }
 base::Result<FoundRecords> SqliteLog::payment(const base::Xid& xid) const {
-    return m_writer->reader().ask<FoundRecords>([&](Connection& reader) { return records_of_payment(reader, xid); });
+    return m_writer->search<FoundRecords>([&](IndexFile& index, Connection& log) { return records_of_payment(index, log, xid); });
 }
 base::Result<std::vector<FoundRecords>> SqliteLog::payments(std::span<const base::Xid> xids) const {
-    return m_writer->reader().ask<std::vector<FoundRecords>>([&](Connection& reader) { return records_of_payments(reader, xids); });
+    return m_writer->search<std::vector<FoundRecords>>([&](IndexFile& index, Connection& log) { return records_of_payments(index, log, xids); });
 }
 base::Result<FoundRecords> SqliteLog::account(std::string_view account, std::size_t most, std::uint64_t below) const {
-    constexpr std::int64_t wait_ms = 3000;
-    if (!m_writer->knows_late(wait_ms)) return base::unavailable(msg("the late bookings of %1 are not indexed yet", path()));
-    return m_writer->reader().ask<FoundRecords>([&](Connection& reader) { return records_of_account(reader, account, most, below); });
+    return m_writer->search<FoundRecords>([&](IndexFile& index, Connection& log) { return records_of_account(index, log, account, most, below); });
 }
 base::Result<NamedBanks> SqliteLog::banks_named(std::string_view account, std::uint64_t after_lsn, std::size_t most, std::string_view own) const {
-    return m_writer->reader().ask<NamedBanks>([&](Connection& reader) { return storage::banks_named(reader, account, after_lsn, most, own); });
+    return m_writer->search<NamedBanks>([&](IndexFile& index, Connection& log) { return storage::banks_named(index, log, account, after_lsn, most, own); });
 }
 base::Result<std::vector<events::EarlierPayment>> SqliteLog::paid_like(std::span<const events::Likeness> rows, events::Day today) const {
-    return m_writer->reader().ask<std::vector<events::EarlierPayment>>([&](Connection& reader) { return payments_like(reader, rows, today); });
+    return m_writer->search<std::vector<events::EarlierPayment>>([&](IndexFile& index, Connection& log) { return payments_like(index, log, rows, today); });
 }
 LogStats SqliteLog::stats() const { return m_writer->stats(); }
 const std::string& SqliteLog::path() const { return m_writer->path(); }

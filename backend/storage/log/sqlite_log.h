@@ -31,24 +31,13 @@ struct LogOptions {
     std::int64_t flush_ms = base::limits::flush_ms;
     std::uint64_t checkpoint_pages = 1000;              // of 4 KiB in the write-ahead log before it is folded back
     bool synchronous_full = true;                       // false: only for the test that must see the loss
+    std::uint64_t stream_records = 256;                 // compressed together, so one damaged chunk makes at most this many unreadable
     std::shared_ptr<VfsShim> vfs;                       // null: its own
-    // The indexes follow when nothing was appended for so long, or when so many records are not indexed yet: a burst of some ten thousand
-    // payments passes first. catch_up() updates them at once. After heavy load, the pause must be four times as long.
-    std::int64_t index_quiet_ms = 250;
-    std::uint64_t index_lag_records = 100'000;
-    // What was behind at the start waits so long, until the cluster is up, unless somebody asks.
-    std::int64_t settle_ms = 2000;
-    // So many of the newest records stay as they are. Older ones are packed, so many together, in quiet moments. A payment at full load would
-    // have to wait for it, so a burst of some ten thousand passes first; until it is packed it takes some 50 MB more in each log.
-    std::uint64_t unpacked_records = 2000;
-    std::size_t block_records = 512;
-    std::uint64_t packing_lag_records = 200'000;
     // Somebody has decided that the node goes on although records are gone: with what there is, or without any.
     bool accept_loss = false;
     // Reads what was paid from the records of a file that is older than the index of it; each call gives a reader for one pass. Without
     // it such records stay unread, and a key that the index does not know is answered by nobody.
     std::function<ports::PaidReader()> paid_reader;
-    bool begins_are_here = false;                       // this node alone begins payments: its log can be searched while they are read
 };
 
 struct SyncDone {
@@ -72,10 +61,8 @@ struct LogStats {
     std::uint64_t checkpoint_syncs = 0;                 // those of checkpoints and of resets of the write-ahead log
     std::uint64_t snapshot_lsn = 0;                     // last complete snapshot
     std::uint64_t indexed_lsn = 0;                      // what the queries below know
-    std::uint64_t findable_lsn = 0;                     // payments are found up to here even where an older version's indexes are read again
-    std::uint64_t packed_lsn = 0;                       // records up to here lie in blocks
-    std::int64_t indexed_hlc = 0;                       // when that record was written; 0: nothing was indexed since the log was opened
     bool index_broken = false;                          // the record behind it cannot be read: they will never know more
+    Text index_problem;                                 // why the file of the indexes cannot be written; empty if it can
     bool failed = false;
 };
 
@@ -125,7 +112,8 @@ class SqliteLog final : public ports::Log {
     // writer has let go of the file, so that the next open() reads only the file.
     void abandon();
 
-    // Append events from_lsn .. from_lsn + most - 1, as far as they are durable, from its own read-only connection.
+    // Append events from_lsn .. from_lsn + most - 1, as far as they are durable: from memory if they are recent, and
+    // otherwise from its own read-only connection.
     base::Result<std::vector<events::Event>> read(std::uint64_t from_lsn, std::size_t most) const;
 
     // Payments and accounts in the log, also those that are long over, through its indexes; from the same connection. They answer

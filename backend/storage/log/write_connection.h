@@ -17,13 +17,9 @@ class WriteConnection : public Connection {
     bool begin() { return m_begin.run(); }
     bool commit() { return m_commit.run(); }
     bool rollback() { return m_rollback.run(); }
-    // Sets whether the following transactions sync. Derived data needs no sync of its own, which would delay a group commit: the next
-    // record's sync covers everything before it in the write-ahead log, and work that a power cut undoes is repeated.
-    base::Result<> set_commit_sync(bool on);
 
   private:
     Statement m_begin, m_commit, m_rollback;
-    bool m_synchronous_full = true;
 };
 
 // Applies the settings that every connection that writes to a log needs.

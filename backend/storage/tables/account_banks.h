@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "storage/tables/sqlite.h"
+#include "storage/tables/index_file.h"
 
 namespace indoubt::storage {
 
@@ -18,7 +18,7 @@ struct NamedBanks {
 };
 // Searches at most `most` records after `after_lsn`, and ignores payments that were rolled back. `own` is the participant's own bank.
 // Consoles use it as a default, so it counts only in payments that came from a file.
-base::Result<NamedBanks> banks_named(Connection& connection, std::string_view account, std::uint64_t after_lsn, std::size_t most,
+base::Result<NamedBanks> banks_named(IndexFile& index, Connection& log, std::string_view account, std::uint64_t after_lsn, std::size_t most,
                                      std::string_view own);
 
 }  // namespace indoubt::storage

@@ -59,17 +59,17 @@ base::Result<> check_pair(const std::string& path, Connection& together) {
     if (auto complete = check_pages(path, together); !complete.ok()) return complete;
     auto alone = Connection::open(path, Connection::Mode::alone, nullptr);
     if (!alone.ok()) return base::Ok{};
-    const auto before = alone->number("SELECT max(lsn) FROM records");
+    const auto before = last_record(*alone);
     if (!before.ok()) return base::Ok{};
-    const auto after = together.number("SELECT max(lsn) FROM records");
+    const auto after = last_record(together);
     if (!after.ok()) return strangers(path, msg("no records are readable with the write-ahead log, and %1 without it", *before));
     if (*before > *after) {
-        const auto newest = read_records(*alone, static_cast<std::uint64_t>(*before), 1);
+        const auto newest = read_records(*alone, *before, 1);
         if (!newest.ok() || newest->empty()) return base::Ok{};
         return strangers(path, msg("applying it would revert the database from record %1 to record %2", *before, *after));
     }
-    const auto added = records_after(together, static_cast<std::uint64_t>(*before));
-    if (added.ok() && *added == static_cast<std::uint64_t>(*after - *before)) return base::Ok{};
+    const auto added = records_after(together, *before);
+    if (added.ok() && *added == *after - *before) return base::Ok{};
     return strangers(
         path, msg("records are missing between the end of the database (record %1) and the end of the write-ahead log (record %2)", *before,
                   *after));
@@ -84,7 +84,8 @@ base::Result<> fold(const std::string& path) {
     if (!log.ok()) return log.error();
     auto schema = prepare_schema(*log);
     if (!schema.ok()) return schema.error();
-    for (const char* step : {"PRAGMA wal_checkpoint(RESTART)", "SELECT count(*) FROM records", "SELECT count(*) FROM blocks"})
+    for (const char* step :
+         {"PRAGMA wal_checkpoint(RESTART)", "SELECT count(*) FROM records", "SELECT count(*) FROM blocks", "SELECT count(*) FROM chunks"})
         if (auto done = log->number(step); !done.ok()) return done.error();
     log->close(false);
     return base::Ok{};

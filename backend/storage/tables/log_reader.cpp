@@ -3,6 +3,7 @@
 
 #include "storage/disk/file_lock.h"
 #include "storage/tables/examine.h"
+#include "storage/tables/record_reader.h"
 #include "storage/tables/recovery.h"
 
 namespace indoubt::storage {
@@ -27,11 +28,7 @@ LogReader::~LogReader() {
 
 const std::string& LogReader::path() const { return m_parts->path; }
 
-base::Result<std::uint64_t> LogReader::last_lsn() {
-    auto lsn = m_parts->connection.number("SELECT max(lsn) FROM records");
-    if (!lsn.ok()) return lsn.error();
-    return static_cast<std::uint64_t>(*lsn);
-}
+base::Result<std::uint64_t> LogReader::last_lsn() { return last_record(m_parts->connection); }
 
 base::Result<std::string> LogReader::missing() {
     const auto last = last_lsn();

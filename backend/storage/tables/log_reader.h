@@ -12,8 +12,9 @@
 
 namespace indoubt::storage {
 
-// A record as it is stored in the table.
+// A record before it is decoded. Only schema versions up to 7 store its kind and XID beside the event.
 struct StoredRecord {
+    static constexpr std::int64_t unknown_kind = -1;
     std::uint64_t lsn = 0;
     std::int64_t kind = 0;
     std::string_view xid, event;  // valid until the next record is read; xid is empty if there is none

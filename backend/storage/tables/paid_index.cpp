@@ -7,9 +7,8 @@
 #include <filesystem>
 
 #include "base/text.h"
-#include "storage/tables/archive.h"
 #include "storage/tables/examine.h"
-#include "storage/tables/old_references.h"
+#include "storage/tables/index_file.h"
 #include "storage/tables/schema.h"
 #include "wire/codec.h"
 
@@ -21,7 +20,6 @@ constexpr std::size_t gather_keys = 65536;                        // larger batc
 constexpr auto gather_most = std::chrono::seconds(1);             // after the last list
 constexpr std::size_t fill_rows = 20000, records_at_once = 2000;  // a few milliseconds of work between lookups
 constexpr std::size_t old_keys = 1'000'000;                       // sorted at once; about 80 MB while an older file is read
-constexpr std::int64_t search_most = 200;                         // payments with the same reference
 
 bool by_key(const ports::Paid& a, const ports::Paid& b) { return a.key < b.key; }
 
@@ -199,35 +197,7 @@ base::Result<bool> PaidIndex::look_up(const ports::PaidQuestion& question, std::
     for (; step == Statement::Step::row; step = select.step()) found.push_back(paid_of(select));
     if (step == Statement::Step::error) return m_connection.error(Operation::reading_paid);
     select.reset();
-    return whole || !found.empty() ? base::Result<bool>(true) : search_log(question, found);
-}
-
-// An older file has its own indexes, which find payments by reference or by key.
-base::Result<bool> PaidIndex::search_log(const ports::PaidQuestion& question, std::vector<ports::Paid>& found) {
-    const std::string reference = reference_key_3(question.key_text);
-    if (!m_settings.searchable || !m_settings.reader || reference.empty()) return false;  // a blank text is not indexed
-    auto select = Statement::prepare(m_connection, "SELECT xid FROM by_reference WHERE reference = ?1 LIMIT ?2");
-    if (!select.ok()) return select.error();
-    select->bind(1, reference);
-    select->bind(2, search_most);
-    std::vector<base::Xid> payments;
-    for (auto step = select->step(); step != Statement::Step::done; step = select->step()) {
-        if (step == Statement::Step::error) return m_connection.error(Operation::searching);
-        payments.push_back(xid_of(select->bytes(0)));
-    }
-    if (payments.size() == static_cast<std::size_t>(search_most)) return false;
-    for (const base::Xid& xid : payments) {
-        auto records = records_of_payment(m_connection, xid);
-        // read_old() finds the damage and reports it
-        if (!records.ok() && records.error().code == base::ErrorCode::data_loss) return false;
-        if (!records.ok()) return records.error();
-        std::vector<ports::Paid> paid;
-        const auto reader = m_settings.reader();
-        for (const auto& event : records->events) reader(event, paid);
-        for (const ports::Paid& one : paid)
-            if (one.key == question.key && found.empty()) found.push_back(one);
-    }
-    return true;
+    return whole || !found.empty();
 }
 
 base::Result<> PaidIndex::fill_filter() {

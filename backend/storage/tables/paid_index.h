@@ -25,7 +25,6 @@ class PaidIndex {
         std::string path, vfs, thread;
         std::function<ports::PaidReader()> reader;  // for old records; if unset, they stay unread
         bool accept_loss = false;                   // skip old records that cannot be read
-        bool searchable = false;                    // the log can be searched for a key meanwhile
         std::function<void(const ports::PaidAnswer&)> answered;
         std::function<void(PaidJob&&)> write;  // must only enqueue
         std::function<void(base::Error)> failed;
@@ -55,7 +54,6 @@ class PaidIndex {
     void gather(std::vector<ports::PaidList> lists);
     base::Result<> answer(ports::PaidQuestion&& question);
     base::Result<bool> look_up(const ports::PaidQuestion& question, std::vector<ports::Paid>& found);  // false: the answer is not known yet
-    base::Result<bool> search_log(const ports::PaidQuestion& question, std::vector<ports::Paid>& found);
     base::Result<> fill_filter();
     base::Result<> read_old();
 

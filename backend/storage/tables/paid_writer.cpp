@@ -3,7 +3,7 @@
 
 #include <chrono>
 
-#include "storage/tables/archive.h"
+#include "storage/tables/index_file.h"
 #include "storage/tables/paid_index.h"
 
 namespace indoubt::storage {
@@ -11,7 +11,12 @@ namespace indoubt::storage {
 const char* const paid_tables =
     "CREATE TABLE paid(key BLOB PRIMARY KEY, xid BLOB NOT NULL, payment BLOB NOT NULL, ended INTEGER NOT NULL) WITHOUT ROWID;"
     "CREATE TABLE paid_unread(id INTEGER PRIMARY KEY CHECK(id = 1), lsn INTEGER NOT NULL, searchable INTEGER NOT NULL);";
-const char* const all_unread = "INSERT INTO paid_unread SELECT 1, lsn, (SELECT lsn FROM indexed) FROM records ORDER BY lsn DESC LIMIT 1;";
+
+base::Result<> mark_all_unread(Connection& connection) {
+    const auto last = last_record(connection);
+    if (!last.ok()) return last.error();
+    return *last == 0 ? base::Ok{} : connection.execute(("INSERT INTO paid_unread VALUES(1, " + std::to_string(*last) + ", 0)").c_str());
+}
 
 namespace {
 

@@ -9,11 +9,10 @@
 
 namespace indoubt::storage {
 
-// Part of schema version 4. In paid_unread, the records up to `lsn` predate the index and must still be read for it. Up to `searchable`,
-// the indexes of the older version can find payments by a text.
+// Part of schema version 4. In paid_unread, the records up to `lsn` predate the index and must still be read for it. The column
+// `searchable` is no longer used.
 extern const char* const paid_tables;
-// An SQL statement that marks all existing records as unread.
-extern const char* const all_unread;
+base::Result<> mark_all_unread(Connection& connection);
 
 struct PaidJob {
     std::vector<ports::Paid> sorted;

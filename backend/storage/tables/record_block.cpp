@@ -13,20 +13,11 @@ namespace indoubt::storage {
 
 namespace {
 
-// The format byte that precedes the zstd data, so that later versions can add formats.
+// The format byte that precedes the zstd data.
 constexpr char columns_1 = 1;
-constexpr int zstd_level = 3;  // 6 would save 6 % more, and take three times as long
 constexpr std::uint64_t unpacked_most = std::uint64_t{1} << 31;
 
 base::Error no_block(const Text& why) { return base::data_loss(msg("their block cannot be unpacked: %1", why)); }
-
-std::string squeeze(const std::string& whole) {
-    std::string packed(1 + ZSTD_compressBound(whole.size()), '\0');
-    packed[0] = columns_1;
-    const std::size_t size = ZSTD_compress(packed.data() + 1, packed.size() - 1, whole.data(), whole.size(), zstd_level);
-    packed.resize(ZSTD_isError(size) ? 0 : 1 + size);
-    return packed;
-}
 
 base::Result<std::string> unsqueeze(std::string_view packed) {
     if (packed.empty() || packed[0] != columns_1) return no_block(msg("it was written by a newer version"));
@@ -43,35 +34,8 @@ base::Result<std::string> unsqueeze(std::string_view packed) {
 
 }  // namespace
 
-// The columns are: each record's table attributes, the XIDs, the events that are stored whole, and then one for each field.
-std::string pack_records(std::span<const StoredRecord> records) {
-    std::string rows, xids, pieces;
-    RecordColumns events;
-    std::uint64_t last = 0;
-    for (const StoredRecord& record : records) {
-        const bool apart = events.add(record.event);
-        put_varint(rows, step_between(last, record.lsn));
-        put_varint(rows, step_between(0, static_cast<std::uint64_t>(record.kind)));
-        put_varint(rows, record.checksum ^ record_checksum(record.lsn, record.event));
-        put_varint(rows, apart ? 0 : 1);
-        put_varint(xids, record.xid.size());
-        xids += record.xid;
-        last = record.lsn;
-        if (apart) continue;
-        put_varint(pieces, record.event.size());
-        pieces += record.event;
-    }
-    std::vector<const std::string*> all{&rows, &xids, &pieces};
-    for (const std::string& column : events.columns()) all.push_back(&column);
-    std::string whole;
-    put_varint(whole, records.size());
-    put_varint(whole, all.size());
-    for (const std::string* column : all) put_varint(whole, column->size());
-    for (const std::string* column : all) whole += *column;
-    return squeeze(whole);
-}
-
-// The views are into `whole`.
+// The columns are: each record's table attributes, the XIDs, the events that are stored whole, and then one for each field. The views are
+// into `whole`.
 struct UnpackedRecords::Rest {
     std::string whole;
     std::vector<std::string_view> columns;
@@ -153,6 +117,11 @@ base::Result<> UnpackedRecords::all() {
     while (m_rest)
         if (auto done = next(0); !done.ok()) return done;
     return base::Ok{};
+}
+
+void UnpackedRecords::add(std::uint64_t lsn, std::string_view event) {
+    m_places.push_back({lsn, StoredRecord::unknown_kind, record_checksum(lsn, event), m_bytes.size(), 0, event.size()});
+    m_bytes += event;
 }
 
 void UnpackedRecords::begin_anew() {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Compresses a block of records. A node's records are similar, so they are stored by column, with numbers as deltas, and then compressed
-// with zstd. Every record is restored byte for byte, whatever it contains. Pure functions; any thread. Internal to storage/.
+// Reads the blocks in which schema versions 5 to 7 stored older records: by column, with numbers as deltas, and compressed with zstd.
+// Pure functions; any thread. Internal to storage/.
 #pragma once
 #include <cstdint>
 #include <memory>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,8 +12,6 @@
 
 namespace indoubt::storage {
 
-std::string pack_records(std::span<const StoredRecord> records);
-
 // Reassembles only the requested record and skips those before it, because reassembly is the slowest part of unpacking.
 class UnpackedRecords {
   public:
@@ -22,14 +19,14 @@ class UnpackedRecords {
     UnpackedRecords(UnpackedRecords&&) noexcept;
     UnpackedRecords& operator=(UnpackedRecords&&) noexcept;
     ~UnpackedRecords();
-    // Unpacks all records at once, or none yet. These functions and those below fail with DATA_LOSS if pack_records did not produce the
-    // bytes.
+    // Unpacks all records at once, or none yet. These functions and those below fail with DATA_LOSS if the bytes are damaged.
     static base::Result<UnpackedRecords> of(std::string_view packed);
     static base::Result<UnpackedRecords> none_yet(std::string_view packed);
     // Finds the record with this LSN, and returns false if there is none. Ask in ascending order: going back to a skipped record unpacks
     // the block again from its start, and then skips nothing. `record` is valid until this object is destroyed, is moved or unpacks more.
     base::Result<bool> find(std::uint64_t lsn, StoredRecord& record);
     base::Result<> all();
+    void add(std::uint64_t lsn, std::string_view event);  // to an empty object, for the records of a stream (record_stream.h)
 
     bool holds_none() const { return m_places.empty() && !m_rest; }
     std::size_t size() const { return m_places.size(); }  // after all()

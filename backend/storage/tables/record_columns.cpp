@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "storage/tables/record_columns.h"
 
-#include <cstring>
 #include <span>
 
 namespace indoubt::storage {
@@ -17,8 +16,7 @@ struct FieldShape {
 
 namespace {
 
-// The commonly used members of Event in proto/indoubt/v1/event.proto. Never change these: existing blocks are decoded with them. New fields
-// need no entry. Different shapes would require an additional format with another first byte (record_block.cpp).
+// The commonly used members of Event in proto/indoubt/v1/event.proto. Never change these: existing blocks are decoded with them.
 constexpr FieldShape plain_shape{};
 constexpr FieldShape::Inner in_leg[] = {{4, &plain_shape}};
 constexpr FieldShape leg_shape{in_leg};
@@ -50,24 +48,6 @@ bool take_bytes(std::string_view& from, std::uint64_t size, std::string_view& by
     if (size > from.size()) return false;
     bytes = from.substr(0, size);
     from.remove_prefix(size);
-    return true;
-}
-
-// Whether the bytes are valid fields in the canonical encoding that join() writes.
-bool comes_back(std::string_view bytes, const FieldShape& shape) {
-    while (!bytes.empty()) {
-        std::uint64_t tag = 0, number = 0;
-        std::string_view value;
-        if (!take_varint(bytes, tag) || tag >> 3 == 0) return false;
-        const std::uint64_t type = tag & 7;
-        if (type == wire_varint || type == wire_bytes) {
-            if (!take_varint(bytes, number)) return false;
-        } else if (type != wire_eight && type != wire_four) {
-            return false;
-        }
-        if (type != wire_varint && !take_bytes(bytes, type == wire_bytes ? number : fixed_size(tag), value)) return false;
-        if (const FieldShape* inner = inner_shape(shape, tag); inner && !comes_back(value, *inner)) return false;
-    }
     return true;
 }
 
@@ -106,14 +86,12 @@ struct RecordColumns::Message {
     std::size_t next = 0;       // the index after the last field used, which is nearly always the next one needed
 };
 
-RecordColumns::RecordColumns() : m_event(std::make_unique<Message>()) { m_event->tags = new_column(); }
 RecordColumns::RecordColumns(std::vector<std::string_view> columns) : m_left(std::move(columns)), m_event(std::make_unique<Message>()) {
     m_event->tags = new_column();
 }
 RecordColumns::~RecordColumns() = default;
 
 std::size_t RecordColumns::new_column() {
-    if (m_next >= m_written.size()) m_written.emplace_back();
     if (m_next >= m_left.size()) m_left.emplace_back();
     return m_next++;
 }
@@ -135,42 +113,6 @@ RecordColumns::Field& RecordColumns::field_of(Message& message, std::uint64_t ta
     field.message = std::make_unique<Message>();
     field.message->tags = field.column;
     return field;
-}
-
-bool RecordColumns::add(std::string_view event) {
-    if (!comes_back(event, event_shape)) return false;
-    split(event, event_shape, *m_event);
-    return true;
-}
-
-void RecordColumns::split(std::string_view bytes, const FieldShape& shape, Message& message) {
-    while (!bytes.empty()) {
-        std::uint64_t tag = 0, number = 0;
-        std::string_view value;
-        take_varint(bytes, tag);
-        put_varint(m_written[message.tags], tag);
-        Field& field = field_of(message, tag, shape);
-        if ((tag & 7) == wire_bytes) {
-            take_varint(bytes, number);
-            take_bytes(bytes, number, value);
-            if (field.shape) {
-                split(value, *field.shape, *field.message);
-            } else {
-                put_varint(m_written[field.column], number);
-                m_written[field.column] += value;
-            }
-            continue;
-        }
-        if ((tag & 7) == wire_varint) {
-            take_varint(bytes, number);
-        } else {
-            take_bytes(bytes, fixed_size(tag), value);
-            std::memcpy(&number, value.data(), value.size());
-        }
-        put_varint(m_written[field.column], step_between(field.last, number));
-        field.last = number;
-    }
-    put_varint(m_written[message.tags], 0);
 }
 
 // Reads only the field tags. The values are counted, and skipped when a later value is needed.

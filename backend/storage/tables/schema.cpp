@@ -5,10 +5,8 @@
 
 #include "base/reason_code.h"
 #include "base/text.h"
-#include "storage/tables/archive.h"
-#include "storage/tables/late_bookings.h"
-#include "storage/tables/packing.h"
 #include "storage/tables/paid_writer.h"
+#include "storage/tables/record_stream.h"
 #include "storage/tables/schema_version.h"
 #include "wire/checksum.h"
 #include "wire/codec.h"
@@ -17,17 +15,19 @@ namespace indoubt::storage {
 
 namespace {
 
-// records: append-only, lsn dense from 1. No index but the key: each further one would add a page to every commit. Kind and xid
-// stand in columns for a person's queries; the program's own go through the tables of archive.h, which are filled behind the commits.
-// blocks: the older records, packed (packing.h).
+// LSNs are dense from 1. New records go to `chunks` (record_stream.h). Older versions wrote `records` and `blocks` (record_reader.h).
 // snapshot, snapshot_part: the parts of one encoded RecordBatch; a snapshot counts once its row in `snapshot` is there.
 constexpr const char* tables_v1 =
     "CREATE TABLE records(lsn INTEGER PRIMARY KEY, kind INTEGER NOT NULL, xid BLOB, event BLOB NOT NULL, checksum INTEGER NOT NULL);"
     "CREATE TABLE snapshot(lsn INTEGER PRIMARY KEY, parts INTEGER NOT NULL, bytes INTEGER NOT NULL, checksum INTEGER NOT NULL);"
     "CREATE TABLE snapshot_part(lsn INTEGER NOT NULL, part INTEGER NOT NULL, bytes BLOB NOT NULL, PRIMARY KEY(lsn, part));";
 
+constexpr const char* block_table =
+    "CREATE TABLE IF NOT EXISTS blocks(last_lsn INTEGER PRIMARY KEY, first_lsn INTEGER NOT NULL, count INTEGER NOT NULL, "
+    "checksum INTEGER NOT NULL, bytes BLOB NOT NULL);";
+
 base::Result<> create(Connection& connection) {
-    return connection.execute((std::string("BEGIN IMMEDIATE;") + tables_v1 + archive_tables + repeat_tables + paid_tables + block_tables + "PRAGMA application_id=" + std::to_string(application_id) +
+    return connection.execute((std::string("BEGIN IMMEDIATE;") + tables_v1 + paid_tables + block_table + chunk_table + "PRAGMA application_id=" + std::to_string(application_id) +
                                ";PRAGMA user_version=" + std::to_string(schema_version) + ";COMMIT")
                                   .c_str());
 }
@@ -57,29 +57,26 @@ base::Result<> from_0_to_1(Connection& connection) {
     return connection.execute("DROP TABLE log;PRAGMA user_version=1;COMMIT");
 }
 
-// Version 1 had no indexes; they are filled behind the commits, as for new records.
-base::Result<> from_1_to_2(Connection& connection) {
-    return connection.execute((std::string("BEGIN IMMEDIATE;") + archive_tables + "PRAGMA user_version=2;COMMIT").c_str());
-}
+// Version 2 added indexes, which version 8 removes again.
+base::Result<> from_1_to_2(Connection& connection) { return connection.execute("PRAGMA user_version=2"); }
 
 // Version 3 has branches that made their damage good (events/compensation.h). Older programs would read that as nothing but a decision
 // that was heard, and keep the wrong balances: they shall say that the file is newer.
 base::Result<> from_2_to_3(Connection& connection) { return connection.execute("PRAGMA user_version=3"); }
 
 // Version 4 has accounts that are named by their bank too, settings that change, and logs that know what they have lost. Older programs
-// would book on the wrong account, or take the log for whole. And it has two indexes of what was paid, by key and by likeness. The one by
-// key is read from the log behind the commits; for the other all records are walked through again.
+// would book on the wrong account, or take the log for whole. And it has an index of what was paid, which is
+// read from the log behind the commits.
 base::Result<> from_3_to_4(Connection& connection) {
-    constexpr const char* anew = "DROP TABLE IF EXISTS payments_by_likeness;DROP TABLE IF EXISTS undecided;DROP TABLE IF EXISTS paid;DROP TABLE IF EXISTS paid_unread;";
-    return connection.execute((std::string("BEGIN IMMEDIATE;") + anew + repeat_tables + paid_tables +
-                               all_unread + "UPDATE indexed SET lsn=0;"
-                               "PRAGMA user_version=4;COMMIT")
-                                  .c_str());
+    const std::string anew = std::string("BEGIN IMMEDIATE;DROP TABLE IF EXISTS paid;DROP TABLE IF EXISTS paid_unread;") + paid_tables;
+    if (auto made = connection.execute(anew.c_str()); !made.ok()) return made;
+    if (auto marked = mark_all_unread(connection); !marked.ok()) return marked;
+    return connection.execute("PRAGMA user_version=4;COMMIT");
 }
 
 // Version 5 packs old records, behind the commits. Older programs would miss them.
 base::Result<> from_4_to_5(Connection& connection) {
-    return connection.execute((std::string("BEGIN IMMEDIATE;") + block_tables + "PRAGMA user_version=5;COMMIT").c_str());
+    return connection.execute((std::string("BEGIN IMMEDIATE;") + block_table + "PRAGMA user_version=5;COMMIT").c_str());
 }
 
 // Version 6 has accounts with bounds and states, and payments with types. Older programs would pay from a frozen account.
@@ -87,6 +84,15 @@ base::Result<> from_5_to_6(Connection& connection) { return connection.execute("
 
 // Version 7 has payment requests from a queue. Older programs would execute one that was rejected or has expired.
 base::Result<> from_6_to_7(Connection& connection) { return connection.execute("PRAGMA user_version=7"); }
+
+// Version 8 writes records in chunks, and keeps its indexes in a file of their own. The pages of the old indexes are reused, so they are
+// not overwritten first.
+base::Result<> from_7_to_8(Connection& connection) {
+    std::string sql = std::string("PRAGMA secure_delete=OFF;BEGIN IMMEDIATE;") + chunk_table;
+    for (const char* table : {"by_xid", "by_account", "by_reference", "spelling", "indexed", "payments_by_likeness", "undecided", "booked_late", "booked_late_unread"})
+        sql.append("DROP TABLE IF EXISTS ").append(table).append(";");
+    return connection.execute((sql + "PRAGMA user_version=8;COMMIT").c_str());
+}
 
 base::Error of_another_program(const std::string& path) { return base::failed_precondition(msg("%1 is a database of another program; choose another data directory", path)); }
 
@@ -100,7 +106,7 @@ struct Migration {
     base::Result<> (*run)(Connection&);
 };
 constexpr Migration migrations[] = {{0, from_0_to_1}, {1, from_1_to_2}, {2, from_2_to_3}, {3, from_3_to_4}, {4, from_4_to_5}, {5, from_5_to_6},
-                                    {6, from_6_to_7}};
+                                    {6, from_6_to_7}, {7, from_7_to_8}};
 
 }  // namespace
 
@@ -135,7 +141,6 @@ base::Result<SchemaReport> prepare_schema(Connection& connection) {
     if (*tables == 0 && *version == 0) {
         report.created = true;
         if (auto made = create(connection); !made.ok()) return made.error();
-        if (auto made = LateBookings::make_sure(connection); !made.ok()) return made.error();
         return report;
     }
     if (*id != application_id) return of_another_program(path);
@@ -148,7 +153,6 @@ base::Result<SchemaReport> prepare_schema(Connection& connection) {
         }
         report.remarks.push_back("migrated " + path + " from schema version " + std::to_string(migration.from) + " to " + std::to_string(migration.from + 1));
     }
-    if (auto made = LateBookings::make_sure(connection); !made.ok()) return made.error();
     return report;
 }
 

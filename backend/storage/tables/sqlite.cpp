@@ -66,8 +66,6 @@ Text operation_text(Operation doing, const std::string& path) {
         case Operation::writing_snapshot: return msg("writing a snapshot to %1", path);
         case Operation::syncing: return msg("syncing %1", path);
         case Operation::checkpointing: return msg("checkpointing the write-ahead log into %1", path);
-        case Operation::indexing: return msg("indexing %1", path);
-        case Operation::packing: return msg("packing %1", path);
     }
     return {};
 }
