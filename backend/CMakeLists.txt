@@ -51,7 +51,7 @@ indoubt_library(accounts/factory COMPILE_SOON ARROWS remote sql adapter runtime)
 
 indoubt_library(storage        LAYERS disk tables log history ARROWS ports wire events base
                 LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
-indoubt_library(storage/read_model RUN_FAST ARROWS storage summary view wire)
+indoubt_library(storage/read_model RUN_FAST ARROWS storage summary view wire LIBRARIES PkgConfig::ZSTD)
 indoubt_library(storage/backup COMPILE_SOON ARROWS rules subscriptions storage runtime security)
 
 # XA transactions across those servers, and the record of their decisions.

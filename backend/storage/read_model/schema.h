@@ -2,7 +2,7 @@
 // The payment tables of the read model, and how a payment becomes their rows. Internal to this library.
 //
 //   payment   one narrow row per XID: id, then the members of PaymentColumns, then route. Indexes: xid, begun, ended and flags.
-//   body      data: the whole payment (encode_payment), and sources (PaymentRow), under the same id.
+//   body      data: the whole payment (bodies.h), and sources (PaymentRow), under the same id.
 //   route     each distinct route_of() once. Its `type` is the payment type, or an empty string.
 //   grams     the full-text index (grams.h), under the same id.
 //   position, progress: the members of Progress.
@@ -20,7 +20,7 @@
 namespace indoubt::read_model {
 
 // Increment the first number when a table, an encoding or the fold of a payment changes. A file of another version is rebuilt.
-inline constexpr int file_version = 5 * 1000 + base::spelling_version;
+inline constexpr int file_version = 6 * 1000 + base::spelling_version;
 extern const char* const payment_schema;
 
 // The condition that skips the excluded payments in a query on `payment`.
@@ -63,7 +63,8 @@ view::Transaction route_of(const view::Transaction& payment);
 // The value of payment.xid. Keys sort as their XIDs do.
 std::string xid_key(const Xid& xid);
 
-// The value of body.data and route.data. It has a checksum, because SQLite does not detect a changed byte in a value.
+// The value of route.data, and of body.data before compression. It has a checksum, because SQLite does not detect a changed byte in a
+// value.
 std::string encode_payment(const view::Transaction& payment);
 Result<view::TransactionPtr> decode_payment(std::string_view data);
 

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "storage/read_model/bodies.h"
 #include "storage/read_model/candidates.h"
 #include "storage/read_model/filter_sql.h"
 #include "storage/read_model/schema.h"
@@ -37,6 +38,7 @@ struct RunningQuery {
 struct Snapshot::Parts {
     storage::Connection connection;  // declared first, so that it closes after the statements
     storage::Statement body;
+    Bodies bodies;
     Cancelled cancelled;
     bool was_cancelled = false;
     bool excludes = false;
@@ -56,7 +58,7 @@ struct Snapshot::Parts {
         Result<view::TransactionPtr> payment = view::TransactionPtr();
         body.bind(1, id);
         const auto read = for_each_row(connection, body, [&] {
-            payment = decode_payment(body.bytes(0));
+            payment = bodies.decode(body.bytes(0));
             return Result<bool>(false);
         });
         if (!read) return read.error();
@@ -137,6 +139,9 @@ struct Snapshot::Parts {
         auto stored = read_progress(connection);
         if (!stored) return stored.error();
         progress = std::move(*stored);
+        auto loaded = Bodies::load(connection);
+        if (!loaded) return loaded.error();
+        bodies = std::move(*loaded);
         if (!storage::prepare_all(connection, {{&body, "SELECT data FROM body WHERE id = ?"}})) return file_error(connection);
         sqlite3_progress_handler(
             db, steps_between_cancel_checks, [](void* parts) { return static_cast<Parts*>(parts)->check_cancelled() ? 1 : 0; }, this);

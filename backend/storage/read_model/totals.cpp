@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "storage/read_model/bodies.h"
 #include "storage/read_model/schema.h"
 #include "view/summary/fields.h"
 #include "wire/checksum.h"
@@ -51,8 +52,10 @@ Result<> visit_begun(storage::Connection& connection, const char* index, summary
                      std::int64_t argument, const summary::VisitPayment& visit) {
     const std::string sql = std::string("SELECT data FROM payment INDEXED BY ") + index +
                             " CROSS JOIN body USING(id) WHERE begun BETWEEN ?1 AND ?2 AND " + condition;
+    const auto bodies = Bodies::load(connection);
+    if (!bodies) return bodies.error();
     const auto take = [&](const storage::Statement& row) -> Result<> {
-        const auto payment = decode_payment(row.bytes(0));
+        const auto payment = bodies->decode(row.bytes(0));
         if (!payment) return payment.error();
         visit(*payment);
         return base::Ok{};

@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "storage/read_model/actions.h"
+#include "storage/read_model/bodies.h"
 #include "storage/read_model/grams.h"
 #include "storage/read_model/reviews.h"
 #include "storage/read_model/schema.h"
@@ -36,6 +37,7 @@ constexpr const char* writer_settings =
 struct WriterFile {
     Connection connection;
     Statement find, find_route, put_route, put_payment, put_body, put_grams, remove_grams, put_position, put_progress;
+    Bodies bodies;
 };
 
 }  // namespace
@@ -53,6 +55,7 @@ struct Writer::Parts {
     std::uint64_t cluster = 0;
     Progress progress;
     std::unique_ptr<WriterFile> file;  // null after a failed reset
+    bool failed = false;               // the last commit
 
     Result<> execute(const std::string& sql) const {
         if (!file->connection.execute(sql.c_str())) return file_error(file->connection);
@@ -91,6 +94,13 @@ struct Writer::Parts {
         auto stored = read_progress(file->connection);
         if (!stored) return stored.error();
         progress = std::move(*stored);
+        return load_bodies();
+    }
+
+    Result<> load_bodies() const {
+        auto bodies = Bodies::load(file->connection);
+        if (!bodies) return bodies.error();
+        file->bodies = std::move(*bodies);
         return base::Ok{};
     }
 
@@ -121,8 +131,8 @@ struct Writer::Parts {
             return base::unavailable(msg("cannot use %1: %2", path, base::verbatim(std::generic_category().message(errno))));
         ::close(descriptor);
         if (auto connected = connect(); !connected) return connected;
-        const auto created = execute(std::string("BEGIN;") + payment_schema + action_schema + minute_schema + review_schema +
-                                     "INSERT INTO progress VALUES(" + std::to_string(static_cast<std::int64_t>(cluster)) +
+        const auto created = execute(std::string("BEGIN;") + payment_schema + dictionary_schema + action_schema + minute_schema +
+                                     review_schema + "INSERT INTO progress VALUES(" + std::to_string(static_cast<std::int64_t>(cluster)) +
                                      ", 0, x''); PRAGMA user_version=" + std::to_string(file_version) + "; COMMIT");
         return created ? load() : created;
     }
@@ -149,7 +159,7 @@ struct Writer::Parts {
     Result<std::vector<Stored>> read(Statement& rows) const {
         std::vector<Stored> found;
         const auto done = for_each_row(file->connection, rows, [&]() -> Result<bool> {
-            auto payment = decode_payment(rows.bytes(1));
+            auto payment = file->bodies.decode(rows.bytes(1));
             if (!payment) return payment.error();
             found.push_back({rows.number(0), {std::move(*payment), std::string(rows.bytes(2))}});
             return true;
@@ -194,7 +204,9 @@ struct Writer::Parts {
             return stored;
         const std::int64_t id = inserted_id();
         changes.try_emplace(id, GramChange{old->row.payment, nullptr}).first->second.after = row.payment;
-        return run(file->put_body, id, encode_payment(payment), row.sources);
+        const auto body = file->bodies.encode(file->connection, payment);
+        if (!body) return body.error();
+        return run(file->put_body, id, *body, row.sources);
     }
 
     // FTS5 writes a new segment whenever the id decreases, so the documents are written last and in order.
@@ -276,7 +288,10 @@ Result<std::vector<PaymentRow>> Writer::open_payments() {
 
 Result<> Writer::commit(const Batch& batch) {
     if (auto present = m_parts->check_present(); !present) return present;
-    auto written = m_parts->write(batch);
+    // A failed batch may have taken the dictionary with it.
+    auto written = m_parts->failed ? m_parts->load_bodies() : base::Ok{};
+    if (written) written = m_parts->write(batch);
+    m_parts->failed = !written;
     if (written)
         m_parts->progress = batch.progress;
     else
