@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 
 namespace indoubt::cluster {
 namespace {
@@ -10,10 +11,11 @@ namespace {
 // Measured values. The sizes of events and payments are in bytes, for typical payments with three legs.
 constexpr std::size_t process_mb = 60, node_mb = 15;
 constexpr std::size_t of_an_event = 110, of_a_payment = 5000, of_a_traced_event = 2000;
-constexpr std::size_t of_a_log_record = 1200, snapshot_records_min = 10'000;
+constexpr std::size_t of_an_account = 750, of_a_log_record = 1200, snapshot_records_min = 10'000;
 
 constexpr std::size_t events_per_payment = 30, records_per_payment = 10;
 
+constexpr double accounts_part_least = 0.25;
 constexpr int looks_a_judgement = 4;
 constexpr auto look_every = std::chrono::milliseconds(base::memory_judged_every) / looks_a_judgement;
 
@@ -52,15 +54,22 @@ MemoryKeeper::MemoryKeeper(operators::Hub& hub, const operators::HubLimits& shar
     : m_hub(hub),
       m_share(share),
       m_allowance(static_cast<std::size_t>(memory_mb) * 1'000'000),
-      m_task(base::real_clock(), "memory", look_every, [this] { run(); }) {
+      m_task(base::real_clock(), "memory", base::memory_judged_every, [this] { run(); }) {
     m_task.start();
 }
 
 void MemoryKeeper::run() {
     const base::MemoryUse use = base::memory_use();
     base::give_spare_back(use);
-    if (++m_runs % looks_a_judgement != 0) return;
-    if (const double now = base::part_of_share(m_part, use); now != m_part) m_hub.limit(part_of(m_share, m_part = now));
+    if (use.resident > use.allowed / 2) {
+        m_task.wake(look_every);
+        if (++m_runs % looks_a_judgement != 0) return;
+    }
+    // Under load the caches fill faster than they shrink, so the accounts are subtracted in advance. The events have a fifth of the budget.
+    const auto accounts = m_hub.with_view([](const view::View& view) { return view.account_count(); });
+    const double left = 1 - static_cast<double>(accounts * of_an_account) / static_cast<double>(5 * m_share.bytes);
+    const double most = std::max(std::ceil(left * 20) / 20, accounts_part_least);
+    if (const double now = std::min(base::part_of_share(m_part, use), most); now != m_part) m_hub.limit(part_of(m_share, m_part = now));
 }
 
 }  // namespace indoubt::cluster
