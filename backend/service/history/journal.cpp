@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <map>
 #include <optional>
 #include <set>
@@ -18,7 +19,8 @@ namespace {
 
 using storage::JournalFile;
 
-constexpr std::chrono::seconds heartbeat_interval{1};
+constexpr std::chrono::seconds write_interval{1};
+constexpr std::int64_t heartbeat_interval_ns = 10'000'000'000;
 constexpr int hub_waits_max = 4;                        // of half a second each
 constexpr std::size_t unwritten_entries_max = 100'000;  // while the file cannot be written
 
@@ -84,7 +86,9 @@ std::vector<events::Event> end_of_last_run(const JournalFile& file, const Journa
 }  // namespace
 
 Journal::Journal(Host& host, Hooks hooks)
-    : m_host(host), m_hooks(std::move(hooks)), m_task(base::real_clock(), "journal", heartbeat_interval, [this] { write(When::always); }) {}
+    : m_host(host),
+      m_hooks(std::move(hooks)),
+      m_task(base::real_clock(), "journal", write_interval, [this] { write(When::changed_or_due); }) {}
 
 Journal::~Journal() = default;
 
@@ -147,11 +151,13 @@ void Journal::write(When when) {
             (view::turned_away(event) != 0 ? m_unwritten.rejections : m_unwritten.node_events).push_back(std::move(event));
     }
     for (auto& record : m_host.hub().take_lost_records()) m_unwritten.lost_records.push_back(std::move(record));
-    if (when == When::changed && m_unwritten.empty()) return;
+    const bool due = std::abs(m_host.now_ns() - m_beat_hlc) >= heartbeat_interval_ns;
+    if (m_unwritten.empty() && (when == When::changed || (when == When::changed_or_due && !due))) return;
     m_closed = when == When::last;
     const auto written = m_file->append(m_unwritten, m_closed ? JournalFile::Beat::stopped : JournalFile::Beat::running, m_host.now_ns());
     if (written) {
         m_unwritten = {};
+        m_beat_hlc = m_host.now_ns();
         m_write_error.clear();
         return;
     }

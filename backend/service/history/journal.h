@@ -63,17 +63,17 @@ class Journal {
     Text missing(std::int64_t from_hlc) const;
 
   private:
-    enum class When : std::uint8_t { changed, always, last };
+    enum class When : std::uint8_t { changed, changed_or_due, always, last };
     void write(When when);
     void warn(const Text& what) const;
 
     Host& m_host;
     const Hooks m_hooks;
     std::unique_ptr<storage::JournalFile> m_file;  // set by open(); null if not even a temporary file could be created
-    mutable std::mutex m_mutex;                    // serialises writing, and guards the next four members
+    mutable std::mutex m_mutex;                    // serialises writing, and guards the next five members
     storage::JournalFile::Entries m_unwritten;     // kept after a failed write
     Text m_write_error;
-    std::int64_t m_lost_until_hlc = 0;
+    std::int64_t m_lost_until_hlc = 0, m_beat_hlc = 0;
     bool m_closed = false;
     Text m_open_error;  // set by open()
     base::PeriodicTask m_task;

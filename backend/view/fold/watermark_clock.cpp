@@ -27,12 +27,13 @@ void WatermarkClock::heard(std::int64_t newest_hlc, std::int64_t at) {
 }
 
 // The remote clock was read between request and reply. An earlier estimate of the offset is kept if it lies within those bounds.
-void WatermarkClock::answered(const Clock& clock, std::int64_t asked_at, std::int64_t came_at) {
+void WatermarkClock::answered(const Clock& clock, std::int64_t asked_at, std::int64_t came_at, std::int64_t pause_ns) {
     const std::int64_t least = clock.now_hlc - came_at, most = clock.now_hlc - asked_at;
     m_ahead = m_answered ? std::clamp(m_ahead, least, std::max(least, most)) : least;
     m_answered = true;
     m_clock = clock;
     compare(came_at);
+    m_pause_ns = pause_ns;
 }
 
 std::int64_t WatermarkClock::now(std::int64_t at) const { return std::max(at + m_ahead, m_watermark); }
@@ -40,7 +41,7 @@ std::int64_t WatermarkClock::now(std::int64_t at) const { return std::max(at + m
 std::int64_t WatermarkClock::hlc(std::int64_t at) const {
     if (m_watermark == 0) return now(at);  // the view has no events yet
     if (m_waits) return m_watermark;
-    return std::min(m_watermark + std::clamp<std::int64_t>(at - m_watermark_at, 0, runs_on_ns), now(at));
+    return std::min(m_watermark + std::clamp<std::int64_t>(at - m_watermark_at, 0, runs_on_ns + m_pause_ns), now(at));
 }
 
 }  // namespace indoubt::view

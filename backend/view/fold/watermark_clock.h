@@ -21,7 +21,8 @@ class WatermarkClock {
     static constexpr std::int64_t runs_on_ns = 1'000'000'000;
 
     void heard(std::int64_t newest_hlc, std::int64_t at);  // everything up to this event is in the view now
-    void answered(const Clock& clock, std::int64_t asked_at, std::int64_t came_at);
+    // `pause_ns`: how much longer than usual the reader waits before its next request.
+    void answered(const Clock& clock, std::int64_t asked_at, std::int64_t came_at, std::int64_t pause_ns = 0);
 
     bool known() const { return m_answered; }  // the hub has replied at least once
     std::int64_t hlc(std::int64_t at) const;   // the time at which to evaluate the view
@@ -35,6 +36,7 @@ class WatermarkClock {
     bool m_waits = false;                              // events are in transit
     Clock m_clock;                                     // the last reply
     std::int64_t m_ahead = 0;                          // how far the cluster's clock is ahead of the local one
+    std::int64_t m_pause_ns = 0;                       // of the last reply
     std::int64_t m_heard = 0;                          // the newest event
     std::int64_t m_watermark = 0, m_watermark_at = 0;  // the view is complete up to this time, and since when that is known
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "feed/stream/feed.h"
 
+#include <QCoreApplication>
 #include <QScopeGuard>
 #include <algorithm>
 #include <chrono>
@@ -21,7 +22,9 @@ Feed::Feed(QObject* parent) : Feed(0, parent) {}
 
 Feed::Feed(std::size_t eventsMax, QObject* parent) : QObject(parent), m_inside(std::make_unique<Inside>(this, eventsMax)), m_wallNs(wallNs) {
     qRegisterMetaType<FeedDelta>();
-    m_inside->second.setInterval(1000);
+    if (auto* application = QCoreApplication::instance()) application->installEventFilter(this);
+    connect(this, &Feed::timeChanged, this, &Feed::noteActivity);
+    connect(this, &Feed::connectionChanged, this, &Feed::noteActivity);
     connect(&m_inside->ask, &QTimer::timeout, this, &Feed::askClock);
     connect(&m_inside->second, &QTimer::timeout, this, &Feed::secondPassed);
     connect(&m_inside->second, &QTimer::timeout, this, &Feed::askHosts);
@@ -48,6 +51,7 @@ void Feed::attach(std::shared_ptr<client::OperatorClient> client) {
     m_hosts.clear();
     m_hostedNodes.clear();
     inside->pollsHosts = true;
+    noteActivity();
     inside->ask.start();
     inside->pool.start([inside, client] {
         inside->subscription.reset();
@@ -61,6 +65,7 @@ void Feed::detach() {
     auto* inside = m_inside.get();
     inside->client.reset();
     inside->ask.stop();
+    noteActivity();
     m_attached = m_behind = false;
     inside->pool.start([inside] { inside->subscription.reset(); });
 }
@@ -71,6 +76,7 @@ void Feed::drain() {
     Publication p;
     if (!m_inside->engine.take(p)) return;
     m_turnHlc = 0;
+    noteActivity();
     // What was shown goes with the publication, and that is freed where it was made: thousands of shares of the state are.
     const auto rest = qScopeGuard([&] { m_inside->engine.letGo(std::move(p)); });
     if (p.restarted) {

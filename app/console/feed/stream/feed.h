@@ -144,6 +144,8 @@ class Feed : public QObject {
     // payments get stuck: they would contradict each other until the next second.
     void countAnew() { emit counted(); }                        // somebody draws such a part between two seconds: all of them do
     std::int64_t lagNs() const;                                 // how far that is behind the cluster
+    // Nothing is open or wrong, and for a while no event has arrived and nobody has used the window. secondPassed() is then rare.
+    bool idle() const { return m_idle; }
     bool behind() const;                                        // further than anybody overlooks: the window says so
 
     const std::vector<view::HostFacts>& hosts() const { return m_hosts; }  // as last reported; empty if the cluster runs in one process
@@ -187,8 +189,12 @@ class Feed : public QObject {
     void cutFolded(const QString& why);                             // the moment wanted cannot be shown: this is the earliest known
     void spanChanged();                                             // span()
     void connectionChanged(const QString& text);
-    void secondPassed();                                            // once a second: ages tick
+    void secondPassed();                                            // once a second unless idle(): ages tick
+    void idleChanged();
     void counted();                                                 // countAnew()
+
+  protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
     struct Inside;
@@ -200,6 +206,10 @@ class Feed : public QObject {
     void askHosts();
     void clockReceived(const base::Result<client::ClusterClock>& clock, std::int64_t askedAtNs, std::int64_t cameAtNs);
     void contact(const QString& trouble);
+    // feed_idle.cpp
+    bool mayIdle() const;
+    void setIdle(bool idle);
+    void noteActivity();
     bool inWindow(std::int64_t hlc) const;                      // the one that is shown has that moment
     bool canAsk() const;
     void aimAt(std::int64_t hlc, bool steps = false);
@@ -240,7 +250,7 @@ class Feed : public QObject {
     bool m_attached = false, m_steps = false, m_reading = false, m_rejectedPayments = false;
     view::WatermarkClock m_watermark;                                      // what time it is, as the cluster says
     std::int64_t m_lastHlc = 0, m_lastHlcAtNs = 0, m_lagNs = 0; // where it does not
-    bool m_behind = false;
+    bool m_behind = false, m_idle = false;
     std::function<std::int64_t()> m_wallNs;
 };
 

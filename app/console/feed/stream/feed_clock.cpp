@@ -66,8 +66,10 @@ void Feed::askClock() {
 
 // With neither an answer nor events, the cluster counts as unreachable even though no connection has failed. Its process may be suspended.
 void Feed::clockReceived(const base::Result<client::ClusterClock>& clock, std::int64_t askedAtNs, std::int64_t cameAtNs) {
+    setIdle(clock && clock->now_hlc - clock->watermark_hlc < behind_until_ns && mayIdle());
     if (clock) {
-        m_watermark.answered({clock->now_hlc, clock->watermark_hlc, clock->newest_hlc}, askedAtNs, cameAtNs);
+        const std::int64_t pause = m_idle ? Inside::idle_ms * 1'000'000LL : 0;
+        m_watermark.answered({clock->now_hlc, clock->watermark_hlc, clock->newest_hlc}, askedAtNs, cameAtNs, pause);
         if (m_connection != m_stream) contact(m_stream);
     } else if (clock.error().code == base::ErrorCode::unimplemented) {
         m_inside->ask.stop();

@@ -11,6 +11,7 @@
 namespace indoubt::console::feed {
 
 struct Feed::Inside {
+    static constexpr int second_ms = 1000, ask_ms = 500, idle_ms = 10'000;
     Inside(Feed* feed, std::size_t eventsMax)
         : engine(
               [feed] {
@@ -23,7 +24,8 @@ struct Feed::Inside {
               QMetaObject::invokeMethod(
                   feed, [feed, arrived] { feed->arrive(std::move(*arrived)); }, Qt::QueuedConnection);
           }) {
-        ask.setInterval(500);
+        second.setInterval(second_ms);
+        ask.setInterval(ask_ms);
     }
     ~Inside() {
         clock.waitForDone();
@@ -36,9 +38,10 @@ struct Feed::Inside {
     std::unique_ptr<client::Subscription> subscription;  // touched on the pool's one thread only, and at the end
     SerialQueue pool{"feed calls"}, clock{"feed clock"};
     QTimer second, play, ask;
-    bool asks = false;        // polls the cluster's clock, one call at a time
-    bool pollsHosts = false;  // false while a call is in progress, and for a cluster in one process
-    bool newStream = false;   // its start has not been dated by the gateway's clock yet
+    bool asks = false;            // polls the cluster's clock, one call at a time
+    bool pollsHosts = false;      // false while a call is in progress, and for a cluster in one process
+    bool newStream = false;       // its start has not been dated by the gateway's clock yet
+    std::int64_t activeAtNs = 0;  // the last event or input, on the steady clock
     base::Xid playing;
     bool held = false;  // its replay is paused
     void endReplay() {

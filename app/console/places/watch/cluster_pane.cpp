@@ -138,7 +138,8 @@ void ClusterPane::ask() {
         for (const auto& node : info->nodes) {
             auto& counted = m_counted[node.node];
             // A restart begins again at zero: no rate until the next answer.
-            counted.rate = recent && node.messages >= counted.messages ? static_cast<double>(node.messages - counted.messages) / seconds : -1;
+            const bool known = recent ? node.messages >= counted.messages : m_askedAtNs != 0 && node.messages == counted.messages;
+            counted.rate = known ? static_cast<double>(node.messages - counted.messages) / seconds : -1;
             counted.messages = node.messages;
             (node.coordinator ? coordinator : participants) += std::max(counted.rate, 0.0);
         }

@@ -87,6 +87,7 @@ TimeBarLink::TimeBarLink(const feed::Context& context, widgets::TimeBar* bar, QO
     });
     m_tick.setInterval(100);
     connect(&m_tick, &QTimer::timeout, this, &TimeBarLink::tick);
+    connect(feed, &feed::Feed::idleChanged, this, [this, feed] { m_tick.setInterval(feed->idle() ? 1000 : 100); });
     m_tick.start();
     redraw();
     tick();
@@ -337,7 +338,7 @@ void TimeBarLink::tick() {
         m_bar->setLag(pastLag(), true);
     }
     const QString time = feed::timeText(now, zone);  // beside its day there is no room for thousandths
-    m_bar->setTime(time.contains(u',') ? feed::timeText(now, zone, feed::Precision::Seconds) : time, feed::zoneText(now, zone));
+    m_bar->setTime(feed.idle() || time.contains(u',') ? feed::timeText(now, zone, feed::Precision::Seconds) : time, feed::zoneText(now, zone));
 }
 
 void TimeBarLink::scrub(double fraction) {
