@@ -2,12 +2,11 @@
 // ctest: timeout=240
 // A backup while one node's log is damaged saves the other logs. After a restore, that node has lost its log and books again everything
 // that the other logs prove.
-#include <sqlite3.h>
-
 #include <fstream>
 
 #include "cluster/backups.h"
 #include "cluster/node_files.h"
+#include "storage/stored_records.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -44,13 +43,7 @@ class DamagedBackupTest : public QObject {
             {"cut off", [](const std::string& db) { std::filesystem::resize_file(db, std::filesystem::file_size(db) / 2); }},
             {"no database", [](const std::string& db) { std::ofstream(db, std::ios::trunc) << std::string(8192, 'x'); }},
             {"missing", [](const std::string& db) { std::filesystem::remove(db); }},
-            {"one record",
-             [](const std::string& db) {
-                 sqlite3* connection = nullptr;
-                 sqlite3_open(db.c_str(), &connection);
-                 sqlite3_exec(connection, "UPDATE records SET event = x'00' WHERE lsn = 7", nullptr, nullptr, nullptr);
-                 sqlite3_close(connection);
-             }},
+            {"one record", [](const std::string& db) { QVERIFY(tests::damage_record(db, 7)); }},
         };
         return all;
     }

@@ -8,6 +8,7 @@
 #include "cluster/left_log.h"
 #include "cluster/node_files.h"
 #include "events/order.h"
+#include "storage/stored_records.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 
@@ -180,9 +181,8 @@ class FinishedClaimsTest : public QObject {
         for (const char* reference : {"DAMAGED", "WHOLE"}) QCOMPARE(at.act("Ana", Action::claim, at.pay(reference)), done);
         const std::int64_t before = at.live.posted(tests::mara_account);
         at.stop_with_snapshots();
-        QVERIFY(tests::run_sql(
-            at.live.path() + "/A.db",
-            "UPDATE records SET checksum = 4294967295 - checksum WHERE lsn = (SELECT min(lsn) FROM records WHERE xid IS NOT NULL)"));
+        const std::string log = at.live.path() + "/A.db";
+        QVERIFY(tests::damage_record(log, tests::find_records(log, [](const events::Event& event) { return !event.xid.empty(); }).at(0)));
         at.remove_read_model();
         QVERIFY(at.start_replaying(0));
         QTRY_VERIFY_WITH_TIMEOUT(at.listed("is:to-tell", false).contains("WHOLE"), patience_ms);

@@ -250,7 +250,7 @@ class HubTest : public QObject {
     }
 
     void a_recent_state_replaces_a_long_backlog_only_for_readers_that_ask() {
-        constexpr std::uint64_t last = 5000, events = 2 + 5 + (last - 1) * 12;
+        constexpr std::uint64_t last = 9000, events = 2 + 5 + (last - 1) * 12;
         Clock clock;
         operators::Hub hub(clock.reader());
         auto& source = hub.add_source();
@@ -261,15 +261,13 @@ class HubTest : public QObject {
         clock.ns = 10'000'000;
         source.idle();
         QTRY_COMPARE_WITH_TIMEOUT(hub.next_index(), events, 60'000);
-        QCOMPARE(hub.recent_from(), std::int64_t{0});  // the events arrived within 10 ms, so the cluster counts as busy
-
-        clock.ns = 10'000'000'000;
-        QTRY_VERIFY_WITH_TIMEOUT(events - hub.read(0, true).lost < operators::recent_events_min + base::limits::batch_events_max, 60'000);
+        const std::uint64_t backlog = events - hub.read(0, true).lost;
+        QVERIFY(backlog >= operators::recent_events_min && backlog < 2 * (operators::recent_events_min + base::limits::batch_events_max));
         view::View late;
         for (const auto& event : read_all(hub, 0, true)) late.fold(event);
-        QCOMPARE(late.account(NodeId::of("A"), "A-1")->posted_minor, 1'000'000 - 4999 * 100);
+        QCOMPARE(late.account(NodeId::of("A"), "A-1")->posted_minor, 1'000'000 - 8999 * 100);
         QCOMPARE(late.account(NodeId::of("A"), "A-1")->held_minor, 100);
-        QCOMPARE(late.account(NodeId::of("B"), "B-1")->posted_minor, 4999 * 100);
+        QCOMPARE(late.account(NodeId::of("B"), "B-1")->posted_minor, 8999 * 100);
         QCOMPARE(late.open_transactions(), (std::vector<base::Xid>{{NodeId::of("T"), 1, 1}}));
         QVERIFY(!late.find({NodeId::of("T"), 1, 2}));
         QCOMPARE(hub.recent_from(), hub.read(0, true).lost_until_hlc);

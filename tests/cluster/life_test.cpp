@@ -2,6 +2,7 @@
 // One incarnation by hand: what ends it, and who must not wait for it then.
 #include "cluster/node/life.h"
 
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <algorithm>
 #include <future>
@@ -22,16 +23,16 @@ class OneLife {
     OneLife() : hub([this] { return clock.host_ns(); }), sampler(hub.add_source(), cluster::TraceLevel::all, [](const base::Xid&) {}) { hub.start(); }
     std::string path(const char* name) const { return (directory.path() + "/" + name).toStdString(); }
     // On a disk of `disk`, whose writes fail once the log is open.
-    base::Result<std::shared_ptr<cluster::Life>> open_on(std::shared_ptr<storage::VfsShim> disk) { return open({}, "sandbox", std::move(disk)); }
-    base::Result<std::shared_ptr<cluster::Life>> open(std::string listen = {}, const std::string& environment = "sandbox", std::shared_ptr<storage::VfsShim> failing = nullptr) {
+    base::Result<std::shared_ptr<cluster::Life>> open_on(std::shared_ptr<storage::VfsShim> disk) { return open("sandbox", std::move(disk)); }
+    base::Result<std::shared_ptr<cluster::Life>> open(const std::string& environment = "sandbox", std::shared_ptr<storage::VfsShim> failing = nullptr) {
         cluster::ClusterOptions options;
         options.environment = environment;
-        cluster::LifeSettings settings{{}, path("A.db"), listen.empty() ? "unix:" + path("A.sock") : std::move(listen), std::string(64, 'a'), failing, clock, faults, {}, {}, {}};
+        cluster::LifeSettings settings{{}, path("A.db"), "127.0.0.1:0", failing, clock, faults, network, {}, {}};
+        settings.remote = remote;
         settings.core.self = NodeId::of("A");
         settings.core.inquiry_first_ms = inquiry_first_ms;
         settings.core.shape = std::make_shared<const events::ClusterShape>(cluster::make_shape(options, 3));
         settings.ended = [this](base::Incarnation, const std::string&, bool) { over.set_value(); };
-        settings.linked = [](NodeId) {};
         settings.log_line = [](const std::string&) {};
         const auto shape = settings.core.shape;
         auto life = cluster::Life::open(std::move(settings), sampler);
@@ -52,6 +53,8 @@ class OneLife {
     QTemporaryDir directory;
     cluster::HostClock clock;
     runtime::FaultBox faults;
+    cluster::LocalNetwork network;
+    const cluster::RemotePeers* remote = nullptr;
     operators::Hub hub;
     cluster::Sampler sampler;
     std::promise<void> over;
@@ -123,8 +126,6 @@ class LifeTest : public QObject {
         QVERIFY(opened.ok());
         cluster::Life& life = **opened;
         const auto shape = life.core().config().shape;
-        const std::string address = "unix:" + one.path("T.sock");
-        life.network().connect(coordinator, address, true);
         life.go();
         const auto succeeds = [&](auto request) {
             auto answer = life.ask(std::move(request));
@@ -161,15 +162,17 @@ class LifeTest : public QObject {
             void connected(NodeId, base::Incarnation) override {}
             void rejected(const std::string&) override {}
         } silent;
-        const auto peer = transport::PeerNetwork::start({coordinator, 2, shape->name, std::string(64, 'a'), address}, silent);
-        QVERIFY(peer.ok());
-        life.network().hurry(coordinator);
+        one.network.join(coordinator, 2, silent);
+        const auto leave = qScopeGuard([&] { one.network.leave(coordinator); });
         QTRY_COMPARE_WITH_TIMEOUT(sent(events::MessageKind::inquiry), 2, 60'000);
     }
 
     void a_node_that_cannot_listen_is_told_as_down() {
         OneLife one;
-        auto refused = one.open("unix:" + one.path("no-such-directory") + "/A.sock");
+        cluster::RemotePeers without_certificate;
+        without_certificate.tls.identity_file = without_certificate.tls.ca_file = one.path("missing.pem");
+        one.remote = &without_certificate;
+        auto refused = one.open();
         QVERIFY(!refused.ok());
         QVERIFY(one.down());
     }
@@ -196,17 +199,17 @@ class LifeTest : public QObject {
     // A refusal leaves no trace in the log, or the next start in the wrong environment would find its own.
     void a_log_of_another_environment_is_refused_every_time() {
         OneLife one;
-        auto first = one.open({}, "production");
+        auto first = one.open("production");
         QVERIFY(first.ok());
         (*first)->go();
         (*first)->finish("the test ends", true);
         for (int i = 0; i < 2; ++i) {
-            auto refused = one.open({}, "sandbox");
+            auto refused = one.open("sandbox");
             QVERIFY(!refused.ok());
             QCOMPARE(refused.error().code, base::ErrorCode::failed_precondition);
             QVERIFY2(refused.error().message.find("--environment production") != std::string::npos, refused.error().message.c_str());
         }
-        QVERIFY(one.open({}, "production").ok());
+        QVERIFY(one.open("production").ok());
     }
 };
 

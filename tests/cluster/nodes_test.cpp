@@ -171,7 +171,7 @@ class NodesTest : public QObject {
     }
 
     // Whoever listens where a node is dialled is shown the token. A port is anybody's while its node is down, a private directory never.
-    void nodes_meet_on_private_sockets_even_where_operators_come_over_tcp() {
+    void nodes_listen_nowhere_even_where_operators_come_over_tcp() {
         tests::LiveCluster live;
         auto options = live.options();
         options.listen = "127.0.0.1:0";
@@ -179,13 +179,7 @@ class NodesTest : public QObject {
         QVERIFY(live.cluster().address().starts_with("127.0.0.1:"));
         const auto info = live.client().info();
         QVERIFY(info.ok());
-        for (const auto& node : info->nodes) {
-            QVERIFY2(node.address.starts_with("unix:/"), node.address.c_str());
-            struct stat about {};
-            QCOMPARE(::stat(std::filesystem::path(node.address.substr(5)).parent_path().c_str(), &about), 0);
-            QCOMPARE(about.st_mode & 0777, mode_t{0700});
-            QCOMPARE(about.st_uid, ::geteuid());
-        }
+        for (const auto& node : info->nodes) QCOMPARE(node.address, "in-process");
     }
 
     void only_a_sandbox_or_a_drill_takes_faults_data() {

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "cluster/left_log.h"
+#include "storage/stored_records.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 
@@ -15,6 +16,10 @@ using namespace indoubt;
 class OlderBookingsTest : public QObject {
     Q_OBJECT
     static constexpr const char* mara = "DE37900000010000471108";
+    static std::uint64_t last_prepared(const std::string& file) {
+        const auto prepares = [](const events::Event& event) { return event.record()->kind == events::RecordKind::prepared; };
+        return tests::find_records(file, prepares).back();
+    }
     static constexpr int payments = 560;  // more than a page
 
     static bool pay_many(tests::LiveCluster& live) {
@@ -93,8 +98,7 @@ class OlderBookingsTest : public QObject {
         };
         QVERIFY(is_in_order(all_pages(live)));
         live.stop();
-        // As an earlier version has left it.
-        QVERIFY(tests::run_sql(live.path() + "/A.db", "DROP TABLE booked_late; DROP TABLE booked_late_unread"));
+        QVERIFY(tests::remove_index(live.path() + "/A.db"));
         QVERIFY(live.start(options).ok());
         QVERIFY(is_in_order(all_pages(live)));
     }
@@ -113,15 +117,7 @@ class OlderBookingsTest : public QObject {
         const std::string file = live.path() + "/A.db";
         tests::take_snapshot(file, "A", shape);
         // The index ends before the PREPARED record of the second payment.
-        const std::string second =
-            "(SELECT lsn FROM records WHERE kind = " + std::to_string(static_cast<int>(events::RecordKind::prepared)) +
-            " ORDER BY lsn DESC LIMIT 1)";
-        QVERIFY(tests::run_sql(file, "UPDATE indexed SET lsn = " + second +
-                                         " - 1;"
-                                         "DELETE FROM by_xid WHERE lsn > (SELECT lsn FROM indexed);"
-                                         "DELETE FROM by_account WHERE lsn > (SELECT lsn FROM indexed);"
-                                         "UPDATE records SET event = x'00' WHERE lsn = " +
-                                         second));
+        QVERIFY(tests::remove_index(file) && tests::damage_record(file, last_prepared(file)));
         auto options = live.options();
         options.retold_events_max = 0;  // as after the start of a large log
         QVERIFY(live.start(options).ok());
@@ -139,12 +135,14 @@ class OlderBookingsTest : public QObject {
         QVERIFY(live.client().submit(tests::story_payment("INV-1", 100, 10), std::nullopt, client::Wait::applied).ok());
         const auto page = live.client().older_bookings(base::NodeId::of("A"), mara, std::numeric_limits<std::int64_t>::max());
         QVERIFY(page.ok() && page->postings.size() == 1);
-        sqlite3* db = nullptr;
-        QCOMPARE(sqlite3_open((live.path() + "/A.db").c_str(), &db), SQLITE_OK);
-        constexpr const char* damage = "UPDATE records SET event = x'00' WHERE lsn = (SELECT max(lsn) FROM by_account)";
-        QCOMPARE(sqlite3_exec(db, damage, nullptr, nullptr, nullptr), SQLITE_OK);
-        QCOMPARE(sqlite3_changes(db), 1);
-        sqlite3_close(db);
+        const auto shape = live.cluster().shape();
+        live.stop();
+        const std::string file = live.path() + "/A.db";
+        tests::take_snapshot(file, "A", shape);
+        QVERIFY(tests::damage_record(file, last_prepared(file)));
+        auto options = live.options();
+        options.retold_events_max = 0;
+        QVERIFY(live.start(options).ok());
         QVERIFY(!live.client().older_bookings(base::NodeId::of("A"), mara, std::numeric_limits<std::int64_t>::max()).ok());
     }
 };

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "cluster/left_log.h"
+#include "storage/stored_records.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "view/store/history.h"
@@ -22,7 +23,8 @@ class OpenOrdersTest : public QObject {
             operators::Hub hub([&clock] { return clock.host_ns(); });
             cluster::Sampler sampler(hub.add_source(), cluster::TraceLevel::all, [](const base::Xid&) {});
             runtime::FaultBox faults;
-            cluster::LifeSettings settings{{}, live.path() + "/" + node + ".db", {}, {}, nullptr, clock, faults, {}, {}, {}};
+            cluster::LocalNetwork network;
+            cluster::LifeSettings settings{{}, live.path() + "/" + node + ".db", {}, nullptr, clock, faults, network, {}, {}};
             settings.core.self = base::NodeId::of(node);
             const auto life = cluster::Life::open(std::move(settings), sampler);
             if (life) (void)(*life)->log().catch_up(2000);
@@ -56,7 +58,7 @@ class OpenOrdersTest : public QObject {
             const std::string file = live.path() + "/" + node + ".db";
             tests::take_snapshot(file, node, shape);
             // An index ends before the first record that cannot be read.
-            QVERIFY(tests::run_sql(file, "DELETE FROM by_xid; UPDATE indexed SET lsn = 0; UPDATE records SET event = x'00' WHERE lsn = 2"));
+            QVERIFY(tests::remove_index(file) && tests::damage_record(file, 2));
         }
         QVERIFY(live.start(options).ok());
         tests::FoldingSink sink;
@@ -86,10 +88,11 @@ class OpenOrdersTest : public QObject {
         const std::size_t all = reported(live, open, 0);
         QVERIFY(all >= 2);
         // The first record of the second payment, in every log.
-        for (const char* node : {"T", "A", "B", "C"})
-            QVERIFY(tests::run_sql(
-                live.path() + "/" + node + ".db",
-                "UPDATE records SET event = x'00' WHERE lsn = (SELECT min(lsn) FROM by_xid WHERE xid = (SELECT max(xid) FROM by_xid))"));
+        for (const char* node : {"T", "A", "B", "C"}) {
+            const std::string file = live.path() + "/" + node + ".db";
+            const auto of_second = [&](const events::Event& event) { return event.xid == *open.rbegin(); };
+            QVERIFY(tests::damage_record(file, tests::find_records(file, of_second).at(0)));
+        }
         QCOMPARE(reported(live, open, 0), all / 2);
     }
 

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A cluster that was started again: what is over is answered from its logs, what is open is told again.
-#include <sqlite3.h>
-
 #include <QScopeGuard>
 #include <condition_variable>
 #include <mutex>
 
 #include "storage/disk/vfs_shim.h"
+#include "storage/stored_records.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 
@@ -52,14 +51,6 @@ class PastTest : public QObject {
         auto options = live.options();
         options.retold_events_max = 0;
         return options;
-    }
-    // As if the process had ended before they were written.
-    static bool drop_indexes(const std::string& database) {
-        sqlite3* db = nullptr;
-        const bool good = sqlite3_open(database.c_str(), &db) == SQLITE_OK &&
-                          sqlite3_exec(db, "DELETE FROM by_xid; DELETE FROM by_account; UPDATE indexed SET lsn = 0", nullptr, nullptr, nullptr) == SQLITE_OK;
-        sqlite3_close(db);
-        return good;
     }
 
   private slots:
@@ -121,7 +112,7 @@ class PastTest : public QObject {
         auto paid = live.client().submit(tests::story_payment("INV-1"), std::nullopt, Wait::applied);
         QVERIFY(paid.ok());
         live.stop();
-        for (const char* node : {"T", "B"}) QVERIFY(drop_indexes(live.path() + "/" + node + ".db"));
+        for (const char* node : {"T", "B"}) QVERIFY(tests::remove_index(live.path() + "/" + node + ".db"));
         auto options = forgetful(live);
         options.index_wait_ms = wait_ms;
         std::map<NodeId, std::shared_ptr<storage::VfsShim>> disks;

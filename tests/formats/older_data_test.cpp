@@ -7,6 +7,8 @@
 #include "cli/process.h"
 #include "formats/log_listing.h"
 #include "formats/unpack.h"
+#include "storage/disk/vfs_shim.h"
+#include "storage/log/sqlite_log.h"
 #include "storage/tables/sqlite.h"
 #include "support/test_main.h"
 
@@ -61,6 +63,23 @@ bool found_since(const QString& version, const QJsonObject& row) {
     return version.toInt() < 5 && row.value("refs").toObject().value("reference") == "UNHARMED";
 }
 
+// Copies a log's files at each write, as a kill at that moment would leave them.
+struct KillImages : indoubt::storage::DiskRecorder {
+    void wrote(const std::string&, std::int64_t, std::string_view) override {
+        const std::lock_guard lock(mutex);
+        images.push_back(directory.filePath(QString::number(images.size()) + ".db"));
+        for (const char* suffix : {"", "-wal"}) QFile::copy(log + suffix, images.back() + suffix);
+    }
+    void synced(const std::string&) override {}
+    void truncated(const std::string&, std::int64_t) override {}
+    void removed(const std::string&) override {}
+
+    QString log;
+    QTemporaryDir directory;
+    std::mutex mutex;
+    QStringList images;
+};
+
 }  // namespace
 
 class OlderDataTest : public QObject {
@@ -94,6 +113,29 @@ class OlderDataTest : public QObject {
         const QStringList was = QString::fromUtf8(read(kept)).split('\n'), is = listed.split('\n');
         for (qsizetype i = 0; i < std::min(was.size(), is.size()); ++i) QCOMPARE(is[i], was[i]);
         QCOMPARE(is.size(), was.size());
+    }
+
+    void a_killed_migration_loses_no_record_data() {
+        QTest::addColumn<QString>("version");
+        for (const QString& version : QDir(folder({})).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+            QTest::newRow(qPrintable(version)) << version;
+    }
+    void a_killed_migration_loses_no_record() {
+        QFETCH(QString, version);
+        KillImages kills;
+        kills.log = unpack_cluster(version, "one-coordinator", m_directory.path()) + "/A.db";
+        indoubt::storage::LogOptions options;
+        options.vfs = std::make_shared<indoubt::storage::VfsShim>();
+        options.vfs->record(&kills);
+        indoubt::storage::SqliteLog::open(kills.log.toStdString(), options, {}).value().log->close();
+        options.vfs->record(nullptr);
+        QVERIFY(kills.images.size() > 10);
+        const QByteArray kept = read(folder(version) + "/one-coordinator.records.txt");
+        for (const QString& image : std::as_const(kills.images)) {
+            const auto log = list_log(image.toStdString());
+            QVERIFY2(log.ok(), log.ok() ? "" : log.error().message.c_str());
+            QVERIFY2(kept.contains("node A\n" + QByteArray::fromStdString(*log) + "node B\n"), qPrintable(image));
+        }
     }
 
     // The directories contain every kind of record that their version has a name for.

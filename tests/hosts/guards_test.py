@@ -272,7 +272,8 @@ def an_unreadable_log_affects_only_its_node(cluster):
 
     def flip_checksum():
         with closing(sqlite3.connect(host.data / "A.db")) as database, database:
-            equal(database.execute("UPDATE records SET checksum = checksum + 1 - 2 * (checksum & 1) WHERE lsn = 3").rowcount, 1)
+            flip = "UPDATE chunks SET checksum = checksum + 1 - 2 * (checksum & 1) WHERE 3 BETWEEN last_lsn - count + 1 AND last_lsn"
+            equal(database.execute(flip).rowcount, 1)
 
     gateway.stop()
     for path in gateway.mirror_files("A"):

@@ -98,7 +98,8 @@ def damaged_and_repaired_log(source):
     lsn = int(before.distinct("payment.committed")[1]["position"].split(":")[2])
     source.run("node", "stop", "A")
     with closing(sqlite3.connect(source.data / "A.db")) as database, database:
-        equal(database.execute("UPDATE records SET event = zeroblob(length(event)) WHERE lsn = ?", [lsn]).rowcount, 1)
+        damage = "UPDATE chunks SET bytes = zeroblob(length(bytes)) WHERE ? BETWEEN last_lsn - count + 1 AND last_lsn"
+        equal(database.execute(damage, [lsn]).rowcount, 1)
     source.run("node", "restart", "A", codes=(2,))
     consumer = Consumer()
     for _ in range(2):

@@ -46,7 +46,7 @@ class FoldedIncarnationsTest : public QObject {
                 whole.fold(trace[i]);
                 folded.fold(events::Event(trace[i]));
             }
-            folded.restate([&delivered](events::Event&& event) { delivered.fold(event); });
+            folded.state().restate([&delivered](events::Event&& event) { delivered.fold(event); });
             const auto where = [seed](const std::string& what) { return "seed " + std::to_string(seed) + ": " + what; };
             const std::string wrong = wrong_account(whole, delivered);
             QVERIFY2(wrong.empty(), where(wrong).c_str());

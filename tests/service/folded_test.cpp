@@ -51,10 +51,12 @@ class FoldedTest : public QObject {
             for (std::uint64_t i = 1; i <= folded_payments; ++i) try_again(s, i);
             fold_into(folded, s);
             if (round > 50)
-                QVERIFY2(folded.open_events() <= folded_payments * events_each_most, qPrintable(QString::number(folded.open_events())));
+                QVERIFY2(folded.state().open().count() <= folded_payments * events_each_most,
+                         qPrintable(QString::number(folded.state().open().count())));
         }
-        QVERIFY(folded.open_events() > folded_payments * 20);  // they are all still there
-        QVERIFY2(folded.open_bytes() <= folded_payments * events_each_most * 200, qPrintable(QString::number(folded.open_bytes())));
+        QVERIFY(folded.state().open().count() > folded_payments * 20);  // they are all still there
+        QVERIFY2(folded.state().open().bytes() <= folded_payments * events_each_most * 200,
+                 qPrintable(QString::number(folded.state().open().bytes())));
     }
 
     void a_late_subscriber_gets_the_retry_count_and_the_last_retry_time() {
@@ -84,7 +86,7 @@ class FoldedTest : public QObject {
             QCOMPARE(received->held_minor(), known->held_minor());
         }
         QCOMPARE(late.gaps(), std::uint64_t{0});  // nothing is missing from the state
-        const auto events = folded.of(s.xid(1));
+        const auto events = folded.state().open().of(s.xid(1));
         QVERIFY(events.size() <= events_each_most);
         QCOMPARE(events.back().hlc, whole.find(s.xid(1))->last_hlc);
         const auto gap =
@@ -145,7 +147,7 @@ class FoldedTest : public QObject {
         for (auto& event : late) folded.fold(std::move(event));
         for (int i = 0; i < 40'000; ++i) s.sync(s.T);
         fold_into(folded, s);
-        QCOMPARE(folded.open_events(), std::size_t{0});
+        QCOMPARE(folded.state().open().count(), std::size_t{0});
         view::View restated;
         for (const auto& event : folded.restate()) restated.fold(event);
         QCOMPARE(restated.size(), std::size_t{0});

@@ -31,6 +31,12 @@ class Notes {
         return operators::make_batches(first, pointers);
     }
 
+    void add_to(History& history, std::size_t count) {
+        constexpr std::size_t state_bytes = 1000;
+        for (auto& one : batch(history.next(), count)) history.append(std::move(one));
+        if (history.state_due(state_bytes)) history.add_state(std::make_shared<const operators::StateCopy>(), state_bytes);
+    }
+
   private:
     std::mt19937_64 m_random{17};
     std::uint64_t m_seq = 0;
@@ -50,21 +56,20 @@ class HistoryRoomTest : public QObject {
         std::size_t most = 0;
         for (const std::size_t events : {5, 1000})  // a quiet hour, then a busy one
             for (int i = 0; i < (events == 5 ? 3000 : 60); ++i) {
-                for (auto& batch : notes.batch(history.next(), events)) history.append(std::move(batch));
-                history.make_room(false);
+                notes.add_to(history, events);
                 most = std::max(most, history.bytes());
             }
         QVERIFY2(most < bytes_max * 3 / 2, qPrintable(QString::number(most)));
         QVERIFY(history.bytes() > bytes_max / 2);
     }
 
-    void a_lowered_limit_is_applied_without_new_events() {
+    void a_lowered_limit_is_applied() {
         Notes notes;
         History history(1u << 20, bytes_max);
-        while (!history.over())
-            for (auto& batch : notes.batch(history.next(), 50)) history.append(std::move(batch));
+        while (history.first() == 0) notes.add_to(history, 50);
         history.limit(1u << 20, bytes_max / 10);
-        for (int i = 0; i < 1000; ++i) history.make_room(true);
+        QVERIFY2(history.bytes() <= bytes_max * 6 / 10, qPrintable(QString::number(history.bytes())));  // Two states always stay.
+        for (int i = 0; i < 100; ++i) notes.add_to(history, 50);
         QVERIFY2(history.bytes() <= bytes_max / 10, qPrintable(QString::number(history.bytes())));
         QVERIFY(history.next() - history.first() > 0);
     }

@@ -12,6 +12,7 @@
 #include <map>
 #include <mutex>
 #include <string>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -93,7 +94,7 @@ class Ledger : public tests::FakeHost {
         history().stop();
     }
 
-    void write(std::vector<Event> records) {
+    void write(std::vector<Event> records, std::int64_t ago_ns = 0) {
         std::vector<Event> stream;
         for (Event& record : records) {
             const std::lock_guard lock(m_mutex);
@@ -109,7 +110,7 @@ class Ledger : public tests::FakeHost {
             ++record.hlc;
             stream.push_back(record);
         }
-        pass(std::ssize(stream) + 1);
+        pass(std::ssize(stream) + 1 + ago_ns);
         tell(std::move(stream));
     }
     void pay(std::uint64_t first, std::uint64_t last) {
@@ -311,6 +312,31 @@ class PaymentHistoryTest : public QObject {
         QCOMPARE(reading.count({}, {&reading.view(), reading.now_hlc(), nullptr, {}}).value(), payments);
         const auto begun = [&](std::uint64_t number) { return reading.find({NodeId::of("T"), 1, number}).value()->begun_hlc; };
         QVERIFY(begun(1) < bound.hlc && bound.hlc < begun(stored + 1));
+    }
+
+    void only_a_follower_that_works_and_falls_behind_reports_overload() {
+        using namespace payment_history_test;
+        constexpr std::uint64_t payments = 12'000;
+        constexpr std::int64_t late_ns = 10'000'000'000;
+        std::vector<Event> records;
+        for (std::uint64_t number = 2; number <= payments; ++number)
+            std::ranges::move(tests::committed(number, "INV"), std::back_inserter(records));
+        Ledger host;
+        auto& history = host.history();
+        history.start();
+        host.pay(1, 1);
+        QVERIFY(history.read(PaymentHistory::Needs::actions, {}, patience).value().caught_up());
+        QTRY_VERIFY(history.lag_ns() && *history.lag_ns() < late_ns / 10);
+        QVERIFY(!history.overloaded());
+
+        host.stall(true, payments * 3 / 2);  // after at least one batch
+        const std::jthread load([&] { host.write(std::move(records), late_ns); });
+        QVERIFY(QTest::qWaitFor([&] { return history.overloaded(); }, 60'000));
+        QTRY_VERIFY_WITH_TIMEOUT(!history.overloaded(), 60'000);  // Slower admission would not help a follower that is stalled.
+        QVERIFY(*history.lag_ns() > late_ns / 2);
+        host.stall(false);
+        QTRY_VERIFY_WITH_TIMEOUT(*history.lag_ns() < late_ns / 10, 60'000);
+        QVERIFY(!history.overloaded());
     }
 
     void a_stalled_follower_matters_only_for_evicted_payments() {

@@ -10,6 +10,8 @@
 #include <limits>
 #include <map>
 #include <random>
+#include <ranges>
+#include <set>
 
 #include "service/followed_keyframes.h"
 #include "service/log_host.h"
@@ -52,6 +54,42 @@ std::vector<Event> quiet_life(std::uint64_t many) {
         for (Event& event : tests::committed(number, "INV-" + std::to_string(number))) write(std::move(event));
     return trace;
 }
+
+// Its hub receives the trace as the time advances.
+class ViewingHost : public LogHost {
+  public:
+    ViewingHost(const std::vector<Event>& trace, bool copies) : LogHost(trace), m_trace(trace), m_copies(copies) {}
+
+    bool advance() {
+        if (m_next == m_trace.size()) return false;
+        std::vector<Event> part;
+        const auto is_near = [&] { return part.size() < 25 || m_trace[m_next].hlc - part.back().hlc < 100; };
+        while (m_next < m_trace.size() && is_near()) part.push_back(m_trace[m_next++]);
+        for (const Event& event : part) {
+            if (event.kind == events::EventKind::crash) m_started[event.node] = 0;
+            if (event.kind == events::EventKind::restart) m_started[event.node] = event.hlc;
+        }
+        pass(part.back().hlc - FakeHost::now_ns());
+        tell(std::move(part));
+        now = FakeHost::now_ns();
+        return true;
+    }
+    operators::LogPlaces everything() const {
+        operators::LogPlaces places;
+        for (const auto& facts : node_facts) places.push_back({facts.node, std::numeric_limits<std::int64_t>::max()});
+        return places;
+    }
+    std::int64_t view_complete_since() const override {
+        const auto started = m_started | std::views::values;
+        return m_copies && !m_started.empty() && std::ranges::min(started) != 0 ? std::ranges::max(started) : 0;
+    }
+
+  private:
+    const std::vector<Event>& m_trace;
+    const bool m_copies;
+    std::size_t m_next = 0;
+    std::map<NodeId, std::int64_t> m_started;
+};
 
 // Keyframes are frequent enough for a run of a few seconds to have several, and nothing waits for a disk.
 operators::KeyframeSettings dense() { return {40, 80, 1'000'000, 0}; }
@@ -117,7 +155,23 @@ std::vector<std::string> fold_of_all(const LogHost& host, const events::Position
     return lines_of(view);
 }
 
-QString difference(const std::vector<std::string>& a, const std::vector<std::string>& b) {
+// Removes the commits per second, and returns their sum.
+int take_commits(std::vector<std::string>& lines) {
+    int sum = 0;
+    std::erase_if(lines, [&](const std::string& line) {
+        if (line.starts_with("second ")) sum += std::stoi(line.substr(line.rfind(' ')));
+        return line.starts_with("second ");
+    });
+    return sum;
+}
+
+// The hub counts a commit in the second of its sync, and a fold of the logs in that of its record. Where a keyframe changes from one to the
+// other, the commits of one sync can count in both seconds.
+enum class Flow : std::uint8_t { exact, by_sync };
+
+QString difference(std::vector<std::string> a, std::vector<std::string> b, Flow flow = Flow::exact) {
+    if (flow == Flow::by_sync)
+        if (const int more = take_commits(a) - take_commits(b); more < 0 || more > 2) return QString("%1 more commits").arg(more);
     std::vector<std::string> lines;
     std::set_symmetric_difference(a.begin(), a.end(), b.begin(), b.end(), std::back_inserter(lines));
     QString text;
@@ -127,7 +181,7 @@ QString difference(const std::vector<std::string>& a, const std::vector<std::str
 }
 
 // Empty if, at random times, the fold of the reply equals the fold of all events.
-QString wrong_somewhere(LogHost& host, const Keyframes& keyframes, std::uint64_t seed) {
+QString wrong_somewhere(LogHost& host, const operators::Keyframes& keyframes, std::uint64_t seed, Flow flow = Flow::exact) {
     std::mt19937_64 random(seed);
     const auto& all = host.records_of_all;
     std::vector<std::size_t> places;
@@ -147,12 +201,13 @@ QString wrong_somewhere(LogHost& host, const Keyframes& keyframes, std::uint64_t
         // At the start, the middle and the end of the range.
         const auto& delivered = moment->events;
         if (delivered.empty()) return where + "no events";
-        if (const auto lines = difference(lines_of(view), fold_of_all(host, events::position(delivered.front()), false)); !lines.isEmpty())
+        if (const auto lines = difference(lines_of(view), fold_of_all(host, events::position(delivered.front()), false), flow);
+            !lines.isEmpty())
             return where + "at its begin" + lines;
         for (std::size_t k = 0; k < delivered.size(); ++k) {
             fold_one(view, delivered[k]);
             if (k != delivered.size() / 2 && k + 1 != delivered.size()) continue;
-            const auto lines = difference(lines_of(view), fold_of_all(host, events::position(delivered[k]), true));
+            const auto lines = difference(lines_of(view), fold_of_all(host, events::position(delivered[k]), true), flow);
             if (!lines.isEmpty()) return where + QString("after %1").arg(k + 1) + lines;
         }
         const auto records =
@@ -233,6 +288,32 @@ class PointInTimeTest : public QObject {
                 for (const auto& branch : view.find(xid)->branches)
                     QVERIFY2(!branch.in_doubt(), (std::to_string(seed) + ": " + xid.text()).c_str());
         }
+    }
+
+    // The hub's view has folded the trace, with records that were not durable yet and records that a crash lost.
+    void keyframes_that_copy_the_view_equal_the_fold_of_the_logs() {
+        int copied = 0;
+        for (std::uint64_t seed = 1; seed <= 2 * random_lives; ++seed) {
+            auto trace = random_life(seed);
+            std::ranges::stable_sort(trace, operators::sooner);
+            std::map<bool, std::set<std::int64_t>> times;
+            for (const bool copies : {false, true}) {
+                ViewingHost host(trace, copies);
+                const QTemporaryDir directory;
+                operators::Keyframes keyframes(host, directory.filePath("history").toStdString(), {10, 20, 1'000'000, 0});
+                while (host.advance()) {
+                    while (!keyframes.follow(1000, false)) {
+                    }
+                    if (const auto last = keyframes.before(host.now, host.everything())) times[copies].insert(last->hlc);
+                }
+                for (std::uint64_t round = 0; copies && round < 3; ++round) {
+                    const QString wrong = wrong_somewhere(host, keyframes, seed + 100 * round, Flow::by_sync);
+                    QVERIFY2(wrong.isEmpty(), qPrintable(wrong));
+                }
+            }
+            copied += times[false] != times[true] ? 1 : 0;  // A copy is taken at the view's time, and not after a count of records.
+        }
+        QVERIFY2(copied >= 5, qPrintable(QString::number(copied)));
     }
 
     void a_missing_truncated_or_damaged_file_is_rebuilt() {

@@ -5,7 +5,7 @@
 
 #include <fstream>
 
-#include "service/hub/history.h"
+#include "service/fake_host.h"
 #include "support/test_main.h"
 #include "view/script.h"
 
@@ -32,14 +32,11 @@ class StuckMemoryBenchTest : public QObject {
 
   private slots:
     void memory_does_not_grow_with_thousands_of_undelivered_decisions() {
-        operators::History history(events_kept);
+        FakeHost host({.events = events_kept});
         Script s;
         const auto take = [&] {
-            std::vector<const Event*> order;
-            for (const Event& event : s.log) order.push_back(&event);
-            for (auto& batch : operators::make_batches(history.next(), order)) history.append(std::move(batch));
-            while (history.over()) history.fold_oldest();
-            s.log.clear();
+            host.pass(s.log.back().hlc - host.now_ns());
+            host.tell(std::exchange(s.log, {}));
         };
         for (std::uint64_t i = 1; i <= stuck_payments; ++i) {
             const auto pay = s.payment("INV-" + std::to_string(i), 100);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The indexes over a log: what is found through them, that they follow by themselves, and that they never hold what the log has not.
-#include <sqlite3.h>
-
-#include <QElapsedTimer>
+#include <fstream>
 #include <QTemporaryDir>
 #include <algorithm>
 #include <set>
@@ -10,6 +8,7 @@
 #include "storage/log_support.h"
 #include "storage/log/sqlite_log.h"
 #include "storage/disk/vfs_shim.h"
+#include "storage/stored_records.h"
 #include "support/test_main.h"
 
 namespace indoubt {
@@ -41,11 +40,18 @@ class ArchiveTest : public QObject {
     QTemporaryDir m_directory;
     std::string path(const char* name) const { return (m_directory.path() + "/" + name).toStdString(); }
 
-    static bool sql(const std::string& file, const char* text) {
-        sqlite3* db = nullptr;
-        const bool good = sqlite3_open(file.c_str(), &db) == SQLITE_OK && sqlite3_exec(db, text, nullptr, nullptr, nullptr) == SQLITE_OK;
-        sqlite3_close(db);
-        return good;
+    // `other` shifts the times and XIDs.
+    static bool write_indexed(const std::string& file, std::uint64_t last, std::uint64_t other = 0) {
+        WaitedLog log(file);
+        for (std::uint64_t lsn = 1; lsn <= last; ++lsn) {
+            auto event = std::make_shared<events::Event>(*sample_record(lsn));
+            event->hlc += static_cast<std::int64_t>(other);
+            event->xid.counter += other;
+            log.log().append(event, lsn == last);
+        }
+        const bool indexed = log.wait_synced(last) && log.log().catch_up(20000);
+        log.log().close();
+        return indexed;
     }
 
   private slots:
@@ -100,17 +106,15 @@ class ArchiveTest : public QObject {
         QVERIFY(last->events.back().xid == *touching.rbegin());
     }
 
-    void the_indexes_follow_by_themselves_once_it_is_quiet_and_across_crashes() {
-        storage::LogOptions options;
-        options.index_quiet_ms = 20;
+    void the_indexes_follow_by_themselves_and_across_crashes() {
         {
-            WaitedLog log(path("quiet.db"), options);
+            WaitedLog log(path("follows.db"));
             log.append_samples(archived);
             QVERIFY(log.wait_synced(archived));
             QTRY_COMPARE_WITH_TIMEOUT(log.log().stats().indexed_lsn, archived, 20000);
             log.log().abandon();
         }
-        WaitedLog again(path("quiet.db"));
+        WaitedLog again(path("follows.db"));
         QVERIFY(again.ok());
         QCOMPARE(again.recovered().last_lsn, archived);
         QVERIFY(again.log().stats().indexed_lsn <= archived);
@@ -118,77 +122,65 @@ class ArchiveTest : public QObject {
         QCOMPARE(lsns(again.log().payment(sample_record(1)->xid)->events), lsns_of(sample_record(1)->xid));
     }
 
-    void a_short_pause_after_heavy_load_does_not_start_indexing() {
-        storage::LogOptions options;
-        options.settle_ms = 0;
-        WaitedLog log(path("pause.db"), options);
-        QElapsedTimer clock;
-        clock.start();
-        log.append_samples(archived);
-        QTRY_VERIFY_WITH_TIMEOUT(log.log().stats().indexed_lsn > 0, 20000);
-        QVERIFY(clock.elapsed() >= 3 * options.index_quiet_ms);
+    void an_index_that_cannot_be_trusted_is_rebuilt_data() {
+        QTest::addColumn<QString>("damage");
+        for (const char* damage : {"deleted", "no database", "damaged pages", "of a longer log", "of another log"}) QTest::newRow(damage) << damage;
     }
-
-    void under_steady_load_they_wait_until_they_are_far_behind() {
-        storage::LogOptions options;
-        options.index_quiet_ms = 60000;
-        {
-            WaitedLog log(path("busy.db"), options);
-            log.append_samples(archived);
-            QVERIFY(log.wait_synced(archived));
-            QCOMPARE(log.log().stats().indexed_lsn, std::uint64_t{0});
-            log.log().close();
+    void an_index_that_cannot_be_trusted_is_rebuilt() {
+        QFETCH(QString, damage);
+        const QTemporaryDir directory;
+        const std::string file = directory.filePath("A.db").toStdString(), other = file + "2", index = storage::IndexFile::path_for(file);
+        QVERIFY(write_indexed(file, archived));
+        if (damage == "deleted") QVERIFY(remove_index(file));
+        if (damage == "no database") std::ofstream(index) << std::string(8192, 'x');
+        if (damage == "damaged pages")
+            std::fstream(index, std::ios::in | std::ios::out).seekp(4096) << std::string(std::filesystem::file_size(index) - 4096, 'x');
+        if (damage.startsWith("of ")) {
+            QVERIFY(write_indexed(other, damage == "of a longer log" ? archived + 40 : archived / 2, 1));
+            std::filesystem::rename(storage::IndexFile::path_for(other), index);
         }
-        options.index_lag_records = 100;
-        WaitedLog log(path("busy.db"), options);
-        QTRY_VERIFY(log.log().stats().indexed_lsn + 100 >= archived);
-    }
-
-    void a_database_without_indexes_gets_them() {
-        {
-            WaitedLog log(path("old.db"));
-            log.append_samples(archived);
-            QVERIFY(log.wait_synced(archived));
-            log.log().close();
-        }
-        QVERIFY(sql(path("old.db"), "DROP TABLE by_xid; DROP TABLE by_account; DROP TABLE indexed; PRAGMA user_version=1"));
-        WaitedLog log(path("old.db"));
-        QVERIFY2(log.ok(), log.ok() ? "" : log.error().message.c_str());
-        QVERIFY(log.remarks().size() >= std::size_t(storage::schema_version - 1));  // one step each, and what is still to be read
-        QVERIFY(log.log().catch_up(20000));
-        QCOMPARE(lsns(log.log().payment(sample_record(5)->xid)->events), lsns_of(sample_record(5)->xid));
-    }
-
-    void a_database_without_late_bookings_gets_them_and_keeps_its_other_indexes() {
-        storage::LogOptions options;
-        options.index_quiet_ms = 60000;
-        {
-            WaitedLog log(path("late.db"), options);
-            log.append_samples(archived);
-            QVERIFY(log.wait_synced(archived) && log.log().catch_up(20000));
-            log.log().close();
-        }
-        QVERIFY(sql(path("late.db"), "DROP TABLE booked_late; DROP TABLE booked_late_unread"));
-        WaitedLog log(path("late.db"), options);
+        WaitedLog log(file);
+        QVERIFY(log.ok() && log.log().catch_up(20000));
         QCOMPARE(log.log().stats().indexed_lsn, archived);
-        QVERIFY(log.log().account(sample_record(2)->record()->payment->legs.front().account, archived).ok());
-        QVERIFY(sql(path("late.db"), "CREATE TABLE all_read(one CHECK(one = 0)); INSERT INTO all_read SELECT count(*) FROM booked_late_unread"));
+        for (const std::uint64_t lsn : {std::uint64_t{5}, archived})
+            QCOMPARE(lsns(log.log().payment(sample_record(lsn)->xid).value().events), lsns_of(sample_record(lsn)->xid));
     }
 
-    void a_damaged_record_is_not_told_and_does_not_stop_the_node() {
-        storage::LogOptions options;
-        options.index_quiet_ms = 60000;
+    void an_index_that_cannot_be_written_does_not_stop_the_log() {
+        const std::string file = path("blocked.db"), index = storage::IndexFile::path_for(file);
+        QVERIFY(std::filesystem::create_directories(index + "/in the way"));
+        WaitedLog log(file);
+        QVERIFY(log.ok());
+        log.append_samples(archived);
+        QVERIFY(log.wait_synced(archived));
+        QVERIFY(!log.log().catch_up(20000) && !log.log().stats().index_problem.empty());
+        QVERIFY(!log.log().payment(sample_record(5)->xid).ok());
+        std::filesystem::remove_all(index);
+        QTRY_COMPARE_WITH_TIMEOUT(log.log().stats().indexed_lsn, archived, 20000);
+        QCOMPARE(lsns(log.log().payment(sample_record(5)->xid).value().events), lsns_of(sample_record(5)->xid));
+    }
+
+    void indexes_go_past_a_damaged_record_only_where_a_loss_is_accepted() {
+        const std::string file = path("hurt.db");
+        QVERIFY(write_indexed(file, archived));
         {
-            WaitedLog log(path("hurt.db"), options);
-            log.append_samples(archived);
-            QVERIFY(log.wait_synced(archived));
+            WaitedLog log(file);
+            log.log().snapshot(archived, ports::Snapshot(std::vector<events::RecordPtr>()));  // so that a start does not read that record
+            QTRY_COMPARE_WITH_TIMEOUT(log.log().stats().snapshot_lsn, archived, 20000);
             log.log().close();
         }
-        WaitedLog log(path("hurt.db"), options);
-        QVERIFY(sql(path("hurt.db"), "UPDATE records SET event = x'00' WHERE lsn = 100"));
-        QVERIFY(!log.log().catch_up(5000));
-        QVERIFY(!log.failure());
-        QVERIFY(log.log().stats().indexed_lsn < 100);
+        QVERIFY(damage_record(file, 100));
+        for (const bool accepted : {false, true}) {
+            QVERIFY(remove_index(file));
+            storage::LogOptions options;
+            options.accept_loss = accepted;
+            WaitedLog log(file, options);
+            QVERIFY(log.ok());
+            QCOMPARE(log.log().catch_up(20000), accepted);
+            QVERIFY(!log.failure());
+            QCOMPARE(log.log().stats().indexed_lsn, accepted ? archived : 99);
+            log.log().close();
+        }
     }
 };
 

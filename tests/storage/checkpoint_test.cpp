@@ -56,7 +56,6 @@ struct WatchedLog {
         storage::LogOptions made;
         made.vfs = disk;
         made.checkpoint_pages = pages_of_a_round;
-        made.settle_ms = 600'000;  // no index is written between the records
         return made;
     }
     bool commit_more() {

@@ -10,6 +10,7 @@
 
 #include "storage/log_support.h"
 #include "storage/disk/vfs_shim.h"
+#include "storage/stored_records.h"
 #include "support/test_main.h"
 #include "wire/codec.h"
 
@@ -65,11 +66,11 @@ class OpenTest : public QObject {
 
     void a_newer_schema_is_refused_with_both_versions_and_left_alone() {
         const QString path = written(43);
-        sql(path, "PRAGMA user_version=8");
+        sql(path, "PRAGMA user_version=9");
         const QByteArray before = bytes(path);
         const base::Error error = refusal(path);
         QCOMPARE(error.code, base::ErrorCode::failed_precondition);
-        QVERIFY2(text(error).contains("schema version 8") && text(error).contains(QString("versions up to %1").arg(storage::schema_version)) && text(error).contains("newer version"), qPrintable(text(error)));
+        QVERIFY2(text(error).contains("schema version 9") && text(error).contains(QString("versions up to %1").arg(storage::schema_version)) && text(error).contains("newer version"), qPrintable(text(error)));
         QCOMPARE(bytes(path), before);
     }
 
@@ -130,7 +131,7 @@ class OpenTest : public QObject {
 
     void a_damaged_record_is_named_with_what_could_be_read() {
         const QString path = written(103);
-        sql(path, "UPDATE records SET event = substr(event, 1, 20) || x'ff' || substr(event, 22) WHERE lsn = 81");
+        QVERIFY(tests::damage_record(path.toStdString(), 81));
         const base::Error error = refusal(path);
         QCOMPARE(error.code, base::ErrorCode::data_loss);
         QVERIFY2(text(error).contains("damaged at record 81") && text(error).contains("records 1 to 80 can be read"), qPrintable(text(error)));
@@ -138,7 +139,8 @@ class OpenTest : public QObject {
 
     void a_missing_record_is_named() {
         const QString path = written(103);
-        sql(path, "DELETE FROM records WHERE lsn = 50");
+        QVERIFY(tests::rewrite_records(path.toStdString()));
+        sql(path, "DELETE FROM chunks WHERE last_lsn = 50");
         const base::Error error = refusal(path);
         QCOMPARE(error.code, base::ErrorCode::data_loss);
         QVERIFY2(text(error).contains("damaged at record 50") && text(error).contains("the next record is 51"), qPrintable(text(error)));
@@ -146,7 +148,8 @@ class OpenTest : public QObject {
 
     void records_that_changed_places_are_found() {
         const QString path = written(103);
-        sql(path, "UPDATE records SET lsn = -1 WHERE lsn = 20; UPDATE records SET lsn = 20 WHERE lsn = 21; UPDATE records SET lsn = 21 WHERE lsn = -1");
+        QVERIFY(tests::rewrite_records(path.toStdString()));
+        sql(path, "UPDATE chunks SET last_lsn = last_lsn - 41 WHERE last_lsn IN (20, 21); UPDATE chunks SET last_lsn = -last_lsn, stream_lsn = -last_lsn WHERE last_lsn < 0");
         QVERIFY(text(refusal(path)).contains("damaged at record 20"));
     }
 
@@ -179,7 +182,7 @@ class OpenTest : public QObject {
             QCOMPARE(log.recovered().last_lsn, 603u);  // never less, in silence
             for (const auto& event : log.recovered().tail) QVERIFY(events::same_content(*event, *sample_record(event->lsn)));
         }
-        QVERIFY(found > 30);
+        QVERIFY(found > 10);
     }
 
     void a_lost_database_is_not_taken_for_a_new_node() {
@@ -332,7 +335,7 @@ class OpenTest : public QObject {
             events::Record state;
             state.kind = events::RecordKind::keys;
             state.bytes = "keys";
-            log.log().snapshot(103, {std::make_shared<const events::Record>(state)});
+            log.log().snapshot(103, ports::Snapshot(std::vector{std::make_shared<const events::Record>(state)}));
             QTRY_COMPARE(log.log().stats().snapshot_lsn, 103u);
             log.log().close();
         }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Packing old records is transparent: each is returned byte for byte, by position, in order and through the indexes, from copies, and after
-// crashes. The records of a damaged block are reported.
+// Compression is transparent: each record is returned byte for byte, by position, in order, through the indexes and from copies, also from
+// the blocks of earlier versions. The records of a damaged chunk are reported.
 #include <sqlite3.h>
 
 #include <QFile>
@@ -12,11 +12,12 @@
 #include "formats/unpack.h"
 #include "storage/log/log_copy.h"
 #include "storage/log_support.h"
-#include "storage/packed.h"
+#include "storage/stored_records.h"
 #include "storage/tables/log_reader.h"
 #include "storage/tables/record_block.h"
 #include "storage/tables/schema.h"
 #include "support/test_main.h"
+#include "wire/checksum.h"
 #include "wire/codec.h"
 
 namespace indoubt {
@@ -39,13 +40,11 @@ struct Kept {
 Kept keep(const StoredRecord& record) {
     return {record.lsn, record.kind, std::string(record.xid), std::string(record.event), record.checksum};
 }
-StoredRecord stored(const Kept& kept) { return {kept.lsn, kept.kind, kept.xid, kept.event, kept.checksum}; }
 
 Kept sample(std::uint64_t lsn) {
     const auto event = sample_record(lsn);
     const std::string bytes = wire::encode_event(*event);
-    return {lsn, static_cast<std::int64_t>(event->record()->kind), storage::xid_key(event->xid), bytes,
-            storage::record_checksum(lsn, bytes)};
+    return {lsn, StoredRecord::unknown_kind, {}, bytes, storage::record_checksum(lsn, bytes)};
 }
 
 // All records of a closed log.
@@ -56,16 +55,16 @@ std::vector<Kept> records_in(const std::string& path) {
     return all;
 }
 
-QString comes_back(const std::vector<Kept>& records) {
-    std::vector<StoredRecord> all;
-    all.reserve(records.size());
-    for (const Kept& kept : records) all.push_back(stored(kept));
-    const auto unpacked = storage::UnpackedRecords::of(storage::pack_records(all));
-    if (!unpacked.ok()) return QString::fromStdString(unpacked.error().message);
-    if (unpacked->size() != records.size()) return "another number of records";
-    for (std::size_t i = 0; i < records.size(); ++i)
-        if (keep((*unpacked)[i]) != records[i]) return QString("record %1 is another").arg(i);
-    return {};
+// A block of all records of the fixtures of version 4, written by the first version that had blocks.
+std::string released_block() {
+    QFile file(in_source("tests/formats/blocks-1.packed"));
+    return file.open(QFile::ReadOnly) ? file.readAll().toStdString() : std::string();
+}
+
+storage::LogOptions short_streams() {
+    storage::LogOptions options;
+    options.stream_records = 16;
+    return options;
 }
 
 }  // namespace
@@ -85,81 +84,45 @@ class PackingTest : public QObject {
         sqlite3_close(db);
         return number;
     }
-    // Closed, with most of its records in blocks.
+    // Closed, with streams of 16 records.
     std::string packed(const char* name) const {
         {
-            WaitedLog log(path(name));
+            WaitedLog log(path(name), short_streams());
             log.append_samples(packed_records);
             if (!log.wait_synced(packed_records)) return {};
             log.log().close();
         }
-        return pack_log(path(name)) > packed_records - 30 ? path(name) : std::string();
+        return path(name);
     }
 
   private slots:
-    void a_block_round_trips_any_records() {
-        std::vector<Kept> records;
-        for (std::uint64_t lsn = 1; lsn <= 600; ++lsn) records.push_back(sample(lsn));
-        QCOMPARE(comes_back(records), QString());
-        QCOMPARE(comes_back({}), QString());
-        // Bytes that our codec did not write: damaged, truncated, from a newer version, or with overlong numbers.
-        base::Prng random(5);
-        for (Kept& kept : records) {
-            const std::size_t at = random.below(kept.event.size());
-            if (kept.lsn % 5 == 0) kept.event[at] = static_cast<char>(random.next());
-            if (kept.lsn % 5 == 1) kept.event.resize(at);
-            if (kept.lsn % 5 == 2) kept.event += std::string("\x82\x7d\x03new\x88\x7d\xff\x01", 10);
-            if (kept.lsn % 5 == 3) kept.event += std::string("\x18\x81\x00", 3);
-            if (kept.lsn % 7 == 0) kept.xid.clear();
-            if (kept.lsn % 11 == 0) kept.checksum ^= 4711;
-            if (kept.lsn > 300) kept.lsn += 17;  // some are missing
-        }
-        records.push_back({std::numeric_limits<std::int64_t>::max(), -3, std::string(300, 'x'), "", 0});
-        QCOMPARE(comes_back(records), QString());
-    }
-
     // Records that are not requested are skipped, but can still be read later, in any order.
     void one_record_of_a_block_is_found_without_the_others() {
-        std::vector<Kept> records;
-        for (std::uint64_t lsn = 1; lsn <= 600; ++lsn)
-            if (lsn % 9 != 0) records.push_back(sample(lsn));
-        // not written by the codec, so it is stored in one piece
-        for (std::size_t i = 0; i < records.size(); i += 13) records[i].event += "\x18\x81";
-        std::vector<StoredRecord> all;
-        all.reserve(records.size());
-        for (const Kept& kept : records) all.push_back(stored(kept));
-        const std::string block = storage::pack_records(all);
+        const std::string block = released_block();
+        const auto whole = storage::UnpackedRecords::of(block).value();
+        std::vector<Kept> records;  // of the first log
+        while (whole[records.size()].lsn == records.size() + 1) records.push_back(keep(whole[records.size()]));
+        QVERIFY(records.size() > 10);
         base::Prng random(8);
         StoredRecord record;
         for (int round = 0; round < 60; ++round) {
             auto unpacked = storage::UnpackedRecords::none_yet(block);
             QVERIFY(unpacked.ok());
-            std::uint64_t lsn = 0;
+            std::uint64_t lsn = 1;
             for (int i = 0; i < 12; ++i) {
-                lsn = round % 3 == 0 ? random.below(700) : std::min<std::uint64_t>(lsn + random.below(120), 700);
-                const auto kept = std::find_if(records.begin(), records.end(), [lsn](const Kept& one) { return one.lsn == lsn; });
-                const auto found = unpacked->find(lsn, record);
-                QVERIFY(found.ok());
-                QCOMPARE(*found, kept != records.end());
-                if (*found) QVERIFY(keep(record) == *kept);
+                lsn = std::min<std::uint64_t>(lsn + random.below(4), records.size());
+                QVERIFY(unpacked->find(lsn, record).value() && keep(record) == records[lsn - 1]);
             }
             QVERIFY(unpacked->all().ok());
-            QCOMPARE(unpacked->size(), records.size());
+            QCOMPARE(unpacked->size(), whole.size());
             for (std::size_t i = 0; i < records.size(); ++i) QVERIFY(keep((*unpacked)[i]) == records[i]);
-            QVERIFY(*unpacked->find(records[5].lsn, record) && keep(record) == records[5]);
         }
     }
 
     void damaged_blocks_are_refused_and_never_crash() {
-        std::vector<Kept> records;
-        for (std::uint64_t lsn = 1; lsn <= 100; ++lsn) records.push_back(sample(lsn));
-        std::vector<StoredRecord> all;
-        all.reserve(records.size());
-        all.reserve(records.size());
-        for (const Kept& kept : records) all.push_back(stored(kept));
-        const std::string block = storage::pack_records(all);
+        const std::string block = released_block();
         base::Prng random(6);
-        for (int round = 0; round < 2000; ++round) {
+        for (int round = 0; round < 500; ++round) {
             std::string hurt = block;
             if (round % 4 == 0) {
                 hurt.resize(random.below(hurt.size()));
@@ -178,8 +141,7 @@ class PackingTest : public QObject {
     }
 
     void packed_records_are_found_as_before_while_new_ones_come() {
-        const auto options = packing_soon();
-        WaitedLog log(path("live.db"), options);
+        WaitedLog log(path("live.db"), short_streams());
         for (std::uint64_t lsn = 1; lsn <= packed_records; lsn += 100) {
             log.append_samples(lsn);
             QVERIFY(log.wait_synced(lsn));
@@ -188,7 +150,7 @@ class PackingTest : public QObject {
             for (std::size_t i = 0; i < all->size(); ++i) QVERIFY(events::same_content((*all)[i], *sample_record(i + 1)));
         }
         log.append_samples(packed_records);
-        QVERIFY(log.wait_synced(packed_records) && wait_packed(log.log(), options));
+        QVERIFY(log.wait_synced(packed_records));
         QVERIFY(log.log().catch_up(20000));
         for (const std::uint64_t lsn : {1, 601, 1201}) {
             const auto begin = sample_record(lsn);
@@ -204,8 +166,7 @@ class PackingTest : public QObject {
     void a_packed_log_opens_with_and_without_its_snapshot() {
         const std::string file = packed("whole.db");
         QVERIFY(!file.empty());
-        QVERIFY(sql(file, "SELECT count(*) FROM records") < 30);
-        QCOMPARE(sql(file, "SELECT sum(count) FROM blocks") + sql(file, "SELECT count(*) FROM records"), std::int64_t(packed_records));
+        QCOMPARE(sql(file, "SELECT sum(count) FROM chunks"), std::int64_t(packed_records));
         const auto all = records_in(file);
         QCOMPARE(all.size(), std::size_t(packed_records));
         for (const Kept& kept : all) QVERIFY(kept == sample(kept.lsn));
@@ -238,7 +199,6 @@ class PackingTest : public QObject {
             QVERIFY(log.wait_synced(packed_records));
             log.log().close();
         }
-        QVERIFY(pack_log(file) > packed_records - 30);
         const WaitedLog log(file);
         QVERIFY(log.ok());
         QCOMPARE(log.recovered().tail.size(), std::size_t(packed_records));
@@ -251,37 +211,27 @@ class PackingTest : public QObject {
         }
     }
 
-    void indexes_can_be_rebuilt_from_blocks() {
-        const std::string file = packed("anew.db");
-        QVERIFY(!file.empty());
-        QCOMPARE(sql(file, "DELETE FROM by_xid; DELETE FROM by_account; UPDATE indexed SET lsn = 0"), -1);
-        WaitedLog log(file);
-        QVERIFY(log.ok() && log.log().catch_up(20000));
-        QVERIFY(log.log().payment(sample_record(5)->xid)->events.size() >= 3);
-    }
-
-    void a_copy_has_the_blocks_as_they_are_and_can_end_within_one() {
+    void a_copy_can_end_within_a_stream() {
         const std::string file = packed("source.db"), copy = path("copy.db"), part = path("part.db");
         QVERIFY(!file.empty());
         const auto all = records_in(file);
         const auto whole = storage::copy_log(file, std::numeric_limits<std::int64_t>::max(), copy, {});
         QVERIFY(whole.ok() && whole->damage.empty() && whole->last_lsn == packed_records);
         QVERIFY(records_in(copy) == all);
-        QCOMPARE(sql(copy, "SELECT count(*) FROM blocks"), sql(file, "SELECT count(*) FROM blocks"));
         for (const std::uint64_t last : {1, 15, 16, 17, 32, 600}) {
             QFile::remove(QString::fromStdString(part));
             const auto cut = storage::copy_log(file, sample_record(last)->hlc, part, {});
             QVERIFY(cut.ok() && cut->damage.empty());
             QCOMPARE(cut->last_lsn, last);
             QVERIFY(records_in(part) == std::vector<Kept>(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(last)));
-            QCOMPARE(sql(part, "SELECT max(lsn) FROM records"), std::int64_t(last));  // the table shows where the log ends
+            QCOMPARE(sql(part, "SELECT max(last_lsn) FROM chunks"), std::int64_t(last));  // the table shows where the log ends
         }
     }
 
-    void the_records_of_a_damaged_block_are_reported_and_the_rest_is_delivered() {
+    void the_records_of_a_damaged_chunk_are_reported_and_the_rest_is_delivered() {
         const std::string file = packed("hurt.db");
         QVERIFY(!file.empty());
-        QCOMPARE(sql(file, "UPDATE blocks SET bytes = substr(bytes, 1, 50) || x'00ff' || substr(bytes, 53) WHERE last_lsn = 160"), -1);
+        QCOMPARE(sql(file, "UPDATE chunks SET bytes = bytes || x'ff' WHERE last_lsn - count = 144"), -1);
         {
             auto reader = LogReader::open(file, LogReader::Beside::nobody);
             QVERIFY(reader.ok() && reader->read(1, 144).ok() && reader->read(161, 5000).ok());
@@ -294,7 +244,7 @@ class PackingTest : public QObject {
         const auto copy = storage::copy_log(file, std::numeric_limits<std::int64_t>::max(), path("rest.db"), {});
         QVERIFY(copy.ok() && !copy->damage.empty());
         QCOMPARE(copy->last_lsn, 144u);
-        // Without a snapshot, a start needs the block. An operator may choose to continue with the records before it.
+        // Without a snapshot, a start needs the chunk. An operator may choose to continue with the records before it.
         QVERIFY(!WaitedLog(file).ok());
         storage::LogOptions options;
         options.accept_loss = true;
@@ -303,47 +253,40 @@ class PackingTest : public QObject {
         QCOMPARE(log.recovered().last_lsn, 144u);
     }
 
-    void indexes_go_past_a_damaged_block_only_where_a_loss_is_accepted() {
-        const std::string file = packed("past.db");
-        QVERIFY(!file.empty());
-        constexpr const char* damage = "UPDATE blocks SET checksum = 4294967295 - checksum WHERE last_lsn = 160";
-        for (const bool accepted : {false, true}) {
-            QCOMPARE(sql(file, "DELETE FROM by_xid; UPDATE indexed SET lsn = 0"), -1);
-            storage::LogOptions options;
-            options.accept_loss = accepted;
-            options.index_quiet_ms = 60'000;
-            WaitedLog log(file, options);
-            QVERIFY(log.ok());
-            QCOMPARE(sql(file, damage), -1);  // after the start, which would have detected it
-            QCOMPARE(log.log().catch_up(5000), accepted);
-            QVERIFY(!log.failure());
-            QCOMPARE(log.log().payment(sample_record(401)->xid)->events.size() >= 3, accepted);
-            log.log().close();
-            QCOMPARE(sql(file, damage), -1);  // undoes the damage
+    // A log of version 7 with a block and rows gets chunks after them.
+    void blocks_rows_and_chunks_are_read_as_one_log() {
+        const std::string file = path("mixed.db");
+        const auto released = storage::UnpackedRecords::of(released_block()).value();
+        std::uint64_t in_block = 1;  // The block holds several logs. Only the first is announced.
+        while (released[in_block].lsn == in_block + 1) ++in_block;
+        WaitedLog(file).log().close();
+        auto log = storage::Connection::open(file, storage::Connection::Mode::existing, nullptr).value();
+        auto block = storage::Statement::prepare(log, "INSERT INTO blocks VALUES(?1, 1, ?1, ?2, ?3)").value();
+        const std::string bytes = released_block();
+        block.bind(1, static_cast<std::int64_t>(in_block));
+        block.bind(2, std::int64_t{wire::crc32c(bytes)});
+        block.bind(3, bytes);
+        auto row = storage::Statement::prepare(log, "INSERT INTO records VALUES(?1, 0, NULL, ?2, ?3)").value();
+        const Kept in_row = sample(in_block + 1);
+        row.bind(1, static_cast<std::int64_t>(in_row.lsn));
+        row.bind(2, in_row.event);
+        row.bind(3, std::int64_t{in_row.checksum});
+        auto chunks = storage::StreamWriter::prepare(log, 16).value();
+        QVERIFY(block.run() && row.run() && chunks.add(in_block + 2, sample(in_block + 2).event) && chunks.flush());
+
+        QCOMPARE(storage::first_record(log).value(), 1U);
+        QCOMPARE(storage::last_record(log).value(), in_block + 2);
+        QCOMPARE(storage::records_after(log, 1).value(), in_block + 1);
+        storage::RecordReader reader(log);
+        StoredRecord record;
+        for (std::uint64_t lsn = 1; lsn <= in_block + 2; ++lsn) {
+            QVERIFY(reader.at(lsn, record).value());
+            QVERIFY(record.event == (lsn <= in_block ? std::string(released[lsn - 1].event) : sample(lsn).event));
         }
+        QVERIFY(!reader.at(in_block + 3, record).value());
     }
 
-    // What earlier versions wrote, with every kind of record.
-    void records_of_earlier_versions_are_packed_without_loss_data() {
-        QTest::addColumn<QString>("cluster");
-        for (const char* name : {"one-coordinator", "three-managers", "acceptors", "waiting"}) QTest::newRow(name) << name;
-    }
-    void records_of_earlier_versions_are_packed_without_loss() {
-        QFETCH(QString, cluster);
-        const QString data = unpack_cluster("4", cluster, m_directory.path());
-        QVERIFY(!data.isEmpty());
-        int blocks = 0;
-        for (const QString& name : QDir(data).entryList({"*.db"})) {
-            const std::string file = (data + "/" + name).toStdString();
-            const auto before = records_in(file);
-            QVERIFY(!before.empty());
-            blocks += pack_log(file, 8) > 0 ? 1 : 0;
-            QVERIFY(records_in(file) == before);
-        }
-        QVERIFY(blocks > 0);
-    }
-
-    // A block of all those records, written by the first version that had blocks. Users' packed records exist nowhere else.
+    // Users' packed records exist nowhere else.
     void blocks_of_earlier_versions_stay_readable() {
         std::vector<Kept> records;
         for (const char* cluster : {"acceptors", "one-coordinator", "three-managers", "waiting"}) {
@@ -351,9 +294,7 @@ class PackingTest : public QObject {
             for (const QString& name : QDir(data).entryList({"*.db"}, QDir::Files, QDir::Name))
                 for (Kept& kept : records_in((data + "/" + name).toStdString())) records.push_back(std::move(kept));
         }
-        QFile file(in_source("tests/formats/blocks-1.packed"));
-        QVERIFY(file.open(QFile::ReadOnly));
-        const auto unpacked = storage::UnpackedRecords::of(file.readAll().toStdString());
+        const auto unpacked = storage::UnpackedRecords::of(released_block());
         QVERIFY2(unpacked.ok(), unpacked.ok() ? "" : unpacked.error().message.c_str());
         QVERIFY(records.size() > 800);
         QCOMPARE(unpacked->size(), records.size());

@@ -158,7 +158,7 @@ class PaidIndexTest : public QObject {
             const std::uint64_t lsn = log.log->stats().synced_lsn + 1;
             log.log->append(tests::sample_record(lsn), true);
             log.log->keep(list_of(first, first + 4999));
-            log.log->snapshot(lsn, {});
+            log.log->snapshot(lsn, ports::Snapshot(std::vector<events::RecordPtr>()));
             QTest::qSleep(static_cast<int>(random.below(40)));
             log.log->abandon();
             PaidLog again(path);

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The index of paid payments is complete and exact, and never contains a payment that was not paid.
-#include <sqlite3.h>
-
 #include <QTemporaryDir>
 
 #include "storage/log/sqlite_log.h"
 #include "storage/log_support.h"
+#include "storage/stored_records.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -189,18 +188,13 @@ class PaidTest : public QObject {
         QCOMPARE(books.like(invoice("ROW")), QString("FORCED"));
     }
 
-    void a_log_of_an_older_version_is_indexed_from_its_first_record() {
+    void a_log_without_an_index_is_indexed_from_its_first_record() {
         {
             Books books(path("older.db"));
             for (int i = 0; i < 3; ++i) books.pay(invoice("PAID"));
             QCOMPARE(books.like(invoice("ROW")), QString("PAID PAID PAID"));
         }
-        sqlite3* db = nullptr;
-        QCOMPARE(sqlite3_open(path("older.db").c_str(), &db), SQLITE_OK);
-        QCOMPARE(
-            sqlite3_exec(db, "DROP TABLE payments_by_likeness; DROP TABLE undecided; PRAGMA user_version=3", nullptr, nullptr, nullptr),
-            SQLITE_OK);
-        sqlite3_close(db);
+        QVERIFY(tests::remove_index(path("older.db")));
         Books books(path("older.db"));
         QVERIFY(books.log().ok());
         QCOMPARE(books.like(invoice("ROW")), QString("PAID PAID PAID"));

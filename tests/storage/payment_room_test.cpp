@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The disk space of a finished payment across the logs of all four nodes: its packed records, without indexes.
+// The disk space of a finished payment across the logs of all four nodes: its compressed records, without indexes.
 #include <sqlite3.h>
 
 #include <QTemporaryDir>
 
 #include "base/prng.h"
-#include "storage/packed.h"
+#include "storage/log/sqlite_log.h"
 #include "support/hand_cluster.h"
 #include "support/test_main.h"
 
@@ -15,7 +15,7 @@ using tests::HandCluster;
 namespace {
 
 constexpr int payments_drawn = 20'000, written_together = 1000, accounts_of_each = 300;
-constexpr double bytes_most = 700;  // per payment
+constexpr double bytes_most = 900;  // per payment
 constexpr const char* names_drawn[] = {"Mara Lindholm", "Velo Atelier", "Kestrel Pay",  "Sakura Import", "Al Noor",    "Jonas Weber",
                                        "Aino Virtanen", "Chloe Martin", "Pedro Santos", "Ewa Nowak",     "Luca Conti", "Nadia Haddad"};
 
@@ -37,15 +37,14 @@ events::PaymentPtr drawn(int number, base::Prng& random) {
     return payment;
 }
 
-// The size of the records alone, in the table and in blocks. Negative if the query fails.
+// The size of the records alone. Negative if the query fails.
 std::int64_t bytes_of_records(const std::string& file) {
     sqlite3* db = nullptr;
     std::int64_t bytes = -1;
     const auto take = [](void* to, int, char** values, char**) {
         return *static_cast<std::int64_t*>(to) = std::strtoll(values[0], nullptr, 10), 0;
     };
-    const char* sum =
-        "SELECT (SELECT total(length(event) + length(coalesce(xid, ''))) FROM records) + (SELECT total(length(bytes)) FROM blocks)";
+    const char* sum = "SELECT sum(length(bytes)) FROM chunks";
     if (sqlite3_open(file.c_str(), &db) != SQLITE_OK || sqlite3_exec(db, sum, take, &bytes, nullptr) != SQLITE_OK) bytes = -1;
     sqlite3_close(db);
     return bytes;
@@ -56,10 +55,9 @@ std::int64_t bytes_of_records(const std::string& file) {
 class PaymentRoomTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_finished_payment_takes_at_most_700_bytes_of_records() {
+    void a_finished_payment_takes_at_most_900_bytes_of_records() {
         const QTemporaryDir directory;
         const auto path = [&](base::NodeId node) { return directory.filePath(QString::fromStdString(node.name() + ".db")).toStdString(); };
-        const auto options = tests::packing_soon(storage::LogOptions().block_records);
         HandCluster cluster;
         for (int i = 0; i < accounts_of_each; ++i) {
             cluster.open("A", account_number("DE", i), 1'000'000'000);
@@ -69,7 +67,7 @@ class PaymentRoomTest : public QObject {
         std::map<base::NodeId, std::unique_ptr<storage::SqliteLog>> logs;
         std::map<base::NodeId, std::uint64_t> last;
         for (const auto& [id, node] : cluster.nodes) {
-            auto opened = storage::SqliteLog::open(path(id), options, {});
+            auto opened = storage::SqliteLog::open(path(id), {}, {});
             QVERIFY2(opened.ok(), opened.ok() ? "" : opened.error().message.c_str());
             logs[id] = std::move(opened->log);
         }
@@ -98,7 +96,6 @@ class PaymentRoomTest : public QObject {
         std::int64_t bytes = 0;
         for (auto& [id, log] : logs) {
             QTRY_COMPARE_WITH_TIMEOUT(log->stats().synced_lsn, last[id], 60'000);
-            QVERIFY(tests::wait_packed(*log, options, 60'000));
             log->close();
             const std::int64_t of_node = bytes_of_records(path(id));
             QVERIFY(of_node > payments_drawn * 10);

@@ -7,7 +7,6 @@
 #include <fstream>
 
 #include "storage/log_support.h"
-#include "storage/packed.h"
 #include "storage/power_model.h"
 #include "support/test_main.h"
 
@@ -37,10 +36,11 @@ class PowerCutTest : public QObject {
         return records;
     }
 
-    // A load of forced and lazy records in bursts, with snapshots, checkpoints and blocks of old records in between. Returns the first step
+    // A load of forced and lazy records in bursts, with snapshots and checkpoints in between. Returns the first step
     // after opening; 0: it failed.
     static std::size_t load(const std::string& path, DiskRun& run, bool synchronous_full) {
-        storage::LogOptions options = tests::packing_soon(32);
+        storage::LogOptions options;
+        options.stream_records = 32;
         options.node = "A";
         options.checkpoint_pages = 60;
         options.flush_ms = 2;
@@ -71,12 +71,11 @@ class PowerCutTest : public QObject {
             if (random.chance(300)) continue;  // two bursts at once
             std::unique_lock lock(mutex);
             changed.wait_for(lock, std::chrono::seconds(10), [&] { return synced >= forced; });
-            if (burst % 150 == 149) opened->log->snapshot(synced, snapshot_of(synced));
+            if (burst % 150 == 149) opened->log->snapshot(synced, ports::Snapshot(snapshot_of(synced)));
         }
-        const bool packed = opened->log->stats().packed_lsn > lsn / 2;
         opened->log->close();
         options.vfs->record(nullptr);
-        return packed ? first : 0;
+        return first;
     }
 
     // Why the log that a cut leaves behind is wrong; empty: it is right.
@@ -106,6 +105,9 @@ class PowerCutTest : public QObject {
             for (std::size_t i = 0; i < all->size(); ++i)
                 if (!events::same_content((*all)[i], *sample_record(i + 1))) return QString("record %1 is not what was written").arg(i + 1);
             if (!go_on) return {};
+            // The index of the previous cut is still there, and may be behind this log or ahead of it.
+            if (last > 0 && (!log.log().catch_up(20'000) || log.log().payment(all->back().xid).value().events.back().lsn != last))
+                return "its index lacks the last record";
             log.append_samples(last + 8);
             if (!log.wait_synced(last + 7)) return "it does not go on";
         }
@@ -121,7 +123,7 @@ class PowerCutTest : public QObject {
         const std::string path = load_directory.filePath("node.db").toStdString();
         DiskRun run;
         const std::size_t first = load(path, run, synchronous_full);
-        if (first == 0) return {"the log could not be opened, or nothing was packed"};
+        if (first == 0) return {"the log could not be opened"};
         base::Prng random(seed);
         std::vector<std::size_t> steps;
         for (int i = 0; i < points; ++i) steps.push_back(first + random.below(run.steps() - first));

@@ -116,15 +116,15 @@ class SqliteLogTest : public QObject {
             options.vfs->record(&writes);
             {
                 const base::Turn turn;
-                log.append_samples(3003);
+                log.append_samples(12003);
             }
-            QVERIFY(log.wait_synced(3003));
+            QVERIFY(log.wait_synced(12003));
             options.vfs->record(nullptr);
             log.log().abandon();
         }
         QVERIFY2(writes.bytes > 256 * 1024, "more than one call can write");
         QVERIFY2(writes.bytes / writes.calls > 4096, "SQLite alone makes two calls for a page");
-        QVERIFY(holds_samples(WaitedLog(path).recovered(), 3003));
+        QVERIFY(holds_samples(WaitedLog(path).recovered(), 12003));
     }
 
     void a_crash_drops_what_is_queued_and_reports_nothing_more() {
@@ -235,11 +235,11 @@ class SqliteLogTest : public QObject {
             WaitedLog log(path);
             log.append_samples(1003);
             QVERIFY(log.wait_synced(1003));
-            log.log().snapshot(1003, state);
+            log.log().snapshot(1003, ports::Snapshot(state));
             QTRY_COMPARE(log.log().stats().snapshot_lsn, 1003u);
             log.append_samples(1103);
             QVERIFY(log.wait_synced(1103));
-            log.log().snapshot(1100, {state.begin(), state.begin() + 3});
+            log.log().snapshot(1100, ports::Snapshot(std::vector(state.begin(), state.begin() + 3)));
             QTRY_COMPARE(log.log().stats().snapshot_lsn, 1100u);
             log.append_samples(1203);
             QVERIFY(log.wait_synced(1203));
@@ -268,7 +268,7 @@ class SqliteLogTest : public QObject {
         log.append_samples(103);
         QVERIFY(log.wait_synced(103));
         options.vfs->set_sync_delay_ms(5);
-        log.log().snapshot(103, state);
+        log.log().snapshot(103, ports::Snapshot(state));
         std::uint64_t asked = 103;
         QElapsedTimer timer;
         timer.start();
@@ -276,7 +276,7 @@ class SqliteLogTest : public QObject {
         while ((first = log.log().stats().snapshot_lsn) == 0 && timer.elapsed() < 10'000) {
             QTest::qWait(2);
             log.append_samples(++asked);
-            log.log().snapshot(asked, state);
+            log.log().snapshot(asked, ports::Snapshot(state));
         }
         QVERIFY(asked > 110);  // there was time to be interrupted
         QVERIFY(first > 0 && first < 110);  // a busy machine may begin with one that came a moment later
@@ -300,7 +300,7 @@ class SqliteLogTest : public QObject {
             log.append_samples(103);
             QVERIFY(log.wait_synced(103));
             options.vfs->record(&sync);
-            log.log().snapshot(103, state);
+            log.log().snapshot(103, ports::Snapshot(state));
             QTRY_VERIFY_WITH_TIMEOUT(sync.reached(), 60'000);
             sync.abandon(log);
             QCOMPARE(log.log().stats().snapshot_lsn, 0u);

@@ -131,7 +131,7 @@ class StorageBenchTest : public QObject {
                     load.changed.wait(lock, [&] { return load.synced + 20'000 >= lsn; });
                 }
                 load.log->append(sample_record(lsn), lsn == last || sample_forced(lsn));
-                if (lsn == snapshot_at) load.log->snapshot(lsn, state);
+                if (lsn == snapshot_at) load.log->snapshot(lsn, ports::Snapshot(state));
             }
             QTRY_COMPARE_WITH_TIMEOUT(load.log->stats().synced_lsn, last, 60'000);
             QTRY_COMPARE_WITH_TIMEOUT(load.log->stats().snapshot_lsn, snapshot_at, 60'000);
@@ -146,13 +146,6 @@ class StorageBenchTest : public QObject {
         QCOMPARE(opened->recovered.tail.size(), base::limits::snapshot_records);
         qInfo("opened after 1 M transactions (snapshot of 100 k accounts and 40 MB of keys, tail of 200 k records) in %.2f s", seconds);
         QVERIFY(seconds < 2.0);
-
-        const std::uint64_t behind = last - opened->log->stats().indexed_lsn;
-        const auto asked = std::chrono::steady_clock::now();
-        QVERIFY(opened->log->catch_up(300'000));
-        const double indexing = seconds_since(asked);
-        qInfo("indexed %.1f M records in %.1f s: %.1f us each, of a core's time, behind the commits", static_cast<double>(behind) / 1e6, indexing,
-              indexing / static_cast<double>(behind) * 1e6);
     }
 };
 

@@ -140,9 +140,9 @@ class LogBuilder {
         while (core->keys().to_hand_over() > 0)
             m_log->keep(std::make_shared<const std::vector<ports::Paid>>(core->keys().hand_over(ports::paid_list_keys)));
         ports::Recovered next;
-        next.snapshot = core->snapshot();
+        next.snapshot = core->snapshot().records();
         next.snapshot_lsn = m_lsn;
-        m_log->snapshot(m_lsn, next.snapshot);
+        m_log->snapshot(m_lsn, ports::Snapshot(next.snapshot));
         while (m_log->stats().snapshot_lsn != m_lsn) std::this_thread::sleep_for(std::chrono::milliseconds(5));
         m_since = std::move(next);
     }

@@ -222,9 +222,11 @@ base::Result<> RecordReader::each_older(std::uint64_t from_lsn, const Take& take
 }
 
 base::Result<std::uint64_t> first_record(Connection& connection) {
+    auto chunked = number_in(connection, "chunks", first_in_chunks);
+    if (!chunked.ok() || *chunked == 1) return chunked;  // Then damage to the empty older tables does not matter.
     auto first = number_in(connection, "blocks", "SELECT first_lsn FROM blocks ORDER BY last_lsn LIMIT 1");
     if (first.ok() && *first == 0) first = number_in(connection, "records", "SELECT min(lsn) FROM records");
-    return first.ok() && *first == 0 ? number_in(connection, "chunks", first_in_chunks) : first;
+    return first.ok() && *first == 0 ? chunked : first;
 }
 
 // Older versions always kept their newest record in `records`.

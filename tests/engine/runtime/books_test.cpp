@@ -67,7 +67,7 @@ class BooksTest : public QObject {
         Books again;
         const auto prepared = std::make_shared<events::Record>();
         prepared->payment = forced;
-        for (const auto& record : books.records({prepared})) again.restore(record->accounts);
+        for (const auto& record : books.snapshot({prepared}).records()) again.restore(record->accounts);
         QCOMPARE(again.ledger().find("DE1")->posted_minor, std::int64_t{1000});
         again.post(first, forced, nobody);
         QVERIFY(again == books);

@@ -213,7 +213,7 @@ class DriverTest : public QObject {
 
     void a_snapshot_tells_whose_log_it_is() {
         HandCluster cluster;
-        for (const auto& record : cluster.node("A").driver->core().snapshot()) {
+        for (const auto& record : cluster.node("A").driver->core().snapshot().records()) {
             if (record->kind != events::RecordKind::shape) continue;
             QCOMPARE(record->shape->environment, cluster.shape->environment);
             QCOMPARE(record->shape->members.size(), std::size_t{4});

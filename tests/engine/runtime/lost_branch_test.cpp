@@ -77,7 +77,7 @@ struct Loser {
         again.lost = nullptr;
         const auto whole = Core::recover(again, log, 1, ignored);
         ports::Recovered brief;
-        brief.snapshot = core->snapshot();
+        brief.snapshot = core->snapshot().records();
         brief.snapshot_lsn = brief.last_lsn = log.last_lsn;
         const auto from_snapshot = Core::recover(again, brief, 1, ignored);
         return whole.ok() && from_snapshot.ok() && whole->books().ledger() == core->books().ledger() &&

@@ -60,7 +60,6 @@ struct SimulatedCluster::Node final : ports::Observer {
         storage::LogOptions options;
         options.node = member.node.name();
         options.synchronous_full = false;
-        options.begins_are_here = member.node == owner.shape().coordinator;
         storage::LogCallbacks callbacks;
         callbacks.synced = [this](const storage::SyncDone& done) {
             copied_lsn = done.lsn;

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Peer links over mutual TLS. In each test, node A of h1 sends to node B of h2.
+#include <thread>
+
 #include "net/hosts/cluster_folder.h"
 #include "net/hosts/slow_proxy.h"
 #include "net/security/files.h"
@@ -18,7 +20,7 @@ class Peer : public transport::Receiver {
   public:
     Peer(const hosts::ClusterFile& host, base::NodeId node, const std::string& address = "127.0.0.1:0") {
         transport::PeerSettings settings{
-            node, 1, "pay", "", address, host.host_tls(), {{node_a, host.host_name("h1")}, {node_b, host.host_name("h2")}}};
+            node, 1, "pay", address, host.host_tls(), {{node_a, host.host_name("h1")}, {node_b, host.host_name("h2")}}};
         auto started = transport::PeerNetwork::start(std::move(settings), *this);
         start_problem = problem_of(started);
         if (started) m_network = std::move(started).value();
@@ -48,8 +50,9 @@ class Peer : public transport::Receiver {
 
     std::string start_problem;
     std::atomic<int> messages{0}, links{0};
+    std::atomic<bool> holds_callback = false;
 
-  private:
+    transport::PeerNetwork& network() { return *m_network; }
     void send() {
         auto message = std::make_shared<events::Message>();
         message->kind = events::MessageKind::inquiry;
@@ -59,8 +62,13 @@ class Peer : public transport::Receiver {
         m_network->send({message, {node_a, 1, 1}, 1, false});
         m_network->flush();
     }
+
+  private:
     void received(std::vector<events::Envelope>&&) override { ++messages; }
-    void connected(base::NodeId, base::Incarnation) override { ++links; }
+    void connected(base::NodeId, base::Incarnation) override {
+        ++links;
+        while (holds_callback) QThread::msleep(1);
+    }
     void rejected(const std::string& why) override {
         const std::lock_guard lock(m_mutex);
         m_log += why + "\n";
@@ -202,6 +210,47 @@ class TlsLinkTest : public QObject {
         QVERIFY(eventually([&] { return a.links > 0; }));
         proxy.drop_traffic();
         VERIFY_SOON_CONTAINS(a.link_problem(), "does not respond");
+    }
+
+    void a_stop_reports_a_callback_that_has_not_returned() {
+        const ClusterFolder folder;
+        Peer b(folder.on("h2"), node_b), a(folder.on("h1"), node_a);
+        a.holds_callback = true;
+        a.dial(b.address());
+        const bool held = eventually([&] { return a.links == 1; }) && !a.network().stop(20) && !a.network().stop(20);
+        a.holds_callback = false;
+        QVERIFY(held && a.network().stop(patience_ms));
+    }
+
+    // The sender starts its write without the link's lock, and the link may break just then.
+    void a_link_that_breaks_under_a_write_is_dialled_again() {
+        const ClusterFolder folder;
+        Peer a(folder.on("h1"), node_a);
+        std::optional<Peer> b(std::in_place, folder.on("h2"), node_b);
+        const std::string address = b->address();
+        a.dial(address);
+        const std::jthread node([&](const std::stop_token& stop) {
+            for (; !stop.stop_requested(); QThread::usleep(20)) a.send();
+        });
+        for (int round = 0; round < 15; ++round) {
+            QVERIFY(eventually([&] { return b->messages >= 20; }));
+            b.emplace(folder.on("h2"), node_b, address);
+            QCOMPARE(b->start_problem, "");
+        }
+    }
+
+    // If a gRPC callback were the last owner of a link, it would destroy the channel and the completion queue under itself.
+    void no_callback_runs_after_a_stop() {
+        const ClusterFolder folder;
+        for (int round = 0; round < 40; ++round) {
+            Peer b(folder.on("h2"), node_b), a(folder.on("h1"), node_a);
+            a.dial(b.address());
+            if (round % 2 == 0) QVERIFY(eventually([&] { return a.reaches(b); }));
+            QVERIFY(a.network().stop(patience_ms) && b.network().stop(patience_ms));
+            const int heard = a.links + b.messages;
+            QTest::qWait(5);
+            QCOMPARE(a.links + b.messages, heard);
+        }
     }
 };
 

@@ -83,7 +83,7 @@ class GatewayAnswersTest : public QObject {
         QVERIFY(!tests::fold(seen).find(xid));
         operators::Folded folded;
         for (events::Event& event : seen) folded.fold(std::move(event));
-        QVERIFY(folded.of(xid).empty());
+        QVERIFY(folded.state().open().of(xid).empty());
     }
 
     void an_outage_is_reported_once() {

@@ -8,7 +8,8 @@
 
 #include "formats/unpack.h"
 #include "storage/backup/verify.h"
-#include "storage/packed.h"
+#include "storage/log/sqlite_log.h"
+#include "storage/stored_records.h"
 #include "storage/tables/log_reader.h"
 #include "storage/tables/schema.h"
 #include "support/test_main.h"
@@ -149,12 +150,14 @@ class VerifyTest : public QObject {
         QVERIFY(verdict.sums.empty());  // the sums cannot be computed
     }
 
-    // Old records are then in blocks, and the newest few in the table.
-    void packed_logs_pass_and_a_damaged_block_is_reported() {
-        for (const char* node : {"T", "A", "B", "C"}) QVERIFY(tests::pack_log(log(node).toStdString(), 8) >= 16);
+    void compressed_logs_pass_and_a_damaged_chunk_is_reported() {
+        for (const char* node : {"T", "A", "B", "C"}) {
+            storage::SqliteLog::open(log(node).toStdString(), {}, {}).value().log->close();  // migrates it
+            QVERIFY(tests::rewrite_records(log(node).toStdString(), 8));
+        }
         const auto whole = verify();
         QVERIFY2(whole.whole(), qPrintable(problems(whole)));
-        sql(log("B"), "UPDATE blocks SET bytes = substr(bytes, 1, 20) || x'ff' || substr(bytes, 22) WHERE last_lsn = 16");
+        sql(log("B"), "UPDATE chunks SET bytes = bytes || x'ff' WHERE stream_lsn = 9");
         const auto verdict = verify();
         for (const auto& node : verdict.nodes) QCOMPARE(node.problems.empty(), node.node != base::NodeId::of("B"));
         QVERIFY2(problems(verdict).contains("records 9 to 16"), qPrintable(problems(verdict)));

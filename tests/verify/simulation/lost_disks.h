@@ -26,11 +26,11 @@ inline std::optional<std::map<std::string, std::int64_t>> gained(const simulatio
             if (const auto* branch = core->instance(xid, false); branch && branch->phase() == commit::Phase::prepared) return std::nullopt;
         const auto& accounts = core->books().ledger().accounts();
         for (const auto& opening : simulation::seed_accounts(node)) {
-            const auto found = accounts.find(opening.name());
-            if (found == accounts.end()) continue;
-            if (found->second.held_minor != 0 || found->second.expected_minor != 0) return std::nullopt;
+            const auto* found = accounts.find(opening.name());
+            if (!found) continue;
+            if (found->held_minor != 0 || found->expected_minor != 0) return std::nullopt;
             const bool lacks_opening = core->losses().unopened().contains(opening.name());
-            sums[std::string(opening.currency.code())] += found->second.posted_minor - (lacks_opening ? 0 : opening.posted_minor);
+            sums[std::string(opening.currency.code())] += found->posted_minor - (lacks_opening ? 0 : opening.posted_minor);
         }
     }
     return sums;

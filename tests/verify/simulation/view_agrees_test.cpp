@@ -24,7 +24,8 @@ QString difference(const view::View& view, const simulation::World& world) {
     for (const auto node : world.nodes()) {
         const runtime::Core* core = world.core(node);
         if (!core) return QString::fromStdString(node.name() + " is down");
-        for (const auto& [name, account] : core->books().ledger().accounts()) {
+        for (const auto* entry : core->books().ledger().accounts().snapshot().by_name()) {
+            const auto& [name, account] = *entry;
             const auto shown = view.account(node, name);
             if (!shown) return QString::fromStdString(name + " is not shown");
             if (shown->posted_minor != account.posted_minor)
