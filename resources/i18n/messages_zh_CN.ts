@@ -7500,10 +7500,6 @@
         <translation>未连接到 %1</translation>
     </message>
     <message>
-        <source>node %1 cannot listen on %2: nodes communicate over Unix sockets only</source>
-        <translation>节点 %1 无法监听 %2：节点之间只能通过 Unix 套接字通信</translation>
-    </message>
-    <message>
         <source>node %1 cannot listen on %2</source>
         <translation>节点 %1 无法在 %2 监听</translation>
     </message>
@@ -10880,6 +10876,10 @@
         <translation>%1 属于另一个集群，已重命名为 %2</translation>
     </message>
     <message>
+        <source>the index %1 is damaged and is being rebuilt</source>
+        <translation>索引 %1 已损坏，正在重建</translation>
+    </message>
+    <message>
         <source>%1; nothing was changed</source>
         <translation>%1；未作任何更改</translation>
     </message>
@@ -10912,14 +10912,6 @@
         <translation>数据库 %1 中没有记录</translation>
     </message>
     <message>
-        <source>the late bookings of %1 are not indexed yet</source>
-        <translation>%1 中较晚入账的款项尚未编入索引</translation>
-    </message>
-    <message>
-        <source>cannot monitor when SQLite syncs %1</source>
-        <translation>无法监测 SQLite 对 %1 的同步</translation>
-    </message>
-    <message>
         <source>an operator action in %1 cannot be read</source>
         <translation>无法读取 %1 中的一条操作记录</translation>
     </message>
@@ -10950,18 +10942,6 @@
     <message>
         <source>the totals of a minute have a wrong checksum</source>
         <translation>某一分钟的汇总校验和错误</translation>
-    </message>
-    <message>
-        <source>record %1 of %2 is damaged</source>
-        <translation>%2 的记录 %1 已损坏</translation>
-    </message>
-    <message>
-        <source>record %1 of %2 cannot be read</source>
-        <translation>无法读取 %2 的记录 %1</translation>
-    </message>
-    <message>
-        <source>it is not the expected record</source>
-        <translation>与预期的记录不符</translation>
     </message>
     <message>
         <source>the database %1 and its write-ahead log %1-wal do not match: %2; %3</source>
@@ -11016,8 +10996,16 @@
         <translation>数据库 %1 缺失或为空，但其预写日志 %1-wal 中有记录；%2</translation>
     </message>
     <message>
+        <source>the index %1 is not open</source>
+        <translation>索引 %1 未打开</translation>
+    </message>
+    <message>
         <source>%1, so duplicate payments cannot be detected; %2. To continue without the lost data: indoubtctl node restart %3 --accept-loss --reason TEXT</source>
         <translation>%1，因此无法检测重复支付；%2。如要放弃丢失的数据并继续运行：indoubtctl node restart %3 --accept-loss --reason TEXT</translation>
+    </message>
+    <message>
+        <source>record %1 of %2 is damaged</source>
+        <translation>%2 的记录 %1 已损坏</translation>
     </message>
     <message>
         <source>records %1 to %2 of %3 cannot be read</source>
@@ -11072,6 +11060,10 @@
         <translation>所在的数据块为空</translation>
     </message>
     <message>
+        <source>record %1 of %2 cannot be read</source>
+        <translation>无法读取 %2 的记录 %1</translation>
+    </message>
+    <message>
         <source>records %1 to %2 can be read</source>
         <translation>可以读取记录 %1 至 %2</translation>
     </message>
@@ -11094,6 +11086,10 @@
     <message>
         <source>its checksum is wrong</source>
         <translation>其校验和错误</translation>
+    </message>
+    <message>
+        <source>it is not the expected record</source>
+        <translation>与预期的记录不符</translation>
     </message>
     <message>
         <source>a part is missing</source>
@@ -11206,14 +11202,6 @@
     <message>
         <source>checkpointing the write-ahead log into %1</source>
         <translation>将预写日志合并到 %1</translation>
-    </message>
-    <message>
-        <source>indexing %1</source>
-        <translation>为 %1 建立索引</translation>
-    </message>
-    <message>
-        <source>packing %1</source>
-        <translation>压缩 %1</translation>
     </message>
     <message>
         <source>the file is read-only</source>
@@ -15146,6 +15134,26 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>node %1 cannot listen on %2: nodes communicate over Unix sockets only</source>
+        <translation type="vanished">节点 %1 无法监听 %2：节点之间只能通过 Unix 套接字通信</translation>
+    </message>
+    <message>
+        <source>the late bookings of %1 are not indexed yet</source>
+        <translation type="vanished">%1 中较晚入账的款项尚未编入索引</translation>
+    </message>
+    <message>
+        <source>cannot monitor when SQLite syncs %1</source>
+        <translation type="vanished">无法监测 SQLite 对 %1 的同步</translation>
+    </message>
+    <message>
+        <source>indexing %1</source>
+        <translation type="vanished">为 %1 建立索引</translation>
+    </message>
+    <message>
+        <source>packing %1</source>
+        <translation type="vanished">压缩 %1</translation>
     </message>
     <message>
         <source>set account: %1</source>
