@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The payment admission pipeline on plain values: what reaches the coordinator, and what the client is told instead.
+#include <atomic>
 #include <future>
 
 #include "service/fake_host.h"
@@ -100,7 +101,8 @@ struct Pipeline {
     }
 
     AcceptingHost host;
-    PaymentAdmission admission{host};
+    std::atomic<int> overloaded_for = 0;  // so many more checks
+    PaymentAdmission admission{host, [this] { return overloaded_for > 0 && overloaded_for-- > 0; }};
     events::Refusal refusal = events::Refusal::none;  // of the last answer
 };
 
@@ -134,6 +136,17 @@ class PaymentAdmissionTest : public QObject {
         QVERIFY(session.submit(std::move(request), [](const Progress&) {}).ok());
         QVERIFY(pipeline.host.last && *pipeline.host.last == transfer_request().payment);
         QCOMPARE(pipeline.host.last_protocol, std::string("3pc"));
+    }
+
+    void overload_delays_a_payment_until_it_ends_but_for_at_most_a_second() {
+        using std::chrono::milliseconds;
+        for (const auto& [checks, delay] : {std::pair(0, milliseconds(0)), {21, milliseconds(200)}, {1'000'000, milliseconds(1000)}}) {
+            Pipeline pipeline;
+            pipeline.overloaded_for = checks;
+            const auto submitted = pipeline.host.clock().now();
+            QCOMPARE(pipeline.answer_to(transfer_request()), "accepted");
+            QVERIFY(pipeline.host.clock().now() - submitted == delay);
+        }
     }
 
     void an_invalid_request_is_rejected() {

@@ -111,7 +111,8 @@ void Follower::events_arrived() {
 std::optional<std::int64_t> Follower::lag_ns() const {
     const std::lock_guard lock(m_mutex);
     if (m_status.read_hlc == 0) return std::nullopt;
-    return m_idle ? 0 : std::max<std::int64_t>(m_host.now_ns() - std::max(m_status.read_hlc, m_recovering ? 0 : m_active_since_hlc), 0);
+    return m_idle ? 0
+                  : std::max<std::int64_t>(m_host.now_ns() - std::max(m_status.read_hlc, m_excused_lag_ns > 0 ? 0 : m_active_since_hlc), 0);
 }
 
 void Follower::judge_load(RowFollower::Step step, std::int64_t read_before_hlc, Clock::time_point began) {
@@ -119,8 +120,9 @@ void Follower::judge_load(RowFollower::Step step, std::int64_t read_before_hlc, 
     const bool backlog = step == RowFollower::Step::more || m_host.hub().is_far_behind();
     const std::lock_guard lock(m_mutex);
     const bool disturbed = !lag || m_status.rebuilding || !m_status.unwritable.empty() || Clock::now() - began > stalled_after;
-    m_recovering = disturbed || (m_recovering && *lag > current_lag_ns);
-    const bool overloaded = !m_recovering && backlog && m_status.read_hlc > read_before_hlc && *lag > overload_lag_ns;
+    m_excused_lag_ns =
+        disturbed ? std::numeric_limits<std::int64_t>::max() : std::clamp<std::int64_t>(*lag - current_lag_ns, 0, m_excused_lag_ns);
+    const bool overloaded = !disturbed && backlog && m_status.read_hlc > read_before_hlc && *lag - m_excused_lag_ns > overload_lag_ns;
     m_overloaded_until = overloaded ? Clock::now() + overload_lasts : Clock::time_point();
 }
 

@@ -7,6 +7,7 @@
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
+#include <limits>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -32,7 +33,7 @@ class Follower {
     void rebuild(std::uint64_t generation);  // the file of this generation is damaged
 
     std::optional<std::int64_t> lag_ns() const;  // the age of the oldest record that it has not read; empty if that is unknown
-    // It is working, but records arrive faster. This is false while it is stalled, rebuilds the file or catches up after either.
+    // It is working, but records arrive faster. This is false while it is stalled, rebuilds the file, or gains ground after either.
     bool overloaded() const { return Clock::now() < m_overloaded_until.load(); }
 
   private:
@@ -54,7 +55,8 @@ class Follower {
     std::atomic<Clock::time_point> m_overloaded_until{};
     std::int64_t m_active_since_hlc = 0;  // when events last ended an idle period
     std::uint64_t m_listener = 0;
-    bool m_idle = false, m_recovering = true;
+    std::int64_t m_excused_lag_ns = std::numeric_limits<std::int64_t>::max();  // what is left of the lag from a start, a stall or a rebuild
+    bool m_idle = false;
     int m_waiters = 0;
     bool m_woken = false, m_stopping = false, m_damaged = false;
     std::thread m_thread;

@@ -109,8 +109,11 @@ Result<> check_leg_count(const events::Payment& payment) {
 
 }  // namespace
 
-PaymentAdmission::PaymentAdmission(Host& host)
+PaymentAdmission::PaymentAdmission(Host& host) : PaymentAdmission(host, [&host] { return host.history().overloaded(); }) {}
+
+PaymentAdmission::PaymentAdmission(Host& host, std::function<bool()> overloaded)
     : m_host(host),
+      m_overloaded(std::move(overloaded)),
       m_cleared(host),
       m_types(host, admission_of(LegsBy::service)),
       m_duplicates(host, admission_of(LegsBy::client), std::bind_front(&PaymentAdmission::check_preview, this)) {}
@@ -119,6 +122,7 @@ PaymentAdmission::PaymentAdmission(Host& host)
 void PaymentAdmission::stop() {
     m_duplicates.stop();
     m_types.stop();
+    m_slowing.stop();
     m_worker.stop();
     m_risk.stop();
 }
@@ -194,15 +198,16 @@ NextStep PaymentAdmission::admission_of(LegsBy by) {
 }
 
 Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
-                                 LegsBy by, bool on_worker) {
+                                 LegsBy by, Waited waited) {
     auto named = resolve_accounts(m_host, payment);
     if (!named) return named.error();
     if (by == LegsBy::client)
         if (auto allowed = client_may_pay(m_host, *named->payment); !allowed) return allowed;
+    if (waited == Waited::not_yet && (m_slowed != 0 || m_overloaded()))
+        return admit_slowly(std::move(payment), std::move(protocol), std::move(progress), by);
     // The risk rules must see the rows of a file in their order, so a row does not overtake a payment that waits for the worker.
-    const bool would_overtake = !on_worker && m_resolving != 0 && events::comes_from_file(*payment);
-    const bool slowed = !on_worker && (m_slowed != 0 || m_host.history().overloaded());
-    if (!named->unowned.empty() || would_overtake || slowed)
+    const bool would_overtake = waited != Waited::for_banks && m_resolving != 0 && events::comes_from_file(*payment);
+    if (!named->unowned.empty() || would_overtake)
         return admit_on_worker(std::move(payment), std::move(named->unowned), std::move(protocol), std::move(progress), by);
     payment = m_cleared.with_positions(std::move(named->payment));
     if (auto fits = check_leg_count(*payment); !fits) return fits;
@@ -213,22 +218,31 @@ Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<event
     return base::Ok{};
 }
 
+Result<> PaymentAdmission::admit_slowly(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
+                                        ProgressCallback progress, LegsBy by) {
+    static constexpr std::chrono::milliseconds slowed_at_most{1000}, recheck_after{10};
+    const auto latest = m_host.clock().now() + slowed_at_most;
+    ++m_slowed;
+    const bool queued =
+        m_slowing.run([this, payment = std::move(payment), protocol = std::move(protocol), progress = std::move(progress), by, latest] {
+            while (m_overloaded() && m_host.clock().now() < latest) m_host.clock().sleep_for(recheck_after);
+            const Result<> done = admit(payment, protocol, progress, by, Waited::for_history);
+            --m_slowed;
+            if (!done) progress(failed_with(done.error()));
+        });
+    return queued ? Result<>(base::Ok{}) : cluster_stopping();
+}
+
 Result<> PaymentAdmission::admit_on_worker(events::PaymentPtr payment, decltype(NamedPayment::unowned) unowned,
                                            std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by) {
-    constexpr std::chrono::milliseconds slowed_at_most{1000}, recheck_after{10};
-    const auto latest = m_host.clock().now() + slowed_at_most;
-    const bool slowed = m_slowed != 0 || m_host.history().overloaded();
-    m_slowed += slowed ? 1 : 0;
     ++m_resolving;
-    const bool queued = m_worker.run([=, this, payment = std::move(payment), unowned = std::move(unowned), protocol = std::move(protocol),
+    const bool queued = m_worker.run([this, payment = std::move(payment), by, unowned = std::move(unowned), protocol = std::move(protocol),
                                       progress = std::move(progress)] {
-        while (slowed && m_host.history().overloaded() && m_host.clock().now() < latest) m_host.clock().sleep_for(recheck_after);
         Result<> done = base::Ok{};
         for (const auto& [account, bank] : unowned)
             if (done) done = settle_bank(m_host, account, bank);
-        if (done) done = admit(payment, protocol, progress, by, true);
+        if (done) done = admit(payment, protocol, progress, by, Waited::for_banks);
         --m_resolving;
-        m_slowed -= slowed ? 1 : 0;
         if (!done) progress(failed_with(done.error()));
     });
     return queued ? Result<>(base::Ok{}) : cluster_stopping();

@@ -7,6 +7,7 @@
 // there for up to a second. Thread-safe.
 #pragma once
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -36,6 +37,7 @@ class PaymentAdmission {
     class Session;
 
     explicit PaymentAdmission(Host& host);
+    PaymentAdmission(Host& host, std::function<bool()> overloaded);  // in place of PaymentHistory::overloaded
     void stop();
 
     // Admits a payment whose legs the service has made itself. It may use the banks' own accounts.
@@ -47,22 +49,25 @@ class PaymentAdmission {
 
   private:
     enum class LegsBy : std::uint8_t { client, service };
+    enum class Waited : std::uint8_t { not_yet, for_history, for_banks };
 
     Result<> open_loan(PaymentRequest&& request, ProgressCallback progress);
     void check_preview(std::vector<PreviewedRow> rows);
     NextStep admission_of(LegsBy by);
     Result<> admit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by,
-                   bool on_worker = false);
+                   Waited waited = Waited::not_yet);
+    Result<> admit_slowly(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);
     // Stores the banks of the accounts in `unowned`, and then admits the original payment again.
     Result<> admit_on_worker(events::PaymentPtr payment, decltype(NamedPayment::unowned) unowned,
                              std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);
 
     Host& m_host;
+    const std::function<bool()> m_overloaded;
     Cleared m_cleared;
     RiskControl m_risk{m_host, [this] { return m_types.book(); }};
     std::atomic<std::size_t> m_resolving = 0;  // payments that wait for m_worker
-    std::atomic<std::size_t> m_slowed = 0;     // those of them that wait for the history; later payments do not overtake them
-    Worker m_worker{"operator-bank"};
+    std::atomic<std::size_t> m_slowed = 0;     // payments that wait for m_slowing; later payments do not overtake them
+    Worker m_worker{"operator-bank"}, m_slowing{"operator-slow"};
     TypeRegistry m_types;
     DuplicateDetector m_duplicates;
 };
