@@ -11,7 +11,7 @@ namespace {
 // Measured values. The sizes of events and payments are in bytes, for typical payments with three legs.
 constexpr std::size_t process_mb = 60, node_mb = 15;
 constexpr std::size_t of_an_event = 110, of_a_payment = 5000, of_a_traced_event = 2000;
-constexpr std::size_t of_an_account = 750, of_a_log_record = 1200, snapshot_records_min = 10'000;
+constexpr std::size_t of_an_account = 1000, of_a_log_record = 1200, snapshot_records_min = 10'000;
 
 constexpr std::size_t events_per_payment = 30, records_per_payment = 10;
 

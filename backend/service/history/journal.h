@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The durable record of what no node's log contains: node and fault changes, outages of the daemon, rejected submissions, and the payments
-// that an injected fault touched. A task of its own takes them from the hub and writes them with a heartbeat once a second. Any thread.
+// that an injected fault touched. A task of its own takes them from the hub and writes them once a second. Any thread.
 #pragma once
 #include <cstdint>
 #include <functional>

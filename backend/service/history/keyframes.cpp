@@ -59,7 +59,7 @@ class Keyframes::Builder {
     };
 
     bool due() const;
-    bool start_copying(std::int64_t next_hlc, std::int64_t edge);
+    bool start_copying(const events::Event* next, std::int64_t edge);
     bool count_until(std::int64_t hlc);
     bool follow_view(std::int64_t edge);
     void restate_copy(const TakeEvent& take);
@@ -183,7 +183,7 @@ bool Keyframes::Builder::read(std::uint64_t most, bool yields) {
     const std::int64_t edge = std::exchange(m_edge, m_hlc);
     for (std::uint64_t work = 0; !m_copying && work < most && !due();) {
         const events::Event* next = m_cursor->peek();
-        if (start_copying(next ? std::min(next->hlc, edge) : edge, edge)) break;
+        if (start_copying(next, edge)) break;
         if (!next || next->hlc > edge) {
             m_edge = edge;
             return true;
@@ -200,21 +200,29 @@ bool Keyframes::Builder::read(std::uint64_t most, bool yields) {
     return m_copying && follow_view(edge);
 }
 
-// The change happens between two seconds, so that each second's flow comes from one source. A short history is cheaper to fold than to
-// fold again at each failure.
-bool Keyframes::Builder::start_copying(std::int64_t next_hlc, std::int64_t edge) {
+// The change happens before the first payment of a second, so that each second's flow comes from one source. It comes before accounts are
+// opened if it can, because the fold would hold a second table of them. A short history is cheaper to fold than to fold again at each
+// failure.
+bool Keyframes::Builder::start_copying(const events::Event* next, std::int64_t edge) {
     constexpr std::int64_t near_ns = 3 * ns_per_second;
-    const std::int64_t second = next_hlc / ns_per_second;
-    if (second <= m_hlc / ns_per_second || edge - next_hlc > near_ns) return false;
-    if (m_records + m_folded.view().account_count() < m_settings.every_records || left_some_out(places(), m_records)) return false;
+    const std::int64_t next_hlc = next ? std::min(next->hlc, edge) : edge, second = next_hlc / ns_per_second;
+    const bool opens_accounts = next && next->record() && !next->record()->accounts.empty();
+    if ((second <= m_hlc / ns_per_second && !opens_accounts) || edge - next_hlc > near_ns) return false;
     const std::int64_t since = m_host.view_complete_since();
-    if (since == 0 || second <= since / ns_per_second + 1) return false;
+    if (since == 0 || next_hlc <= since || left_some_out(places(), m_records)) return false;
+    // The view counts a commit that a restart has recovered at the time of the restart.
+    if (second == since / ns_per_second && m_folded.view().begun() > 0) return false;
+    const auto has_payments = [](const view::FlowBucket& bucket) { return bucket.begun + bucket.committed + bucket.aborted > 0; };
+    if (std::ranges::any_of(m_folded.view().flow(second), has_payments)) return false;
+    const std::size_t accounts = m_host.hub().with_view([](const view::View& view) { return view.account_count(); });
+    if (m_records + accounts < m_settings.every_records) return false;
     const std::uint64_t begun_before = m_host.hub().with_view([second](const view::View& view) {
         std::uint64_t begun = view.begun();
         for (const view::FlowBucket& bucket : view.flow(second)) begun -= bucket.begun;
         return begun;
     });
-    m_copying = {since, second, view::flow_summary(m_folded.view(), m_folded.flow_since(), 0), m_folded.view().begun() - begun_before};
+    m_copying = {since, second, {}, m_folded.view().begun() - begun_before};
+    if (m_folded.flow_since() < second) m_copying->earlier_flow = view::flow_summary(m_folded.view(), m_folded.flow_since(), 0);
     m_folded = FoldedLogs();
     return true;
 }
