@@ -14,7 +14,7 @@ namespace indoubt::cluster {
 namespace {
 
 using namespace std::chrono_literals;
-constexpr auto between_looks = 200ms, between_syncs = 10ms;
+constexpr auto between_idle_looks = 1000ms, between_looks = 200ms, between_syncs = 10ms;
 constexpr int settled_looks = 50;
 constexpr std::chrono::milliseconds answer_most = 60s;
 constexpr std::size_t page_records = 2000, records_per_repair = 500;
@@ -65,13 +65,14 @@ void drop_booked(const storage::SqliteLog& log, std::set<base::Xid>& unproved) {
 }  // namespace
 
 LogRepairer::LogRepairer(const Roster& members, ProgramLog log)
-    : m_members(members), m_log(std::move(log)), m_task(base::real_clock(), "log-repair", between_looks, [this] { run(); }) {
-    m_task.start();
+    : m_members(members), m_log(std::move(log)), m_task(base::real_clock(), "log-repair", between_idle_looks, [this] { run(); }) {
+    m_task.wake(between_looks);
 }
 
 void LogRepairer::run() {
     for (Member* node : m_members.all()) {
         const auto life = node->reach();
+        if (!life || (*life)->losses().any()) m_task.wake(between_looks);
         if (!life) continue;
         RepairState& state = m_states[node];
         if (state.incarnation != (*life)->incarnation()) state = {(*life)->incarnation(), (*life)->losses().unread(), {}, {}, 0, {}};

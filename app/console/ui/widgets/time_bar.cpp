@@ -317,12 +317,14 @@ void TimeBar::setHead(double fraction) {
 }
 
 void TimeBar::setTime(const QString& time, const QString& zone) {
+    if (m_time == time && m_zone == zone) return;
     m_time = time;
     m_zone = zone;
-    update();
+    update(rect().adjusted(width() - timeRoom(), 0, 0, 0));
 }
 
 void TimeBar::setLag(const QString& text, bool strong) {
+    if (m_lag == text && m_lagStrong == strong) return;
     m_lag = text;
     m_lagStrong = strong;
     update();
