@@ -3228,6 +3228,10 @@
         <translation>%1，因此暂时无法检查其账户以往的支付</translation>
     </message>
     <message>
+        <source>node %1 cannot read its record %2 (indoubtctl node restart %1 --accept-loss skips it)</source>
+        <translation>节点 %1 无法读取其记录 %2（indoubtctl node restart %1 --accept-loss 可跳过该记录）</translation>
+    </message>
+    <message>
         <source>node %1 has read %2 of its %3 records</source>
         <translation>节点 %1 已读取其 %3 条记录中的 %2 条</translation>
     </message>
@@ -11160,10 +11164,6 @@
         <translation>无法读取 %1 中的快照</translation>
     </message>
     <message>
-        <source>cannot search %1</source>
-        <translation>无法在 %1 中搜索</translation>
-    </message>
-    <message>
         <source>cannot write to %1</source>
         <translation>无法写入 %1</translation>
     </message>
@@ -11182,10 +11182,6 @@
     <message>
         <source>reading the index of committed payments in %1</source>
         <translation>读取 %1 中已提交支付的索引</translation>
-    </message>
-    <message>
-        <source>searching %1</source>
-        <translation>搜索 %1</translation>
     </message>
     <message>
         <source>writing to %1</source>
@@ -15134,6 +15130,14 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>cannot search %1</source>
+        <translation type="vanished">无法在 %1 中搜索</translation>
+    </message>
+    <message>
+        <source>searching %1</source>
+        <translation type="vanished">搜索 %1</translation>
     </message>
     <message>
         <source>node %1 cannot listen on %2: nodes communicate over Unix sockets only</source>

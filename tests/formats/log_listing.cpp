@@ -2,9 +2,11 @@
 #include "formats/log_listing.h"
 
 #include <sqlite3.h>
+#include <algorithm>
 
 #include <QCryptographicHash>
 #include <sstream>
+#include <utility>
 
 #include "engine/runtime/core.h"
 #include "storage/log/sqlite_log.h"
@@ -77,6 +79,8 @@ base::Result<std::string> list_log(const std::string& database) {
     if (!opened) return opened.error();
     std::ostringstream out;
     if (auto listed = list_records(database, out); !listed) return listed.error();
+    if (std::cmp_not_equal(std::ranges::count(out.view(), '\n'), opened->recovered.last_lsn))
+        return base::data_loss(database + " has records in chunks or blocks");
     if (opened->recovered.snapshot_lsn > 0) out << "snapshot of " << opened->recovered.snapshot_lsn << "\n";
     for (const auto& record : opened->recovered.snapshot) list(out << fingerprint(wire::encode_part(*record)) << " ", *record);
     if (auto listed = list_state(opened->recovered, out); !listed) return listed.error();

@@ -146,6 +146,20 @@ class ArchiveTest : public QObject {
             QCOMPARE(lsns(log.log().payment(sample_record(lsn)->xid).value().events), lsns_of(sample_record(lsn)->xid));
     }
 
+    void a_query_that_finds_damage_never_gives_a_partial_answer() {
+        const std::string file = path("running.db");
+        QVERIFY(write_indexed(file, archived));
+        WaitedLog log(file);
+        auto index = storage::Connection::open(storage::IndexFile::path_for(file), storage::Connection::Mode::existing, nullptr);
+        QVERIFY(index.ok() && index->execute("DROP TABLE places").ok());
+        index->close(false);
+        const base::Xid xid = sample_record(archived)->xid;
+        auto found = log.log().payment(xid);
+        QVERIFY(!found.ok());
+        for (const QDeadlineTimer deadline(20'000); !found.ok() && !deadline.hasExpired();) found = log.log().payment(xid);
+        QCOMPARE(lsns(found.value().events), lsns_of(xid));
+    }
+
     void an_index_that_cannot_be_written_does_not_stop_the_log() {
         const std::string file = path("blocked.db"), index = storage::IndexFile::path_for(file);
         QVERIFY(std::filesystem::create_directories(index + "/in the way"));

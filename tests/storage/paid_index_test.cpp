@@ -123,7 +123,7 @@ class PaidIndexTest : public QObject {
         QVERIFY(log.knows(1) && log.knows(5000));
         QTRY_VERIFY(!log.log->may_know(digest(5001)) || !log.log->may_know(digest(5002)));
         // For another replica: all of them, in order.
-        ports::PaidQuestion page{0, {}, {}, 700};
+        ports::PaidQuestion page{0, {}, 700};
         std::size_t read = 0;
         for (auto found = *log.ask(page); !found.empty(); found = *log.ask(page)) {
             QVERIFY(page.key < found.front().key);

@@ -35,7 +35,8 @@ events::Payment invoice(const std::string& id, const std::string& date = "2026-1
 // The log of the payer's bank.
 class Books {
   public:
-    explicit Books(const std::string& path) : m_log(path), m_lsn(m_log.recovered().last_lsn) {}
+    explicit Books(const std::string& path, storage::LogOptions options = {})
+        : m_log(path, std::move(options)), m_lsn(m_log.recovered().last_lsn) {}
     WaitedLog& log() { return m_log; }
 
     base::Xid prepare(const events::Payment& payment, events::Day day = today) {
@@ -198,6 +199,30 @@ class PaidTest : public QObject {
         Books books(path("older.db"));
         QVERIFY(books.log().ok());
         QCOMPARE(books.like(invoice("ROW")), QString("PAID PAID PAID"));
+    }
+
+    void the_commit_of_an_unreadable_branch_stops_the_index_until_the_loss_is_accepted() {
+        const std::string file = path("unreadable.db");
+        base::Xid lost;
+        {
+            Books books(file);
+            lost = books.prepare(invoice("LOST"));
+            books.pay(invoice("PAID"));
+            QCOMPARE(books.like(invoice("ROW")), QString("(LOST) PAID"));
+            books.log().log().snapshot(3, ports::Snapshot(std::vector<events::RecordPtr>()));
+            QTRY_COMPARE_WITH_TIMEOUT(books.log().log().stats().snapshot_lsn, 3U, 20'000);
+            books.log().log().close();
+        }
+        QVERIFY(tests::damage_record(file, 1));
+        for (int start = 0; start < 3; ++start) {
+            storage::LogOptions options;
+            options.accept_loss = start == 2;
+            Books books(file, options);
+            if (start == 0) books.write(lost, RecordKind::decision, Outcome::commit);
+            QCOMPARE(books.like(invoice("ROW")), QString(options.accept_loss ? "PAID" : "not indexed"));
+            QVERIFY(books.log().log().stats().index_problem.empty());
+            books.log().log().close();
+        }
     }
 
     void ten_thousand_equal_rows_find_as_many_payments() {

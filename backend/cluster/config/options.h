@@ -41,7 +41,7 @@ struct ClusterOptions {
     bool cooperative = false;                   // in-doubt branches may ask each other, whichever protocol it is
     std::optional<events::ProtocolChoice> protocol;  // of payments that name none; none: as in the data directory, else presumed abort
     TraceLevel trace = TraceLevel::sampled;
-    std::string listen = "unix";                // "unix", "unix:PATH" or "127.0.0.1:PORT" of the operator service; nodes have sockets of their own
+    std::string listen = "unix";                // "unix", "unix:PATH" or "127.0.0.1:PORT" of the operator service
     std::string metrics = {};                   // "127.0.0.1:PORT" where Prometheus may ask, with the token; port 0: any free one; empty: nowhere
     std::int64_t prepare_timeout_ms = 10000;    // long enough for a person to act while votes are collected
     std::int64_t lock_timeout_ms = base::limits::lock_timeout_ms;

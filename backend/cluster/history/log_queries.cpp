@@ -115,7 +115,9 @@ base::Result<std::vector<events::EarlierPayment>> LogQueries::paid_like(base::No
     if (!log.catch_up(index_wait_ms)) {
         const auto stats = log.stats();
         if (!stats.index_problem.empty()) return unknown(stats.index_problem);
-        if (stats.index_broken) return unknown(msg("node %1 cannot read its record %2", payer.name(), stats.indexed_lsn + 1));
+        if (stats.index_broken)
+            return unknown(msg("node %1 cannot read its record %2 (indoubtctl node restart %1 --accept-loss skips it)", payer.name(),
+                               stats.indexed_lsn + 1));
         return unknown(msg("node %1 has read %2 of its %3 records", payer.name(), stats.indexed_lsn, stats.synced_lsn));
     }
     // Rows with the same `money` stay in one batch, because each earlier payment matches only one of them.

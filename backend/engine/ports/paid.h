@@ -28,8 +28,7 @@ using PaidList = std::shared_ptr<const std::vector<Paid>>;
 struct PaidQuestion {
     std::uint64_t number = 0;  // identifies the query in its answer
     base::Digest128 key;
-    std::string key_text = {};  // the original key, for searching the log while the index is being built from an older file
-    std::size_t page = 0;       // if not 0, list this many keys after `key`, in order, for another replica
+    std::size_t page = 0;  // if not 0, list this many keys after `key`, in order, for another replica
 };
 struct PaidAnswer {
     std::uint64_t number = 0;

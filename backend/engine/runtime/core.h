@@ -86,7 +86,7 @@ struct SetAccount { std::uint64_t request = 0; std::string account; events::Acco
 struct AuditOrder { std::uint64_t request = 0; std::shared_ptr<const events::OperatorNote> note; Xid xid = {}; };
 // What the other nodes' logs prove of records that are lost here (engine/runtime/repair_records.h), ready to be written down; what is known is passed over.
 struct RepairRecords { std::uint64_t request = 0; std::vector<events::RecordPtr> records; };
-struct PeerUp { NodeId node; Incarnation incarnation; };  // from the stream handshake
+struct PeerUp { NodeId node; Incarnation incarnation; };  // the peer can be reached
 struct PeerDown { NodeId node; Xid xid = {}; };             // a failure detector's report; with an XID, only that payment hears it
 struct ExternalVote { Xid xid; commit::LocalVote vote; events::PaymentPtr branch = nullptr; };  // with `branch`, the ledger checks it and may overrule a YES; vote none: as the ledger says
 struct DayBegan { events::Day day = 0; };  // as the driver's clock says. Payments that waited for it begin, and those with a later date wait

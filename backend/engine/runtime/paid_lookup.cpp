@@ -42,7 +42,7 @@ void PaidLookup::ask(Input&& input) {
                                        },
                                        input);
     const std::uint64_t number = m_next++;
-    const ports::PaidQuestion question{number, key_digest(key), key};
+    const ports::PaidQuestion question{number, key_digest(key)};
     m_waiting.emplace(number, Waiting{std::move(input), question.key, std::nullopt});
     m_log->ask(question);
 }
@@ -70,7 +70,7 @@ std::uint64_t PaidLookup::request_of(std::uint64_t question) const {
 }
 
 void PaidLookup::ask_scan(KeyScan&& scan) {
-    const ports::PaidQuestion question{m_next++, *scan.after, {}, scan_page_keys};
+    const ports::PaidQuestion question{m_next++, *scan.after, scan_page_keys};
     m_scans.emplace(question.number, std::move(scan));
     m_log->ask(question);
 }
@@ -99,7 +99,7 @@ void PaidLookup::ask_page(const KeyTable& recent, Output&& snapshot) {
     replica.page = page;
     const std::uint64_t number = m_next++;
     m_snapshots.emplace(number, Snapshot{std::move(snapshot), page, replica.from});
-    m_log->ask({number, replica.from, {}, page_keys});
+    m_log->ask({number, replica.from, page_keys});
 }
 
 std::optional<Output> PaidLookup::take_page(const ports::PaidAnswer& answer, const ScheduledPayments& scheduled) {

@@ -114,7 +114,7 @@ base::Result<IndexPosition> Indexer::index_next(IndexPosition position, std::uin
     base::Result<> indexed = base::Ok{};
     // `event` is null if the record is damaged.
     const auto take = [&](std::uint64_t lsn, const ports::AppendPtr& event) {
-        const base::Result<> added = event ? m_entries->add(event) : base::data_loss({});
+        const base::Result<> added = event ? m_entries->add(event, m_settings.accept_loss) : base::data_loss({});
         if (!added && added.error().code != base::ErrorCode::data_loss) indexed = added;
         position.broken = !added && !m_settings.accept_loss;
         if (!indexed || position.broken) return false;
@@ -169,7 +169,7 @@ void Indexer::run() {
     for (Clock::time_point tick; !m_stop;) {
         const std::uint64_t durable_lsn = m_durable_lsn, expired_lsn = expiring_lsn;
         const bool ticks = Clock::now() >= tick;
-        const bool works = m_index.damaged() || (!m_stuck && m_position.lsn < durable_lsn);
+        const bool works = !m_entries || m_index.damaged() || (!m_stuck && m_position.lsn < durable_lsn);
         if (ticks) {
             tick = Clock::now() + index_interval;
             expiring_lsn = durable_lsn;

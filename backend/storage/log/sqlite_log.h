@@ -116,7 +116,7 @@ class SqliteLog final : public ports::Log {
     // otherwise from its own read-only connection.
     base::Result<std::vector<events::Event>> read(std::uint64_t from_lsn, std::size_t most) const;
 
-    // Payments and accounts in the log, also those that are long over, through its indexes; from the same connection. They answer
+    // Payments and accounts in the log, also those that are long over, through its indexes. They answer
     // for records up to indexed_lsn: catch_up() first brings that to what is durable now, or gives up after `most_ms` (false).
     bool catch_up(std::int64_t most_ms) const;
     base::Result<FoundRecords> payment(const base::Xid& xid) const;

@@ -113,7 +113,16 @@ base::Result<> IndexEntries::pay_late(const ports::AppendPtr& event) {
     return settle(event->xid, true, true);
 }
 
-base::Result<> IndexEntries::add(const ports::AppendPtr& event) {
+base::Result<> IndexEntries::add(const ports::AppendPtr& event, bool accept_loss) {
+    auto added = add_record(event);
+    if (added || added.error().code != base::ErrorCode::data_loss) return added;
+    if (accept_loss) return settle(event->xid, false, false);
+    m_batch.places.pop_back();
+    m_batch.terms.erase(event->lsn);
+    return added;
+}
+
+base::Result<> IndexEntries::add_record(const ports::AppendPtr& event) {
     const events::Record& record = *event->record();
     if (record.kind == RecordKind::account)
         for (const auto& line : record.accounts) m_batch.terms[event->lsn] += account_term(line.name()) + ' ';

@@ -15,7 +15,8 @@ class IndexEntries {
   public:
     // Continues after the index's position. Both arguments must outlive the object.
     static base::Result<std::unique_ptr<IndexEntries>> resume(IndexFile& index, Connection& log);
-    base::Result<> add(const ports::AppendPtr& event);
+    // DATA_LOSS: the payment's PREPARED record cannot be read, and nothing was added. With `accept_loss`, the payment is given up instead.
+    base::Result<> add(const ports::AppendPtr& event, bool accept_loss);
     IndexBatch take(const IndexPosition& position);  // The index must get the batch before the next call of add().
 
   private:
@@ -25,6 +26,7 @@ class IndexEntries {
         ports::AppendPtr event = nullptr;     // null: it must be read from the log
     };
     IndexEntries(IndexFile& index, Connection& log) : m_index(index), m_records(log) {}
+    base::Result<> add_record(const ports::AppendPtr& event);
     void add_branch(const ports::AppendPtr& event);
     base::Result<Branch> prepared(const base::Xid& xid);
     base::Result<> read(Branch& branch);

@@ -83,7 +83,7 @@ std::string term_of(std::string_view text) {
 
 base::Error IndexFile::error() {
     const int code = m_connection.result_code();
-    if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB || code == SQLITE_ERROR) m_damaged = true;
+    if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB || code == SQLITE_ERROR || code == SQLITE_CONSTRAINT) m_damaged = true;
     return base::unavailable(
         m_damaged ? msg("the index %1 is damaged and is being rebuilt", m_path)
                   : msg("cannot use %1: %2", m_path, base::verbatim(m_connection.is_open() ? sqlite3_errmsg(m_connection.get()) : "")));

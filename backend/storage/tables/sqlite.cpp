@@ -55,13 +55,11 @@ Text operation_text(Operation doing, const std::string& path) {
         case Operation::open: return msg("cannot open %1", path);
         case Operation::read: return msg("cannot read %1", path);
         case Operation::read_snapshot: return msg("cannot read the snapshot in %1", path);
-        case Operation::search: return msg("cannot search %1", path);
         case Operation::write: return msg("cannot write to %1", path);
         case Operation::migrate: return msg("cannot migrate %1", path);
         case Operation::opening: return msg("opening %1", path);
         case Operation::reading: return msg("reading %1", path);
         case Operation::reading_paid: return msg("reading the index of committed payments in %1", path);
-        case Operation::searching: return msg("searching %1", path);
         case Operation::writing: return msg("writing to %1", path);
         case Operation::writing_snapshot: return msg("writing a snapshot to %1", path);
         case Operation::syncing: return msg("syncing %1", path);

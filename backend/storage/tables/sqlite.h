@@ -19,8 +19,8 @@ class UnpackedBlocks;
 
 // What failed. It selects the words that introduce the file's path in an error message.
 enum class Operation : std::uint8_t {
-    open, read, read_snapshot, search, write, migrate,
-    opening, reading, reading_paid, searching, writing, writing_snapshot, syncing, checkpointing
+    open, read, read_snapshot, write, migrate,
+    opening, reading, reading_paid, writing, writing_snapshot, syncing, checkpointing
 };
 
 class Connection {

@@ -211,6 +211,24 @@ class DriverTest : public QObject {
         }
     }
 
+    // Another thread reads a snapshot while the node goes on. A later booking in it would be replayed a second time.
+    void a_snapshot_does_not_see_later_changes() {
+        HandCluster cluster;
+        const runtime::Core& core = cluster.node("A").driver->core();
+        const auto values = [](const ports::Snapshot& snapshot) {
+            std::vector<events::Record> records;
+            snapshot.each([&](const events::RecordPtr& record) { records.push_back(*record); });
+            return records;
+        };
+        const auto before = values(core.snapshot());
+        const ports::Snapshot unread = core.snapshot();
+        cluster.submit(HandCluster::payment("INV-1"));
+        cluster.settle();
+        cluster.open("A", "NEW", 5);
+        QVERIFY(values(unread) == before);
+        QVERIFY(values(core.snapshot()) != before);
+    }
+
     void a_snapshot_tells_whose_log_it_is() {
         HandCluster cluster;
         for (const auto& record : cluster.node("A").driver->core().snapshot().records()) {

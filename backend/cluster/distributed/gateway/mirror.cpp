@@ -103,7 +103,7 @@ std::optional<std::vector<base::Digest128>> Mirror::keys(std::optional<base::Dig
     if (!after) return m_core->keys_in_memory();
     const std::uint64_t number = ++m_questions;
     lock.unlock();
-    m_log->ask({number, *after, {}, page_keys});
+    m_log->ask({number, *after, page_keys});
     lock.lock();
     if (!m_changed.wait_for(lock, std::chrono::seconds(10), [&] { return m_answer.number == number; })) return std::nullopt;
     std::vector<base::Digest128> keys;
