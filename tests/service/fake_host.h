@@ -78,6 +78,7 @@ class FakeHost : public operators::Host {
         m_source.idle();
     }
     void pass(std::int64_t ns) { m_now += ns; }
+    std::int64_t hub_ns() const { return m_now; }
     // The service itself waits half a second at most; on a busy machine that is not always enough.
     void until_folded() {
         while (!m_hub.catch_up()) {

@@ -284,7 +284,7 @@ class PaymentHistoryTest : public QObject {
     // The logs stall partway, so the rebuild has committed some payments and cannot finish.
     void a_rebuild_states_its_progress_and_how_far_the_answer_is_complete() {
         using namespace payment_history_test;
-        constexpr std::uint64_t payments = 4000;
+        constexpr std::uint64_t payments = 12'000;
         Ledger host;
         std::vector<Event> records;
         for (std::uint64_t number = 1; number <= payments; ++number) {

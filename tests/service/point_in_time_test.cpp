@@ -69,9 +69,9 @@ class ViewingHost : public LogHost {
             if (event.kind == events::EventKind::crash) m_started[event.node] = 0;
             if (event.kind == events::EventKind::restart) m_started[event.node] = event.hlc;
         }
-        pass(part.back().hlc - FakeHost::now_ns());
+        pass(part.back().hlc - hub_ns());
         tell(std::move(part));
-        now = FakeHost::now_ns();
+        now = hub_ns();
         return true;
     }
     operators::LogPlaces everything() const {

@@ -149,10 +149,10 @@ class ArchiveTest : public QObject {
     void a_query_that_finds_damage_never_gives_a_partial_answer() {
         const std::string file = path("running.db");
         QVERIFY(write_indexed(file, archived));
-        WaitedLog log(file);
-        auto index = storage::Connection::open(storage::IndexFile::path_for(file), storage::Connection::Mode::existing, nullptr);
-        QVERIFY(index.ok() && index->execute("DROP TABLE places").ok());
-        index->close(false);
+        const std::string index = storage::IndexFile::path_for(file);
+        const auto page = storage::Connection::open(index, storage::Connection::Mode::existing, nullptr).value().number("SELECT rootpage FROM sqlite_schema WHERE name = 'places'");
+        std::fstream(index, std::ios::in | std::ios::out).seekp((page.value() - 1) * 4096) << std::string(4096, 'x');
+        WaitedLog log(file);  // A start does not read that page.
         const base::Xid xid = sample_record(archived)->xid;
         auto found = log.log().payment(xid);
         QVERIFY(!found.ok());

@@ -166,6 +166,11 @@ void OpenEvents::prune(const view::View& view) {
         const auto payment = view.find(xid);
         return payment && unsynced.contains(xid) ? Need::yes : need_of(payment);
     };
+    // A restart or an election has aborted it. A reader receives those events before the payment's, so it would stay open there.
+    const auto is_abandoned = [&](const base::Xid& xid, const Payment& kept) {
+        const auto decides = [](const events::Event& event) { return event.record() && event.record()->outcome != events::Outcome::none; };
+        return may_still_vote(*view.find(xid)) && std::ranges::none_of(events_of(kept), decides);
+    };
     for (events::Event& event : m_recent)
         if (need(event.xid) != Need::no) keep(std::move(event));
     m_recent.clear();
@@ -174,7 +179,8 @@ void OpenEvents::prune(const view::View& view) {
     for (auto at = m_payments.begin(); at != m_payments.end();) {
         auto& [xid, payment] = *at;
         const bool old = payment->since + fresh_events < m_pruned;
-        if (const Need needed = need(xid); needed == Need::no || (needed == Need::for_a_while && (old || !payment->logged))) {
+        const Need needed = need(xid);
+        if (needed == Need::no || (needed == Need::for_a_while && (old || !payment->logged || is_abandoned(xid, *payment)))) {
             at = m_payments.erase(at);
             continue;
         }

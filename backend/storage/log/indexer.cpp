@@ -132,7 +132,9 @@ base::Result<IndexPosition> Indexer::index_next(IndexPosition position, std::uin
             auto event = wire::decode_event(record.event, wire::Origin::own);
             const bool whole =
                 event && event->record() && event->lsn == record.lsn && record_checksum(record.lsn, record.event) == record.checksum;
-            return take(record.lsn, whole ? std::make_shared<const events::Event>(std::move(*event)) : nullptr);
+            if (!whole) return take(record.lsn, nullptr);
+            const auto decoded = std::make_shared<const events::Event>(std::move(event).value());
+            return take(record.lsn, decoded);
         });
         if (!read && records.lost().last_lsn > position.lsn)
             take(records.lost().last_lsn, nullptr);

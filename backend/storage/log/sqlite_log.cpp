@@ -48,7 +48,7 @@ void SqliteLog::append(const ports::AppendPtr& event, bool forced) { m_writer->a
 void SqliteLog::snapshot(std::uint64_t lsn, ports::Snapshot snapshot) { m_writer->snapshot(lsn, std::move(snapshot)); }
 void SqliteLog::keep(ports::PaidList list) { m_writer->keep(std::move(list)); }
 bool SqliteLog::may_know(const base::Digest128& key) const { return m_writer->paid().may_know(key); }
-void SqliteLog::ask(ports::PaidQuestion question) { m_writer->paid().ask(std::move(question)); }
+void SqliteLog::ask(ports::PaidQuestion question) { m_writer->paid().ask(question); }
 bool SqliteLog::knows_all() const { return m_writer->paid().knows_all(); }
 base::Result<> SqliteLog::begin_incarnation(std::uint64_t number) { return m_writer->begin_incarnation(number); }
 void SqliteLog::close() { m_writer->stop(Writer::Stop::close); }

@@ -86,7 +86,7 @@ void PaidIndex::hurry() {
 
 void PaidIndex::ask(ports::PaidQuestion question) {
     std::lock_guard lock(m_mutex);
-    m_questions.push_back(std::move(question));
+    m_questions.push_back(question);
     m_wake.notify_one();
 }
 
@@ -156,9 +156,9 @@ base::Result<> PaidIndex::work() {
     }
     if (!lists.empty()) gather(std::move(lists));
     if (knows_all())
-        for (auto& question : std::exchange(m_waiting, {})) questions.push_back(std::move(question));
+        for (const auto& question : std::exchange(m_waiting, {})) questions.push_back(question);
     for (auto& question : questions) {
-        if (auto answered = answer(std::move(question)); !answered.ok()) return answered;
+        if (auto answered = answer(question); !answered.ok()) return answered;
         std::lock_guard lock(m_mutex);
         if (m_stop) return base::Ok{};
     }
@@ -175,14 +175,14 @@ void PaidIndex::gather(std::vector<ports::PaidList> lists) {
     m_settings.write(std::move(job));
 }
 
-base::Result<> PaidIndex::answer(ports::PaidQuestion&& question) {
+base::Result<> PaidIndex::answer(const ports::PaidQuestion& question) {
     ports::PaidAnswer answer{question.number, {}};
     auto known = look_up(question, answer.found);
     if (!known.ok()) return known.error();
     if (*known)
         m_settings.answered(answer);
     else
-        m_waiting.push_back(std::move(question));
+        m_waiting.push_back(question);
     return base::Ok{};
 }
 

@@ -52,7 +52,7 @@ class PaidIndex {
     base::Result<> work();
     void wait();
     void gather(std::vector<ports::PaidList> lists);
-    base::Result<> answer(ports::PaidQuestion&& question);
+    base::Result<> answer(const ports::PaidQuestion& question);
     base::Result<bool> look_up(const ports::PaidQuestion& question, std::vector<ports::Paid>& found);  // false: the answer is not known yet
     base::Result<> fill_filter();
     base::Result<> read_old();

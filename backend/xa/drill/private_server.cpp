@@ -142,7 +142,7 @@ Result<> PrivateServer::prepare_mysql() {
                                         "--innodb-redo-log-capacity=32M",
                                         own_temporary_tables(m_directory)};
     if (::geteuid() == 0) initialize.emplace_back("--user=root");
-    return run_program(std::move(initialize), m_directory / "log", {});
+    return run_program(initialize, m_directory / "log", {});
 }
 
 // The server runs first.sql at each start, before it takes connections.
