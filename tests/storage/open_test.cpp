@@ -164,7 +164,7 @@ class OpenTest : public QObject {
     }
 
     void flipped_bits_are_found_or_harmless() {
-        const QString source = written(603);
+        const QString source = written(6003);
         const QByteArray whole = bytes(source);
         base::Prng random(77);
         int found = 0;
@@ -179,10 +179,10 @@ class OpenTest : public QObject {
                 ++found;
                 continue;
             }
-            QCOMPARE(log.recovered().last_lsn, 603u);  // never less, in silence
+            QCOMPARE(log.recovered().last_lsn, 6003u);  // never less, in silence
             for (const auto& event : log.recovered().tail) QVERIFY(events::same_content(*event, *sample_record(event->lsn)));
         }
-        QVERIFY(found > 10);
+        QVERIFY(found > 30);
     }
 
     void a_lost_database_is_not_taken_for_a_new_node() {

@@ -122,7 +122,7 @@ class PackingTest : public QObject {
     void damaged_blocks_are_refused_and_never_crash() {
         const std::string block = released_block();
         base::Prng random(6);
-        for (int round = 0; round < 500; ++round) {
+        for (int round = 0; round < 2000; ++round) {
             std::string hurt = block;
             if (round % 4 == 0) {
                 hurt.resize(random.below(hurt.size()));

@@ -15,7 +15,7 @@ using tests::HandCluster;
 namespace {
 
 constexpr int payments_drawn = 20'000, written_together = 1000, accounts_of_each = 300;
-constexpr double bytes_most = 900;  // per payment
+constexpr double bytes_most = 700;  // per payment
 constexpr const char* names_drawn[] = {"Mara Lindholm", "Velo Atelier", "Kestrel Pay",  "Sakura Import", "Al Noor",    "Jonas Weber",
                                        "Aino Virtanen", "Chloe Martin", "Pedro Santos", "Ewa Nowak",     "Luca Conti", "Nadia Haddad"};
 
@@ -55,7 +55,7 @@ std::int64_t bytes_of_records(const std::string& file) {
 class PaymentRoomTest : public QObject {
     Q_OBJECT
   private slots:
-    void a_finished_payment_takes_at_most_900_bytes_of_records() {
+    void a_finished_payment_takes_at_most_700_bytes_of_records() {
         const QTemporaryDir directory;
         const auto path = [&](base::NodeId node) { return directory.filePath(QString::fromStdString(node.name() + ".db")).toStdString(); };
         HandCluster cluster;
