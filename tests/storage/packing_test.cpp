@@ -108,10 +108,11 @@ class PackingTest : public QObject {
         for (int round = 0; round < 60; ++round) {
             auto unpacked = storage::UnpackedRecords::none_yet(block);
             QVERIFY(unpacked.ok());
-            std::uint64_t lsn = 1;
+            std::uint64_t lsn = 0;  // No record has this number.
             for (int i = 0; i < 12; ++i) {
-                lsn = std::min<std::uint64_t>(lsn + random.below(4), records.size());
-                QVERIFY(unpacked->find(lsn, record).value() && keep(record) == records[lsn - 1]);
+                lsn = round % 3 == 0 ? random.below(records.size()) : std::min<std::uint64_t>(lsn + random.below(4), records.size());
+                QCOMPARE(unpacked->find(lsn, record).value(), lsn != 0);
+                if (lsn != 0) QVERIFY(keep(record) == records[lsn - 1]);
             }
             QVERIFY(unpacked->all().ok());
             QCOMPARE(unpacked->size(), whole.size());

@@ -232,7 +232,7 @@ class TlsLinkTest : public QObject {
         const std::jthread node([&](const std::stop_token& stop) {
             for (; !stop.stop_requested(); QThread::usleep(20)) a.send();
         });
-        for (int round = 0; round < 15; ++round) {
+        for (int round = 0; round < 60; ++round) {
             QVERIFY(eventually([&] { return b->messages >= 20; }));
             b.emplace(folder.on("h2"), node_b, address);
             QCOMPARE(b->start_problem, "");
@@ -242,7 +242,7 @@ class TlsLinkTest : public QObject {
     // If a gRPC callback were the last owner of a link, it would destroy the channel and the completion queue under itself.
     void no_callback_runs_after_a_stop() {
         const ClusterFolder folder;
-        for (int round = 0; round < 40; ++round) {
+        for (int round = 0; round < 100; ++round) {
             Peer b(folder.on("h2"), node_b), a(folder.on("h1"), node_a);
             a.dial(b.address());
             if (round % 2 == 0) QVERIFY(eventually([&] { return a.reaches(b); }));
