@@ -193,7 +193,7 @@ void report(Context& context, const BenchOptions& options, LoadResult& load, con
              {"conditions",
               {{"cores", here.cores}, {"processor", here.processor}, {"file_system", here.file_system}, {"subscribers", 1}}}});
     }
-    say("{} client{}, {} participants, {}, trace {}, {:.0f} s, {}; {} cores, {}, {}, one event subscriber\n",
+    say("{} client{}, {} participants, {}, trace {}, {:g} s, {}; {} cores, {}, {}, one event subscriber\n",
                options.clients, options.clients == 1 ? "" : "s", options.participants, options.protocol, options.trace, load.seconds,
                count_text(options.accounts) + " accounts each" + (options.payers == 0 ? std::string() : fmt::format(", {} of them debited", options.payers)), here.cores, here.processor, here.file_system);
     say("{:.0f} commits/s ({} committed, {} aborted, {} failed)\n", per_second, count_text(load.committed),
@@ -245,7 +245,7 @@ void measure_commits(Context& context, client::OperatorClient& client, const Ben
     Counter counter;
     const auto subscription = client.watch(counter, 1);
     ClosedLoop loop(client, participants, options.accounts, options.clients, options.seed, run, options.payers);
-    context.message(fmt::format("warming up for {:.0f} s, measuring for {:.0f} s ...", options.warm_up, options.seconds));
+    context.message(fmt::format("warming up for {:g} s, measuring for {:g} s ...", options.warm_up, options.seconds));
     if (options.warm_up > 0) {
         const LoadResult warm = loop.run(options.warm_up);
         if (warm.failed > 0) return context.fail(base::unavailable(warm.problem));
@@ -333,7 +333,8 @@ void add_bench_commit(CLI::App& bench, Context& context) {
     command->add_option("--seed", options->seed, "the random seed")->capture_default_str();
     command->footer(
         "Each payment debits one account and credits one at every other participant. Exit code 1: a total or count is wrong.\n"
-        "A few seconds show a peak. For the sustained rate, use --warm-up 50 --seconds 40.\n"
+        "The rate omits the payments that finish after the end. A few seconds show a peak; for the sustained rate, use --warm-up 50 --seconds 40.\n"
+        "The daemon's figures (`daemon` in JSON) are the longest lag of its history, its processor time, the bytes of its write calls and its peak memory.\n"
         "With --cluster, it measures that running cluster and leaves its accounts and payments there.");
     command->callback([&context, command, options] {
         if (context.cluster_file.empty()) return bench_own_cluster(context, *options);

@@ -19,7 +19,7 @@ constexpr int kStartSecondsMost = 120;  // opening 16 x 100,000 accounts takes a
 
 base::Result<std::unique_ptr<OwnCluster>> OwnCluster::start(const std::string& parent, const std::vector<std::string>& arguments) {
     std::error_code error;
-    const fs::path base = parent.empty() ? fs::temp_directory_path(error) : fs::path(parent);
+    const fs::path base = parent.empty() ? fs::temp_directory_path(error) : fs::absolute(parent, error);
     std::string name = (base / "indoubt-bench-XXXXXX").string();
     if (!mkdtemp(name.data()))
         return base::invalid_argument("cannot create a directory in " + base.string() + ": " + std::strerror(errno) +
