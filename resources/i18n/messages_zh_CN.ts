@@ -10284,6 +10284,10 @@
         <translation>时间范围的结束早于开始</translation>
     </message>
     <message>
+        <source>%1 is damaged or outdated, and is being rebuilt from the logs</source>
+        <translation>%1 已损坏或已过时，正在根据日志重建</translation>
+    </message>
+    <message>
         <source>the log of node %1 cannot be read</source>
         <translation>无法读取节点 %1 的日志</translation>
     </message>

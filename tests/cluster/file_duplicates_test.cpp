@@ -2,8 +2,10 @@
 // ctest: timeout=240
 // Duplicate detection for payment files on a live cluster: under every protocol, across restarts of managers and of the cluster, and with
 // current and older clients.
+#include <QFile>
 #include <QSemaphore>
 
+#include "storage/tables/index_file.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 
@@ -122,6 +124,32 @@ class FileDuplicatesTest : public QObject {
         QVERIFY(live.start(options).ok());
         QCOMPARE(import(live.client(), rows("after a restart")), QString("before"));
         QCOMPARE(live.posted("DE37900000010000471108"), before - sum);
+    }
+
+    // SQLite itself does not notice such a change, and the index would no longer find the payments under that term.
+    void a_changed_bit_in_the_index_is_reported_and_pays_nothing_twice() {
+        tests::LiveCluster live;
+        QVERIFY(live.start().ok());
+        QCOMPARE(import(live.client(), rows("first")), QString("new, paid"));
+        QCOMPARE(import(live.client(), rows("second")), QString("before"));
+        live.stop();
+        QFile index(QString::fromStdString(live.path() + "/A.db-index"));
+        QVERIFY(index.open(QFile::ReadWrite));
+        QByteArray bytes = index.readAll();
+        const std::string term = storage::term_of(events::likeness_of(row(1, "first")).money).substr(3);  // FTS5 omits shared prefixes.
+        QVERIFY(bytes.contains(term.c_str()));
+        std::string changed = term;
+        changed.back() ^= 1;
+        QVERIFY(index.seek(0) && index.write(bytes.replace(term.c_str(), changed.c_str())) == bytes.size() && index.flush());
+
+        cluster::ClusterOptions options = live.options();
+        const auto warnings = std::make_shared<std::atomic<int>>();
+        options.log_line = [warnings](cluster::Remark, const std::string& line) {
+            *warnings += line.find("A.db-index is damaged") != std::string::npos ? 1 : 0;
+        };
+        QVERIFY(live.start(options).ok());
+        QCOMPARE(import(live.client(), rows("third")), QString("before"));
+        QCOMPARE(warnings->load(), 1);
     }
 
     void rows_from_an_older_client_are_checked_too() {

@@ -132,6 +132,7 @@ base::Result<std::vector<events::EarlierPayment>> LogQueries::paid_like(base::No
         const bool last = i + 1 == sorted.size();
         if (!last && (part.size() < paid_rows_at_a_time || sorted[i + 1]->money == sorted[i]->money)) continue;
         auto found = log.paid_like(part, today);
+        if (!found && log.catch_up(index_wait_ms)) found = log.paid_like(part, today);  // The index was damaged, and has been rebuilt.
         if (!found) return found.error();
         std::move(found->begin(), found->end(), std::back_inserter(paid));
         part.clear();

@@ -41,6 +41,7 @@ base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings, Sampler& s
     };
     callbacks.answered = [life](const ports::PaidAnswer& answer) { life->m_mailbox.push_unbounded(Input(runtime::DriverInput(answer))); };
     callbacks.kept = [life](const ports::PaidList& list) { life->m_mailbox.push_unbounded(Input(runtime::DriverInput(runtime::Kept{list}))); };
+    callbacks.warn = [log_line = life->m_settings.log_line](const Text& what) { log_line(what.english()); };
     callbacks.failed = [life](const base::Error& error) {
         {
             std::lock_guard lock(life->m_state_mutex);

@@ -35,8 +35,9 @@ class Journal {
     // Once, before any other call. Opens the file and records the outage that this start ends.
     void open(const Start& start);
     void open() { open({end_of_time, 0}); }
-    void start();  // the periodic task; without it, only flush() and sync() write
-    void close();  // after the nodes and the hub have stopped: records a clean stop
+    void start();                       // the periodic task; without it, only flush() and sync() write
+    void close();                       // after the nodes and the hub have stopped: records a clean stop
+    void warn(const Text& what) const;  // in the program's log
 
     // Writes what the hub has folded. It touches the disk only if there is something new.
     void flush();
@@ -65,7 +66,6 @@ class Journal {
   private:
     enum class When : std::uint8_t { changed, changed_or_due, always, last };
     void write(When when);
-    void warn(const Text& what) const;
 
     Host& m_host;
     const Hooks m_hooks;

@@ -35,10 +35,12 @@ RowFollower::Step RowFollower::follow(std::uint64_t most, bool yields) {
 }
 
 Result<> RowFollower::open() {
+    bool replaced = m_reset;
     if (!m_writer) {
         auto writer = read_model::Writer::open(m_path, m_host.facts().shape.identity);
         if (!writer) return writer.error();
         m_writer.emplace(std::move(*writer));
+        replaced = replaced || m_writer->replaced_file();
     }
     if (m_reset) {
         m_state.reset();
@@ -46,6 +48,7 @@ Result<> RowFollower::open() {
         if (auto emptied = m_writer->reset(); !emptied) return emptied;
         m_reset = false;
     }
+    if (replaced) m_host.journal().warn(msg("%1 is damaged or outdated, and is being rebuilt from the logs", m_path));
     return m_state ? Result<>(base::Ok{}) : load();
 }
 

@@ -96,6 +96,8 @@ base::Result<> Indexer::open() {
         if (position->lsn > *last || (record && position->hlc != 0 && record->hlc != position->hlc)) position = m_index.open(true);
     }
     if (!position) return position.error();
+    if (m_index.take_replaced() && m_settings.warn)
+        m_settings.warn(msg("the index %1 is damaged and is being rebuilt", IndexFile::path_for(m_log_path)));
     m_settings.anew = false;
     auto entries = IndexEntries::resume(m_index, m_log);
     if (!entries) return entries.error();

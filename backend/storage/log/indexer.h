@@ -22,6 +22,7 @@ class Indexer {
         bool accept_loss = false;  // Unreadable records are skipped; otherwise the indexes end before the first.
         bool anew = false;         // The existing file cannot be trusted.
         std::uint64_t last_lsn = 0;
+        std::function<void(const Text&)> warn = {};
     };
     explicit Indexer(std::string log_path) : m_log_path(std::move(log_path)), m_index(m_log_path) {}
     ~Indexer() { stop(false); }

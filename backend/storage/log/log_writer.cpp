@@ -96,7 +96,8 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     writer->m_stats.appended_lsn = writer->m_stats.synced_lsn = opened.recovered.last_lsn;
     writer->m_stats.snapshot_lsn = opened.recovered.snapshot_lsn;
     const LogOptions& own = writer->m_options;
-    writer->m_indexer.start({own.node + "-index", writer->m_vfs->name(), own.accept_loss, opened.copied || opened.missing, opened.recovered.last_lsn});
+    writer->m_indexer.start({own.node + "-index", writer->m_vfs->name(), own.accept_loss, opened.copied || opened.missing, opened.recovered.last_lsn,
+                             writer->m_callbacks.warn});
     const auto unread = writer->start_paid();
     if (!unread.ok()) return unread.error();
     opened.paid_unread = *unread;

@@ -51,6 +51,7 @@ struct LogCallbacks {
     std::function<void(const base::Error&)> failed;  // at most once; nothing is durable after it
     std::function<void(const ports::PaidAnswer&)> answered;  // on a thread of the index
     std::function<void(const ports::PaidList&)> kept;
+    std::function<void(const Text&)> warn = {};      // for the program's log
 };
 
 struct LogStats {

@@ -20,7 +20,7 @@
 namespace indoubt::read_model {
 
 // Increment the first number when a table, an encoding or the fold of a payment changes. A file of another version is rebuilt.
-inline constexpr int file_version = 6 * 1000 + base::spelling_version;
+inline constexpr int file_version = 7 * 1000 + base::spelling_version;
 extern const char* const payment_schema;
 
 // The condition that skips the excluded payments in a query on `payment`.
@@ -63,8 +63,7 @@ view::Transaction route_of(const view::Transaction& payment);
 // The value of payment.xid. Keys sort as their XIDs do.
 std::string xid_key(const Xid& xid);
 
-// The value of route.data, and of body.data before compression. It has a checksum, because SQLite does not detect a changed byte in a
-// value.
+// The value of route.data, and of body.data before compression. It ends with a checksum.
 std::string encode_payment(const view::Transaction& payment);
 Result<view::TransactionPtr> decode_payment(std::string_view data);
 

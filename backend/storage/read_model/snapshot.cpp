@@ -17,6 +17,7 @@
 #include "storage/read_model/filter_sql.h"
 #include "storage/read_model/schema.h"
 #include "storage/read_model/sort_sql.h"
+#include "storage/tables/page_checksums.h"
 
 namespace indoubt::read_model {
 namespace {
@@ -191,7 +192,7 @@ Result<Snapshot> Snapshot::open(const std::string& path, Cancelled cancelled) {
     const std::lock_guard lock(replacement_mutex());
     std::error_code error;
     if (!std::filesystem::exists(path, error) && !error) return damaged_file(msg("it has been deleted"));
-    auto connection = storage::Connection::open(path, storage::Connection::Mode::read_only, nullptr);
+    auto connection = storage::open_with_checksums(path, storage::Connection::Mode::read_only);
     if (!connection) return connection.error();
     auto parts = std::make_unique<Parts>();
     parts->connection = std::move(*connection);

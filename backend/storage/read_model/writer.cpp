@@ -20,6 +20,7 @@
 #include "storage/read_model/reviews.h"
 #include "storage/read_model/schema.h"
 #include "storage/read_model/totals.h"
+#include "storage/tables/page_checksums.h"
 
 namespace indoubt::read_model {
 
@@ -56,6 +57,7 @@ struct Writer::Parts {
     Progress progress;
     std::unique_ptr<WriterFile> file;  // null after a failed reset
     bool failed = false;               // the last commit
+    bool replaced = false;
 
     Result<> execute(const std::string& sql) const {
         if (!file->connection.execute(sql.c_str())) return file_error(file->connection);
@@ -70,7 +72,7 @@ struct Writer::Parts {
     }
 
     Result<> connect() {
-        auto connection = Connection::open(path, Connection::Mode::existing, nullptr);
+        auto connection = storage::open_with_checksums(path, Connection::Mode::existing);
         if (!connection) return connection.error();
         file = std::make_unique<WriterFile>();
         file->connection = std::move(*connection);
@@ -257,12 +259,16 @@ Result<Writer> Writer::open(const std::string& path, std::uint64_t cluster) {
     parts->path = path;
     parts->cluster = cluster;
     auto opened = parts->resume();
-    if (!opened && opened.error().code == base::ErrorCode::data_loss) opened = parts->replace();
+    if (!opened && opened.error().code == base::ErrorCode::data_loss) {
+        parts->replaced = parts->file != nullptr;
+        opened = parts->replace();
+    }
     if (!opened) return opened.error();
     return Writer(std::move(parts));
 }
 
 const Progress& Writer::progress() const { return m_parts->progress; }
+bool Writer::replaced_file() const { return m_parts->replaced; }
 
 Result<std::optional<PaymentRow>> Writer::find(const Xid& xid) {
     if (!m_parts->file) return m_parts->check_present().error();

@@ -19,6 +19,7 @@ class Writer {
     ~Writer();
 
     const Progress& progress() const;
+    bool replaced_file() const;  // open() has found a file that it could not use
     Result<std::optional<PaymentRow>> find(const Xid& xid);
     Result<std::vector<PaymentRow>> open_payments();
     // All or nothing. DATA_LOSS means that the file is damaged.

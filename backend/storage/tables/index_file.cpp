@@ -9,12 +9,13 @@
 #include <filesystem>
 
 #include "base/hash.h"
+#include "storage/tables/page_checksums.h"
 #include "storage/tables/record_columns.h"
 
 namespace indoubt::storage {
 namespace {
 
-constexpr int index_version = 1;        // Increment it when a table or a term changes.
+constexpr int index_version = 2;        // Increment it when a table or a term changes.
 constexpr std::uint64_t run_xids = 64;  // the XIDs that share a row of `places`
 
 // One connection does everything, so the write-ahead log needs no shared memory.
@@ -94,7 +95,7 @@ base::Error IndexFile::closed() const { return base::unavailable(msg("the index 
 base::Result<IndexPosition> IndexFile::connect() {
     // SQLite would create the file readable for all users, but copies its mode to the write-ahead log.
     if (const int file = ::open(m_path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600); file >= 0) ::close(file);
-    auto connection = Connection::open(m_path, Connection::Mode::existing, nullptr);
+    auto connection = open_with_checksums(m_path, Connection::Mode::existing);
     if (!connection) return connection.error();
     m_connection = std::move(*connection);
     if (!m_connection.execute(index_settings)) return error();
@@ -129,7 +130,7 @@ base::Result<IndexPosition> IndexFile::open(bool anew) {
         std::error_code failure;
         if (replace) std::filesystem::remove(m_path + "-wal", failure);
         if (replace && !failure) std::filesystem::remove(m_path, failure);
-        m_damaged = static_cast<bool>(failure);
+        if (m_damaged.exchange(static_cast<bool>(failure)) && !failure) m_replaced = true;
         if (failure) return base::unavailable(msg("cannot use %1: %2", m_path, base::verbatim(failure.message())));
         auto position = connect();
         if (position) return position;

@@ -60,7 +60,8 @@ class IndexFile {
     // Replaces a file that is damaged or of another version, and any file if `anew` is set.
     base::Result<IndexPosition> open(bool anew);
     void close(bool checkpoint);
-    bool damaged() const { return m_damaged; }  // a call has found it so since open()
+    bool damaged() const { return m_damaged; }                   // a call has found it so since open()
+    bool take_replaced() { return m_replaced.exchange(false); }  // open() has replaced a damaged file since the last call
     base::Result<> add(const IndexBatch& batch);
 
     base::Result<Lsns> places_of(const base::Xid& xid);  // in the order of the log
@@ -87,7 +88,7 @@ class IndexFile {
     base::Error closed() const;
 
     const std::string m_path;
-    std::atomic<bool> m_damaged = false;
+    std::atomic<bool> m_damaged = false, m_replaced = false;
     std::mutex m_mutex;
     Connection m_connection;
     Statements m_statements;

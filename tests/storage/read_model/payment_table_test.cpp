@@ -13,6 +13,7 @@
 #include "storage/read_model/schema.h"
 #include "storage/read_model/snapshot.h"
 #include "storage/read_model/writer.h"
+#include "storage/tables/page_checksums.h"
 #include "support/test_main.h"
 #include "view/filter/filter_node.h"
 #include "view/filter/search.h"
@@ -393,7 +394,7 @@ class PaymentTableTest : public QObject {
         FilledTable table(60);
         table.writer = base::unavailable({});
         if (cause == "version" || cause == "tables") {
-            auto connection = storage::Connection::open(table.path, storage::Connection::Mode::existing, nullptr);
+            auto connection = storage::open_with_checksums(table.path, storage::Connection::Mode::existing);
             QVERIFY(connection->execute(cause == "version" ? "PRAGMA user_version=1" : "DROP TABLE progress").ok());
         }
         if (cause == "garbage") std::ofstream(table.path) << std::string(9000, 'x');
@@ -410,7 +411,7 @@ class PaymentTableTest : public QObject {
         FilledTable table(60);
         table.writer = base::unavailable({});
         {
-            auto connection = storage::Connection::open(table.path, storage::Connection::Mode::existing, nullptr);
+            auto connection = storage::open_with_checksums(table.path, storage::Connection::Mode::existing);
             QVERIFY(connection->execute("UPDATE body SET data = CAST(substr(data, 1, 9) || x'7e' || substr(data, 11) AS BLOB) WHERE id = 1")
                         .ok());
         }
@@ -428,6 +429,29 @@ class PaymentTableTest : public QObject {
         QCOMPARE(table.writer->commit({}).error().code, ErrorCode::data_loss);
         QVERIFY(table.writer->reset().ok());
         QCOMPARE(table.total(), 0U);
+    }
+
+    void a_zeroed_sector_never_changes_the_result_of_a_search() {
+        constexpr std::uintmax_t sector = 512;
+        FilledTable table(600);
+        table.writer = base::unavailable({});
+        const std::string whole = table.path + ".whole";
+        std::filesystem::copy_file(table.path, whole);
+        const auto search = [&]() -> base::Result<std::uint64_t> {
+            auto snapshot = Snapshot::open(table.path, {});
+            return snapshot ? snapshot->count(view::Filter::parse("ref:INV").value(), {}) : snapshot.error();
+        };
+        const std::uint64_t expected = search().value();
+        QVERIFY(expected > 0);
+        int detected = 0;
+        for (std::uintmax_t at = sector; at < std::filesystem::file_size(whole); at += 3 * sector) {
+            std::filesystem::copy_file(whole, table.path, std::filesystem::copy_options::overwrite_existing);
+            std::fstream(table.path, std::ios::in | std::ios::out).seekp(static_cast<std::streamoff>(at)) << std::string(sector, '\0');
+            const auto found = search();
+            QVERIFY(found ? *found == expected : found.error().code == ErrorCode::data_loss);
+            detected += found ? 0 : 1;
+        }
+        QVERIFY(detected > 0);
     }
 
     void a_running_query_can_be_cancelled() {
