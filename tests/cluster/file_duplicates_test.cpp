@@ -5,6 +5,7 @@
 #include <QFile>
 #include <QSemaphore>
 
+#include "events/likeness.h"
 #include "storage/tables/index_file.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
