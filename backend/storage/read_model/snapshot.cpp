@@ -32,6 +32,7 @@ struct RunningQuery {
     const view::PaymentQuery& query;
     std::deque<Candidates> candidates = {};
     std::optional<base::Error> failure = {};
+    bool filters_late = false;  // The statement yields candidates, and its caller applies the filter.
 };
 
 }  // namespace
@@ -157,7 +158,9 @@ struct Snapshot::Parts {
         std::string sql = " FROM payment " + (condition->few ? "NOT INDEXED WHERE id IN " + sql_list(*condition->few) : index + " WHERE 1");
         sql += " AND " + first_condition + " AND " + condition->may;
         if (excludes) sql += std::string(" AND ") + not_excluded;
-        if (condition->must != condition->may) sql += " AND CASE WHEN " + condition->must + " THEN 1 ELSE matches(id) END";
+        state.filters_late = state.filters_late && condition->few && condition->must != condition->may;
+        if (condition->must != condition->may && !state.filters_late)
+            sql += " AND CASE WHEN " + condition->must + " THEN 1 ELSE matches(id) END";
         return sql;
     }
 
@@ -220,15 +223,18 @@ Result<> Snapshot::exclude(std::span<const Xid> xids) {
 
 Result<> Snapshot::scan(const view::PaymentQuery& query, std::uint64_t limit, const VisitPayment& visit) {
     return m_parts->unless_cancelled([&]() -> Result<> {
-        RunningQuery state{query};
+        // A few candidates are sorted first, so that only those up to the end of the page are decoded.
+        RunningQuery state{.query = query, .filters_late = limit > 0};
         const SqlOrder order = compile_order(query);
         const auto rows = m_parts->matching(state, order.index, order.after);
         if (!rows) return rows.error();
-        const std::string sql = "SELECT id" + *rows + " ORDER BY " + order.by + (limit < no_limit ? " LIMIT " + std::to_string(limit) : "");
+        const std::string sql = "SELECT id" + *rows + " ORDER BY " + order.by +
+                                (limit < no_limit && !state.filters_late ? " LIMIT " + std::to_string(limit) : "");
         return m_parts->run(state, sql, order.parameters, [&](std::int64_t id) -> Result<bool> {
             auto payment = m_parts->load(id);
             if (!payment) return payment.error();
-            return visit(std::move(*payment));
+            if (state.filters_late && !query.filter.matches(**payment, query.context)) return true;
+            return visit(std::move(*payment)) && --limit > 0;
         });
     });
 }
