@@ -117,13 +117,20 @@ std::optional<std::int64_t> Follower::lag_ns() const {
 
 void Follower::judge_load(RowFollower::Step step, std::int64_t read_before_hlc, Clock::time_point began) {
     const auto lag = lag_ns();
-    const bool backlog = step == RowFollower::Step::more || m_host.hub().is_far_behind();
     const std::lock_guard lock(m_mutex);
     const bool disturbed = !lag || m_status.rebuilding || !m_status.unwritable.empty() || Clock::now() - began > stalled_after;
     m_excused_lag_ns =
         disturbed ? std::numeric_limits<std::int64_t>::max() : std::clamp<std::int64_t>(*lag - current_lag_ns, 0, m_excused_lag_ns);
-    const bool overloaded = !disturbed && backlog && m_status.read_hlc > read_before_hlc && *lag - m_excused_lag_ns > overload_lag_ns;
-    m_overloaded_until = overloaded ? Clock::now() + overload_lasts : Clock::time_point();
+    const bool backlog = !disturbed && step == RowFollower::Step::more && m_status.read_hlc > read_before_hlc;
+    // Under overload the next step can take seconds, so the limit may be reached before it ends.
+    const std::chrono::nanoseconds left(backlog ? std::max<std::int64_t>(overload_lag_ns - (*lag - m_excused_lag_ns), 0) : 0);
+    m_overloaded_from = backlog ? Clock::now() + left : Clock::time_point();
+}
+
+bool Follower::overloaded() const {
+    if (m_host.hub().is_behind()) return true;
+    const auto since = Clock::now() - m_overloaded_from.load();
+    return since >= Clock::duration::zero() && since < overload_lasts;
 }
 
 void Follower::run() {
@@ -150,7 +157,7 @@ void Follower::run() {
 
         lock.lock();
         const bool left = rows_left || keyframes_left;
-        m_idle = !left && step == Step::done && m_waiters == 0 && Clock::now() > m_last_events + idle_after;
+        m_idle = !left && step == Step::done && m_waiters == 0 && !m_host.hub().is_behind() && Clock::now() > m_last_events + idle_after;
         auto next = m_idle ? Clock::now() + idle_interval : began + commit_interval;
         if (m_waiters > 0) next = Clock::now() + awaited_interval;
         if (step == Step::failed) next = Clock::now() + unwritable_interval;

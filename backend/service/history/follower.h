@@ -33,8 +33,8 @@ class Follower {
     void rebuild(std::uint64_t generation);  // the file of this generation is damaged
 
     std::optional<std::int64_t> lag_ns() const;  // the age of the oldest record that it has not read; empty if that is unknown
-    // It is working, but records arrive faster. This is false while it is stalled, rebuilds the file, or gains ground after either.
-    bool overloaded() const { return Clock::now() < m_overloaded_until.load(); }
+    // It or the hub is working, but records arrive faster. A stall or a rebuild is no overload, and neither is gaining ground after them.
+    bool overloaded() const;
 
   private:
     using Clock = std::chrono::steady_clock;
@@ -52,7 +52,7 @@ class Follower {
     std::condition_variable m_progressed, m_wanted;
     FollowerStatus m_status;
     Clock::time_point m_hurried_until, m_last_events;
-    std::atomic<Clock::time_point> m_overloaded_until{};
+    std::atomic<Clock::time_point> m_overloaded_from{};
     std::int64_t m_active_since_hlc = 0;  // when events last ended an idle period
     std::uint64_t m_listener = 0;
     std::int64_t m_excused_lag_ns = std::numeric_limits<std::int64_t>::max();  // what is left of the lag from a start, a stall or a rebuild

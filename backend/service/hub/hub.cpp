@@ -101,8 +101,6 @@ std::uint64_t Hub::backlog() {
     return m_inbox_events;
 }
 
-bool Hub::is_far_behind() { return backlog() > inbox_events_max; }
-
 void Hub::take(std::vector<events::Event>&& events) {
     bool wake = false;
     {
@@ -232,6 +230,7 @@ bool Hub::cycle() {
     m_pending = std::move(later);
     if (overrun > 0 && !ready.empty()) ready.push_back(overrun_gap(ready.front(), overrun));
     const bool any = !ready.empty();
+    m_behind = ready.size() >= patient_events_max;
     if (any) publish(ready, stopping ? now : edge);
     bool answered = false;
     {
@@ -240,6 +239,7 @@ bool Hub::cycle() {
         m_edge_done = std::min(edge, now);
         m_inbox_events += m_pending.size();  // until now what was taken has counted
         m_inbox_events -= taken;
+        m_behind = m_inbox_events - m_pending.size() >= patient_events_max;
         if (!any) m_overrun += overrun;  // it is told with the next that can be told
         answered = asked && m_end_asked <= m_edge_done;
     }

@@ -66,7 +66,7 @@ class Hub {
     // was called, or 0 if one of them did not answer in time. Set it before start().
     void set_barrier(std::function<std::int64_t()> barrier) { m_barrier = std::move(barrier); }
     std::uint64_t backlog();                            // events that were pushed and are not folded yet
-    bool is_far_behind();                               // so far that it drops trace events
+    bool is_behind() const { return m_behind; }         // it is folding a long backlog; events that wait for a slow node do not count
     // What was made before this hlc is in the view, as of the last fold: after catch_up() that is now, or the hub is late. Ages are judged as of
     // then, for what would end them may be on its way.
     std::int64_t watermark() const { return m_edge_done; }
@@ -174,7 +174,7 @@ class Hub {
 
     mutable std::mutex m_view_mutex;
     view::View m_view;
-    std::atomic<bool> m_other_names{false}, m_scheduled_seen{false};
+    std::atomic<bool> m_other_names{false}, m_scheduled_seen{false}, m_behind{false};
     std::vector<events::Event> m_node_events;           // m_view_mutex; taken by one reader, else its beginning stays
     std::vector<events::Event> m_rejections;           // m_view_mutex
     std::vector<events::Event> m_lost_records;          // m_view_mutex
