@@ -7,7 +7,6 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QtTest>
-#include <set>
 
 #include "console/places/desk/desk_cases.h"
 #include "console/places/timeline/timeline_scenes.h"
@@ -52,36 +51,24 @@ class ShellPaymentDialogTest : public QObject {
   private slots:
     void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
 
-    // "Three branches in doubt" are seen only with three banks.
-    void while_a_fault_waits_for_it_three_banks_are_proposed() {
-        for (const bool paidBefore : {false, true}) {
-            DeskCase made;
-            made.pay("INV-1");
-            auto events = made.takeEvents();
-            events::Event fault;
-            auto note = std::make_shared<events::Note>();
-            note->count = 1;
-            note->text = "crash after force COMMIT at T";
-            fault.node = base::NodeId::of("T");
-            fault.incarnation = events.back().incarnation;
-            fault.seq = 1'000'000;
-            fault.hlc = fault.at_ns = events.back().hlc + 1;
-            fault.kind = events::EventKind::fault_on;
-            fault.payload = std::shared_ptr<const events::Note>(std::move(note));
-            events.push_back(std::move(fault));
-            Surroundings all;
-            all.show(Trace{std::move(events), made.xid(), 0});
-            const auto accounts = all.feed->newest().accounts();
-            shell::NewPaymentDialog::Accounts last;
-            if (paidBefore) last = {std::pair{accounts.front().node, accounts.front().account}, std::pair{accounts.front().node, accounts.front().account}};
-            shell::NewPaymentDialog dialog(all.context(), events::ProtocolChoice{"2pc-pa"}, nullptr, last);
-            dialog.findChild<QLineEdit*>(QStringLiteral("newPayment.amount"))->setText(QStringLiteral("50"));
-            dialog.findChild<QLineEdit*>(QStringLiteral("newPayment.reference"))->setText(QStringLiteral("LESSON-1"));
-            const auto payment = dialog.findChild<QPushButton*>(QStringLiteral("newPayment.pay"))->property("payment").value<std::shared_ptr<events::Payment>>();
-            QVERIFY2(payment, qPrintable(dialog.findChild<QLabel*>(QStringLiteral("newPayment.problem"))->text()));
-            std::set<std::string> banks;
-            for (const auto& leg : payment->legs) banks.insert(leg.node.name());
-            QCOMPARE(banks.size(), std::size_t(3));
+    void with_real_money_nothing_is_preselected_and_enter_does_not_pay() {
+        for (const auto environment : {theme::Environment::Production, theme::Environment::Test}) {
+            Dialog d;
+            const auto last = d.dialog->accounts();
+            d.session->setCluster(environment, QStringLiteral("Rhein"), false);
+            d.dialog = std::make_unique<shell::NewPaymentDialog>(d.context(), events::ProtocolChoice{"2pc-pa"}, nullptr, last);
+            d.dialog->show();
+            d.write("newPayment.amount", "5.00");
+            d.write("newPayment.reference", "REAL-1");
+            for (const auto& [name, item] : {std::pair{"newPayment.from", 0}, std::pair{"newPayment.to", 1}}) {
+                QCOMPARE(d.box(name)->currentText(), QString());
+                QVERIFY2(!d.payment() && d.problem().endsWith(QStringLiteral("select an account.")), qPrintable(d.problem()));
+                d.box(name)->setCurrentIndex(item);
+            }
+            QVERIFY2(d.pay()->isEnabled(), qPrintable(d.problem()));
+            const QSignalSpy paid(d.pay(), &QPushButton::clicked);
+            for (auto* field : d.dialog->findChildren<QLineEdit*>()) QTest::keyClick(field, Qt::Key_Return);
+            QVERIFY(paid.isEmpty() && d.dialog->isVisible());
         }
     }
 

@@ -3,6 +3,7 @@
 #include <QComboBox>
 #include <QLineEdit>
 #include <QPushButton>
+#include <set>
 #include <QtTest>
 
 #include "console/feed/feed_support.h"
@@ -60,6 +61,47 @@ class ShellPaymentTest : public QObject {
         const auto xid = m_fed.selection().xid();
         QVERIFY(m_fed.untilKnown(xid));
         QCOMPARE(m_fed.feed().newest().find(xid)->protocol.name, runs.toStdString());
+    }
+
+    // "Three branches in doubt" are seen only with three banks.
+    void three_banks_are_proposed_only_for_a_fault_that_will_act_data() {
+        QTest::addColumn<QString>("rule");
+        QTest::addColumn<bool>("spent");
+        QTest::addColumn<bool>("proposed");
+        QTest::newRow("armed") << "crash after force COMMIT at T" << false << true;
+        QTest::newRow("spent") << "duplicate PREPARE once" << true << false;
+        QTest::newRow("for another payment") << "drop PREPARE for XID" << false << false;
+    }
+    void three_banks_are_proposed_only_for_a_fault_that_will_act() {
+        QFETCH(QString, rule);
+        QFETCH(bool, spent);
+        QFETCH(bool, proposed);
+        auto& client = m_fed.cluster().client();
+        const auto clear = qScopeGuard([&] { (void)client.clear_faults(std::nullopt, "test"); });
+        if (rule.contains(u"XID")) rule.replace(QStringLiteral("XID"), QString::fromStdString(m_fed.pay("OTHER-1").text()));
+        const auto fault = client.add_fault(rule.toStdString(), "test");
+        QVERIFY(fault.ok());
+        if (spent) QVERIFY(m_fed.untilKnown(m_fed.pay("SPENDS-1")));
+        QTRY_COMPARE(client.faults()->back().active, !spent);
+        QTRY_VERIFY(std::ranges::any_of(m_fed.feed().newest().faults(), [&](const auto& row) { return row.id == fault->id; }));
+        const auto first = m_fed.feed().newest().accounts().front();
+        const std::pair one{first.node, first.account};
+        for (const auto& last : {shell::NewPaymentDialog::Accounts{}, shell::NewPaymentDialog::Accounts{one, one}}) {
+            shell::NewPaymentDialog dialog(m_fed.context(), {}, nullptr, last);
+            const auto field = [&](const char* name) { return dialog.findChild<QLineEdit*>(QLatin1String(name)); };
+            QCOMPARE(QTest::qWaitFor([&] { return !field("newPayment.fee")->text().isEmpty(); }, proposed ? 5000 : 500), proposed);
+            if (!proposed) continue;
+            field("newPayment.amount")->setText(QStringLiteral("50"));
+            field("newPayment.reference")->setText(QStringLiteral("LESSON-1"));
+            const auto* pay = dialog.findChild<QPushButton*>(QStringLiteral("newPayment.pay"));
+            const auto payment = pay->property("payment").value<std::shared_ptr<events::Payment>>();
+            QVERIFY(payment);
+            std::set<std::string> banks;
+            for (const auto& leg : payment->legs) banks.insert(leg.node.name());
+            QCOMPARE(banks.size(), std::size_t(3));
+            dialog.findChild<QComboBox*>(QStringLiteral("newPayment.protocol"))->setCurrentIndex(1);
+            QCOMPARE(field("newPayment.fee")->text(), QString());
+        }
     }
 
   private:

@@ -13,6 +13,8 @@
 #include "base/written_amount.h"
 #include "engine/commit/machine.h"
 #include "engine/runtime/external_accounts.h"
+#include "engine/runtime/faults.h"
+#include "engine/runtime/impossible_faults.h"
 #include "feed/text/days.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -142,7 +144,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     m_sum->setObjectName(QStringLiteral("newPayment.sum"));
     m_pay = widgets::primaryButton(tr("Pay"), this);
     m_pay->setObjectName(QStringLiteral("newPayment.pay"));
-    m_pay->setDefault(true);
+    m_pay->setDefault(session->isPractice());
     auto* cancel = widgets::secondaryButton(tr("Cancel"), this);
 
     auto* outer = theme::padded<QVBoxLayout>(this, {20, 16, 20, 16}, 12);
@@ -192,6 +194,12 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
 
     fillAccounts(last);
     addExternalBanks(last);
+    if (!session->isPractice()) {
+        for (auto* box : {m_from, m_to}) {
+            box->setCurrentIndex(-1);
+            m_externalNames.at(box)->clear();
+        }
+    }
     fillProtocols();
     askTypes();
     connect(m_type, &QComboBox::currentIndexChanged, this, &NewPaymentDialog::showType);
@@ -202,12 +210,20 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
         connect(box->lineEdit(), &QLineEdit::editingFinished, this, &NewPaymentDialog::review);
     }
     for (auto* edit : {m_amount, m_currency, m_fee, m_reference, m_expires}) connect(edit, &QLineEdit::textChanged, this, &NewPaymentDialog::review);
+    // The armed fault may not act on a later day or under another protocol.
+    const auto dropProposedFee = [this] {
+        if (m_fee->text() == m_fee->property("proposed").toString()) m_fee->clear();
+    };
+    connect(m_protocol, &QComboBox::currentIndexChanged, this, dropProposedFee);
+    connect(m_day, &QDateEdit::dateChanged, this, dropProposedFee);
+    connect(m_fee, &QLineEdit::textEdited, this, [this] { m_fee->setProperty("proposed", QVariant()); });
     connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewPaymentDialog::review);
     connect(m_day, &QDateEdit::dateChanged, this, &NewPaymentDialog::review);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_pay, &QPushButton::clicked, this, &NewPaymentDialog::submit);
     m_key = "console-" + feed::newKey();
-    m_amount->setFocus();
+    if (session->isPractice()) m_amount->setFocus();
+    else m_from->setFocus();
     review();
 }
 
@@ -269,13 +285,39 @@ void NewPaymentDialog::fillAccounts(const Accounts& last) {
     if (m_accounts.size() > 1) m_to->setCurrentIndex(1);
     for (const auto& [box, one] : {std::pair{m_from, last[0]}, std::pair{m_to, last[1]}})
         if (const int item = box->findData(placeOf(one)); item >= 0) box->setCurrentIndex(item);
-    for (std::size_t i = 0; i < others.size(); ++i) {
-        auto* box = i == 0 ? m_to : m_feeTo;
-        box->setCurrentIndex(box->findData(placeOf(std::pair{others[i].node, others[i].account})));
-    }
-    if (others.size() < 2) return;
-    m_fee->setText(QStringLiteral("1"));  // without one its bank takes no part
-    m_fee->setProperty("proposed", m_fee->text());
+    std::vector<int> items;
+    items.reserve(others.size());
+    for (const auto& other : others) items.push_back(placeOf(std::pair{other.node, other.account}));
+    if (!items.empty() && m_context.session->isPractice()) proposeForFault(items);
+}
+
+// Whether the fault can still act on a new payment between these banks.
+static bool actsOnNewPayment(const client::Fault& fault, const view::View& view, const std::vector<base::NodeId>& banks) {
+    const auto rule = runtime::parse_fault(fault.rule);
+    if (!fault.active || !rule || !rule->xid.empty()) return false;
+    if (view.shape() && !runtime::why_never_fires(fault.rule, *view.shape()).empty()) return false;
+    return std::ranges::all_of(rule->nodes(), [&](base::NodeId name) {
+        const auto* node = view.node(name);
+        return !node || node->coordinator || std::ranges::find(banks, name) != banks.end();
+    });
+}
+
+// `items`: the creditor and the fee account. The view lists a fault until it is removed, so only the cluster knows whether it is spent.
+void NewPaymentDialog::proposeForFault(const std::vector<int>& items) {
+    const auto propose = [this, items, from = m_from->currentText(), to = m_to->currentText()](const base::Result<std::vector<client::Fault>>& faults) {
+        const bool untouched = m_from->currentText() == from && m_to->currentText() == to && m_feeTo->currentIndex() == 0 && !type() &&
+                               m_amount->text().isEmpty() && m_fee->text().isEmpty() && m_day->later().empty() && m_protocol->currentIndex() == 0;
+        if (!faults || !untouched) return;
+        std::vector<base::NodeId> banks{chosen(m_from).node};
+        for (const int item : items) banks.push_back(m_accounts[static_cast<std::size_t>(item)].node);
+        if (std::ranges::none_of(*faults, [&](const auto& fault) { return actsOnNewPayment(fault, m_context.feed->newest(), banks); })) return;
+        m_to->setCurrentIndex(m_to->findData(items[0]));
+        if (items.size() < 2) return;
+        m_feeTo->setCurrentIndex(m_feeTo->findData(items[1]));
+        m_fee->setProperty("proposed", QStringLiteral("1"));
+        m_fee->setText(QStringLiteral("1"));  // without one its bank takes no part
+    };
+    m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.faults(); }, propose);
 }
 
 // Each participant with external accounts gets one item, whose row has only a node.
@@ -295,7 +337,7 @@ void NewPaymentDialog::addExternalBanks(const Accounts& last) {
 }
 
 static view::AccountRow listedAccount(const std::vector<view::AccountRow>& accounts, const QComboBox* box) {
-    const int i = box->currentData().toInt();
+    const int i = box->currentIndex() < 0 ? -1 : box->currentData().toInt();
     return i >= 0 && static_cast<std::size_t>(i) < accounts.size() ? accounts[static_cast<std::size_t>(i)] : view::AccountRow{};
 }
 
@@ -372,6 +414,7 @@ const client::PaymentType* NewPaymentDialog::type() const {
 
 // A withdrawal comes from a wallet, a top-up goes to one. What fits already stays.
 void NewPaymentDialog::proposeWallet() {
+    if (!m_context.session->isPractice()) return;
     if (!type() || (type()->name != "withdraw" && type()->name != "top-up")) return;
     QComboBox *walletBox = m_to, *otherBox = m_from;
     if (type()->name == "withdraw") std::swap(walletBox, otherBox);
@@ -437,6 +480,8 @@ void NewPaymentDialog::review() {
     for (auto* box : {m_from, m_to, m_feeTo})
         if (problem.isEmpty() && !box->isHidden() && box->unfinished()) problem = tr("%1: no account matches \"%2\". Select one from "
                                                                                      "the list.").arg(box->accessibleName(), box->currentText());
+    for (const auto* box : {m_from, m_to})
+        if (problem.isEmpty() && !m_accounts.empty() && !box->isHidden() && box->currentIndex() < 0) problem = tr("%1: select an account.").arg(box->accessibleName());
     showExternalFields();
     if (problem.isEmpty()) problem = externalProblem();
     const auto* other = type();

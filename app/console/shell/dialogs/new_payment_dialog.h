@@ -41,7 +41,7 @@ class NewPaymentDialog : public QDialog {
   public:
     // Who pays and who is paid.
     using Accounts = std::array<std::pair<base::NodeId, std::string>, 2>;
-    // `usual`: how the cluster's payments commit that name no protocol. `last`: offered first; new accounts would push strangers to the front.
+    // `usual`: how the cluster's payments commit that name no protocol. `last`: preselected, but only in a sandbox or a drill.
     NewPaymentDialog(const feed::Context& context, const events::ProtocolChoice& usual, QWidget* parent, const Accounts& last = {});
     Accounts accounts() const;
 
@@ -53,6 +53,7 @@ class NewPaymentDialog : public QDialog {
 
   private:
     void fillAccounts(const Accounts& last);
+    void proposeForFault(const std::vector<int>& items);
     void addExternalBanks(const Accounts& last);
     bool isExternal(const QComboBox* box) const;
     void showExternalFields();
