@@ -24,7 +24,7 @@ class ShellPermissionsTest : public QObject {
         {"watch", "watch.pay", &view::Person::submit},
         {"desk", "deskStep.node.restart.T", &view::Person::act},
         {"desk", "note", &view::Person::resolve},
-        {"money", "alone", &view::Person::accounts},
+        {"money", "account.change", &view::Person::accounts},
         {"lab", "lab.restart", &view::Person::act},
         {"lab", "recipe.2", &view::Person::act},
         {"lab", "addFault", &view::Person::act},

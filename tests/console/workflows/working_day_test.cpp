@@ -76,8 +76,8 @@ class WorkingDayTest : public QObject {
         const base::Xid authorised = paid("BIKE-7", "card-authorise");
         m_console->context().navigator->openPayment("desk", authorised);
         QVERIFY(opens("follow.card-capture", "followDialog"));
-        QVERIFY(m_console->find<QAbstractButton>("follow.card-release")->text() != "Release");  // that gives up a claim here
-        QVERIFY(!m_console->find<QLineEdit>("follow.code"));                                    // nothing goes back
+        QVERIFY(m_console->find<QAbstractButton>("follow.card-release")->text() != "Release...");  // that gives up a claim here
+        QVERIFY(!m_console->find<QLineEdit>("follow.code"));                                       // nothing goes back
         QVERIFY(m_console->type("follow.amount", "80.00"));
         QTRY_VERIFY2(legs().contains("Mara Lindholm | credit | 40.00 EUR") && legs().endsWith("Velo Atelier | credit | 79.20 EUR"),
                      qPrintable(legs()));
@@ -97,7 +97,7 @@ class WorkingDayTest : public QObject {
         QVERIFY(client::load_types(m_console->client(), line, {"ana", "shops asked for it", "types-1"}).ok());
         m_console->context().navigator->openPayment("timeline", paid("INV-1"));
         QVERIFY(opens("follow.goodwill", "followDialog"));
-        QCOMPARE(m_console->find<QAbstractButton>("follow.goodwill")->text(), QString("Goodwill"));
+        QCOMPARE(m_console->find<QAbstractButton>("follow.goodwill")->text(), QString("Goodwill..."));
         QVERIFY(m_console->type("follow.amount", "5.00"));
         QVERIFY(acts("followDialog"));
         QTRY_VERIFY2(chain().contains("goodwill 5.00 EUR"), qPrintable(chain()));
@@ -106,6 +106,10 @@ class WorkingDayTest : public QObject {
     void a_return_says_why() {
         m_console->context().navigator->openPayment("timeline", paid("INV-1"));
         QVERIFY(opens("follow.return", "followDialog"));
+        QCOMPARE(m_console->find<QAbstractButton>("follow.return")->text(), QString("Return payment..."));
+        const QSignalSpy returned(m_console->find<QAbstractButton>("dialog.act"), &QAbstractButton::clicked);
+        QTest::keyClick(m_console->find<QAbstractButton>("dialog.act"), Qt::Key_Return);
+        QVERIFY(returned.isEmpty());
         QVERIFY(m_console->type("follow.code", "AC4"));
         QVERIFY(!m_console->find<QAbstractButton>("dialog.act")->isEnabled());
         for (const char* meant : {"AC04, account closed", "closed"}) {  // as the list offers it, and as the hint does

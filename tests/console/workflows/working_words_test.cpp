@@ -126,7 +126,8 @@ class WorkingWordsTest : public QObject {
         const base::Xid captured = followed(paid("CARD-1", "card-authorise"), "card-capture", 8'000);
         m_console->context().navigator->openPayment("timeline", followed(captured, "refund", 3'000));
         QTRY_VERIFY2(chain().endsWith("50.00 EUR refundable"), qPrintable(chain()));
-        QCOMPARE(m_console->find<QAbstractButton>("follow.return")->text(), QString("Reverse this refund"));
+        QCOMPARE(m_console->find<QAbstractButton>("follow.return")->text(), QString("Reverse this refund..."));
+        QCOMPARE(m_console->find<QAbstractButton>("follow.refund")->text(), QString("Refund payment..."));
         QVERIFY(m_console->press("follow.refund"));
         QTRY_VERIFY(m_console->find<QDialog>("followDialog"));
         QVERIFY(m_console->type("follow.amount", "60"));

@@ -50,7 +50,7 @@ QString bulkActionName(const ManyAction& action) {
     const batch::Group& group = action.groups.front();
     if (group.verdict == commit::Verdict::safe_to_commit) return ManyPane::tr("Commit");
     if (group.verdict == commit::Verdict::safe_to_roll_back) return ManyPane::tr("Roll back");
-    if (action.asks()) return ManyPane::tr("Abort at the coordinator");
+    if (action.aborts()) return ManyPane::tr("Abort at the coordinator");
     if (group.order && group.order->order == client::Action::refuse)
         return ManyPane::tr("Ask %1 to vote NO").arg(feed::qs(group.order->branch.name()));
     return ManyPane::tr("Retry");
@@ -557,9 +557,7 @@ void ManyPane::act(const QString& words) {
     emit ordering();
     if (offered->asks()) return askForAbort(m_payments, words);
     orderAnew(m_payments, words,
-              offered->groups.front().order->order == client::Action::refuse  ? feed::reason::asked_to_refuse
-              : offered->groups.front().order->order == client::Action::retry ? feed::reason::asked_at_desk
-                                                                              : feed::reason::passed_on);
+              offered->groups.front().order->order == client::Action::retry ? feed::reason::asked_at_desk : feed::reason::passed_on);
 }
 
 // While the pointer is on these buttons, one that is no longer needed keeps its position.
@@ -630,11 +628,14 @@ void ManyPane::askForAbort(const Payments& payments, const QString& words) {
         const auto order = [this, payments, asked](const std::string& reason, std::int64_t) {
             start(payments, bulkActionName(asked), {std::nullopt, m_context.session->actor()}, asked.groups, reason);
         };
-        m_asking = askWhy(Why::Order, tr("Abort at the coordinator"),
-                          tr("The coordinator will decide ABORT for each payment that is still collecting votes. Nothing is forced and no "
-                             "money moves. Finished payments are not affected.") +
-                              u' ' + feed::givesUpText(*m_context.session),
-                          tr("Abort"), order);
+        const QString effect =
+            asked.aborts()
+                ? tr("The coordinator will decide ABORT for each payment that is still collecting votes. Nothing is forced and no "
+                     "money moves. Finished payments are not affected.") +
+                      u' ' + feed::givesUpText(*m_context.session)
+                : tr("After this vote, the payments can only be aborted. It cannot be undone. Nothing is forced and no money moves.");
+        m_asking = asked.aborts() ? askWhy(Why::Order, bulkActionName(asked), effect, tr("Abort"), order)
+                                  : askWhy(Why::Order, asked.label(), effect, bulkActionName(asked), order);
         m_askingWords = words;
     });
 }
@@ -713,7 +714,7 @@ widgets::DialogFrame* ManyPane::askWhy(Why why, const QString& title, const QStr
     reason->setMaxLength(120);  // 500 bytes in any script
     const auto* due = why == Why::Order ? nullptr : new DueField(m_context, dialog);
     dialog->setSafeButton(tr("Cancel"));
-    dialog->setActButton(act, false);
+    dialog->setActButton(act, why == Why::Order);
     dialog->actButton()->setObjectName(QStringLiteral("manyConfirm"));
     connect(dialog, &widgets::DialogFrame::acted, this, [dialog, reason, due, then] {
         const auto lookAgain = due ? due->read() : std::optional<std::int64_t>(0);

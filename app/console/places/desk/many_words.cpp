@@ -76,7 +76,9 @@ bool isFine(const batch::Outcome& outcome) { return outcome.end == batch::End::d
 
 }  // namespace
 
-bool ManyAction::asks() const { return groups.front().order->order == client::Action::abort; }
+bool ManyAction::aborts() const { return groups.front().order->order == client::Action::abort; }
+
+bool ManyAction::asks() const { return aborts() || groups.front().order->order == client::Action::refuse; }
 
 std::size_t ManyAction::payments() const {
     return std::accumulate(groups.begin(), groups.end(), std::size_t{0},
@@ -107,7 +109,7 @@ QList<ManyAction> actionsOf(const batch::Summary& summary) {
 }
 
 QString byItselfText(const QList<ManyAction>& actions, const feed::Session& session) {
-    const bool aborts = std::ranges::any_of(actions, [](const ManyAction& one) { return one.asks(); });
+    const bool aborts = std::ranges::any_of(actions, [](const ManyAction& one) { return one.aborts(); });
     return aborts ? u' ' + feed::givesUpText(session) : QString();
 }
 

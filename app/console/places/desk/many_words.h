@@ -14,7 +14,8 @@ namespace indoubt::console::desk {
 struct ManyAction {
     QString words;                     // "Roll back %1": the label without its count
     std::vector<batch::Group> groups;  // of the summary
-    bool asks() const;                 // whether it asks for a reason first
+    bool aborts() const;               // at the coordinator
+    bool asks() const;                 // whether it decides the outcome, and so needs a confirmation with a reason
     std::size_t payments() const;
     QString label() const;   // "Roll back 24"
     QString button() const;  // the label, with an ellipsis if it asks

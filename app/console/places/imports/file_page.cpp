@@ -23,6 +23,7 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/data_table.h"
+#include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/export_dialog.h"
 #include "ui/widgets/labels.h"
@@ -161,7 +162,7 @@ QWidget* FilePage::makeFoot() {
     row->addWidget(m_note, 1);
     for (QWidget* one : std::initializer_list<QWidget*>{m_progress, m_stop, m_again, m_report, m_pay}) row->addWidget(one);
     connect(m_all, &QCheckBox::clicked, this, [this] { m_run.allowAll(m_all->checkState() != Qt::Unchecked); });
-    connect(m_pay, &QPushButton::clicked, &m_run, &FileRun::pay);
+    connect(m_pay, &QPushButton::clicked, this, [this] { m_context.session->isPractice() ? m_run.pay() : askToPay(); });
     connect(m_stop, &QPushButton::clicked, &m_run, &FileRun::stop);
     connect(m_again, &QPushButton::clicked, &m_run, &FileRun::ask);
     connect(m_report, &QPushButton::clicked, this, &FilePage::saveReport);
@@ -175,7 +176,7 @@ void FilePage::addCommands() {
         m_context.commands->add(this, {QLatin1String(id), text, detail, {}, glyph, std::move(run), std::move(whyNot)});
     };
     add(
-        "file.pay", tr("Pay the open payment file"), tr("same as the Pay button"), theme::Glyph::Send, [this] { m_run.pay(); },
+        "file.pay", tr("Pay the open payment file"), tr("same as the Pay button"), theme::Glyph::Send, [this] { askToPay(); },
         [this] { return m_run.stage() == Stage::Ready ? whyNotNow() : tr("no payment file is ready"); });
     add(
         "file.stop", tr("Stop paying the file"), tr("payments in progress will finish"), theme::Glyph::Pause, [this] { m_run.stop(); },
@@ -338,7 +339,7 @@ void FilePage::showFoot() {
         const auto& session = *m_context.session;
         if (session.environment() == theme::Environment::Production)
             doing.where = widgets::EnvironmentBand::environmentWord(session.environment()) + u' ' + session.cluster();
-        m_pay->setText(payWords(doing));
+        m_pay->setText(session.isPractice() ? payWords(doing) : tr("%1...").arg(payWords(doing)));
         m_pay->setAccessibleName(m_pay->text());
         m_pay->setEnabled(whyNotNow().isEmpty());
     } else if (busy) {
@@ -409,6 +410,22 @@ void FilePage::openEarlier(std::size_t order) {
         m_context.navigator->run(QStringLiteral("money.parked"));
     else if (earlier)
         m_context.navigator->openPayment(QStringLiteral("timeline"), earlier->xid);
+}
+
+void FilePage::askToPay() {
+    const auto& session = *m_context.session;
+    auto* dialog = new widgets::DialogFrame(session.environment(), session.cluster(), tr("Pay %1").arg(m_run.name()), window());
+    dialog->setObjectName(QStringLiteral("file.confirm"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->addWords(tr("The payments in the preview will be submitted. A committed payment cannot be cancelled."));
+    dialog->setActButton(payWords(m_run.doing()));
+    // The confirmation applies only to the preview that it was opened for.
+    connect(&m_run, &FileRun::changed, dialog, &QDialog::reject);
+    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog] {
+        dialog->accept();
+        if (whyNotNow().isEmpty()) m_run.pay();
+    });
+    dialog->open();
 }
 
 void FilePage::saveReport() {

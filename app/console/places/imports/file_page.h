@@ -45,6 +45,7 @@ class FilePage : public widgets::Surface {
     void tick(int row);
     void open(int row);
     void openEarlier(std::size_t order);
+    void askToPay();
     void saveReport();
     QString whyNotNow() const;
     QString noteText() const;

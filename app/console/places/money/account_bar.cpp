@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/account_bar.h"
 
-#include <QCheckBox>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -17,29 +16,22 @@
 
 namespace indoubt::console::money {
 
-using feed::qs;
-
 QString settingsText(const view::AccountRow& row) {
-    events::AccountLine line = view::line_of(row);
-    line.alone = false;  // shown by its own switch
+    const events::AccountLine line = view::line_of(row);
     if (line == events::AccountLine{line.account, line.holder, line.currency, line.posted_minor, line.limit_minor}) return {};
     return feed::localized(view::settings_words(line), {{"%1; %2", translatable("%1, %2")}});
 }
 
 AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
-    m_alone = new QCheckBox(tr("One debit at a time"), this);
-    m_alone->setObjectName(QStringLiteral("alone"));
-    connect(m_alone, &QCheckBox::clicked, this, [this](bool on) { order({.alone = on}); });
     m_words = new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
     m_words->setObjectName(QStringLiteral("account.settings"));
-    m_change = widgets::secondaryButton(tr("Change..."), this, true);
+    m_change = widgets::secondaryButton(tr("Change account..."), this, true);
     m_change->setObjectName(QStringLiteral("account.change"));
-    m_close = widgets::secondaryButton(tr("Close..."), this, true);
+    m_close = widgets::secondaryButton(tr("Close account..."), this, true);
     m_close->setObjectName(QStringLiteral("account.close"));
     connect(m_change, &QPushButton::clicked, this, &AccountBar::change);
     connect(m_close, &QPushButton::clicked, this, &AccountBar::close);
     auto* row = new QHBoxLayout;
-    row->addWidget(m_alone);
     row->addStretch();
     row->addWidget(m_change);
     row->addWidget(m_close);
@@ -54,7 +46,7 @@ AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(
 void AccountBar::show(const std::optional<view::AccountRow>& row) {
     m_row = row;
     setVisible(row.has_value());
-    if (row && !m_setting) showAgain();
+    if (row) showAgain();
 }
 
 void AccountBar::showAgain() {
@@ -62,13 +54,9 @@ void AccountBar::showAgain() {
     const QString off = feed::whyNoOrder(m_context, &view::Person::accounts);
     const bool closed = m_row->state == events::AccountState::closed;
     const bool ofABank = m_row->kind > events::AccountKind::loan;
-    m_alone->setChecked(m_row->alone);
     const QString words = settingsText(*m_row);
     m_words->setText(words);
     m_words->setVisible(!words.isEmpty());
-    feed::allow(m_alone, off,
-                tr("Each debit waits for the decision on the previous one. If this is off, a debit waits only when its result depends on "
-                   "money that is on hold."));
     feed::allow(m_change,
                 !off.isEmpty() ? off
                 : closed       ? tr("The account is closed")
@@ -81,31 +69,6 @@ void AccountBar::showAgain() {
                 : m_row->posted_minor > 0 ? m_context.session->whyNot(&view::Person::submit)
                                           : QString(),
                 tr("Close the account and transfer its balance to another account"));
-}
-
-void AccountBar::order(const events::AccountSettings& settings) {
-    if (!m_row) return;
-    client::AccountOrder order;
-    order.node = m_row->node;
-    order.account = m_row->account;
-    order.settings = settings;
-    m_context.session->sign(order);
-    showAgain();
-    m_setting = true;
-    setEnabled(false);
-    m_context.executor->run(
-        this, tr("change the account"), [order](client::OperatorClient& c) { return c.set_account(order); },
-        [this](const base::Result<view::AccountRow>& answer) {
-            setEnabled(true);
-            m_setting = false;
-            if (answer.ok() && m_row && m_row->node == answer->node && m_row->account == answer->account)
-                m_row = *answer;  // its event may still be on the way
-            showAgain();
-            if (!answer.ok())
-                return m_context.navigator->say(tr("The account was not changed. %1").arg(feed::errorText(answer.error())), true);
-            m_context.navigator->say(answer->alone ? tr("%1: one debit at a time.").arg(qs(answer->holder))
-                                                   : tr("%1: debits wait only when funds are short.").arg(qs(answer->holder)));
-        });
 }
 
 void AccountBar::change() {

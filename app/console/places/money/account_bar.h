@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The selected account's settings, and the switches and buttons that change them. A control changes only after the action has been logged.
+// The selected account's settings, and the buttons that open the dialogs to change them.
 #pragma once
 #include <QWidget>
 #include <optional>
@@ -7,7 +7,6 @@
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
 
-class QCheckBox;
 class QPushButton;
 
 namespace indoubt::console::money {
@@ -19,17 +18,14 @@ class AccountBar : public QWidget {
     void show(const std::optional<view::AccountRow>& row);  // none: there is nothing to change
 
   private:
-    void order(const events::AccountSettings& settings);
     void showAgain();
     void change();
     void close();
 
     feed::Context m_context;
     std::optional<view::AccountRow> m_row;
-    QCheckBox* m_alone;
     widgets::ElidedLabel* m_words;
     QPushButton *m_change, *m_close;
-    bool m_setting = false;  // a change is in progress
 };
 
 // "frozen; credit line 500.00 EUR"; empty if all settings are the defaults.

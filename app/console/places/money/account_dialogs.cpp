@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/account_dialogs.h"
 
+#include <QCheckBox>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -69,6 +70,13 @@ ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const vie
     m_ceiling = addBound(tr("Maximum balance"), "account.ceiling", row.ceiling_minor);
     m_dayLimit = addBound(tr("Daily limit"), "account.dayLimit", row.day_limit_minor);
     endRow();
+    m_alone = new QCheckBox(tr("One debit at a time"), this);
+    m_alone->setObjectName(QStringLiteral("alone"));
+    m_alone->setChecked(row.alone);
+    m_alone->setToolTip(
+        tr("Each debit waits for the decision on the previous one. If this is off, a debit waits only when its result depends on "
+           "money that is on hold."));
+    body()->addWidget(m_alone);
     m_aliases = addField(tr("Aliases, such as a phone number"), false);
     m_aliases->setObjectName(QStringLiteral("account.aliases"));
     m_aliases->setText(qs(row.aliases));
@@ -80,9 +88,10 @@ ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const vie
     m_ticket->setMaximumWidth(220);
     endRow();
     setSafeButton(tr("Cancel"));
-    setActButton(tr("Save"), false);
+    setActButton(tr("Change account"));
     actButton()->setObjectName(QStringLiteral("account.confirm"));
     connect(m_state, &widgets::SegmentedControl::currentChanged, this, &ChangeAccountDialog::review);
+    connect(m_alone, &QCheckBox::toggled, this, &ChangeAccountDialog::review);
     for (auto* field : {m_credit, m_ceiling, m_dayLimit, m_aliases})
         connect(field, &QLineEdit::textChanged, this, &ChangeAccountDialog::review);
     connect(this, &DialogFrame::acted, this, &ChangeAccountDialog::carryOut);
@@ -109,6 +118,7 @@ base::Result<events::AccountSettings> ChangeAccountDialog::wanted() const {
     if (*credit != -std::min<std::int64_t>(m_row.floor_minor, 0)) settings.floor_minor = -*credit;
     if (*ceiling != m_row.ceiling_minor) settings.ceiling_minor = *ceiling;
     if (*dayLimit != m_row.day_limit_minor) settings.day_limit_minor = *dayLimit;
+    if (m_alone->isChecked() != m_row.alone) settings.alone = m_alone->isChecked();
     if (const std::string aliases = m_aliases->text().simplified().toStdString(); aliases != m_row.aliases) settings.aliases = aliases;
     return settings;
 }
@@ -137,6 +147,7 @@ void ChangeAccountDialog::review() {
         words << (after.ceiling_minor >= after.posted_minor
                       ? tr("The account can receive another %1.").arg(amount(after.ceiling_minor - after.posted_minor))
                       : tr("The balance already exceeds this maximum, so credits are blocked."));
+    if (m_alone->isChecked()) words << tr("Each debit waits for the decision on the previous one.");
     m_consequence->setText(words.join(u' '));
     setBlockedWhy(*settings == events::AccountSettings{} ? tr("There are no changes to save.") : QString());
 }

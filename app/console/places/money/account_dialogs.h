@@ -5,6 +5,8 @@
 #include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/fwd.h"
 
+class QCheckBox;
+
 namespace indoubt::console::imports {
 class AccountBox;
 }
@@ -29,6 +31,7 @@ class ChangeAccountDialog : public widgets::DialogFrame {
     const view::AccountRow m_row;
     widgets::SegmentedControl* m_state;
     widgets::TextLabel* m_consequence;
+    QCheckBox* m_alone;
     QLineEdit *m_credit, *m_ceiling, *m_dayLimit, *m_aliases, *m_reason, *m_ticket;
 };
 

@@ -51,7 +51,7 @@ OpenAccountDialog::OpenAccountDialog(const feed::Context& context, QWidget* pare
     endRow();
     for (auto* bound : {m_credit, m_ceiling, m_dayLimit}) bound->setPlaceholderText(tr("none"));
     setSafeButton(tr("Cancel"));
-    setActButton(tr("Open account"), false);
+    setActButton(tr("Open account"));
     actButton()->setObjectName(QStringLiteral("open.confirm"));
     connect(m_bank, &QComboBox::currentIndexChanged, this, &OpenAccountDialog::review);
     connect(this, &DialogFrame::acted, this, &OpenAccountDialog::carryOut);

@@ -139,9 +139,9 @@ void PositionsPage::makeButtons() {
         connect(button, &QPushButton::clicked, this, act);
         return button;
     };
-    m_guarantee = add(tr("Guarantee fund..."), "positions.guarantee", [this] { m_acts->guarantee(*m_shown.standing); });
-    m_close = add(tr("Close window..."), "positions.close", [this] { m_acts->closeWindow(*m_shown.standing); });
-    m_settle = add(tr("Settle..."), "positions.settle", [this] { m_acts->settle(*m_shown.standing); });
+    m_guarantee = add(tr("Add to fund..."), "positions.guarantee", [this] { m_acts->guarantee(*m_shown.standing); });
+    m_close = add(tr("Close settlement window..."), "positions.close", [this] { m_acts->closeWindow(*m_shown.standing); });
+    m_settle = add(tr("Settle debts..."), "positions.settle", [this] { m_acts->settle(*m_shown.standing); });
 }
 
 // What a treasurer can do for one bank, in the order in which it is tried.
@@ -165,8 +165,8 @@ QWidget* PositionsPage::makeBankBar() {
     };
     using Standing = const clearing::Standing&;
     m_fund = add(tr("Add funds..."), "positions.fund", [this](Standing now, base::NodeId bank) { m_acts->fund(now, bank); });
-    m_credit = add(tr("Credit line..."), "positions.credit", [this](Standing now, base::NodeId bank) { m_acts->credit(now, bank); });
-    m_cap = add(tr("Cap..."), "positions.cap", [this](Standing now, base::NodeId bank) { m_acts->cap(now, bank, m_shown.caps[bank]); });
+    m_credit = add(tr("Set credit line..."), "positions.credit", [this](Standing now, base::NodeId bank) { m_acts->credit(now, bank); });
+    m_cap = add(tr("Set cap..."), "positions.cap", [this](Standing now, base::NodeId bank) { m_acts->cap(now, bank, m_shown.caps[bank]); });
     m_repay = add(tr("Repay fund..."), "positions.repay", [this](Standing now, base::NodeId bank) { m_acts->repay(now, bank); });
     row->addStretch();
     lines->addWidget(m_bankHead);

@@ -87,7 +87,7 @@ void SettlementActs::setUp() {
         if (!node.coordinator) agent->addItem(qs(node.node.name()) + u' ' + qs(node.title), feed::exact(node.node.name()));
     agent->setCurrentIndex(agent->count() - 1);
     box->body()->addWidget(agent);
-    box->setActButton(tr("Set up"), false);
+    box->setActButton(tr("Set up"));
     connect(box, &widgets::DialogFrame::acted, this, [this, box, agent] {
         client::SettleOrder wanted;
         wanted.action = SettleAction::agent;
@@ -151,7 +151,7 @@ void SettlementActs::askAmount(widgets::DialogFrame* box, const Question& questi
 void SettlementActs::fund(const clearing::Standing& standing, base::NodeId bank) {
     auto* box = dialog(tr("Add funds for %1").arg(title(bank)), "settlementFund");
     box->addWords(tr("External funds are credited to the settlement account of %1 at %2.").arg(title(bank), title(standing.agent)));
-    box->setActButton(tr("Add funds"), false);
+    box->setActButton(tr("Add funds"));
     const clearing::BankStanding& one = *standing.bank(bank);
     const std::int64_t lacks = one.due_minor - one.money_minor.value_or(0) - one.credit_minor;
     askAmount(box, {SettleAction::fund, bank, standing.currency, std::max<std::int64_t>(lacks, 0)});
@@ -162,7 +162,7 @@ void SettlementActs::credit(const clearing::Standing& standing, base::NodeId ban
     box->addWords(tr("%2 allows the settlement account of %1 to be overdrawn by this amount. Enter the collateral that %1 has pledged. It "
                      "is recorded in the audit trail.")
                       .arg(title(bank), title(standing.agent)));
-    box->setActButton(tr("Set credit line"), false);
+    box->setActButton(tr("Set credit line"));
     const clearing::BankStanding one = *standing.bank(bank);
     const std::int64_t proposed = one.lacks_minor() > 0 ? one.due_minor - one.money_minor.value_or(0) : one.credit_minor;
     const auto consequence = [one, currency = standing.currency](std::int64_t minor) {
@@ -179,7 +179,7 @@ void SettlementActs::guarantee(const clearing::Standing& standing) {
     box->addWords(tr("At settlement, you can use the fund to cover a bank's shortfall. The bank then owes that amount to the fund. The "
                      "fund holds %1 at %2. The amount that you add is external money.")
                       .arg(feed::amountText(standing.guarantee_minor, standing.currency), title(standing.agent)));
-    box->setActButton(tr("Add funds"), false);
+    box->setActButton(tr("Add funds"));
     const std::int64_t lacks = clearing::to_pay(standing.lacking()) - standing.guarantee_minor;
     askAmount(box, {SettleAction::guarantee, {}, standing.currency, std::max<std::int64_t>(lacks, 0)});
 }
@@ -190,7 +190,7 @@ void SettlementActs::repay(const clearing::Standing& standing, base::NodeId bank
     box->addWords(tr("%1 owes the fund %2. It repays from its settlement account, where %3 is available.")
                       .arg(title(bank), feed::amountText(one.owes_fund_minor, standing.currency),
                            feed::amountText(one.can_pay_minor(), standing.currency)));
-    box->setActButton(tr("Repay"), false);
+    box->setActButton(tr("Repay"));
     askAmount(box, {SettleAction::repay, bank, standing.currency, std::min(one.owes_fund_minor, one.can_pay_minor()), one.owes_fund_minor});
 }
 
@@ -199,7 +199,7 @@ void SettlementActs::cap(const clearing::Standing& standing, base::NodeId bank, 
     box->addWords(tr("A payment is aborted if it would make %1 owe the other banks more than this amount. Existing debts are not affected. "
                      "Enter 0 to allow no further debt, or leave the field empty to remove the cap.")
                       .arg(title(bank)));
-    box->setActButton(tr("Set cap"), false);
+    box->setActButton(tr("Set cap"));
     const auto consequence = [this, bank, currency = standing.currency](std::int64_t minor) { return capText(bank, minor, currency); };
     askAmount(box, {SettleAction::cap, bank, standing.currency, cap_minor, 0, consequence});
 }
@@ -208,7 +208,7 @@ void SettlementActs::closeWindow(const clearing::Standing& standing) {
     auto* box = dialog(tr("Close the window"), "settlementClose");
     box->addWords(tr("The current interbank debts of %1 become due. Later payments belong to the next window. This step moves no money.")
                       .arg(feed::amountText(clearing::to_pay(standing.not_yet_due()), standing.currency)));
-    box->setActButton(tr("Close the window"), false);
+    box->setActButton(tr("Close the window"));
     connect(box, &widgets::DialogFrame::acted, this, [this, box] {
         client::SettleOrder wanted;
         wanted.action = SettleAction::close_window;
@@ -246,7 +246,7 @@ void SettlementActs::settle(const clearing::Standing& standing) {
             box->addWords(refused + u' ' + tr("The guarantee fund holds only %1.").arg(holds));
         }
     }
-    box->setActButton(tr("Settle"), false);
+    box->setActButton(tr("Settle"));
     connect(box, &widgets::DialogFrame::acted, this, [this, box, cover, lacks] {
         client::SettleOrder wanted;
         wanted.action = SettleAction::settle;

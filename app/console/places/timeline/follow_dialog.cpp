@@ -74,7 +74,7 @@ FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment 
     m_words = addWords({});
     m_words->setObjectName(QStringLiteral("follow.fees"));
     setSafeButton(tr("Cancel"));
-    setActButton(feed::localized(types::title(m_type.name)), false);
+    setActButton(feed::localized(types::title(m_type.name)));
     for (QLineEdit* field : {m_amount, m_code})
         if (field) connect(field, &QLineEdit::textChanged, this, &FollowDialog::review);
     connect(this, &DialogFrame::acted, this, &FollowDialog::carryOut);

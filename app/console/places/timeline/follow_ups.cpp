@@ -252,8 +252,12 @@ void FollowUps::showButtons() {
         for (const auto& offer : offered) {
             // Returning a refund debits the customer, so the label must not suggest a credit.
             const bool undoes = offer.first == m_xid && offer.second == "return" && payment->payment->type == "refund";
-            const QString words = undoes ? tr("Reverse this refund") : feed::localized(types::title(offer.second));
-            auto* button = widgets::secondaryButton(words, m_buttons, true);
+            const QString words = undoes                           ? tr("Reverse this refund")
+                                  : offer.second == "return"       ? tr("Return payment")
+                                  : offer.second == "refund"       ? tr("Refund payment")
+                                  : offer.second == "card-capture" ? tr("Capture funds")
+                                                                   : feed::localized(types::title(offer.second));
+            auto* button = widgets::secondaryButton(tr("%1...").arg(words), m_buttons, true);
             button->setObjectName(QStringLiteral("follow.") + qs(offer.second));
             connect(button, &QPushButton::clicked, this, [this, offer] {
                 for (const auto& one : m_chain)

@@ -69,7 +69,7 @@ UsersDialog::UsersDialog(const feed::Context& context, QWidget* parent)
     m_currency->setText(qs(now.currency.code()));
     if (now.minor >= 0) m_amount->setText(qs(base::decimal_text(now.minor, now.currency.minor_digits())));
     setSafeButton(tr("Close"));
-    setActButton(tr("Set threshold"), false);
+    setActButton(tr("Set threshold"));
     actButton()->setObjectName(QStringLiteral("secondSet"));
     showPeople();
     connect(m_amount, &QLineEdit::textChanged, this, &UsersDialog::review);

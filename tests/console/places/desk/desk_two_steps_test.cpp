@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // If payments can be resolved only after a branch refuses, the first step is labelled as such, and the second step takes its position.
+#include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -80,9 +81,15 @@ struct ThreeToRefuse {
     }
     QString advice() const { return pane->findChild<widgets::TextLabel*>(QStringLiteral("manyAdvice"))->text(); }
     void press() {
-        QTRY_VERIFY2(offers(QStringLiteral("Ask C to vote NO on 3")), qPrintable(advice()));
+        QTRY_VERIFY2(offers(QStringLiteral("Ask C to vote NO on 3...")), qPrintable(advice()));
         const QPointer<QPushButton> main = button();
         QTest::mouseClick(main, Qt::LeftButton);
+        auto* confirm = pane->findChild<QPushButton*>(QStringLiteral("manyConfirm"));
+        QVERIFY(confirm && !confirm->isEnabled());
+        pane->findChild<QLineEdit*>(QStringLiteral("manyReason"))->setText(QStringLiteral("T is down"));
+        QTest::keyClick(confirm, Qt::Key_Return);
+        QVERIFY(cluster->refused == 0 && parts.executor.ordersToGo() == 0);
+        QTest::mouseClick(confirm, Qt::LeftButton);
         QTRY_VERIFY(cluster->refused == payments && parts.executor.ordersToGo() == 0);
         QTRY_VERIFY(!main->isEnabled());
         s.now = now;

@@ -27,6 +27,25 @@ class PayFileTest : public QObject {
     }
 
   private slots:
+    void with_real_money_and_from_the_palette_paying_needs_a_confirmation() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        tests::PaymentFiles files;
+        const QString path = files.csv(QStringLiteral("wages.csv"), {{"W-1", tests::velo, "10.00"}});
+        QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}) && untilReady(console));
+        console.context().navigator->run(QStringLiteral("file.pay"));
+        QVERIFY(console.press(QStringLiteral("dialog.safe")));
+        console.context().session->setCluster(console::theme::Environment::Production, QStringLiteral("Rhein"), false);
+        QVERIFY(console.press(QStringLiteral("file.pay")));
+        auto* confirm = console.find<QAbstractButton>(QStringLiteral("dialog.act"));
+        QVERIFY(confirm);
+        QCOMPARE(confirm->text(), QStringLiteral("Pay 1 now"));
+        QTest::keyClick(confirm, Qt::Key_Return);
+        QVERIFY2(payButton(console), "the preview is still waiting");
+        QVERIFY(console.press(QStringLiteral("dialog.act")) && untilDone(console));
+        QCOMPARE(tests::kindsOf(console), QStringList{"Paid 1"});
+    }
+
     void a_dropped_file_is_shown_then_paid_and_the_second_time_all_of_it_was_paid_before() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());

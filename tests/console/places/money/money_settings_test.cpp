@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The settings of the selected account. A switch moves only after the change is logged.
+// The settings of the selected account. Each change needs a dialog.
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
@@ -26,24 +26,29 @@ class MoneySettingsTest : public QObject {
         place.resize(1368, 828);
         place.show();
         place.activate();
-        auto* box = place.findChild<QCheckBox*>(QStringLiteral("alone"));
-        QVERIFY2(!box->isVisible(), "no account is chosen");
-        const auto accounts = m_fed.feed().view().accounts();
-        const auto& mara = *std::find_if(accounts.begin(), accounts.end(), [](const auto& row) { return row.holder == "Mara Lindholm"; });
-        const auto& other = *std::find_if(accounts.begin(), accounts.end(), [](const auto& row) { return row.holder == "Velo Atelier"; });
+        auto* change = place.findChild<QPushButton*>(QStringLiteral("account.change"));
+        QVERIFY2(!change->isVisible(), "no account is chosen");
+        const view::AccountRow mara = of("Mara Lindholm");
         m_fed.selection().selectAccount(mara.node, QString::fromStdString(mara.account));
-        QVERIFY(box->isVisible() && box->isEnabled() && !box->isChecked());
-        QTest::mouseClick(box, Qt::LeftButton, {}, QPoint(8, box->height() / 2));
-        QVERIFY2(!box->isChecked(), "not before the answer");
-        QTRY_VERIFY_WITH_TIMEOUT(m_fed.feed().newest().account(mara.node, mara.account)->alone, 5000);
-        QTRY_VERIFY(box->isChecked() && box->isEnabled());
-        m_fed.selection().selectAccount(other.node, QString::fromStdString(other.account));
-        QVERIFY(!box->isChecked());
-        m_fed.selection().selectAccount(mara.node, QString::fromStdString(mara.account));
-        QTRY_VERIFY(box->isChecked());
-        QTest::mouseClick(box, Qt::LeftButton, {}, QPoint(8, box->height() / 2));
-        QTRY_VERIFY_WITH_TIMEOUT(!m_fed.feed().newest().account(mara.node, mara.account)->alone, 5000);
-        QTRY_VERIFY(!box->isChecked());
+        QVERIFY2(!place.findChild<QCheckBox*>(QStringLiteral("alone")), "no single click changes an account");
+        QCOMPARE(place.findChild<QPushButton*>(QStringLiteral("account.close"))->text(), QStringLiteral("Close account..."));
+        const auto* settings = place.findChild<widgets::ElidedLabel*>(QStringLiteral("account.settings"));
+        for (const bool on : {true, false}) {
+            QTest::mouseClick(change, Qt::LeftButton);
+            const QPointer<widgets::DialogFrame> dialog = place.findChild<widgets::DialogFrame*>(QStringLiteral("changeAccountDialog"));
+            auto* box = dialog->findChild<QCheckBox*>(QStringLiteral("alone"));
+            QCOMPARE(box->isChecked(), !on);
+            box->click();
+            dialog->findChild<QLineEdit*>(QStringLiteral("account.reason"))->setText(QStringLiteral("audit"));
+            const QSignalSpy acted(dialog.data(), &widgets::DialogFrame::acted);
+            QTest::keyClick(dialog->actButton(), Qt::Key_Return);
+            QVERIFY(acted.isEmpty());
+            QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
+            QTRY_VERIFY(!dialog);
+            QTRY_COMPARE(of("Mara Lindholm").alone, on);
+            QTRY_COMPARE(settings->text().contains(QStringLiteral("one debit at a time")), on);
+            QVERIFY(!of("Velo Atelier").alone);
+        }
     }
 
     void a_wallet_is_opened_where_the_accounts_are() {
