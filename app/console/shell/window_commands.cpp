@@ -24,7 +24,11 @@
 namespace indoubt::console::shell {
 
 WindowCommands::WindowCommands(const feed::Context& context, const ClusterConnection& cluster, Workspace& workspace)
-    : QObject(&workspace), m_context(context), m_cluster(cluster), m_workspace(workspace) {}
+    : QObject(&workspace), m_context(context), m_cluster(cluster), m_workspace(workspace) {
+    // Queued, so that opening a payment in another place is one step and not two.
+    connect(context.selection, &feed::Selection::paymentChanged, this, &WindowCommands::remember, Qt::QueuedConnection);
+    connect(workspace.places(), &PlaceStack::currentChangedTo, this, &WindowCommands::remember, Qt::QueuedConnection);
+}
 
 void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files) {
     auto& commands = *m_context.commands;
@@ -100,8 +104,8 @@ void WindowCommands::addShortcuts() {
     key(QKeySequence(QStringLiteral("Ctrl+-")), command("view.smaller"), Qt::ApplicationShortcut);
     key(QKeySequence(QStringLiteral("Ctrl+0")), command("view.usual"), Qt::ApplicationShortcut);
     key(QKeySequence(Qt::Key_F11), command("view.full"), Qt::ApplicationShortcut);
-    key(QKeySequence(QStringLiteral("Alt+Left")), [this] { m_context.selection->back(); });
-    key(QKeySequence(QStringLiteral("Alt+Right")), [this] { m_context.selection->forward(); });
+    key(QKeySequence(QStringLiteral("Alt+Left")), [this] { revisit(-1); });
+    key(QKeySequence(QStringLiteral("Alt+Right")), [this] { revisit(1); });
     key(QKeySequence(QStringLiteral("Ctrl+Shift+C")), [this] { m_context.navigator->run(desk::areTogether(m_context) ? QStringLiteral("many.ticket") : QStringLiteral("copy.ticket")); });
     key(QKeySequence(QStringLiteral("Ctrl+Shift+H")), command("fault.clear"));
     key(QKeySequence(QStringLiteral("Ctrl+Shift+N")), [this] {
@@ -114,6 +118,34 @@ void WindowCommands::addShortcuts() {
             if (m_context.commands->run(QLatin1String(possible))) return;
         m_context.navigator->run(QStringLiteral("payment.claim"));  // or it says why not
     });
+}
+
+WindowCommands::Visit WindowCommands::shown() const {
+    const QString place = m_workspace.places()->current();
+    return {place == QLatin1String("story") ? QStringLiteral("timeline") : place, m_context.selection->xid()};
+}
+
+void WindowCommands::remember() {
+    constexpr qsizetype most = 200;
+    const Visit now = shown();
+    if (now.place.isEmpty() || (m_at >= 0 && m_history[m_at] == now)) return;
+    m_history.resize(m_at + 1);
+    // A place without a selection is not worth a step of its own once a payment is selected there.
+    if (m_at >= 0 && m_history.last() == Visit{now.place, {}}) m_history.removeLast();
+    m_history << now;
+    if (m_history.size() > most) m_history.removeFirst();
+    m_at = m_history.size() - 1;
+}
+
+// A hidden place keeps its search and its results, so only the selection has to be restored.
+void WindowCommands::revisit(int direction) {
+    remember();
+    if (m_at + direction < 0 || m_at + direction >= m_history.size()) return;
+    m_at += direction;
+    const Visit visit = m_history[m_at];
+    m_context.selection->selectPayment(visit.payment);
+    if (visit.place != shown().place) m_workspace.openPlace(visit.place);
+    m_history[m_at] = shown();  // The Desk may have selected a payment itself, which must not discard the later steps.
 }
 
 void WindowCommands::zoom(int direction) {

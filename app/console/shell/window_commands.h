@@ -19,6 +19,14 @@ class WindowCommands : public QObject {
     void languageChosen(indoubt::console::shell::Language language);
 
   private:
+    struct Visit {
+        QString place;
+        base::Xid payment;
+        friend bool operator==(const Visit&, const Visit&) = default;
+    };
+    Visit shown() const;
+    void remember();
+    void revisit(int direction);
     void copyTicket();
     void zoom(int direction);
     void fillScreen();
@@ -26,6 +34,8 @@ class WindowCommands : public QObject {
     feed::Context m_context;
     const ClusterConnection& m_cluster;
     Workspace& m_workspace;
+    QList<Visit> m_history;  // for Alt+Left and Alt+Right
+    qsizetype m_at = -1;
 };
 
 }  // namespace indoubt::console::shell

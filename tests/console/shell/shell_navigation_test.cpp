@@ -58,6 +58,46 @@ class ShellNavigationTest : public QObject {
         QCOMPARE(log->model()->eventAt(log->table()->currentIndex().row()).ref(), shown.ref());
     }
 
+    void alt_left_returns_to_the_results_data() {
+        QTest::addColumn<QString>("place");
+        QTest::addColumn<QString>("field");
+        QTest::addColumn<QString>("list");
+        QTest::newRow("Desk") << "desk"
+                              << "deskFilter"
+                              << "queueTable";
+        QTest::newRow("Watch") << "watch"
+                               << "paymentsFilter"
+                               << "paymentsTable";
+    }
+    void alt_left_returns_to_the_results() {
+        QFETCH(QString, place);
+        QFETCH(QString, field);
+        QFETCH(QString, list);
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        for (const char* reference : {"BACK-1", "BACK-2", "BACK-3", "OTHER-1"})
+            QVERIFY(console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::applied).ok());
+        console.context().navigator->openFiltered(place, QStringLiteral("ref:BACK"));
+        auto* table = console.find<QTableView>(list);
+        QTRY_COMPARE(table->model()->rowCount(), 3);
+        table->setFocus();
+        table->setCurrentIndex(table->model()->index(1, 0));
+        QCoreApplication::processEvents();
+        const base::Xid opened = console.context().selection->xid();
+        QTest::keyClick(table, Qt::Key_Return);
+        const auto* places = console.window().places();
+        QCOMPARE(places->current(), QStringLiteral("timeline"));
+
+        console.keys(Qt::Key_Left, Qt::AltModifier);
+        QCOMPARE(places->current(), place);
+        QCOMPARE(console.find<QLineEdit>(field)->text().trimmed(), QStringLiteral("ref:BACK"));
+        QTRY_VERIFY(table->model()->rowCount() == 3 && table->currentIndex().row() == 1);
+        QCoreApplication::processEvents();
+        console.keys(Qt::Key_Right, Qt::AltModifier);
+        QCOMPARE(places->current(), QStringLiteral("timeline"));
+        QCOMPARE(console.context().selection->xid(), opened);
+    }
+
     void three_keys_deliver_the_decision_of_a_payment() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());

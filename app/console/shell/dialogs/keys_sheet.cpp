@@ -48,7 +48,7 @@ KeysSheet::KeysSheet(bool singleKeys, QWidget* parent) : QDialog(parent) {
     auto* right = new QVBoxLayout;
     QList<KeyLine> everywhere{{tr("Ctrl+K"), tr("Find a payment or run a command")}, {tr("Ctrl+1 .. 6"), tr("Watch, Desk, Timeline, Log, Money, Lab")}, {tr("Ctrl+F"), tr("Filter this view")}};
     everywhere << KeyLine{tr("Ctrl+N"), tr("New payment")} << KeyLine{tr("Ctrl+O"), tr("Import a payment file")};
-    everywhere << QList<KeyLine>{{tr("F6"), tr("Next pane")}, {tr("Alt+Left, Right"), tr("Previous or next selection")}, {tr("Ctrl+C"), tr("Copy the selected rows")},
+    everywhere << QList<KeyLine>{{tr("F6"), tr("Next pane")}, {tr("Alt+Left, Right"), tr("Previous or next view and payment")}, {tr("Ctrl+C"), tr("Copy the selected rows")},
                                  {tr("Ctrl+Shift+C"), tr("Copy ticket text")}, {tr("Ctrl+Shift+N"), tr("Open the notification; Esc dismisses it")}, {tr("Ctrl++, Ctrl+-"), tr("Zoom in or out; Ctrl+0 resets")}, {tr("F11"), tr("Full screen")}, {tr("F1"), tr("Keyboard shortcuts")},
                                  {tr("Ctrl+Q"), tr("Quit")}};
     left->addWidget(block(tr("General"), everywhere, this));
