@@ -140,12 +140,12 @@ void AuditPage::showList() {
 }
 
 void AuditPage::exportDialog() {
-    feed::askToSaveCsv(m_context, this, tr("Export the audit log, newest first"), QStringLiteral("audit"), [this] { return asTable(); });
+    feed::askToSaveCsv(m_context, this, tr("Export the audit log"), QStringLiteral("audit"), [this] { return asTable(); });
 }
 
 void AuditPage::exportTo(const QString& path) { feed::saveCsv(m_context, this, path, asTable()); }
 
-// Reads page by page, newest first. It reports progress and can be cancelled between pages.
+// The cluster delivers pages newest first, so any other order requires reading all of them before writing.
 feed::CsvTable AuditPage::asTable() const {
     client::OrderQuestion question;
     const std::string written = view::filter_naming(m_rows->filter().toStdString(), m_context.session->actor());
@@ -153,13 +153,22 @@ feed::CsvTable AuditPage::asTable() const {
     question.limit = 0;
     if (m_context.feed->isPast()) question.until_hlc = m_context.feed->nowHlc() + 1;
     const view::Zone zone = feed::clockOf(m_context.session->zone());
-    const auto rows = [question, zone, look = m_rows->look()](client::OperatorClient* client, const std::stop_token& stop,
-                                                              const feed::CsvTable::Add& add) -> base::Result<QString> {
+    const auto rows = [question, zone, look = m_rows->look(), sort = m_rows->sort()](
+                          client::OperatorClient* client, const std::stop_token& stop,
+                          const feed::CsvTable::Add& add) -> base::Result<QString> {
         if (!client) return base::unavailable(msg("not connected to a cluster"));
         const AuditColumns columns = auditColumns();
-        const auto write = [&](const view::GivenOrder& order) { add(auditCells(columns, order, look)); };
+        AuditList held;
+        const auto write = [&](const view::GivenOrder& order) {
+            if (sort == AuditSort{}) return add(auditCells(columns, order, look));
+            held.orders.push_back(order);
+            if (!order.press.empty()) held.opened.insert(auditHeadKey(order));
+        };
         const auto all = client::each_order(*client, question, write, stop);
         if (!all) return all.error();
+        const AuditListPtr sorted = auditOpened(held, held.opened, sort);
+        for (const std::uint32_t place : sorted->shown)
+            if (!auditIsHead(*sorted, place)) add(auditCells(columns, sorted->orders[place], look));
         return feed::localized(view::incomplete_text(all->complete_until, zone));
     };
     return {auditHeads(), rows};

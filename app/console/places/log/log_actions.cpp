@@ -9,6 +9,7 @@
 #include "feed/text/wording.h"
 #include "places/log/fact_view.h"
 #include "places/log/log_filter_bar.h"
+#include "places/log/older_events.h"
 #include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::log {
@@ -56,8 +57,40 @@ void LogActions::registerCommands() {
         [this] { return m_query.text().trimmed().isEmpty() ? tr("no filter is set") : QString(); });
 }
 
+// The whole history may not fit in memory to be sorted, so a sorted list exports its own rows.
+feed::CsvTable LogActions::asSortedTable() const {
+    std::vector<view::RowId> ids(static_cast<std::size_t>(m_model->rowCount()));
+    view::EventRows older;
+    PaymentsByXid olderPayments;
+    for (int row = 0; view::RowId & id : ids) {
+        id = m_model->idAt(row++);
+        if (!LogModel::isOlder(id)) continue;
+        if (older.size() == 0) older = m_model->rowsOf(id);
+        if (const auto xid = m_model->row(id).xid; xid != view::no_xid) olderPayments[older.xid(xid)] = m_model->paymentOf(older.xid(xid));
+    }
+    const QString missing =
+        listsPart() ? tr("Only the listed events are included. To export all matches, restore the default order.") : QString();
+    const auto rows = [ids = std::move(ids), older, olderPayments, missing, recent = m_model->rows(), view = m_context.feed->view(),
+                       look = feed::csvLook(m_context)](client::OperatorClient*, const std::stop_token& stop,
+                                                        const feed::CsvTable::Add& add) -> base::Result<QString> {
+        for (std::size_t i = 0; i < ids.size() && !stop.stop_requested(); ++i) {
+            const events::Event event = (LogModel::isOlder(ids[i]) ? older : recent).event(LogModel::plain(ids[i]));
+            const auto known = event.xid.empty() ? nullptr : view.find(event.xid);
+            const auto evicted = olderPayments.find(event.xid);
+            add(view::event_cells(event, evicted != olderPayments.end() ? evicted->second : known ? known->payment : nullptr, look));
+        }
+        return missing;
+    };
+    return {view::event_heads(), rows};
+}
+
+bool LogActions::listsPart() const {
+    return m_table->mode() != LogMode::OnePayment && (m_context.feed->hasOlder() || m_context.feed->isFar() || m_query.running());
+}
+
 // The list holds only events in memory, but an export has all matches. They are the same without a cluster, and for one payment.
 feed::CsvTable LogActions::asTable() const {
+    if (m_model->sort()) return asSortedTable();
     const view::CsvLook look = feed::csvLook(m_context);
     const auto listed = [all = m_model->rows(), filtered = m_model->isFiltered(), matches = m_model->matches(),
                          count = static_cast<std::size_t>(m_model->rowCount() - m_model->olderRows()), view = m_context.feed->view(),
@@ -73,8 +106,7 @@ feed::CsvTable LogActions::asTable() const {
     question.actor = m_context.session->actor();
     question.zone = feed::clockOf(m_context.session->zone());
     if (m_context.feed->isPast()) question.until_hlc = m_context.feed->nowHlc() + 1;
-    const bool whole =
-        m_table->mode() != LogMode::OnePayment && (m_context.feed->hasOlder() || m_context.feed->isFar() || m_query.running());
+    const bool whole = listsPart();
     const auto rows = [listed, whole, question, watched = m_context.session->watched(), delivered = m_context.feed->newestRows(), look](
                           client::OperatorClient* client, const std::stop_token& stop,
                           const feed::CsvTable::Add& add) mutable -> base::Result<QString> {

@@ -19,6 +19,8 @@ class LogActions : public QObject {
     feed::CsvTable asTable() const;
 
   private:
+    feed::CsvTable asSortedTable() const;
+    bool listsPart() const;  // further events may match
     void registerCommands();
     void openTimeline(const QModelIndex& index);
     void cellMenu(const QModelIndex& index, QPoint at);

@@ -8,6 +8,8 @@
 
 namespace indoubt::console::watch {
 
-feed::CsvTable paymentsTable(const feed::Context& context, const QString& filter, view::PaymentOrder order = {});
+// Payments in `first` precede the others, in that order. The service cannot sort by cause.
+feed::CsvTable paymentsTable(const feed::Context& context, const QString& filter, view::PaymentOrder order = {},
+                             const std::vector<base::Xid>& first = {});
 
 }  // namespace indoubt::console::watch

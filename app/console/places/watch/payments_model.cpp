@@ -114,7 +114,7 @@ void PaymentsModel::ask() {
     m_groupsAnswered = m_scanning = false;
     m_stuckPending = 0;
     m_pastHlc = m_context.feed->pastHlc();
-    if (!grouped()) return m_pages->ask(m_filter, m_sort ? view::PaymentOrder{sortField(m_sort->column), m_sort->down} : view::PaymentOrder{});
+    if (!grouped()) return m_pages->ask(m_filter, sortOrder());
     m_pages->clear();
     findStuck();
 }
@@ -270,6 +270,13 @@ void PaymentsModel::showGroups(std::vector<Group> shown, bool first) {
     m_groups = std::move(shown);
     if (first || rows != m_rows) resetRows(std::move(rows));
     else repaint();
+}
+
+std::vector<base::Xid> PaymentsModel::groupedPayments() const {
+    std::vector<base::Xid> all;
+    if (!grouped()) return all;
+    for (const Group& group : m_groups) all.insert(all.end(), group.payments.begin(), group.payments.end());
+    return all;
 }
 
 void PaymentsModel::toggleGroup(int row) {

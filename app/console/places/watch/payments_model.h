@@ -44,6 +44,8 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
     Order order() const { return m_order; }
     void setSort(widgets::ChosenSort sort);  // nothing: the list's own order
     const widgets::ChosenSort& sort() const { return m_sort; }
+    view::PaymentOrder sortOrder() const { return m_sort ? view::PaymentOrder{sortField(m_sort->column), m_sort->down} : view::PaymentOrder{}; }
+    std::vector<base::Xid> groupedPayments() const;  // in the order shown, including folded groups; empty if the list is not grouped
     void showTo(int last, int first = 0) { m_pages->show(first, last); }  // the visible rows
     void setActive(bool active) { m_pages->setActive(active); }
     void setHeld(bool held);

@@ -432,12 +432,12 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
     menu.exec(pos);
 }
 
-feed::CsvTable PaymentsPane::asTable() const { return paymentsTable(m_context, m_filter); }
+feed::CsvTable PaymentsPane::asTable() const { return paymentsTable(m_context, m_filter, m_model->sortOrder(), m_model->groupedPayments()); }
 
 void PaymentsPane::exportAll() {
     if (m_context.feed->outOfTouch() && !m_context.feed->isPast() && m_context.executor->hasClient())
         return m_context.navigator->say(tr("Cannot export: the cluster is not responding."), true);
-    feed::askToSaveCsv(m_context, this, tr("Export payments, newest first"), tr("payments", "a file's name"), [this] { return asTable(); });
+    feed::askToSaveCsv(m_context, this, tr("Export payments"), tr("payments", "a file's name"), [this] { return asTable(); });
 }
 
 void PaymentsPane::copyListed() {

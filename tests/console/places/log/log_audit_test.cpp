@@ -102,6 +102,14 @@ class LogAuditTest : public QObject {
         };
         press(1);
         QTRY_COMPARE(column(table, 1), (QStringList{"ana", "ben", "cem"}));
+        const QTemporaryDir sortedIn;
+        QFile sorted(sortedIn.filePath(QStringLiteral("sorted.csv")));
+        console.window().findChild<console::log::AuditPage*>()->exportTo(sorted.fileName());
+        QTRY_VERIFY(sorted.exists());
+        QVERIFY(sorted.open(QIODevice::ReadOnly));
+        QStringList users;
+        while (!sorted.atEnd()) users << QString::fromUtf8(sorted.readLine()).section(u',', 1, 1);
+        QCOMPARE(users.mid(1), column(table, 1));
         press(1);
         QTRY_COMPARE(column(table, 1), (QStringList{"cem", "ben", "ana"}));
 

@@ -64,6 +64,23 @@ class LogSortTest : public QObject {
         theme::Theme::install(*qApp, theme::ThemeChoice::Light);
         m_trace = tests::busy_trace(60);
     }
+    void an_export_has_the_order_of_the_list() {
+        tests::Surroundings s;
+        log::LogPane pane(s.context());
+        pane.resize(1368, 828);
+        pane.show();
+        s.show(m_trace);
+        QTRY_VERIFY(!pane.counting() && pane.model()->rowCount() > 100);
+        click(pane, LogModel::Title);
+        QTRY_VERIFY(pane.model()->sort().has_value());
+        std::vector<view::CsvCells> saved, listed;
+        QVERIFY(pane.asTable().rows(nullptr, {}, [&](const view::CsvCells& cells) { saved.push_back(cells); }).ok());
+        for (int row = 0; row < pane.model()->rowCount(); ++row) {
+            const events::Event event = pane.model()->eventAt(row);
+            listed.push_back(view::event_cells(event, pane.model()->paymentOf(event.xid), feed::csvLook(s.context())));
+        }
+        QVERIFY(saved == listed);
+    }
     void a_header_click_sorts_all_events_data() {
         QTest::addColumn<QString>("filter");
         QTest::newRow("all") << QString();

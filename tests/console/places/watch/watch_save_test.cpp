@@ -56,8 +56,17 @@ class WatchSaveTest : public QObject {
         QVERIFY(rows[340].contains(QStringLiteral(",OLD-1,")));
     }
 
-    // A table of any length is streamed as it is read. If the list is sorted differently, the dialog says so first.
-    void the_dialog_names_the_order_of_the_file_and_not_that_of_the_list() {
+    void the_payments_of_a_grouped_list_keep_its_order() {
+        const auto& view = m_parts->feed.view();
+        const auto table = console::watch::paymentsTable(m_parts->context, QStringLiteral("ref:NEW"), {}, {view.at(4).xid, view.at(9).xid});
+        QStringList rows;
+        QVERIFY(
+            table.rows(m_cluster.get(), {}, [&](const view::CsvCells& row) { rows << QString::fromStdString(view::csv_row(row)); }).ok());
+        QCOMPARE(rows.size(), 40);
+        QVERIFY(rows[0].contains(u",NEW-305,") && rows[1].contains(u",NEW-310,") && rows[2].contains(u",NEW-340,"));
+    }
+
+    void the_file_has_the_order_of_the_list() {
         console::watch::PaymentsPane pane(m_parts->context, nullptr);
         pane.resize(1368, 600);
         pane.show();
@@ -72,16 +81,14 @@ class WatchSaveTest : public QObject {
         QTest::mouseClick(pane.findChild<QPushButton*>(QStringLiteral("payments.export")), Qt::LeftButton);
         auto* dialog = pane.findChild<console::widgets::ExportDialog*>(QStringLiteral("exportDialog"));
         QVERIFY(dialog);
-        QVERIFY2(dialog->windowTitle().contains(QStringLiteral("newest first")), qPrintable(dialog->windowTitle()));
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
         emit dialog->chosen(m_path);
         QVERIFY(said.wait(15000));
         const QStringList rows = lines();
         QCOMPARE(rows.size(), 341);
-        const auto begun = rows.first().split(u',').indexOf(QStringLiteral("started"));
-        QVERIFY2(begun >= 0, qPrintable(rows.first()));
-        for (qsizetype row = 2; row < rows.size(); ++row)
-            QVERIFY2(rows[row].section(u',', begun, begun) <= rows[row - 1].section(u',', begun, begun), qPrintable(rows[row]));
+        for (int row = 0; row < 40; ++row)
+            QVERIFY2(rows[row + 1].contains(QStringLiteral(",NEW-%1,").arg(301 + row)), qPrintable(rows[row + 1]));
+        QVERIFY2(rows[41].contains(QStringLiteral(",OLD-1,")), qPrintable(rows[41]));
     }
 
     void a_filter_narrows_both() {
