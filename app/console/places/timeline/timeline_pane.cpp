@@ -7,6 +7,7 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
+#include "feed/filter/filter_language.h"
 #include "feed/text/customer_words.h"
 #include "feed/invariants/invariants_badge.h"
 #include "feed/text/localized.h"
@@ -195,6 +196,7 @@ QWidget* TimelinePane::buildBelow() {
     m_tableHead = events->head();
     events->setMinimumWidth(360);  // in a narrow window the detail gives way
     m_tableHead->setRemark(tr("in causal order"));
+    addFilter();
 
     m_inspector = new log::EventInspector(false, this);
     connect(m_inspector, &log::EventInspector::eventRequested, this, &TimelinePane::jump);
@@ -218,6 +220,53 @@ QWidget* TimelinePane::buildBelow() {
     m_columns->setSizes({812, 556});
     m_details->hide();
     return m_columns;
+}
+
+void TimelinePane::addFilter() {
+    m_language = feed::paymentFilterLanguage(context());
+    m_field = new widgets::FilterField(this);
+    m_field->setObjectName(QStringLiteral("timelineFilter"));
+    m_field->setAccessibleName(tr("Filter this payment's events"));
+    m_field->setFieldHint(QStringLiteral("node: kind:"));
+    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
+    m_field->setMaximumWidth(280);
+    m_field->setLanguage(m_language.get());
+    m_field->setResults([this] { return m_table; });
+    m_tableHead->addRight(m_field);
+    connect(m_field, &widgets::FilterField::filterChanged, this, [this](const QString& text) {
+        if (const auto filter = view::Filter::parse(text.toStdString())) m_filter = *filter;
+        filterEvents();
+    });
+    connect(m_panel->events(), &QAbstractItemModel::modelReset, this, &TimelinePane::filterEvents);
+    connect(m_panel->events(), &QAbstractItemModel::rowsInserted, this, &TimelinePane::filterEvents);
+}
+
+// Rows are hidden and not removed, because a row's number is the event's index in the diagram.
+void TimelinePane::filterEvents() {
+    const auto& all = m_panel->payment()->model()->events;
+    std::vector<bool> shown(all.size(), m_filter.empty());
+    if (!m_filter.empty()) {
+        view::EventStore store;  // The payment's events may no longer be among those of the feed.
+        std::vector<view::RowId> ids;
+        for (const events::Event& event : all) {
+            std::size_t position = 0;
+            ids.push_back(store.append(event, &position) ? store.rows().at(position) : view::no_row);
+        }
+        const feed::Session& session = *context().session;
+        const std::string actor = session.actor();
+        const auto watched = session.watched();
+        view::EventMatcher matcher(m_filter, store.rows(), {&feed().view(), feed().nowHlc(), feed::clockOf(session.zone()), actor, watched.get()});
+        for (std::size_t i = 0; i < ids.size(); ++i) shown[i] = ids[i] != view::no_row && matcher.matches(ids[i], store.rows().row(ids[i]));
+    }
+    for (int row = 0; const bool show : shown) m_table->setRowHidden(row++, !show);
+    const auto count = static_cast<std::uint64_t>(std::count(shown.begin(), shown.end(), true));
+    m_field->setCountText(m_filter.empty() ? QString() : feed::countText(count));
+}
+
+bool TimelinePane::focusFilter() {
+    if (m_columns->isHidden()) return false;
+    m_field->focusAndSelect();
+    return true;
 }
 
 bool TimelinePane::eventFilter(QObject* watched, QEvent* event) {

@@ -4,6 +4,8 @@
 #pragma once
 #include "feed/stream/place.h"
 #include "places/timeline/timeline_panel.h"
+#include "ui/widgets/filter_field.h"
+#include "view/filter/filter.h"
 
 class QSplitter;
 class QPushButton;
@@ -29,6 +31,7 @@ class TimelinePane : public feed::Place {
     QString title() const override { return tr("Timeline"); }
     void activate() override;
     void deactivate() override;
+    bool focusFilter() override;
     QList<QWidget*> regions() const override;
 
     void showPayment(const base::Xid& xid);
@@ -48,6 +51,8 @@ class TimelinePane : public feed::Place {
     void showEvent(int index);
     void jump(const events::EventRef& event);
     QWidget* buildBelow();
+    void addFilter();
+    void filterEvents();
     TimelinePanel* m_panel;
     PaymentHead* m_head;
     FollowUps* m_followUps;
@@ -55,6 +60,9 @@ class TimelinePane : public feed::Place {
     feed::InvariantsBadge* m_badge;
     widgets::DataTable* m_table = nullptr;
     widgets::PaneHead *m_tableHead = nullptr, *m_detailHead = nullptr;
+    std::unique_ptr<widgets::FilterLanguage> m_language;
+    widgets::FilterField* m_field = nullptr;
+    view::Filter m_filter;
     log::EventInspector* m_inspector = nullptr;
     QSplitter *m_rows, *m_columns = nullptr, *m_details = nullptr;
     QPushButton *m_pin, *m_customer;

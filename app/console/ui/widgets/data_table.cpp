@@ -211,7 +211,7 @@ void DataTable::keyPressEvent(QKeyEvent* event) {
     if (event->matches(QKeySequence::Copy)) return copySelectedRows();
     if (plain && (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)) {
         if (currentIndex().isValid()) emit rowActivated(currentIndex());
-        else if (model() != nullptr && model()->rowCount() > 0) setCurrentIndex(model()->index(0, 0));
+        else if (model() != nullptr && model()->rowCount() > 0) setCurrentIndex(model()->index(isRowHidden(0) ? rowAt(0) : 0, 0));
         return;
     }
     if (plain && m_singleKeys && (event->key() == Qt::Key_J || event->key() == Qt::Key_K)) {

@@ -35,6 +35,7 @@ class TimelinePaneTest : public QObject {
     void letters_zoom_pan_fit_and_change_the_axis();
     void wheel_keeps_the_instant_under_the_pointer();
     void drag_pans_and_click_chooses();
+    void events_can_be_searched();
     void chosen_event_is_one_everywhere();
     void growth_does_not_move_what_is_looked_at();
     void pinned_pane_keeps_its_payment();
@@ -94,6 +95,34 @@ void TimelinePaneTest::letters_zoom_pan_fit_and_change_the_axis() {
     QTest::keyClick(canvas, Qt::Key_Plus);
     QVERIFY(canvas->window().scale > fitted);
     s.session->setSingleKeys(true);
+}
+
+void TimelinePaneTest::events_can_be_searched() {
+    tests::Surroundings s;
+    s.show(tests::committed_trace());
+    TimelinePane pane(s.context());
+    pane.resize(1368, 828);
+    pane.show();
+    auto* field = pane.findChild<widgets::FilterField*>(QStringLiteral("timelineFilter"));
+    auto* table = pane.findChild<widgets::DataTable*>(QStringLiteral("timelineEvents"));
+    QVERIFY(pane.focusFilter());
+    QCOMPARE(pane.focusWidget(), field);
+    const auto model = pane.panel()->payment()->model();
+    const auto lists = [&](const QString& filter, const auto& wanted) {
+        field->setText(filter);
+        QTest::keyClick(field, Qt::Key_Return);
+        int row = 0;
+        return std::ranges::all_of(model->events, [&](const events::Event& event) { return table->isRowHidden(row++) != wanted(event); });
+    };
+    const auto atB = [](const events::Event& event) { return event.node.name() == "B"; };
+    QVERIFY(lists(QStringLiteral("kind:append"), [](const events::Event& event) { return event.kind == events::EventKind::append; }));
+    QVERIFY(lists(QStringLiteral("nosuchword"), [](const events::Event&) { return false; }));
+    QVERIFY(lists(QStringLiteral("kind:append node:B"), [&](const events::Event& event) { return event.kind == events::EventKind::append && atB(event); }));
+    const int found = table->rowAt(0);
+    QVERIFY(found > 0);
+    table->setCurrentIndex(table->model()->index(found, 0));
+    QCOMPARE(pane.panel()->canvas()->selectedEvent(), found);
+    QVERIFY(lists({}, [](const events::Event&) { return true; }));
 }
 
 void TimelinePaneTest::wheel_keeps_the_instant_under_the_pointer() {
