@@ -17,8 +17,10 @@ indoubt_library(net/hosts     COMPILE_SOON ARROWS commit security base PRIVATE_L
 indoubt_library(net/transport ARROWS wire rpc ports security LIBRARIES Threads::Threads absl::synchronization)
 indoubt_library(net/etcd      COMPILE_SOON ARROWS commit ports security PRIVATE_LIBRARIES transport etcd_messages fmt::fmt)
 
+indoubt_library(payments/types ARROWS events base)
+
 # What the events say about payments, accounts and nodes.
-indoubt_library(view        LAYERS fold queries store filter timeline audit export ARROWS commit events ledger base)
+indoubt_library(view        LAYERS fold queries store filter timeline audit export ARROWS types commit events ledger base)
 indoubt_library(view/advice COMPILE_SOON ARROWS view commit events base)
 indoubt_library(view/summary ARROWS view events base)
 
@@ -26,7 +28,6 @@ indoubt_library(view/summary ARROWS view events base)
 indoubt_library(messaging/outbox RUN_FAST ARROWS events base PRIVATE_LIBRARIES fmt::fmt)
 indoubt_library(messaging/subscriptions COMPILE_SOON ARROWS outbox PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 
-indoubt_library(payments/types    ARROWS events base)
 indoubt_library(payments/clearing COMPILE_SOON ARROWS view events base)
 indoubt_library(payments/risk     RUN_FAST ARROWS types view events base)
 indoubt_library(payments/workbook RUN_FAST ARROWS base LIBRARIES pugixml::pugixml PRIVATE_LIBRARIES PkgConfig::LIBZIP fmt::fmt)
@@ -63,7 +64,7 @@ indoubt_library(rpcs COMPILE_SOON ARROWS events base)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc COLD accounts actions settlement alerts grpc
-                ARROWS rpcs outbox subscriptions clearing risk statements types rules channels summary view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
+                ARROWS rpcs outbox subscriptions clearing risk statements types rules channels summary advice view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
                 PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(cluster LAYERS config node repair history control xa COLD config repair history xa
                 ARROWS factory recovery databases service transport storage runtime)

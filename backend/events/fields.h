@@ -282,6 +282,8 @@ template <class V>
 constexpr void visit_fields(V& v, In<V, ApprovalRequest>& x) {
     v.kind(1, "kind", x.kind, static_cast<int>(OrderKind::compensate));
     v.node(2, "branch", x.branch);
+    v.flag(3, "all_branches", x.all_branches);
+    v.flag(4, "safe_only", x.safe_only);
 }
 
 template <class V>

@@ -28,6 +28,7 @@ enum class NoteKind : std::uint8_t {
     rejection = 10,  // an operator action was rejected
     alert = 11,      // an alert fires or resolves
     label = 12,      // the payment is marked as fraud or as good
+    intent = 13,     // one outcome is to be brought about at all branches; the steps follow as actions
 };
 
 // Such a note changes nothing at a node, and is written only for a payment that other records have already described.
@@ -41,6 +42,8 @@ enum class ActionKind : std::uint8_t { other = 0, open_accounts = 1, pay = 2, pa
 struct ApprovalRequest {
     OrderKind kind = OrderKind::force_rollback;  // or force_commit
     base::NodeId branch = {};                    // empty: every branch in doubt
+    bool all_branches = false;                   // also those that are unreachable now; an approval is then the intent
+    bool safe_only = false;                      // of an intent: nothing may be forced
     friend bool operator==(const ApprovalRequest&, const ApprovalRequest&) = default;
 };
 
@@ -99,8 +102,8 @@ struct Reconciliation;  // events/reconciliation.h
 struct NoteFacts {
     NoteKind kind = NoteKind::none;
     Text comment = {};                           // the reason in the operator's own words; of a rejection, the error message
-    ApprovalRequest request = {};                // request
-    std::string approved_by = {};                // action; empty: it needed no approval
+    ApprovalRequest request = {};                // request, intent
+    std::string approved_by = {};                // action, intent; empty: it needed no approval
     std::string previous_owner = {};             // claim, release; empty: the payment was not claimed
     std::vector<Text> informed = {};             // remark, request, forced outcome: the sentences given to the customer
     Expiry expiry = {};                          // expiry

@@ -18,7 +18,7 @@ namespace {
 Text with_reason(const Text& lead, const Text& why) { return why.empty() ? lead : msg("%1:\u00a0%2", lead, why); }
 
 Text request_action(const ApprovalRequest& asked) {
-    const Text wanted = base::term(word(asked.kind));
+    const Text wanted = asked.all_branches ? whole_action(asked) : base::term(word(asked.kind));
     return asked.branch.empty() ? msg("ask to %1", wanted) : msg("ask to %1 at %2", wanted, asked.branch.name());
 }
 
@@ -47,6 +47,9 @@ void render_sentences(const NoteFacts& facts, OperatorNote& note) {
     switch (facts.kind) {
         case NoteKind::none:
             return;
+        case NoteKind::intent:
+            note.action = whole_action(facts.request);
+            [[fallthrough]];
         case NoteKind::action:
             if (!facts.approved_by.empty())
                 note.reason = with_reason(msg("approved by %1", facts.approved_by), requester_words(facts));
@@ -97,6 +100,12 @@ OperatorNote with_facts(OperatorNote note, NoteFacts facts) {
     note.facts = std::move(facts);
     note.facts.inferred = note.facts.restored_ids = false;
     return note;
+}
+
+Text whole_action(const ApprovalRequest& asked) {
+    const bool commit = asked.kind == OrderKind::force_commit;
+    if (asked.safe_only) return commit ? msg("commit all branches") : msg("roll back all branches");
+    return commit ? msg("force COMMIT at all branches") : msg("force ROLLBACK at all branches");
 }
 
 Text text(const Evidence& evidence) {

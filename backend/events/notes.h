@@ -14,7 +14,8 @@ namespace indoubt::events {
 OperatorNote with_facts(OperatorNote note, NoteFacts facts);
 inline OperatorNote note_of(const Alert& alert) { return with_facts({}, {.kind = NoteKind::alert, .alert = alert}); }
 
-Text text(const Evidence& evidence);  // "A prepared, T down after start 1"
+Text whole_action(const ApprovalRequest& asked);  // "force ROLLBACK at all branches"
+Text text(const Evidence& evidence);              // "A prepared, T down after start 1"
 
 // False if the stored facts contradict the sentences. The hash chain covers only the sentences, because released versions verify it too.
 bool facts_match_sentences(const OperatorNote& note);

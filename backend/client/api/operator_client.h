@@ -168,6 +168,7 @@ struct PageRequest {
     enum class Wanted : std::uint8_t { rows_and_total, rows, total } wanted = Wanted::rows_and_total;
     std::string actor = {};             // for is:mine and claimed:me
     std::vector<Xid> watched = {};      // for is:watched
+    view::Scope scope = view::Scope::attempts;  // for payments, an older service answers UNIMPLEMENTED
 };
 // Receives the rows of an export in order, a few hundred at a time. False stops the export.
 using TakePayments = std::function<bool(const std::vector<view::TransactionPtr>&)>;

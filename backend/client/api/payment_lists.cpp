@@ -36,6 +36,7 @@ Request list_request_of(const PageRequest& asked) {
     request.set_order_by(std::string(view::word(asked.order.field)));
     request.set_ascending(!asked.order.descending);
     request.set_actor(asked.actor);
+    request.set_payments(asked.scope == view::Scope::payments);
     for (const Xid& xid : asked.watched) to_message(xid, *request.add_watched());
     return request;
 }
@@ -117,6 +118,8 @@ Result<TransactionList> page_of_payments(Target& target, const PageRequest& aske
         reply = target.ask(&Stub::ListTransactions, request, page_deadline, nullptr, stop);
     }
     if (!reply) return reply.error();
+    if (request.payments() && !reply->payments())
+        return base::Error{base::ErrorCode::unimplemented, msg("the daemon is too old to list payments in every state; upgrade it")};
     if (!reply->has_complete_until()) return page_of_older(target, asked, std::move(request), std::move(reply), stop);
     TransactionList page;
     if (auto read = read_all(reply->transactions(), page.transactions); !read) return read.error();
@@ -150,14 +153,15 @@ Result<TransactionList> stream_payments(Target& target, const PageRequest& asked
     return all;
 }
 
-Result<TransactionList> list_by_pages(OperatorClient& client, const std::string& filter, std::size_t limit, const std::string& actor) {
+Result<TransactionList> list_by_pages(OperatorClient& client, const std::string& filter, std::size_t limit, const std::string& actor,
+                                      view::Scope scope) {
     if (limit == 0) limit = default_list_rows;
     std::vector<view::TransactionPtr> rows;
     const auto keep = [&rows](const std::vector<view::TransactionPtr>& page) {
         rows.insert(rows.end(), page.begin(), page.end());
         return true;
     };
-    auto list = read_payment_pages(client, {.filter = filter, .actor = actor}, limit, limit, keep, {});
+    auto list = read_payment_pages(client, {.filter = filter, .actor = actor, .scope = scope}, limit, limit, keep, {});
     if (list) list->transactions = std::move(rows);
     return list;
 }

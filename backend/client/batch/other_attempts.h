@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The advice on a payment that failed depends on the other attempts with its key, and on later payments with its reference.
+// The advice on a payment depends on its other attempts, its follow-ups, and similar payments.
 #pragma once
-#include <vector>
-
 #include "client/api/operator_client.h"
 #include "view/advice/customer.h"
 
 namespace indoubt::batch {
 
-// `events` is the timeline of one payment. Appends the timelines of its other attempts. Blocks.
-advice::OtherAttempts add_other_attempts(client::OperatorClient& client, std::vector<events::Event>& events);
+advice::OtherAttempts other_attempts(client::OperatorClient& client, const base::Xid& xid);  // blocks
 
 }  // namespace indoubt::batch

@@ -33,7 +33,8 @@ struct DaySection {
     std::vector<DayRow> rows = {};
     std::vector<Text> remarks = {};
     Text counted = msg("Payments");
-    bool complete = true;  // apart from DayReport::complete_until
+    view::Scope scope = view::Scope::attempts;  // of the rows' filters
+    bool complete = true;                       // apart from DayReport::complete_until
 };
 
 struct DayReport {

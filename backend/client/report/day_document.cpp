@@ -9,6 +9,7 @@
 #include "base/duration_text.h"
 #include "client/report/incident.h"
 #include "view/export/csv_tables.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::report {
 
@@ -72,7 +73,7 @@ Plot volume_plot(const DayReport& report, base::Currency currency) {
         return currency.empty() ? base::WideSum{summary::figure_of(volumes).count} : summary::volume_in(volumes, currency).sum.minor;
     };
     const double unit = currency.empty() ? 1 : std::pow(10, currency.minor_digits());
-    Plot plot = hourly_plot(currency.empty() ? msg("Committed payments per hour") : msg("Committed %1 per hour", currency.code()));
+    Plot plot = hourly_plot(currency.empty() ? msg("Committed attempts per hour") : msg("Committed %1 per hour", currency.code()));
     plot.series = {{verbatim(report.day.date()), Series::Look::full, {}}, {msg("Last week"), Series::Look::line, {}}};
     const std::vector<DayRow>& rows = report.section("hours").rows;
     for (std::size_t hour = 0; hour < rows.size(); ++hour) {
@@ -126,12 +127,25 @@ std::vector<Text> day_headlines(const DayReport& report) {
     std::vector<Text> sentences;
     if (!report.complete_until.exact()) sentences.push_back(view::incomplete_text(report.complete_until, report.reader.zone));
     const auto count = [&](std::size_t row) { return count_text(summary::figure_of(report.section("outcomes").rows[row].volumes).count); };
-    sentences.push_back(msg("Payments: %1 committed, %2 aborted, %3 in progress.", count(0), count(1), count(2)));
+    summary::Volumes all, paid;
+    for (const summary::StatusVolumes& total : report.figures.payments) {
+        summary::add(all, total.volumes);
+        if (view::is_paid(total.status)) summary::add(paid, total.volumes);
+    }
+    const summary::Figure value = summary::figure_of(paid);
+    const std::string payments = count_text(summary::figure_of(all).count);
+    // An older daemon counts only attempts.
+    if (!value.money.empty())
+        sentences.push_back(
+            msg("Payments: %1, of which %2 paid (%3).", payments, count_text(value.count), summary::sums_text(value.money)));
+    else if (!all.empty() || report.figures.groups.empty())
+        sentences.push_back(msg("Payments: %1, of which %2 paid.", payments, count_text(value.count)));
+    sentences.push_back(msg("Attempts: %1 committed, %2 aborted, %3 in progress.", count(0), count(1), count(2)));
     const std::uint64_t rejected = summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected}) +
                                    summary::count_selected(report.figures.risk, {{}, summary::RiskResult::rejected_in_review});
     const std::uint64_t held = summary::count_selected(report.figures.risk, {{}, summary::RiskResult::in_review});
     if (rejected + held > 0)
-        sentences.push_back(msg("In addition, risk control rejected %1 and holds %2 for review.", count_text(rejected), count_text(held)));
+        sentences.push_back(msg("Risk control rejected %1 and holds %2 for review.", count_text(rejected), count_text(held)));
     if (!report.differences.rows.empty())
         sentences.push_back(msg("Open statement differences: %1.", count_text(report.differences.rows.size())));
     const CalendarDay before = report.day.week_before();

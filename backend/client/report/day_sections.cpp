@@ -14,6 +14,7 @@
 #include "view/fold/causes/rejections.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/text_match.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::report {
 
@@ -38,6 +39,11 @@ DayRow outcome_row(events::Outcome outcome, const std::string& filter) {
     if (outcome == events::Outcome::commit) return {"committed", msg("committed"), filter + " state:committed"};
     if (outcome == events::Outcome::abort) return {"aborted", msg("aborted"), filter + " state:aborted"};
     return {"open", msg("in progress"), filter + " is:open"};
+}
+
+DayRow currency_row(const DayRow& all, base::Currency currency) {
+    if (currency.empty()) return {{}, msg("unknown"), all.filter_in(currency)};
+    return {currency.code(), verbatim(currency.code()), all.filter_in(currency)};
 }
 
 // Only payments that have started have a filter. That of the released ones lacks those that started on a later day.
@@ -80,7 +86,9 @@ class DaySections {
     }
 
     std::vector<DaySection> all() const {
-        return {outcomes(),
+        return {payments(),
+                value(),
+                outcomes(),
                 currencies(),
                 types(),
                 banks({"payer_banks", msg("Committed, by payer's bank"), msg("Bank")}, &Group::payer_node, "payer-node"),
@@ -103,6 +111,7 @@ class DaySections {
     }
 
     DaySection grouped(DaySection section, const RowOf& row_of) const {
+        section.counted = msg("Attempts");
         for (const auto& [figures, volumes] : days())
             for (const Group& group : figures->groups)
                 if (const auto row = row_of(group)) summary::add(row_like(section, *row).*volumes, group.volumes);
@@ -114,8 +123,32 @@ class DaySections {
                        [&](const Group& group) { return group.outcome == outcome && !group.clearing() ? row_of(group) : std::nullopt; });
     }
 
+    DaySection payments() const {
+        DaySection section{"payments", msg("Payments by state"), msg("State")};
+        section.scope = view::Scope::payments;
+        for (const auto& [figures, volumes] : days())
+            for (const summary::StatusVolumes& total : figures->payments) {
+                const std::string key(view::word(total.status));
+                const std::string states = total.status == view::PaymentStatus::in_progress ? key + ",stuck" : key;
+                summary::add(row_like(section, {key, view::label(total.status), m_all + " state:" + states}).*volumes, total.volumes);
+            }
+        return largest_first(std::move(section), msg("There were no payments."));
+    }
+
+    DaySection value() const {
+        DaySection section{"value", msg("Value paid"), msg("Currency")};
+        section.scope = view::Scope::payments;
+        const DayRow paid{{}, {}, m_all + " state:paid,partly-refunded,refunded"};
+        for (const auto& [figures, volumes] : days())
+            for (const summary::StatusVolumes& total : figures->payments)
+                for (const summary::Volume& one : view::is_paid(total.status) ? total.volumes : summary::Volumes())
+                    summary::add(row_like(section, currency_row(paid, one.sum.currency)).*volumes, one);
+        return largest_first(std::move(section), msg("Nothing was paid."));
+    }
+
     DaySection outcomes() const {
-        DaySection section{"outcomes", msg("Payments by outcome"), msg("Outcome")};
+        DaySection section{"outcomes", msg("Attempts by outcome"), msg("Outcome")};
+        section.remarks = {msg("Every retry, authorisation and release counts here, and in the tables of committed and aborted attempts.")};
         for (const auto outcome : {events::Outcome::commit, events::Outcome::abort, events::Outcome::none})
             section.rows.push_back(outcome_row(outcome, m_all));
         return grouped(std::move(section), [&](const Group& group) {
@@ -127,11 +160,8 @@ class DaySections {
         DaySection section{"currencies", msg("Committed, by currency"), msg("Currency")};
         const DayRow committed = outcomes().rows.front();
         for (const auto& [figures, volumes] : days())
-            for (const summary::Volume& one : committed.*volumes) {
-                const std::string code = one.sum.currency.empty() ? "" : one.sum.currency.code();
-                const DayRow row{code, code.empty() ? msg("unknown") : verbatim(code), committed.filter_in(one.sum.currency)};
-                summary::add(row_like(section, row).*volumes, one);
-            }
+            for (const summary::Volume& one : committed.*volumes)
+                summary::add(row_like(section, currency_row(committed, one.sum.currency)).*volumes, one);
         return largest_first(std::move(section));
     }
 
@@ -282,6 +312,7 @@ class DaySections {
 
     DaySection hours() const {
         DaySection section{"hours", msg("Committed, by hour"), msg("Hour")};
+        section.counted = msg("Attempts");
         for (std::size_t hour = 0; hour < CalendarDay::hours; ++hour)
             section.rows.push_back({hour_text(hour), verbatim(hour_text(hour)),
                                     m_report.day.filter(hour) + m_no_clearing + " state:committed", m_report.figures.hours[hour].committed,

@@ -11,6 +11,7 @@
 #include "client/report/flow_plots.h"
 #include "view/fold/causes/rejections.h"
 #include "view/fold/causes/why.h"
+#include "view/queries/payment_status.h"
 #include "view/summary/breaks.h"
 
 namespace indoubt::report {
@@ -142,7 +143,13 @@ Text pause_text(const summary::Pause& pause, Span span, view::Zone zone) {
                time_beside(pause.from_hlc, span.until_hlc, zone));
 }
 
-// How much was paid, and why the rest was not.
+Table payments_table(const RangeSummary& range) {
+    Table table = figures_table(msg("Payments in this time range"));
+    for (const summary::StatusTotal& total : range.payments) add_row(table, view::label(total.status), total.figure);
+    return table;
+}
+
+// How much was committed, and why the rest was not.
 Table totals_table(const RangeSummary& range) {
     std::map<Text, Figure> refusals;
     Figure committed, open;
@@ -152,7 +159,8 @@ Table totals_table(const RangeSummary& range) {
         else
             (total.outcome == events::Outcome::commit ? committed : open).add(total.figure);
     }
-    Table table = figures_table(msg("Payments started in this time range"));
+    Table table = figures_table(msg("Attempts started in this time range"));
+    table.columns.at(1).title = msg("Attempts");
     add_row(table, msg("committed"), committed);
     for (const auto& [why, figure] : refusals) add_row(table, msg("aborted: %1", why), figure);
     add_row(table, msg("in progress"), open);
@@ -190,6 +198,7 @@ base::Result<Report> of_span(client::OperatorClient& client, const Text& title, 
     else
         add_payments(report, *range, nodes, span, reader);
     if (totals && !range->databases) report.tables.insert(report.tables.begin(), totals_table(*range));
+    if (totals && !range->databases && !range->payments.empty()) report.tables.push_back(payments_table(*range));
     if (!range->complete_until.exact())
         report.summary.insert(report.summary.begin(), view::incomplete_text(range->complete_until, reader.zone));
     add_reader(report, nodes, reader, !range->databases);

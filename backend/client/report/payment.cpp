@@ -257,7 +257,7 @@ base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, co
     KnownPayment known;
     known.server_evidence = advice::evidence_at_servers(*events);
     known.events = *events;
-    known.attempts = batch::add_other_attempts(client, *events);
+    known.attempts = batch::other_attempts(client, xid);
     if (const auto payment = alone.find(xid)) add_others(client, *payment, *events);
     known.view = batch::known_of(client, std::move(*events), info);
     const auto payment = known.view.find(xid);

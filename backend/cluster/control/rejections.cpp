@@ -10,6 +10,7 @@
 namespace indoubt::cluster {
 namespace {
 constexpr std::chrono::seconds report_every{1};
+constexpr std::uint64_t kept_per_day = 100'000;
 }  // namespace
 
 Rejections::Rejections(operators::Hub& hub, const HostClock& clock) : m_hub(hub), m_source(hub.add_source()), m_clock(clock) {}
@@ -22,14 +23,18 @@ void Rejections::stop() {
 void Rejections::add(base::NodeId node, const Text& why, events::PaymentPtr payment, const events::ProtocolChoice& protocol) {
     const Time now = std::chrono::steady_clock::now();
     std::int64_t hlc = 0;
+    bool keep = false;
     {
         const std::lock_guard lock(m_mutex);
         if (!m_keys.add(payment->idempotency_key, now)) return;
         hlc = m_latest_hlc = m_clock.host_ns();
         if (m_counts.empty()) m_task.wake(report_every);
         ++m_counts[{node, why}];
+        const std::int64_t day = std::chrono::floor<std::chrono::days>(std::chrono::nanoseconds(hlc)).count();
+        if (std::exchange(m_kept_day, day) != day) m_kept = 0;
+        keep = ++m_kept <= kept_per_day;
     }
-    m_hub.turn_away(view::rejected_payment(std::move(payment), protocol, node, why, hlc));
+    m_hub.turn_away(view::rejected_payment(std::move(payment), protocol, node, why, hlc), keep);
 }
 
 // The events carry the time of the last rejection, because the node may be back by now.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Counts the payments that were rejected because the coordinator was down or suspended, or because several managers had no leader. There
 // may be thousands per second, so the counts go to the hub once a second. A payment that is retried within a minute counts once. The
-// payments themselves are passed on immediately, for alert rules with a filter.
+// payments themselves are passed on immediately, for alert rules with a filter and for the journal, from which searches find them.
 #pragma once
 #include <chrono>
 #include <cstdint>
@@ -37,6 +37,8 @@ class Rejections {
     RecentKeys m_keys;                                                // of payments that were counted
     std::int64_t m_latest_hlc = 0;
     std::uint64_t m_reported = 0;
+    std::int64_t m_kept_day = 0;
+    std::uint64_t m_kept = 0;  // on that day
     base::PeriodicTask m_task{base::real_clock(), "rejections", base::PeriodicTask::on_request, [this] { report(); }};
 };
 

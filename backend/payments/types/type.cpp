@@ -18,13 +18,6 @@ bool names_one_of(const Type& type, std::initializer_list<Of> places) {
                                [&](const LegRule& leg) { return std::find(places.begin(), places.end(), leg.place.of) != places.end(); });
 }
 
-// An authorisation only reserves funds and a release returns them, so neither pays the payee.
-bool paid_its_payee(const events::Payment& payment) {
-    return std::ranges::any_of(payment.legs, [&](const events::Leg& leg) {
-        return leg.kind == events::LegKind::credit && leg.moves_money() && leg.account == payment.creditor.account;
-    });
-}
-
 // Cash, fees, windows and settlements: a return would debit the bank's own accounts.
 bool paid_a_bank(const events::Payment& payment) {
     return std::ranges::any_of(payment.legs, [&](const events::Leg& leg) {
@@ -81,6 +74,12 @@ const Type* Book::find(std::string_view written) const {
     const std::string name = type_name(written);
     const auto found = std::find_if(types.begin(), types.end(), [&](const Type& type) { return type.name == name; });
     return found == types.end() ? nullptr : &*found;
+}
+
+bool paid_its_payee(const events::Payment& payment) {
+    return std::ranges::any_of(payment.legs, [&](const events::Leg& leg) {
+        return leg.kind == events::LegKind::credit && leg.moves_money() && leg.account == payment.creditor.account;
+    });
 }
 
 bool stays_paid(const events::Payment& first, const events::Payment& one) {

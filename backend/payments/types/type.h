@@ -80,5 +80,7 @@ bool continues(const Type& type, const events::Payment& payment);
 // For a payment `one` in the chain of `first`, whether its remainder is still paid or reserved by the original payer. This is false for a
 // refund.
 bool stays_paid(const events::Payment& first, const events::Payment& one);
+// An authorisation only reserves funds and a release returns them, so neither pays the payee.
+bool paid_its_payee(const events::Payment& payment);
 
 }  // namespace indoubt::types

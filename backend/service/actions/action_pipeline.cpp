@@ -2,6 +2,8 @@
 #include "service/actions/action_pipeline.h"
 
 #include <algorithm>
+#include <chrono>
+#include <memory>
 #include <optional>
 
 #include "base/text.h"
@@ -9,11 +11,13 @@
 #include "service/access/permissions.h"
 #include "service/actions/approvals.h"
 #include "service/actions/earlier_actions.h"
+#include "service/actions/intents.h"
 #include "service/actions/remarks.h"
 #include "service/history/past.h"
 #include "service/history/payment_history.h"
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::operators {
 
@@ -34,6 +38,7 @@ class ActionPipeline::Job {
         if (auto valid = validate(); !valid) return valid.error();
         if (!concerns_payment()) return write_remark();
         if (auto loaded = serialise(); !loaded) return loaded.error();
+        if (m_request.whole != Whole::no) return resolve_whole();
         if (auto earlier = replay()) return std::move(*earlier);
         if (events::is_remark(m_action)) return write_remark();
         if (m_action == Action::approve_request) return approvals().approve(m_request.asked_hlc);
@@ -52,6 +57,47 @@ class ActionPipeline::Job {
     }
 
   private:
+    using Whole = ActionRequest::Whole;
+
+    Result<ActionReply> resolve_whole() {
+        if (view::is_xa(m_xid)) return base::failed_precondition(msg("the branches of an XA transaction are resolved one by one"));
+        events::ApprovalRequest asked{m_action, {}, true};
+        if (m_request.whole != Whole::preview)
+            if (auto earlier = replay_whole(asked)) return std::move(*earlier);
+        auto report = std::make_shared<view::WholeOutcome>(plan_whole(m_host, *m_payment, asked).report);
+        const auto threshold = report->forces ? m_users.second_above(*m_payment) : std::nullopt;
+        if (threshold) report->approval_above = *threshold;
+        if (report->refusal.empty() && report->way.empty()) report->refusal = msg("every branch already has this outcome");
+        if (m_request.whole == Whole::preview) return ActionReply{.text = {}, .whole = report};
+
+        if (m_note.facts.comment.empty()) return base::invalid_argument(msg("reason: required for a forced outcome"));
+        if (!m_lock->acquired())
+            return base::unavailable(msg("another action on this payment is in progress; check its state, then try again"));
+        if (!report->refusal.empty()) return base::failed_precondition(report->refusal);
+        if (report->forces && m_request.whole == Whole::safe_only)
+            return base::failed_precondition(msg("the evidence has changed, and the outcome would now have to be forced; review it again"));
+        if (threshold) return approvals().request(asked, *threshold);
+        asked.safe_only = !report->forces;
+        const events::OperatorNote intent = events::with_facts(
+            m_note,
+            {.kind = events::NoteKind::intent, .comment = m_note.facts.comment, .request = asked, .informed = m_note.facts.informed});
+        if (const auto written = write_down(m_host, m_xid, m_payment.get(), intent); !written) return written.error();
+        m_serializer.record_note(m_host, *m_payment, intent);
+        return whole_reply(m_host, *m_payment, asked, carry_out_intent(m_host, m_xid, intent, false));
+    }
+
+    std::optional<Result<ActionReply>> replay_whole(const events::ApprovalRequest& asked) const {
+        const auto earlier = EarlierAttempts::find(m_host, m_xid, m_note);
+        if (!earlier) return earlier.error();
+        const auto requested = earlier->requested(asked);
+        if (!requested) return requested.error();
+        if (*requested) return approvals().replay_request(asked);
+        const auto intended = earlier->intended(m_action);
+        if (!intended) return intended.error();
+        if (!*intended) return std::nullopt;
+        return whole_reply(m_host, *m_payment, **intended);
+    }
+
     bool imports_file() const { return m_action == Action::note && m_request.pays_file; }
     bool concerns_payment() const { return m_action != Action::unmask && !imports_file(); }
     bool answers_request() const { return m_action == Action::approve_request || m_action == Action::decline_request; }
@@ -196,5 +242,22 @@ class ActionPipeline::Job {
 };
 
 Result<ActionReply> ActionPipeline::run(const Caller& caller, const ActionRequest& request) { return Job(*this, caller, request).run(); }
+
+void ActionPipeline::resume_intents() {
+    constexpr std::chrono::seconds again_after{10};
+    const auto now = m_host.clock().now();
+    std::erase_if(m_failed_intents, [now](const auto& entry) { return entry.second <= now; });
+    const auto pending = m_host.hub().with_view([](const view::View& view) {
+        std::vector<Xid> xids = view.open_transactions();
+        std::erase_if(xids, [&](const Xid& xid) { return !view.find(xid)->intent; });
+        return xids;
+    });
+    for (const Xid& xid : pending) {
+        if (m_failed_intents.contains(xid)) continue;
+        const ActionSerializer::Lock lock(m_serializer, xid, {});
+        const view::TransactionPtr payment = lock.acquired() ? m_host.hub().find(xid) : nullptr;
+        if (payment && payment->intent && !carry_out_intent(m_host, xid, *payment->intent, true)) m_failed_intents[xid] = now + again_after;
+    }
+}
 
 }  // namespace indoubt::operators

@@ -10,9 +10,11 @@
 //   execute     send the steps and wait for the answers (execution.h)
 //   record      remember the action for the next one on this payment
 //
+// An outcome for all branches is planned as a whole, and logged as an intent before its first step (intents.h).
 // Notes and claims involve no state machine: after the replay stage they are checked (remarks.h) and written to a log.
 #pragma once
 #include <cstdint>
+#include <map>
 #include <string>
 
 #include "service/access/users.h"
@@ -31,6 +33,8 @@ struct ActionRequest {
     std::int64_t look_again_ns = 0;   // the reminder to set with a note, claim or release (events::OperatorNote)
     bool pays_file = false;           // the note concerns no payment: it records the import of the file named in the reason
     std::vector<Text> informed = {};  // the sentences given to the customer (events::NoteFacts)
+    // Whether a forced outcome is meant for all branches, and how far it may go.
+    enum class Whole : std::uint8_t { no, preview, safe_only, may_force } whole = Whole::no;
 };
 
 class ActionPipeline {
@@ -39,6 +43,8 @@ class ActionPipeline {
 
     // Thread-safe. It blocks while it waits for nodes and disks.
     Result<ActionReply> run(const Caller& caller, const ActionRequest& request);
+    // Takes the steps that logged intents still need, for example after a crash or when a bank is back. One thread at a time.
+    void resume_intents();
 
   private:
     class Job;
@@ -47,6 +53,7 @@ class ActionPipeline {
     const Users& m_users;
     const std::int64_t m_started_ns;
     ActionSerializer m_serializer;
+    std::map<Xid, base::Clock::Time> m_failed_intents;  // when each may be tried again
 };
 
 }  // namespace indoubt::operators

@@ -5,6 +5,7 @@
 
 #include "base/reason_code.h"
 #include "events/notes.h"
+#include "service/actions/intents.h"
 #include "service/history/past.h"
 #include "service/host/operator_notes.h"
 #include "view/fold/outcomes/force_request.h"
@@ -17,6 +18,7 @@ using End = view::ForceRequest::End;
 using base::ReasonCode;
 
 Text wanted(const view::ForceRequest& request) {
+    if (request.facts.request.all_branches) return events::whole_action(request.facts.request);
     if (request.branch.empty()) return base::term(events::word(request.kind()));
     const std::string branch = request.branch.name();
     return request.kind() == Action::force_commit ? msg("force COMMIT at %1", branch) : msg("force ROLLBACK at %1", branch);
@@ -85,7 +87,7 @@ ActionReply Approvals::cluster_wide_reply(Text text) const {
 base::Error Approvals::request(const events::ApprovalRequest& asked, const events::Amount& above) const {
     if (const auto& open = m_payment.request; open && open->stands()) {
         const std::string since = utc_second(open->asked_hlc);
-        if (same_person(open->asked_by, m_note.actor) && open->kind() == asked.kind && open->branch == asked.branch)
+        if (same_person(open->asked_by, m_note.actor) && open->facts.request == asked)
             return base::failed_precondition(msg("you already requested this at %1; %2", since, how_to_approve()));
         return base::failed_precondition(msg("%1 requested approval to %2 at %3; that request must be approved or declined first",
                                              open->asked_by, wanted(*open), since));
@@ -123,6 +125,7 @@ Result<ActionReply> Approvals::current_state() const {
     const auto& request = m_payment.request;
     if (!request) return base::unavailable(msg("the request is logged but not visible yet; try again"));
     if (request->end == End::approved) {
+        if (request->facts.request.all_branches) return whole_reply(m_host, m_payment, request->facts.request);
         if (is_forced(m_payment, {request->kind(), request->branch}))
             return cluster_wide_reply(msg("done: approved by %1", request->ended_by));
         return provisional(base::failed_precondition(
@@ -168,6 +171,7 @@ Result<ActionReply> Approvals::approve(std::int64_t asked_hlc) const {
                                              "and submit a new request if it is still needed",
                                              request->changed),
                                          ReasonCode::request_expired);
+    if (request->facts.request.all_branches) return approve_whole();
     const std::optional<NodeId> branch = request->branch.empty() ? std::nullopt : std::optional(request->branch);
     const auto plan = plan_order(request->kind(), branch, request->reason, m_payment, m_host.nodes());
     if (!plan) return plan.error();
@@ -184,6 +188,16 @@ Result<ActionReply> Approvals::approve(std::int64_t asked_hlc) const {
                            ReasonCode::approved_not_carried_out};
     reply->text = msg("%1, as requested by %2", reply->text, request->asked_by);
     return reply;
+}
+
+Result<ActionReply> Approvals::approve_whole() const {
+    const events::ApprovalRequest& asked = m_payment.request->facts.request;
+    if (const Text refusal = plan_whole(m_host, m_payment, asked).report.refusal; !refusal.empty())
+        return base::failed_precondition(refusal);
+    if (const auto written = write(m_note.facts, evidence()); !written) return written.error();
+    view::Transaction approved = m_payment;
+    view::take_request(approved, m_note, m_host.now_ns());
+    return whole_reply(m_host, m_payment, asked, carry_out_intent(m_host, m_payment.xid, *approved.intent, false));
 }
 
 Result<ActionReply> Approvals::decline(std::int64_t asked_hlc) const {

@@ -31,6 +31,7 @@ class Approvals {
     Result<ActionReply> replay_answer(Action answer, std::int64_t asked_hlc) const;
 
   private:
+    Result<ActionReply> approve_whole() const;
     Result<> check_open(std::int64_t asked_hlc) const;
     Result<> check_same_request(std::int64_t asked_hlc) const;
     Result<ActionReply> current_state() const;

@@ -203,6 +203,14 @@ Result<bool> EarlierAttempts::requested(const events::ApprovalRequest& asked) co
     return false;
 }
 
+Result<std::optional<events::ApprovalRequest>> EarlierAttempts::intended(Action action) const {
+    if (m_records.empty()) return std::optional<events::ApprovalRequest>();
+    const events::OperatorNote& known = *m_records.front().record()->order;
+    if (known.facts.kind != events::NoteKind::intent || known.facts.request.kind != action || !same_words(known, m_note))
+        return another_order(known);
+    return std::optional(known.facts.request);
+}
+
 Result<std::optional<NodeId>> EarlierAttempts::written_at() const {
     for (const auto& event : m_records) {
         events::OperatorNote known = events::as_given(*event.record()->order);

@@ -23,6 +23,8 @@ class EarlierAttempts {
     Result<std::optional<NodeId>> written_at() const;
     // Whether an earlier attempt became a request for the approval of this forced outcome.
     Result<bool> requested(const events::ApprovalRequest& asked) const;
+    // The intent that an earlier attempt logged for this outcome at all branches.
+    Result<std::optional<events::ApprovalRequest>> intended(Action action) const;
     // The steps that took effect, if any, and the branches that were in doubt at the time but did not receive one.
     Result<OrderPlan> executed(Action action, std::optional<NodeId> branch, const view::Transaction& transaction) const;
 

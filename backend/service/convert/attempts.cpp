@@ -5,8 +5,10 @@
 
 #include "base/utf8.h"
 #include "engine/runtime/faults.h"
+#include "events/notes.h"
 #include "indoubt/v1/feed.pb.h"
 #include "indoubt/v1/operator.pb.h"
+#include "indoubt/v1/payment.pb.h"
 #include "service/convert/convert.h"
 
 namespace indoubt::operators {
@@ -66,6 +68,11 @@ Attempt attempt_of(const Message& request) {
     if (const auto* order = request_as<v1::OrderRequest>(request)) {
         const auto xid = from_message(order->xid());
         return {base::term(events::word(from_message(order->action()))), {}, xid ? *xid : Xid(), order->idempotency_key()};
+    }
+    if (const auto* whole = request_as<v1::ResolvePaymentRequest>(request)) {
+        const auto xid = from_message(whole->xid());
+        const auto kind = whole->commit() ? events::OrderKind::force_commit : events::OrderKind::force_rollback;
+        return {events::whole_action({kind, {}, true, !whole->may_force()}), {}, xid ? *xid : Xid(), whole->idempotency_key()};
     }
     if (const auto* control = request_as<v1::ControlNodeRequest>(request)) {
         constexpr std::size_t node_bytes_max = 8;

@@ -16,9 +16,11 @@ Components::Components(Host& cluster, const std::string& token, const std::optio
     settlement.emplace(host, *admission);
     lag.emplace(host, subscriptions);
     alerts.emplace(host, &*lag);
+    intents.start();
 }
 
 void Components::stop() {
+    intents.stop();
     if (alerts) alerts->stop();
     if (lag) lag->stop();
     if (settlement) settlement->stop();

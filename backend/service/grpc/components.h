@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The state and the background work of one OperatorService, as its handlers see them.
 #pragma once
+#include <chrono>
 #include <optional>
 
+#include "base/periodic_task.h"
 #include "service/actions/action_pipeline.h"
 #include "service/alerts/alert_evaluator.h"
 #include "service/feed/lag_monitor.h"
@@ -31,7 +33,8 @@ struct Components {
     std::optional<PaymentHistory::Running> following;
     LastFold last_fold;  // used only by jobs of `past`
 
-    // A standby has no admission, settlement, lag or alerts, so it writes nothing in the background. It forwards the calls that need them.
+    // A standby has no admission, settlement, lag, alerts or intents, so it writes nothing in the background. It forwards the calls that
+    // need them.
     std::optional<PaymentAdmission> admission;
     std::optional<SettlementScheduler> settlement;
     SubscriptionStore subscriptions{host};
@@ -60,6 +63,7 @@ struct Components {
     Worker backups{"operator-backup"};             // copies all logs, and waits for the client to read them
 
     std::optional<AlertEvaluator> alerts;
+    base::PeriodicTask intents{host.clock(), "operator-intent", std::chrono::seconds(1), [this] { actions.resume_intents(); }};
 };
 
 }  // namespace indoubt::operators

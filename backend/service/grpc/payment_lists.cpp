@@ -14,6 +14,7 @@
 #include "service/history/payment_list.h"
 #include "service/host/page_token.h"
 #include "service/host/worker.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::operators {
 namespace {
@@ -22,11 +23,13 @@ constexpr int export_part_rows = 500;
 
 template <class Request>
 Result<ListQuery> list_query_of(const Request& request) {
-    auto filter = view::Filter::parse(request.filter());
+    const view::Scope scope = request.payments() ? view::Scope::payments : view::Scope::attempts;
+    auto filter = view::Filter::parse(request.filter(), scope);
     if (!filter) return filter.error();
     const auto field = request.order_by().empty() ? view::SortField::begun : view::sort_field(request.order_by());
     if (!field) return base::invalid_argument(msg("order_by: payments cannot be sorted by \"%1\"", request.order_by()));
     ListQuery query{std::move(filter).value(), {*field, !request.ascending()}, request.actor()};
+    query.scope = scope;
     for (const v1::Xid& message : request.watched()) {
         const auto xid = from_message(message);
         if (!xid) return xid.error();
@@ -101,6 +104,7 @@ grpc::Status list_transactions(Host& host, const v1::ListTransactionsRequest& re
 
     const view::CompleteUntil& bound = list->complete_until();
     reply.set_now_hlc(list->now_hlc());
+    reply.set_payments(request.payments());
     to_message(bound, *reply.mutable_complete_until());
     reply.set_incomplete(!bound.exact());
     reply.set_indexed_hlc(bound.exact() ? 0 : bound.hlc);
@@ -111,6 +115,7 @@ grpc::Status list_transactions(Host& host, const v1::ListTransactionsRequest& re
         std::size_t bytes = 0;
         const auto next = list->page(page_rows(request.limit()), [&](const view::TransactionPtr& payment) {
             bytes += add_payment_row(*payment, reply);
+            if (request.payments()) reply.add_statuses(static_cast<v1::PaymentStatus>(view::status_of(*payment, list->now_hlc())));
             return bytes < page_bytes_max;
         });
         if (!next) return to_status(next.error());

@@ -3,6 +3,7 @@
 #include "service/grpc/acts.h"
 #include "service/grpc/enqueue.h"
 #include "service/grpc/handlers.h"
+#include "service/grpc/payment_calls.h"
 #include "service/grpc/queries.h"
 #include "service/grpc/reactors.h"
 #include "service/grpc/risk_calls.h"
@@ -53,6 +54,12 @@ void add_payment_routes(UnaryCalls& calls, Components& c) {
         [&c](const auto& request, auto& reply, const Call& call) { return resolve_reference(c.host, request, reply, call.cancelled); });
     calls.add_query<v1::GetTransactionRequest, v1::GetTransactionReply>(
         c.payments, [&c](const auto& request, auto& reply, const Call&) { return get_transaction(c.host, request, reply); });
+    calls.add<v1::GetPaymentRequest, v1::GetPaymentReply>(c.searches, [&c](const auto& request, auto& reply, const Call& call) {
+        return get_payment(c.host, request, reply, call.cancelled);
+    });
+    calls.add_change<v1::ResolvePaymentRequest, v1::ResolvePaymentReply>(
+        c.orders,
+        [&c](const auto& request, auto& reply, const Call& call) { return resolve_payment(c.actions, call.caller, request, reply); });
     calls.add_query<v1::GetTimelineRequest, v1::GetTimelineReply>(
         c.payments, [&c](const auto& request, auto& reply, const Call&) { return get_timeline(c.host, request, reply); });
     calls.add<v1::KeepTraceRequest, v1::KeepTraceReply>(c.queries, [&c](const auto& request, auto& reply, const Call&) {

@@ -57,7 +57,7 @@ class Journal {
     bool is_faulted(const base::Xid& xid) const;
     // At most `limit` payments that a fault touched, in the order in which they were recorded. Sequence numbers start at 1.
     std::vector<storage::JournalFile::Faulted> faulted_after(std::int64_t sequence, std::size_t limit) const;
-    // The same for records that a node appended and then lost in a crash (Hub::take_lost_records).
+    // The same for records that a node appended and then lost in a crash, and for rejected requests (Hub::take_lost_records).
     std::vector<storage::JournalFile::Lost> lost_after(std::int64_t sequence, std::size_t limit) const;
 
     // Not empty: events may be missing from this time range, because the file was damaged or cannot be written. The text says so.

@@ -4,12 +4,14 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <iterator>
 #include <string>
 #include <unordered_set>
 #include <utility>
 
 #include "service/history/follower.h"
 #include "view/fold/causes/reachability.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::operators {
 
@@ -69,7 +71,12 @@ view::TransactionPtr with_trace(const view::View& view, const view::Transaction&
                         seen->damage == row.damage && seen->faulted == row.faulted && seen->claimed_by == row.claimed_by &&
                         seen->look_again_ns == row.look_again_ns && seen->informed_hlc == row.informed_hlc &&
                         seen->last_hlc >= row.order_hlc && !seen->order == !row.order && seen->label == row.label;
-    return agrees ? dated(std::move(seen), row.begun_hlc) : nullptr;
+    if (!agrees) return nullptr;
+    if (!row.whole) return dated(std::move(seen), row.begun_hlc);
+    auto copy = std::make_shared<view::Transaction>(*seen);
+    copy->begun_hlc = row.begun_hlc;
+    copy->whole = row.whole;
+    return copy;
 }
 
 // The latest change that the view may not show: to a payment that it has evicted, or of which it may have only a fragment.
@@ -143,8 +150,37 @@ void HistoryReading::report(const base::Error& error) const {
     if (m_run && error.code == base::ErrorCode::data_loss) m_run->follower.rebuild(m_generation);
 }
 
+Result<> HistoryReading::group(view::Scope scope) {
+    const view::StoredRows nothing{[](const std::string&) { return false; }, [](const std::string&) { return view::Rows(); }};
+    auto regrouped = checked(view::regroup(m_live, m_file ? m_file->stored_rows() : nothing));
+    if (!regrouped) return regrouped.error();
+    std::vector<Xid> outdated;
+    for (std::size_t i = m_live.size(); i < regrouped->rows.size(); ++i) outdated.push_back(regrouped->rows[i]->xid);
+    m_live = std::move(regrouped->rows);
+    std::ranges::sort(m_live, {}, [](const view::TransactionPtr& payment) { return payment->xid; });
+    m_scope = scope;
+    if (!m_file) return base::Ok{};
+    m_file->set_scope(m_scope);
+    return checked(m_file->exclude(outdated));
+}
+
+Result<view::Rows> HistoryReading::related(const std::string& key) {
+    const auto stored = m_file ? checked(m_file->stored_rows().related(key)) : view::Rows();
+    if (!stored) return stored.error();
+    const auto belongs = [&](const view::TransactionPtr& row) {
+        return !key.empty() && row->payment && (row->payment->idempotency_key == key || row->payment->follows == key);
+    };
+    view::Rows rows;
+    std::ranges::copy_if(m_live, std::back_inserter(rows), belongs);
+    for (const view::TransactionPtr& row : *stored)
+        if (belongs(row) && !std::ranges::binary_search(m_live, row->xid, {}, [](const view::TransactionPtr& live) { return live->xid; }))
+            rows.push_back(row);
+    return rows;
+}
+
 Result<> HistoryReading::scan(const view::PaymentQuery& query, std::uint64_t limit, const read_model::VisitPayment& visit) {
-    const std::vector<view::TransactionPtr> live = view::select(m_live, query);
+    std::vector<view::TransactionPtr> live = view::select(m_live, query);
+    std::erase_if(live, [this](const view::TransactionPtr& row) { return !view::is_listed(*row, m_scope); });
     const auto key_of = [&](const view::Transaction& payment) { return view::key_of(payment, query.order.field, query.context); };
     const auto before = [&](const view::PaymentKey& a, const view::PaymentKey& b) {
         return view::comes_before(a, b, query.order.descending);
@@ -170,7 +206,9 @@ Result<> HistoryReading::scan(const view::PaymentQuery& query, std::uint64_t lim
 }
 
 Result<std::uint64_t> HistoryReading::count(const view::Filter& filter, const view::FilterContext& context) {
-    const auto matches = [&](const view::TransactionPtr& payment) { return filter.matches(*payment, context); };
+    const auto matches = [&](const view::TransactionPtr& payment) {
+        return view::is_listed(*payment, m_scope) && filter.matches(*payment, context);
+    };
     const auto live = static_cast<std::uint64_t>(std::ranges::count_if(m_live, matches));
     if (!m_file) return live;
     const auto stored = checked(m_file->count(filter, context));

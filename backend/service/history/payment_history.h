@@ -28,6 +28,12 @@ class HistoryReading {
     // Every payment and its decision are known. Records of participants may be unreadable.
     bool has_every_payment() const { return m_has_every_payment; }
 
+    // From now on the live set has the facts of its payments, and scan() and count() list the rows of `scope`. Requests have no live set,
+    // so the reading must have been made with Needs::actions.
+    base::Result<> group(view::Scope scope = view::Scope::payments);
+    // After group(): the rows that have this idempotency key or follow it.
+    base::Result<view::Rows> related(const std::string& key);
+
     // Each matching payment once, in the order of the query. `query.context` must refer to view().
     base::Result<> scan(const view::PaymentQuery& query, std::uint64_t limit, const read_model::VisitPayment& visit);
     base::Result<std::uint64_t> count(const view::Filter& filter, const view::FilterContext& context);
@@ -54,6 +60,7 @@ class HistoryReading {
     view::View m_view;
     std::int64_t m_now_hlc = 0, m_file_hlc = 0;
     view::CompleteUntil m_complete_until;
+    view::Scope m_scope = view::Scope::attempts;
     bool m_caught_up = false;
     bool m_has_every_payment = false;
     std::vector<view::TransactionPtr> m_live;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "service/host/host.h"
+#include "view/filter/lookups.h"
 #include "view/fold/written_time.h"
 
 namespace indoubt::operators {
@@ -23,8 +24,12 @@ std::int64_t current_age(const view::Transaction& payment, std::int64_t listed_a
 PaymentList::PaymentList(HistoryReading reading, ListQuery query) : m_reading(std::move(reading)), m_query(std::move(query)) {}
 
 Result<PaymentList> PaymentList::open(Host& host, ListQuery query, const read_model::Cancelled& cancelled) {
-    auto reading = host.history().read(PaymentHistory::Needs::payments, cancelled);
+    const bool whole = query.scope == view::Scope::payments;
+    auto reading = host.history().read(whole ? PaymentHistory::Needs::actions : PaymentHistory::Needs::payments, cancelled);
     if (!reading) return reading.error();
+    if (whole)
+        if (auto grouped = reading->group(view::names_attempt(query.filter) ? view::Scope::attempts : query.scope); !grouped)
+            return grouped.error();
     PaymentList list(std::move(reading).value(), std::move(query));
     ListQuery& own = list.m_query;
     if (own.after && own.order.field == view::SortField::age) {

@@ -17,6 +17,7 @@ struct ListQuery {
     std::unordered_set<base::Xid, base::IdHash> watched = {};  // for is:watched
     std::optional<view::PaymentKey> after = {};                // the last row of the previous page
     base::Xid below = {};                                      // without `after`, the list starts after this payment
+    view::Scope scope = view::Scope::attempts;
 };
 
 class PaymentList {

@@ -26,7 +26,7 @@ class RangeSource final : public summary::Source {
 
     Result<> notable(summary::Span begun, std::int64_t active_hlc, const summary::VisitPayment& visit) override {
         for (const auto& payment : m_reading.live())
-            if (payment->begun_hlc >= begun.from_hlc && payment->begun_hlc <= begun.until_hlc) visit(payment);
+            if (!payment->stored && payment->begun_hlc >= begun.from_hlc && payment->begun_hlc <= begun.until_hlc) visit(payment);
         return m_reading.file() ? m_reading.checked(read_model::scan_notable(*m_reading.file(), begun, active_hlc, visit)) : base::Ok{};
     }
     Result<> ordinary(summary::Span begun, const summary::VisitPayment& visit) override {
@@ -88,6 +88,7 @@ Result<summary::RangeSummary> summarise_hours(Host& host, summary::Span span, co
                                               const read_model::Cancelled& cancelled) {
     auto reading = host.history().read(PaymentHistory::Needs::actions, cancelled);
     if (!reading) return reading.error();
+    if (auto grouped = reading->group(); !grouped) return grouped.error();
     RangeSource source(host, *reading);
     auto day = summary::summarise_day(source, span, request.hours, reading->now_hlc());
     if (!day) return day.error();
@@ -120,6 +121,7 @@ Result<summary::RangeSummary> summarise_history(Host& host, const summary::Reque
     }
     auto reading = host.history().read(PaymentHistory::Needs::actions, cancelled);
     if (!reading) return reading.error();
+    if (auto grouped = reading->group(); !grouped) return grouped.error();
     RangeSource source(host, *reading);
     auto found = summary::summarise(source, cluster, span, reading->now_hlc());
     if (found) found->complete_until = view::earlier_of(reading->complete_until(), journal_bound(host.journal(), span.from_hlc));

@@ -66,6 +66,7 @@ Result<> RowFollower::load() {
     m_cursor.reset();
     m_cache.clear();
     m_actions.clear();
+    m_requests.clear();
     m_uncommitted = false;
     const read_model::Progress& progress = m_writer->progress();
     State state;
@@ -168,11 +169,16 @@ Result<bool> RowFollower::read_journal(std::int64_t until_hlc, std::uint64_t mos
     std::size_t taken = 0;
     for (; taken < lost.size() && lost[taken].record.hlc <= until_hlc; ++taken) {
         events::Event& record = lost[taken].record;
+        m_state->lost_sequence = lost[taken].sequence;
+        m_uncommitted = true;
+        if (record.xid.empty()) {
+            if (record.record() && read_model::may_change_request(*record.record())) m_requests.push_back(std::move(record));
+            continue;
+        }
         const auto cached = change(record.xid);
         if (!cached) return cached.error();
         record.lsn = 0;
         (*cached)->records.add(std::move(record));
-        m_state->lost_sequence = lost[taken].sequence;
     }
     return faulted.size() < most && taken < most;
 }
@@ -213,6 +219,7 @@ Result<bool> RowFollower::advance(std::uint64_t most) {
         if (!record.record()) continue;
         work += record.record()->accounts.size();
         if (read_model::is_action(record) || read_model::may_change_review(record)) m_actions.push_back(record);
+        if (read_model::may_change_request(*record.record())) m_requests.push_back(record);
         if (record.xid.empty()) {
             context_changed = m_state->context.add(record) || context_changed;
             continue;
@@ -276,6 +283,7 @@ Result<> RowFollower::commit(std::int64_t watermark_hlc) {
         if (m_yields) base::let_others_pass();
     }
     batch.records = std::exchange(m_actions, {});
+    batch.requests = std::exchange(m_requests, {});
     for (const auto& [node, position] : m_state->positions) batch.progress.logs.push_back(position);
     batch.progress.watermark_hlc = watermark_hlc;
     batch.progress.follower_state = saved_state();

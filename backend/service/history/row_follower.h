@@ -85,7 +85,7 @@ class RowFollower {
     std::optional<State> m_state;
     std::optional<LogCursor> m_cursor;
     std::unordered_map<Xid, Cached, base::IdHash> m_cache;  // the payments of this transaction and of the previous one
-    std::vector<events::Event> m_actions;
+    std::vector<events::Event> m_actions, m_requests;
     bool m_uncommitted = false, m_yields = false, m_all_reachable = false;
     FollowerStatus m_status;
 };

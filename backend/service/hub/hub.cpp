@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/hub/hub.h"
 
+#include <iterator>
 #include <pthread.h>
 
 #include <algorithm>
@@ -12,6 +13,7 @@
 #include "base/text.h"
 #include "events/fetch_ahead.h"
 #include "view/fold/causes/rejections.h"
+#include "view/queries/request_rows.h"
 
 namespace indoubt::operators {
 namespace {
@@ -349,7 +351,8 @@ std::vector<events::Event> Hub::take_node_events() {
 }
 
 std::vector<events::Event> Hub::take_lost_records() {
-    std::lock_guard lock(m_view_mutex);
+    const std::scoped_lock lock(m_view_mutex, m_door_mutex);
+    std::ranges::move(std::exchange(m_outage_entries, {}), std::back_inserter(m_lost_records));
     return std::exchange(m_lost_records, {});
 }
 
@@ -358,8 +361,9 @@ std::vector<events::Event> Hub::take_rejected() {
     return std::exchange(m_rejections, {});
 }
 
-void Hub::turn_away(view::TransactionPtr payment) {
+void Hub::turn_away(view::TransactionPtr payment, bool keep) {
     std::lock_guard lock(m_door_mutex);
+    if (keep) m_outage_entries.push_back(view::outage_entry(*payment));
     if (m_at_the_door.size() < untaken_max) m_at_the_door.push_back(std::move(payment));
 }
 

@@ -96,7 +96,7 @@ class Hub {
     // Those that tell of payments which were turned away, since the last call. One reader.
     std::vector<events::Event> take_rejected();
     // They themselves: their events say only how many there were. Any thread, quick; taken by one reader.
-    void turn_away(view::TransactionPtr payment);
+    void turn_away(view::TransactionPtr payment, bool keep = false);  // `keep`: take_lost_records() has it too, for the journal
     std::vector<view::TransactionPtr> take_payments_rejected();
 
     // The unsynced BEGIN and ABORT records of managers that have crashed since the last call. Their payments may have been acknowledged as
@@ -181,6 +181,7 @@ class Hub {
     RecordObserver m_record_observer;                   // m_view_mutex
     std::mutex m_door_mutex;
     std::vector<view::TransactionPtr> m_at_the_door;    // m_door_mutex
+    std::vector<events::Event> m_outage_entries;        // m_door_mutex
     mutable std::mutex m_history_mutex;
     History m_history;
     std::int64_t m_delivered_from = 0;                       // set before start()

@@ -13,6 +13,7 @@
 #include "storage/read_model/grams.h"
 #include "storage/read_model/schema.h"
 #include "view/filter/filter_node.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::read_model {
 namespace {
@@ -186,6 +187,8 @@ class FilterCompiler {
             case FilterField::message:
             case FilterField::record:
                 return by_route(node, exactly("0"));
+            case FilterField::status:
+                return statuses(node);
             case FilterField::rule:
             case FilterField::score:
                 return by_route(node, flagged(flag::rule_hit));
@@ -293,8 +296,8 @@ class FilterCompiler {
             if (!holds(*route.facts)) continue;
             ids.push_back(route.id);
             // Every payment of the route has these flags too.
-            const std::int64_t shared = columns_of(*route.facts).flags & (flag::open | flag::refusal | flag::faulted);
-            marks |= (shared & flag::open) != 0 ? flag::open : shared;
+            const std::int64_t shared = columns_of(*route.facts).flags & (flag::open | flag::refusal | flag::faulted | flag::own_status);
+            marks |= (shared & flag::open) != 0 ? flag::open : (shared & flag::own_status) != 0 ? flag::own_status : shared;
             all_marked = all_marked && shared != 0;
         }
         if (ids.empty() || ids.size() == m_routes.size()) return exactly(ids.empty() ? "0" : "1");
@@ -307,6 +310,13 @@ class FilterCompiler {
         SqlCondition usual = routes([&](const view::Transaction& route) { return view::term_matches(node, route, m_context); });
         usual.must = sql_and(usual.must, sql_not(special.may));
         return any_of({usual, possibly(special)});
+    }
+
+    // The route of an open payment does not have its status.
+    SqlCondition statuses(const FilterNode& node) {
+        const SqlCondition finished =
+            routes([&](const view::Transaction& route) { return !route.open() && view::term_matches(node, route, m_context); });
+        return any_of({finished, possibly(flagged(flag::open))});
     }
 
     SqlCondition facts(const FilterNode& node) {
@@ -347,7 +357,7 @@ class FilterCompiler {
                 if (minor) queries.insert(amount_token(*minor));
         }
         const SqlCondition shared = routes([&](const view::Transaction& route) {
-            return value.needle.within(view::word(route.state)) ||
+            return value.needle.within(view::state_word(route)) ||
                    (word && route.payment && word->fits_currency(route.payment->amount.currency));
         });
         return any_of({shared, word && word->may_be_xid() ? xid(value) : exactly("0"), indexed(queries)});

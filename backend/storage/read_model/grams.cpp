@@ -54,6 +54,11 @@ class GramDocument {
 
 }  // namespace
 
+std::int64_t key_hash(std::string_view key) {
+    constexpr int bits = 36;  // A collision costs only time.
+    return static_cast<std::int64_t>(base::mix64(base::Hasher().add(key).value()) >> (64 - bits));
+}
+std::string key_token(std::string_view key) { return 'k' + std::to_string(key_hash(key)); }
 std::string amount_token(std::int64_t minor) { return 'm' + std::to_string(static_cast<std::uint64_t>(minor)); }
 std::string xid_head_token(std::string_view own_digits) { return 'h' + std::string(own_digits.substr(0, xid_token_digits)); }
 std::string xid_tail_token(std::string_view digits) { return 't' + std::string(digits.substr(digits.size() - xid_token_digits)); }
@@ -72,6 +77,8 @@ std::string grams_of(const view::Transaction& payment) {
     for (const events::ReferenceKind& kind : events::reference_kinds) document.text(content.refs.*kind.text);
     document.text(content.idempotency_key);
     document.text(content.follows);
+    for (const std::string* key : {&content.idempotency_key, &content.follows})
+        if (!key->empty()) document.token(key_token(*key));
     document.text(content.remark.english());
     document.token(amount_token(content.amount.minor));
     for (const events::Party* party : {&content.debtor, &content.creditor}) {

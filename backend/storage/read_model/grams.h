@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The FTS5 index `grams`: one document per payment. It yields candidates, which the filter then matches exactly. Internal to this library.
 //
-// A document's tokens are the byte trigrams of its texts in normalised spelling, its amounts, and both ends of the part of its XID that
-// is unique. FTS5's own trigram tokenizer counts characters, so it could not find a Chinese name of one or two characters.
+// A document's tokens are the byte trigrams of its texts in normalised spelling, its amounts, both ends of the part of its XID that
+// is unique, and a hash of its key and of the key that it follows. FTS5's own trigram tokenizer counts characters, so it could not find a
+// Chinese name of one or two characters.
 #pragma once
 #include <cstddef>
 #include <cstdint>
@@ -19,6 +20,8 @@ std::string grams_of(const view::Transaction& payment);
 
 inline constexpr std::size_t xid_own_digits = 16;  // the digits before these depend only on the cluster and the coordinator
 inline constexpr std::size_t xid_token_digits = 4;
+std::int64_t key_hash(std::string_view key);
+std::string key_token(std::string_view key);
 std::string amount_token(std::int64_t minor);
 std::string xid_head_token(std::string_view own_digits);  // both need at least xid_token_digits hexadecimal digits
 std::string xid_tail_token(std::string_view digits);

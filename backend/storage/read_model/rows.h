@@ -40,6 +40,11 @@ struct Batch {
     std::vector<PaymentRow> payments;    // each replaces the row of its XID; new ones are in the order in which they began
     std::vector<events::Event> records;  // the records that is_action() or may_change_review() accepts
     Progress progress;
+    std::vector<events::Event> requests = {};  // the records that may_change_request() accepts, and view::outage_entry()
 };
+
+inline bool may_change_request(const events::Record& record) {
+    return record.parking != nullptr || (record.kind == events::RecordKind::lost && !record.spans.empty());
+}
 
 }  // namespace indoubt::read_model

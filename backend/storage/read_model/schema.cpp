@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "view/export/fields.h"
 #include "view/queries/party_nodes.h"
+#include "view/queries/payment_status.h"
 #include "wire/checksum.h"
 #include "wire/decoder.h"
 #include "wire/encoder.h"
@@ -29,6 +30,14 @@ std::uint64_t read_big_endian(std::string_view bytes) {
     return value;
 }
 
+// None if the state of the attempt says as much.
+view::PaymentStatus status_beyond_state(const view::Transaction& payment) {
+    using view::PaymentStatus;
+    const PaymentStatus status = payment.open() ? PaymentStatus::none : view::status_of(payment, 0);
+    return !view::is_request(payment.xid) && (status == PaymentStatus::paid || status == PaymentStatus::failed) ? PaymentStatus::none
+                                                                                                                : status;
+}
+
 std::int64_t flags_of(const view::Transaction& payment) {
     std::int64_t flags = 0;
     const auto set = [&flags](std::int64_t bit, bool holds) { flags |= holds ? bit : 0; };
@@ -44,6 +53,9 @@ std::int64_t flags_of(const view::Transaction& payment) {
     set(flag::open, payment.open());
     set(flag::refusal, payment.state == view::PaymentState::aborted || payment.decision == view::Outcome::abort);
     set(flag::slow, !payment.open() && payment.age_ns(0) > base::limits::stuck_after_ms * 1'000'000);
+    set(flag::own_status, status_beyond_state(payment) != view::PaymentStatus::none);
+    set(flag::superseded, view::is_superseded(payment));
+    set(flag::request, view::is_request(payment.xid));
     set(flag::faulted, payment.faulted);
     set(flag::forced, payment.request != nullptr);
     set(flag::locks, payment.in_doubt_hlc != 0);
@@ -66,15 +78,18 @@ CREATE TABLE payment(id INTEGER PRIMARY KEY, xid BLOB NOT NULL, begun INTEGER NO
     due INTEGER NOT NULL, amount INTEGER NOT NULL, currency INTEGER NOT NULL, state INTEGER NOT NULL, flags INTEGER NOT NULL,
     route INTEGER NOT NULL);
 CREATE UNIQUE INDEX payment_xid ON payment(xid);
-CREATE INDEX payment_begun ON payment(begun);
+CREATE INDEX payment_begun ON payment(begun, flags);
 CREATE INDEX payment_ended ON payment(ended);
 CREATE INDEX payment_flags ON payment(flags) WHERE flags != 0;
 CREATE TABLE body(id INTEGER PRIMARY KEY, data BLOB NOT NULL, sources BLOB NOT NULL);
 CREATE TABLE route(id INTEGER PRIMARY KEY, data BLOB NOT NULL UNIQUE, type BLOB NOT NULL);
 CREATE VIRTUAL TABLE grams USING fts5(text, content='', columnsize=0, detail=none, tokenize=ascii);
+CREATE TABLE grouped(key INTEGER PRIMARY KEY);
 CREATE TABLE position(node INTEGER NOT NULL, lsn INTEGER NOT NULL, hlc INTEGER NOT NULL);
 CREATE TABLE progress(cluster INTEGER NOT NULL, watermark INTEGER NOT NULL, follower BLOB NOT NULL);
 )";
+
+std::int64_t hidden_flag(view::Scope scope) { return scope == view::Scope::attempts ? flag::request : flag::superseded; }
 
 PaymentColumns columns_of(const view::Transaction& payment) {
     const base::Amount amount = payment.payment ? payment.payment->amount : base::Amount{};
@@ -96,6 +111,8 @@ view::Transaction route_of(const view::Transaction& payment) {
     route.refusal = payment.refusal;
     route.label = payment.label;
     route.faulted = payment.faulted;
+    if (const view::PaymentStatus status = status_beyond_state(payment); status != view::PaymentStatus::none)
+        route.whole = std::make_shared<const view::PaymentFacts>(view::PaymentFacts{.status = status});
     for (const view::Branch& branch : payment.branches) {
         view::Branch& shared = route.branches.emplace_back();
         shared.node = branch.node;

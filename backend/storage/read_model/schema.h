@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The payment tables of the read model, and how a payment becomes their rows. Internal to this library.
 //
-//   payment   one narrow row per XID: id, then the members of PaymentColumns, then route. Indexes: xid, begun, ended and flags.
-//   body      data: the whole payment (bodies.h), and sources (PaymentRow), under the same id.
-//   route     each distinct route_of() once. Its `type` is the payment type, or an empty string.
-//   grams     the full-text index (grams.h), under the same id.
-//   position, progress: the members of Progress.
-//   excluded  a temporary table of each snapshot: the ids that Snapshot::exclude() was given.
+//   payment   one narrow row per attempt or request: id, then the members of PaymentColumns, then route. Indexes: xid, begun, ended and
+//   flags. body      data: the whole payment (bodies.h), and sources (PaymentRow), under the same id. route     each distinct route_of()
+//   once. Its `type` is the payment type, or an empty string. grams     the full-text index (grams.h), under the same id. grouped
+//   key_hash() of the idempotency keys that have more than one ordinary row, or may have (view::regroup). position, progress: the members
+//   of Progress. excluded  a temporary table of each snapshot: the ids that Snapshot::exclude() was given.
 #pragma once
 #include <cstdint>
 #include <mutex>
@@ -20,8 +19,11 @@
 namespace indoubt::read_model {
 
 // Increment the first number when a table, an encoding or the fold of a payment changes. A file of another version is rebuilt.
-inline constexpr int file_version = 7 * 1000 + base::spelling_version;
+inline constexpr int file_version = 8 * 1000 + base::spelling_version;
 extern const char* const payment_schema;
+
+// The flag of the rows that a list does not show.
+std::int64_t hidden_flag(view::Scope scope);
 
 // The condition that skips the excluded payments in a query on `payment`.
 inline constexpr const char* not_excluded = "payment.id NOT IN temp.excluded";
@@ -30,19 +32,22 @@ inline constexpr const char* not_excluded = "payment.id NOT IN temp.excluded";
 // Rare flags have high bits, so that "flags >= bit" skips most of that index.
 namespace flag {
 inline constexpr std::int64_t due = 1 << 0;
-inline constexpr std::int64_t rule_hit = 1 << 1;  // a risk rule matched it
-inline constexpr std::int64_t refusal = 1 << 2;   // it is aborted, or it or a branch has a reason or a refusal
-inline constexpr std::int64_t faulted = 1 << 3;
-inline constexpr std::int64_t slow = 1 << 4;        // it is finished, and its age is above base::limits::stuck_after_ms
-inline constexpr std::int64_t no_legs = 1 << 5;     // an XA transaction, or its content is unknown
-inline constexpr std::int64_t no_content = 1 << 6;  // Transaction::payment is null
-inline constexpr std::int64_t acted_on = 1 << 7;    // an operator action concerned it
-inline constexpr std::int64_t claimed = 1 << 8;
-inline constexpr std::int64_t forced = 1 << 9;  // it has a heuristic outcome, damage, or a request for a forced outcome
-inline constexpr std::int64_t reminder = 1 << 10;
-inline constexpr std::int64_t to_tell = 1 << 11;
-inline constexpr std::int64_t locks = 1 << 12;  // it is in doubt, or a branch holds money or waits for a lock
-inline constexpr std::int64_t open = 1 << 13;
+inline constexpr std::int64_t rule_hit = 1 << 1;    // a risk rule matched it
+inline constexpr std::int64_t refusal = 1 << 2;     // it is aborted, or it or a branch has a reason or a refusal
+inline constexpr std::int64_t own_status = 1 << 3;  // it is finished, and its status is neither paid nor failed
+inline constexpr std::int64_t superseded = 1 << 4;
+inline constexpr std::int64_t request = 1 << 5;
+inline constexpr std::int64_t faulted = 1 << 6;
+inline constexpr std::int64_t slow = 1 << 7;        // it is finished, and its age is above base::limits::stuck_after_ms
+inline constexpr std::int64_t no_legs = 1 << 8;     // an XA transaction, or its content is unknown
+inline constexpr std::int64_t no_content = 1 << 9;  // Transaction::payment is null
+inline constexpr std::int64_t acted_on = 1 << 10;   // an operator action concerned it
+inline constexpr std::int64_t claimed = 1 << 11;
+inline constexpr std::int64_t forced = 1 << 12;  // it has a heuristic outcome, damage, or a request for a forced outcome
+inline constexpr std::int64_t reminder = 1 << 13;
+inline constexpr std::int64_t to_tell = 1 << 14;
+inline constexpr std::int64_t locks = 1 << 15;  // it is in doubt, or a branch holds money or waits for a lock
+inline constexpr std::int64_t open = 1 << 16;
 }  // namespace flag
 
 struct PaymentColumns {
@@ -56,8 +61,8 @@ struct PaymentColumns {
 PaymentColumns columns_of(const view::Transaction& payment);
 
 // The facts that many payments have in common: state, coordinator, cluster, protocol, type, currency, the payer's and payee's nodes,
-// risk verdict, label, and each branch's node, vote and refusal. A filter term on these facts is evaluated once per route, not once per
-// payment.
+// status, risk verdict, label, and each branch's node, vote and refusal. A filter term on these facts is evaluated once per route, not once
+// per payment.
 view::Transaction route_of(const view::Transaction& payment);
 
 // The value of payment.xid. Keys sort as their XIDs do.

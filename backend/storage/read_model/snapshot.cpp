@@ -15,6 +15,7 @@
 #include "storage/read_model/bodies.h"
 #include "storage/read_model/candidates.h"
 #include "storage/read_model/filter_sql.h"
+#include "storage/read_model/related_rows.h"
 #include "storage/read_model/schema.h"
 #include "storage/read_model/sort_sql.h"
 #include "storage/tables/page_checksums.h"
@@ -41,6 +42,8 @@ struct Snapshot::Parts {
     storage::Connection connection;  // declared first, so that it closes after the statements
     storage::Statement body;
     Bodies bodies;
+    RelatedRows related{connection, bodies};
+    view::Scope scope = view::Scope::attempts;
     Cancelled cancelled;
     bool was_cancelled = false;
     bool excludes = false;
@@ -156,7 +159,7 @@ struct Snapshot::Parts {
         const auto condition = compile_filter(state.query.filter, state.query.context, connection, routes, state.candidates);
         if (!condition) return condition.error();
         std::string sql = " FROM payment " + (condition->few ? "NOT INDEXED WHERE id IN " + sql_list(*condition->few) : index + " WHERE 1");
-        sql += " AND " + first_condition + " AND " + condition->may;
+        sql += " AND " + first_condition + " AND flags & " + std::to_string(hidden_flag(scope)) + " = 0 AND " + condition->may;
         if (excludes) sql += std::string(" AND ") + not_excluded;
         state.filters_late = state.filters_late && condition->few && condition->must != condition->may;
         if (condition->must != condition->may && !state.filters_late)
@@ -205,6 +208,8 @@ Result<Snapshot> Snapshot::open(const std::string& path, Cancelled cancelled) {
 }
 
 const Progress& Snapshot::progress() const { return m_parts->progress; }
+void Snapshot::set_scope(view::Scope scope) { m_parts->scope = scope; }
+view::StoredRows Snapshot::stored_rows() { return m_parts->related.stored(); }
 storage::Connection& Snapshot::connection() { return m_parts->connection; }
 
 Result<> Snapshot::exclude(std::span<const Xid> xids) {
@@ -244,7 +249,11 @@ Result<std::uint64_t> Snapshot::count(const view::Filter& filter, const view::Fi
         const view::PaymentQuery query{filter, context};
         RunningQuery state{query};
         // SQLite counts a whole table without reading its rows.
-        std::string sql = "SELECT (SELECT count(*) FROM payment) - (SELECT count(*) FROM temp.excluded)";
+        const std::string hidden = std::to_string(hidden_flag(m_parts->scope));
+        std::string sql =
+            "SELECT (SELECT count(*) FROM payment) - (SELECT count(*) FROM temp.excluded) - count(*) FROM payment INDEXED BY payment_flags "
+            "WHERE flags != 0 AND flags >= " +
+            hidden + " AND flags & " + hidden + " AND " + not_excluded;
         if (!filter.empty()) {
             const auto rows = m_parts->matching(state, "", "1");
             if (!rows) return rows.error();

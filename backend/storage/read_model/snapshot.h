@@ -10,6 +10,7 @@
 
 #include "storage/read_model/rows.h"
 #include "view/filter/payment_query.h"
+#include "view/queries/payment_rows.h"
 
 namespace indoubt::storage {
 class Connection;
@@ -31,11 +32,13 @@ class Snapshot {
     const Progress& progress() const;
     // From now on scan() and count() skip these payments, because the caller has a newer state of them.
     Result<> exclude(std::span<const Xid> xids);
+    void set_scope(view::Scope scope);  // of scan() and count(); at first, attempts
 
     // Exactly the rows for which Filter::matches holds, in the order of view::comes_before.
     Result<> scan(const view::PaymentQuery& query, std::uint64_t limit, const VisitPayment& visit);
     Result<std::uint64_t> count(const view::Filter& filter, const view::FilterContext& context);
     Result<view::TransactionPtr> find(const Xid& xid);  // null: there is no such row; exclude() does not apply
+    view::StoredRows stored_rows();                     // likewise; it refers to the snapshot
 
     storage::Connection& connection();  // for the other queries of this library
 

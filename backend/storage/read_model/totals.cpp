@@ -117,7 +117,8 @@ Result<> scan_notable(Snapshot& snapshot, summary::Span begun, std::int64_t acti
 }
 
 Result<> scan_ordinary(Snapshot& snapshot, summary::Span begun, const summary::VisitPayment& visit) {
-    return visit_begun(snapshot.connection(), "payment_begun", begun, std::string("flags & ?3 = ?4 AND ") + not_excluded, 0, visit);
+    return visit_begun(snapshot.connection(), "payment_begun", begun, std::string("flags & (?3 | ?4) = 0 AND ") + not_excluded,
+                       flag::request, visit);
 }
 
 Result<> scan_tallies(Snapshot& snapshot, summary::Span begun, const summary::VisitTally& visit) {
@@ -131,7 +132,10 @@ Result<> scan_tallies(Snapshot& snapshot, summary::Span begun, const summary::Vi
         summary::Tally tally;
         wire::Failure failure;
         if (bytes.empty() || part.until_hlc - part.from_hlc < tally_ns - 1 || outdated->contains(row.number(0))) {
-            if (auto read = scan_ordinary(snapshot, part, [&](const view::TransactionPtr& payment) { tally.add(*payment); }); !read)
+            const auto add = [&](const view::TransactionPtr& payment) { tally.add(*payment); };
+            if (auto read =
+                    visit_begun(snapshot.connection(), "payment_begun", part, std::string("flags & ?3 = ?4 AND ") + not_excluded, 0, add);
+                !read)
                 return read;
         } else if (wire::crc32c(bytes) != row.number(2) || !wire::Decoder(bytes, failure, true).body(tally)) {
             return damaged_file(msg("the totals of a minute have a wrong checksum"));

@@ -17,6 +17,7 @@
 #include "storage/read_model/actions.h"
 #include "storage/read_model/bodies.h"
 #include "storage/read_model/grams.h"
+#include "storage/read_model/related_rows.h"
 #include "storage/read_model/reviews.h"
 #include "storage/read_model/schema.h"
 #include "storage/read_model/totals.h"
@@ -37,7 +38,7 @@ constexpr const char* writer_settings =
 // The members are destroyed in reverse order, so the statements are finalised before the connection closes.
 struct WriterFile {
     Connection connection;
-    Statement find, find_route, put_route, put_payment, put_body, put_grams, remove_grams, put_position, put_progress;
+    Statement find, find_route, put_route, put_payment, put_body, put_grams, remove_grams, put_grouped, put_position, put_progress;
     Bodies bodies;
 };
 
@@ -90,6 +91,7 @@ struct Writer::Parts {
                                {&file->put_body, "REPLACE INTO body(id, data, sources) VALUES(?, ?, ?)"},
                                {&file->put_grams, "INSERT INTO grams(rowid, text) VALUES(?, ?)"},
                                {&file->remove_grams, "INSERT INTO grams(grams, rowid, text) VALUES('delete', ?, ?)"},
+                               {&file->put_grouped, "INSERT OR IGNORE INTO grouped VALUES(?)"},
                                {&file->put_position, "INSERT INTO position(node, lsn, hlc) VALUES(?, ?, ?)"},
                                {&file->put_progress, "UPDATE progress SET watermark = ?, follower = ?"}});
         if (!prepared) return file_error(file->connection);
@@ -192,8 +194,9 @@ struct Writer::Parts {
         return id != 0 ? id : inserted_id();
     }
 
-    Result<> store(const PaymentRow& row, std::map<std::int64_t, GramChange>& changes) const {
-        const view::Transaction& payment = *row.payment;
+    // Without `sources`, the row keeps its own.
+    Result<> store(const view::TransactionPtr& row, const std::string* sources, std::map<std::int64_t, GramChange>& changes) const {
+        const view::Transaction& payment = *row;
         const std::string key = xid_key(payment.xid);
         const auto old = find(key);
         if (!old) return old.error();
@@ -205,10 +208,28 @@ struct Writer::Parts {
             !stored)
             return stored;
         const std::int64_t id = inserted_id();
-        changes.try_emplace(id, GramChange{old->row.payment, nullptr}).first->second.after = row.payment;
+        changes.try_emplace(id, GramChange{old->row.payment, nullptr}).first->second.after = row;
         const auto body = file->bodies.encode(file->connection, payment);
         if (!body) return body.error();
-        return run(file->put_body, id, *body, row.sources);
+        return run(file->put_body, id, *body, sources ? *sources : old->row.sources);
+    }
+
+    // The rows of the batch and its requests, and the stored rows of the same payments whose facts have changed.
+    Result<> store_all(const Batch& batch, std::map<std::int64_t, GramChange>& changes) const {
+        RelatedRows related(file->connection, file->bodies);
+        const auto requests = related.changed_requests(batch.requests);
+        if (!requests) return requests.error();
+        view::Rows changed;
+        for (const PaymentRow& row : batch.payments) changed.push_back(row.payment);
+        changed.insert(changed.end(), requests->begin(), requests->end());
+        const auto regrouped = view::regroup(changed, related.stored());
+        if (!regrouped) return regrouped.error();
+        for (const std::string& key : regrouped->keys)
+            if (auto stored = run(file->put_grouped, key_hash(key)); !stored) return stored;
+        for (std::size_t i = 0; i < regrouped->rows.size(); ++i)
+            if (auto stored = store(regrouped->rows[i], i < batch.payments.size() ? &batch.payments[i].sources : nullptr, changes); !stored)
+                return stored;
+        return base::Ok{};
     }
 
     // FTS5 writes a new segment whenever the id decreases, so the documents are written last and in order.
@@ -228,8 +249,7 @@ struct Writer::Parts {
     Result<> write(const Batch& batch) const {
         if (auto begun = execute("BEGIN IMMEDIATE; DELETE FROM position"); !begun) return begun;
         std::map<std::int64_t, GramChange> changes;
-        for (const PaymentRow& row : batch.payments)
-            if (auto stored = store(row, changes); !stored) return stored;
+        if (auto stored = store_all(batch, changes); !stored) return stored;
         std::set<std::int64_t> minutes;
         for (const auto& [id, change] : changes) {
             if (change.before) add_minute_of(*change.before, minutes);

@@ -4,12 +4,14 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <memory>
 
 #include "base/text.h"
 #include "view/advice/evidence.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/reachability.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/queries/payment_status.h"
 #include "view/queries/same_payer.h"
 
 namespace indoubt::advice {
@@ -82,27 +84,50 @@ Text being_settled(const view::View& view, const view::Transaction& t) {
     }
 }
 
+// The transactions of the view from `first` on, and the other rows that it lacks, oldest first.
+std::vector<const view::Transaction*> rows_beside(const view::View& view, std::size_t first, const OtherAttempts& attempts) {
+    std::vector<const view::Transaction*> rows;
+    for (const view::TransactionPtr& row : attempts.rows)
+        if (const std::size_t place = view.index_of(row->xid); place == view::View::npos || !view.at(place).payment)
+            rows.push_back(row.get());
+    const bool mixed = !rows.empty();
+    for (std::size_t i = first; i < view.size(); ++i) rows.push_back(&view.at(i));
+    if (mixed) std::ranges::stable_sort(rows, {}, &view::Transaction::begun_hlc);
+    return rows;
+}
+
 // Why the customer must not repeat a payment that failed; empty if they may.
 Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+    using view::PaymentStatus;
     if (!t.payment) return {};
     const events::Payment& failed = *t.payment;
     bool attempt_open = false;
-    for (std::size_t i = 0; i < view.size(); ++i) {
-        const view::Transaction& other = view.at(i);
-        if (other.xid == t.xid || !other.payment || other.state == view::PaymentState::aborted) continue;
+    Text waiting;
+    for (const view::Transaction* row : rows_beside(view, 0, attempts)) {
+        const view::Transaction& other = *row;
+        if (other.xid == t.xid || !other.payment) continue;
         const bool same_key = !failed.idempotency_key.empty() && other.payment->idempotency_key == failed.idempotency_key;
-        const bool sent_again = other.begun_hlc > t.begun_hlc && !failed.refs.reference.empty() &&
-                                other.payment->refs.reference == failed.refs.reference && view::repeats(t, other);
-        if (!same_key && !sent_again) continue;
+        if (!same_key && !view::is_similar(t, other)) continue;
+        const PaymentStatus status = view::status_of(other, 0);
+        if (status == PaymentStatus::held)
+            waiting = msg("The same payment was submitted again and is being checked: please do not pay again until we confirm.");
+        else if (status == PaymentStatus::scheduled && same_key)
+            waiting = msg("It is still scheduled and will be retried: please do not pay again.");
+        else if (status == PaymentStatus::scheduled)
+            waiting = msg("The same payment is scheduled for %1: please do not pay again.", other.stored->due);
+        const bool sent_again = same_key || (other.begun_hlc > t.begun_hlc && !view::shared_reference(failed).empty());
+        if (other.stored || status == PaymentStatus::failed || !sent_again) continue;
         if (other.state == view::PaymentState::committed || other.state == view::PaymentState::committing)
-            return msg("Another attempt, for %1, was successful: please do not pay again.", base::text(other.payment->amount));
+            if (status != PaymentStatus::forced)
+                return msg("Another attempt, for %1, was successful: please do not pay again.", base::text(other.payment->amount));
         attempt_open = true;
     }
     const auto others = view::open_of_same_payer(view, t);
     if (std::ranges::any_of(others, [&](const view::TransactionPtr& other) { return view::repeats(t, *other); }))
         return msg("Another payment of the same amount to the same payee is still pending: please do not pay again until we confirm.");
     if (attempt_open) return msg("Another attempt is still in progress: please do not pay again until we confirm.");
-    if (const auto scheduled = view.scheduled(failed.idempotency_key); attempts.scheduled || (scheduled && !scheduled->over))
+    if (!waiting.empty()) return waiting;
+    if (const auto scheduled = view.scheduled(failed.idempotency_key); scheduled && !scheduled->over)
         return msg("It is still scheduled and will be retried: please do not pay again.");
     if (attempts.unknown || !view::unreachable_for(view, t).empty())
         return msg("We cannot yet tell whether another attempt was successful: please do not pay again until we confirm.");
@@ -117,13 +142,13 @@ struct Later {
 };
 
 // A follow-up begins after the payment that it follows is decided, so one pass finds the whole chain.
-Later later_of(const view::View& view, const view::Transaction& t) {
+Later later_of(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     Later later;
     const events::Payment& first = *t.payment;
     std::map<std::string, bool> went_back{{first.idempotency_key, false}};
     const std::size_t place = view.index_of(t.xid);
-    for (std::size_t i = place == view::View::npos ? 0 : place + 1; i < view.size(); ++i) {
-        const view::Transaction& other = view.at(i);
+    for (const view::Transaction* row : rows_beside(view, place == view::View::npos ? 0 : place + 1, attempts)) {
+        const view::Transaction& other = *row;
         if (!other.payment || other.payment->follows.empty() || other.decision != events::Outcome::commit) continue;
         const events::Payment& one = *other.payment;
         const auto before = went_back.find(one.follows);
@@ -139,10 +164,10 @@ Later later_of(const view::View& view, const view::Transaction& t) {
     return later;
 }
 
-Sentences committed(const view::View& view, const view::Transaction& t) {
+Sentences committed(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     if (!t.payment) return {msg("Your payment was successful.")};
     const std::string& type = t.payment->type;
-    const Later later = later_of(view, t);
+    const Later later = later_of(view, t, attempts);
     const auto money = [&](std::int64_t minor) { return base::text({minor, t.payment->amount.currency}); };
     const std::int64_t whole = t.payment->amount.minor;
     if (later.expired && later.taken == 0) return {msg("The authorisation has expired, and the amount is no longer reserved.")};
@@ -196,7 +221,7 @@ bool was_held_at_payer(const view::Transaction& t) {
 
 Sentences settled(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     if (t.decision != events::Outcome::commit && t.state != view::PaymentState::committed) return not_carried_out(view, t, attempts, false);
-    Sentences words = committed(view, t);
+    Sentences words = committed(view, t, attempts);
     if (std::ranges::any_of(t.branches, [&](const view::Branch& branch) { return view::is_unreachable(view, branch.node); }))
         words.push_back(msg("Recent charges or refunds may not be included."));
     return words;
@@ -228,9 +253,37 @@ Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view
     return settled(view, t, attempts);
 }
 
+// The customer is never told which rule matched.
+Sentences of_request(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+    const view::StoredRequest& request = *t.stored;
+    const view::PaymentStatus status = view::status_of(t, 0);
+    if (status == view::PaymentStatus::paid) return {msg("Your payment was successful.")};
+    if (status == view::PaymentStatus::held)
+        return {msg("Your payment is being checked. No amount is reserved. Please do not pay again until we confirm.")};
+    if (status == view::PaymentStatus::scheduled)
+        return {view::attempts_of(t) > 0
+                    ? msg("Your payment has not been carried out yet, and will be retried. Please do not pay again.")
+                    : msg("Your payment is scheduled for %1. No amount is reserved. Please do not pay again.", request.due)};
+    const Text what = status == view::PaymentStatus::cancelled ? msg("Your payment was cancelled, and nothing was debited.")
+                      : request.outage ? msg("We could not accept your payment because of a technical problem. Nothing was debited.")
+                                       : msg("Your payment was not carried out.");
+    if (Text why = reason_not_to_repeat(view, t, attempts); !why.empty()) return {what, std::move(why)};
+    if (status == view::PaymentStatus::cancelled) return {what};
+    const bool declined = status == view::PaymentStatus::rejected && !request.outage;
+    return {what, declined ? msg("It was declined: please contact us before you try again.") : msg("You may pay again.")};
+}
+
 }  // namespace
 
+OtherAttempts others_in(const view::PaymentStory& story) {
+    OtherAttempts others{{}, !story.complete_until.exact() && !story.has_every_payment};
+    for (const auto* rows : {&story.rows, &story.follow_ups, &story.similar})
+        for (const view::Transaction& row : *rows) others.rows.push_back(std::make_shared<const view::Transaction>(row));
+    return others;
+}
+
 Sentences customer_words(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+    if (t.stored) return of_request(view, t, attempts);
     const auto advised = advise(view, t);
     const auto verdict = advised.verdict;
     if (advised.ground == commit::Ground::ended_apart)

@@ -10,16 +10,18 @@
 #include "base/text.h"
 #include "view/fold/given_order.h"
 #include "view/fold/view.h"
+#include "view/queries/payment_story.h"
 
 namespace indoubt::advice {
 
-// What the service reported about other attempts of a payment, for a view that was assembled for that payment alone.
+// What the story of a payment adds to a view, which has no requests and only recent transactions.
 struct OtherAttempts {
-    bool scheduled = false;  // the payment is still scheduled and will be tried again
-    bool unknown = false;    // the search for other attempts was incomplete
+    std::vector<view::TransactionPtr> rows = {};  // its requests, attempts and follow-ups, and similar payments
+    bool unknown = false;                         // there may be more
 };
+OtherAttempts others_in(const view::PaymentStory& story);
 
-// Complete sentences, in display order.
+// Complete sentences, in display order. `transaction` may be the row of a request.
 std::vector<Text> customer_words(const view::View& view, const view::Transaction& transaction, const OtherAttempts& attempts = {});
 
 // The most recent information that the customer was given about a payment.

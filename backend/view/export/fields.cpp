@@ -10,7 +10,8 @@ namespace indoubt::view {
 static_assert(events::whole<Branch>);
 static_assert(events::whole<Accepted> && events::whole<ForceRequest>);
 static_assert(events::whole<Person> && events::whole<Users>);
-static_assert(events::whole<Transaction>);
+static_assert(events::whole<Transaction> && events::whole<StoredRequest> && events::whole<PaymentFacts>);
+static_assert(events::whole<PaymentStory> && events::whole<BranchResult> && events::whole<WholeOutcome>);
 static_assert(events::whole<AccountRow>);
 static_assert(events::whole<Posting> && events::whole<ParkedPayment> && events::whole<GivenOrder>);
 static_assert(events::whole<NodeFacts> && events::whole<ClusterFacts> && events::whole<FaultFacts>);

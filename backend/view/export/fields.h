@@ -10,6 +10,7 @@
 #include "view/fold/given_order.h"
 #include "view/fold/users.h"
 #include "view/fold/view.h"
+#include "view/queries/payment_story.h"
 
 namespace indoubt::view {
 
@@ -118,6 +119,31 @@ inline void after_decoding(ForceRequest& x) {  // an older daemon sends only the
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, StoredRequest>& x) {
+    v.word(1, "reason", x.reason, any_value);
+    v.word(2, "end", x.end, any_value);
+    v.flag(3, "outage", x.outage);
+    v.name(4, "due", x.due);
+    v.fixed(5, "due_ns", x.due_ns);
+    v.node(6, "node", x.node);
+    v.number(7, "number", x.number);
+    v.number(8, "proof_lsn", x.proof_lsn);
+    v.shared(9, "released_by", x.released_by);
+    v.fixed(10, "released_hlc", x.released_hlc);
+    v.shared(11, "ended_by", x.ended_by);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, PaymentFacts>& x) {
+    v.flag(1, "superseded", x.superseded);
+    v.word(2, "status", x.status, any_value);
+    v.number(3, "attempts", x.attempts);
+    v.fixed(4, "submitted_hlc", x.submitted_hlc);
+    v.zigzag(5, "captured_minor", x.captured_minor);
+    v.zigzag(6, "refunded_minor", x.refunded_minor);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Transaction>& x) {
     v.part(1, "xid", x.xid);
     v.shared(2, "payment", x.payment);
@@ -164,6 +190,9 @@ constexpr void visit_fields(V& v, In<V, Transaction>& x) {
     v.node(46, "unconfirmed_at", x.unconfirmed_at);
     v.word(47, "label", x.label, events::fraud_labels);
     v.fixed(48, "labelled_hlc", x.labelled_hlc);
+    v.shared(49, "intent", x.intent);
+    v.shared(50, "stored", x.stored);
+    v.shared(51, "whole", x.whole);
 }
 
 template <class V>
@@ -332,6 +361,53 @@ constexpr void visit_fields(V& v, In<V, GivenOrder>& x) {
 }
 
 // An older service sends only the sentences. A row lacks the key, so the start of an alert and the request of an expiry are unknown (0).
+template <class V>
+constexpr void visit_fields(V& v, In<V, CompleteUntil>& x) {
+    v.fixed(1, "hlc", x.hlc);
+    v.word(2, "reason", x.reason, any_value);
+    v.number(3, "percent", x.percent);
+    v.text(4, "detail", x.detail);
+    v.ids(5, "detail_ids", x.detail);
+}
+
+// These three are messages of payment.proto.
+template <class V>
+constexpr void visit_fields(V& v, In<V, PaymentStory>& x) {
+    constexpr std::size_t rows_max = 100'000;
+    v.shared(1, "payment", x.payment);
+    v.list(2, "rows", x.rows, rows_max);
+    v.list(3, "follow_ups", x.follow_ups, rows_max);
+    v.list(4, "similar", x.similar, rows_max);
+    v.shared(5, "original", x.original);
+    v.list(6, "actions", x.actions, rows_max);
+    v.texts(7, "customer", x.customer);
+    v.ids(8, "customer_ids", x.customer);
+    v.text(9, "advice", x.advice);
+    v.ids(10, "advice_ids", x.advice);
+    v.fixed(11, "now_hlc", x.now_hlc);
+    v.part(12, "complete_until", x.complete_until, [] { return true; });
+    v.flag(14, "has_every_payment", x.has_every_payment);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, BranchResult>& x) {
+    v.node(1, "node", x.node);
+    v.word(2, "kind", x.kind, any_value);
+    v.text(3, "text", x.text);
+    v.ids(4, "text_ids", x.text);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, WholeOutcome>& x) {
+    v.text(1, "refusal", x.refusal);
+    v.ids(2, "refusal_ids", x.refusal);
+    v.text(3, "way", x.way);
+    v.ids(4, "way_ids", x.way);
+    v.flag(5, "forces", x.forces);
+    v.list(6, "branches", x.branches, events::entries_most);
+    v.part(7, "approval_above", x.approval_above);
+}
+
 inline void after_decoding(GivenOrder& x) {
     if (x.facts != events::NoteFacts{}) return;
     events::OperatorNote note{x.actor, x.reason, x.ticket, x.action, "0"};
@@ -351,6 +427,7 @@ inline void after_decoding(Transaction& x) {  // an older daemon sends only the 
     if (x.unconfirmed_at.empty() && x.order && x.order->facts.inferred)
         x.unconfirmed_at = events::legacy_unconfirmed_at(x.reason.english());
 }
+inline const char* missing(const PaymentStory& x) { return x.payment ? nullptr : "payment"; }
 inline const char* missing(const ParkedPayment& x) { return x.payment ? nullptr : "payment"; }
 
 }  // namespace indoubt::view

@@ -58,8 +58,8 @@ class Filter {
   public:
     Filter() = default;                                    // matches everything
     explicit Filter(FilterNodePtr root) : m_root(std::move(root)) {}
-    static base::Result<Filter> parse(std::string_view text);              // error: "character 12: ..."
-    static bool parse(std::string_view text, Filter& filter, FilterError& error);
+    static base::Result<Filter> parse(std::string_view text, Scope scope = Scope::attempts);  // error: "character 12: ..."
+    static bool parse(std::string_view text, Filter& filter, FilterError& error, Scope scope = Scope::attempts);
 
     bool empty() const { return !m_root; }
     bool matches(const Transaction& tx, const FilterContext& context) const;
@@ -91,7 +91,7 @@ struct FilterCompletion {
     std::vector<FilterCandidate> candidates;
 };
 // `view` gives nodes and names; null: the fixed ones only.
-FilterCompletion complete_filter(std::string_view text, std::size_t cursor, const View* view);
+FilterCompletion complete_filter(std::string_view text, std::size_t cursor, const View* view, Scope scope = Scope::attempts);
 
 // For the empty state "0 match; node:B removes most": the conjunct without which most would match.
 struct FilterRemoval { std::size_t conjunct = 0; std::string term; std::size_t matches = 0; };

@@ -21,7 +21,7 @@ void suggest(FilterCompletion& completion, const std::string& typed, std::string
 std::string quoted(const std::string& text) { return text.find(' ') == std::string::npos ? text : "\"" + text + "\""; }
 
 void suggest_values(FilterCompletion& completion, const FilterFieldInfo& field, const std::string& typed, const View* view) {
-    for (const FilterChoice& choice : filter_choices(field.field)) suggest(completion, typed, std::string(choice.text), base::term(choice.description));
+    for (const FilterChoice& choice : field_choices(field)) suggest(completion, typed, std::string(choice.text), base::term(choice.description));
     if (field.field == FilterField::claimed) {
         suggest(completion, typed, "me", msg("claimed by you"));
         suggest(completion, typed, "none", msg("not claimed"));
@@ -119,11 +119,11 @@ std::vector<FilterChip> filter_chips(std::string_view text) {
 
 namespace {
 
-FilterCompletion complete_plain(std::string_view text, std::size_t cursor, const View* view) {
+FilterCompletion complete_plain(std::string_view text, std::size_t cursor, const View* view, Scope scope) {
     FilterCompletion completion;
     completion.from = completion.to = cursor;
     std::string typed;
-    for (const FilterToken& token : tokenize_filter(text)) {
+    for (const FilterToken& token : tokenize_filter(text, fields_of(scope))) {
         if (cursor < token.from || cursor > token.to) continue;
         if (token.kind == FilterToken::Kind::term && cursor >= token.value_at) {
             const auto* field = token.field;
@@ -171,9 +171,9 @@ FilterCompletion complete_plain(std::string_view text, std::size_t cursor, const
 
 }  // namespace
 
-FilterCompletion complete_filter(std::string_view text, std::size_t cursor, const View* view) {
+FilterCompletion complete_filter(std::string_view text, std::size_t cursor, const View* view, Scope scope) {
     const FilterText plain = plain_filter(text);
-    FilterCompletion completion = complete_plain(plain.text, plain.place(std::min(cursor, text.size())), view);
+    FilterCompletion completion = complete_plain(plain.text, plain.place(std::min(cursor, text.size())), view, scope);
     completion.from = plain.written(completion.from);
     completion.to = plain.written(completion.to);
     return completion;

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "events/kinds.h"
 #include "view/filter/filter_node.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::view {
 
@@ -158,6 +159,24 @@ const std::vector<FilterChoice>& filter_choices(FilterField field) {
         case FilterField::record: return choices_of<events::RecordKind, events::record_kinds>();
         default: return none;
     }
+}
+
+OwnFields fields_of(Scope scope) {
+    static const std::vector<FilterChoice> choices = [] {
+        const std::string_view meanings[payment_statuses] = {
+            translatable("waiting for its execution date or a retry"), translatable("held for review"), translatable("rejected, or its retries have ended"),
+            translatable("cancelled before it was paid"), translatable("could not start in time"), translatable("an attempt is under way"),
+            translatable("an attempt has been open for more than two seconds"), translatable("an outcome was forced, and the decision is unknown"),
+            translatable("a branch contradicts the decision"), translatable("its last attempt aborted"), translatable("an amount is reserved"),
+            translatable("an authorisation that was captured"), translatable("an authorisation that was released"), translatable("paid, and not refunded"),
+            translatable("paid, and partly paid back"), translatable("paid, and paid back in full")};
+        std::vector<FilterChoice> all;
+        for (int i = 0; i < payment_statuses; ++i) all.push_back({word(static_cast<PaymentStatus>(i + 1)), meanings[i]});
+        for (const FilterChoice& state : filter_choices(FilterField::state)) all.push_back(state);
+        return all;
+    }();
+    static const FilterFieldInfo state{FilterField::status, "state", FilterType::choice, "state:", translatable("state of the payment"), choices};
+    return scope == Scope::payments ? OwnFields(&state, 1) : OwnFields();
 }
 
 }  // namespace indoubt::view

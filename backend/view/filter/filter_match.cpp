@@ -11,6 +11,7 @@
 #include "view/queries/iso_status.h"
 #include "view/queries/party_nodes.h"
 #include "view/fold/causes/why.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::view {
 
@@ -106,7 +107,7 @@ bool words_match(const FilterValue& value, const Transaction& tx) {
     if (needle.within(tx.reason.english())) return true;
     for (const Branch& branch : tx.branches)
         if (needle.within(branch.reason.english())) return true;
-    return needle.within(word(tx.state)) || needle.within(tx.last_event.english());
+    return needle.within(state_word(tx)) || needle.within(tx.last_event.english());
 }
 
 bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& context) {
@@ -117,8 +118,8 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
         case FilterIs::damaged: return tx.damage;
         case FilterIs::compensated: return compensated(tx);
         case FilterIs::waiting: return tx.waiting();
-        case FilterIs::open: return tx.open();
-        case FilterIs::finished: return !tx.open();
+        case FilterIs::open: return tx.open() || (is_request(tx.xid) && is_waiting(status_of(tx, 0)));
+        case FilterIs::finished: return !is_matches(FilterIs::open, tx, context);
         case FilterIs::overdue: return past_due(tx, context.now_hlc);
         case FilterIs::undelivered: return tx.decision == events::Outcome::commit && undelivered(tx, context.now_hlc);
         case FilterIs::unheard: return undelivered(tx, context.now_hlc);
@@ -129,7 +130,7 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
         case FilterIs::look_again: return tx.look_again_ns != 0 && tx.look_again_ns <= context.now_hlc;
         case FilterIs::reminder: return tx.look_again_ns != 0 || tx.to_tell();
         case FilterIs::reminder_due: return tx.to_tell() || is_matches(FilterIs::look_again, tx, context);
-        case FilterIs::refused: return tx.state == PaymentState::aborted && !tx.duplicates_another();
+        case FilterIs::refused: return is_request(tx.xid) ? status_of(tx, 0) == PaymentStatus::rejected : tx.state == PaymentState::aborted && !tx.duplicates_another();
         case FilterIs::faulted: return tx.faulted;
         case FilterIs::clearing: return tx.payment && events::is_of_clearing(*tx.payment);
         case FilterIs::drill: return context.view && context.view->shape() && context.view->shape()->environment == "drill";
@@ -170,6 +171,9 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
     const events::Payment* payment = tx.payment.get();
     switch (term.field) {
         case FilterField::state: return names_choice(term, tx.state);
+        case FilterField::status:
+            return names_choice(term, static_cast<std::size_t>(status_of(tx, context.now_hlc)) - 1) ||
+                   (!is_request(tx.xid) && names_choice(term, payment_statuses + static_cast<std::size_t>(tx.state)));
         case FilterField::age: return within(term, tx.age_ns(context.now_hlc));
         case FilterField::took: return !tx.open() && within(term, tx.age_ns(context.now_hlc));
         case FilterField::node:

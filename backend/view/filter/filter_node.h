@@ -26,6 +26,7 @@ enum class FilterField : std::uint8_t {
     protocol, manager, type, follows,
     branch_vote,  // B.vote
     payer_node, payee_node, refusal, rule, verdict, score, label,
+    status,       // state: in a filter on payments
     words,        // "free text"
 };
 
@@ -98,7 +99,9 @@ struct FilterNode {
 
 // The fields of a list that does not hold payments. They take precedence over the usual ones, and an error message offers only them.
 using OwnFields = std::span<const FilterFieldInfo>;
-enum class OtherFields : std::uint8_t { accepted, rejected };
+enum class OtherFields : std::uint8_t { accepted, rejected, offered };  // offered: `own` only replaces some of them
+// For payments, the choices of state: are their statuses, followed by the states of their last attempts.
+OwnFields fields_of(Scope scope);
 base::Result<Filter> parse_filter(std::string_view text, OwnFields own, OtherFields others = OtherFields::accepted);
 
 // Whether the filter holds, where `term(node)` says it of each term.

@@ -125,8 +125,9 @@ class Parser {
 
     // What is said of a field that does not exist.
     Text no_field(const FilterToken& token) const {
-        const std::string written(token.name), near = m_own.empty() ? near_filter_field(written) : std::string();
-        const std::string fields = names_of_fields(m_own.empty() ? OwnFields(filter_fields()) : m_own);
+        const bool usual = m_own.empty() || m_others == OtherFields::offered;
+        const std::string written(token.name), near = usual ? near_filter_field(written) : std::string();
+        const std::string fields = names_of_fields(usual ? OwnFields(filter_fields()) : m_own);
         if (!written.empty() && is_digit(written.front()) && read_time(m_text.substr(token.from, token.to - token.from)))
             return msg("a time needs a field: %1", "at:" + std::string(m_text.substr(token.from, token.to - token.from)));
         if (near.empty()) return msg("unknown field \"%1\"; the fields are %2", written, fields);
@@ -257,8 +258,8 @@ bool read_filter(std::string_view text, OwnFields own, OtherFields others, Filte
 
 }  // namespace
 
-bool Filter::parse(std::string_view text, Filter& filter, FilterError& error) { return read_filter(text, {}, OtherFields::accepted, filter, error); }
-base::Result<Filter> Filter::parse(std::string_view text) { return parse_filter(text, {}); }
+bool Filter::parse(std::string_view text, Filter& filter, FilterError& error, Scope scope) { return read_filter(text, fields_of(scope), OtherFields::offered, filter, error); }
+base::Result<Filter> Filter::parse(std::string_view text, Scope scope) { return parse_filter(text, fields_of(scope), OtherFields::offered); }
 
 base::Result<Filter> parse_filter(std::string_view text, OwnFields own, OtherFields others) {
     Filter filter;

@@ -131,8 +131,8 @@ struct ValueReader {
             if (field.abbreviated ? choices[i].text.starts_with(wanted) : choices[i].text == wanted) value.bits |= std::uint64_t{1} << i;
         value.text = wanted;
         if (compare != Compare::has) return wrong(msg("%1 supports only ':'", name));
-        if (value.bits == 0 && field.field == FilterField::state &&
-            field.own_choices.empty())  // a fact of a payment in any state, such as heuristic
+        const bool of_attempts = field.field == FilterField::state && field.own_choices.empty();
+        if (value.bits == 0 && (of_attempts || field.field == FilterField::status))  // a fact of a payment in any state, such as heuristic
             for (const auto& fact : filter_choices(FilterField::is))
                 if (fact.text == wanted) return wrong(msg("\"%1\" is not a state; use %2", written, "is:" + wanted));
         if (value.bits == 0)

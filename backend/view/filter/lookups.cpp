@@ -31,6 +31,14 @@ bool names_caller(const FilterNodePtr& node) {
     return node->field == FilterField::is && (names_choice(*node, FilterIs::mine) || names_choice(*node, FilterIs::watched));
 }
 
+bool asks_for_xid(const FilterNodePtr& node) {
+    constexpr std::size_t digits_min = 24;  // shorter words may be references
+    if (node->op != FilterNode::Op::term) return node->op != FilterNode::Op::none_of && std::ranges::any_of(node->children, asks_for_xid);
+    if (node->field != FilterField::words) return node->field == FilterField::xid;
+    const FilterValue& word = node->values.front();
+    return word.search && word.search->may_be_xid() && (word.text.size() >= digits_min || word.text.find("..") != std::string::npos);
+}
+
 }  // namespace
 
 Filter with_reference(const std::string& text) { return lookup_filter(FilterField::ref, {text}, true); }
@@ -40,6 +48,8 @@ Filter following(const std::set<std::string>& keys) { return lookup_filter(Filte
 Filter with_account(const std::string& part) {
     return account_key(part).empty() ? Filter() : lookup_filter(FilterField::account, {part}, false);
 }
+
+bool names_attempt(const Filter& filter) { return filter.root() && asks_for_xid(filter.root()); }
 
 bool depends_on_caller(const Filter& filter) { return filter.root() && names_caller(filter.root()); }
 

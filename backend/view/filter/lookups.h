@@ -16,6 +16,8 @@ Filter following(const std::set<std::string>& keys);
 // Payments with an account whose name contains `part`; all payments, if accounts cannot be searched for that text.
 Filter with_account(const std::string& part);
 
+// Whether the filter asks for an XID. It then finds that attempt even if another row stands for its payment.
+bool names_attempt(const Filter& filter);
 // Whether the filter contains is:mine or is:watched.
 bool depends_on_caller(const Filter& filter);
 

@@ -36,6 +36,7 @@ Holds holds(const FilterNode& term) {
             return std::ranges::any_of(brief, [&](FilterIs fact) { return names_choice(term, fact); }) ? Holds::briefly
                                                                                                        : Holds::until_it_gets_on;
         case FilterField::state:
+        case FilterField::status:
         case FilterField::took:
         case FilterField::vote:
         case FilterField::branch_vote:

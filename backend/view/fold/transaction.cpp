@@ -93,7 +93,7 @@ bool Transaction::damage_open() const {
 
 std::int64_t Transaction::age_ns(std::int64_t now_hlc) const {
     const std::int64_t end = open() ? now_hlc : ended_hlc != 0 ? ended_hlc : last_hlc;
-    return begun_hlc == 0 ? 0 : std::max<std::int64_t>(end - begun_hlc, 0);
+    return begun_hlc == 0 || stored ? 0 : std::max<std::int64_t>(end - begun_hlc, 0);
 }
 
 bool Transaction::stuck(std::int64_t now_hlc, std::int64_t stuck_after_ms) const {

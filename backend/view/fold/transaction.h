@@ -13,6 +13,7 @@
 #include "events/lock_blockers.h"
 #include "events/stake.h"
 #include "view/fold/outcomes/force_request.h"
+#include "view/fold/payment_facts.h"
 
 namespace indoubt::view {
 
@@ -127,6 +128,9 @@ struct Transaction {
     std::vector<Accepted> accepted;          // until it has ended, when nobody can be in doubt any more
     events::FraudLabel label = events::FraudLabel::none;  // the latest mark by an operator
     std::int64_t labelled_hlc = 0;           // since when it has that label
+    std::shared_ptr<const events::OperatorNote> intent;  // the last order for one outcome at all branches; null: none
+    std::shared_ptr<const StoredRequest> stored;         // this row is a request, and no transaction; the fold makes none
+    std::shared_ptr<const PaymentFacts> whole;           // set by regroup(), and not by the fold
 
     const Branch* branch(NodeId node) const;
     void set_manager_log(const events::ManagerLog& log) { manager_log = log.place.empty() ? nullptr : std::make_shared<const events::ManagerLog>(log); }
@@ -146,7 +150,7 @@ struct Transaction {
     bool open() const { return state != PaymentState::committed && state != PaymentState::aborted; }
     // When it wants a person next: when it is due itself, or before that when somebody has said. UTC ns; 0: nobody knows.
     std::int64_t next_due_ns() const {
-        const std::int64_t due = payment ? payment->due_at_ns : 0;
+        const std::int64_t due = stored ? stored->due_ns : payment ? payment->due_at_ns : 0;
         return due == 0 || (look_again_ns != 0 && look_again_ns < due) ? look_again_ns : due;
     }
     // It paid nothing, for its idempotency key had paid before: whoever asks for the payment means the other one.

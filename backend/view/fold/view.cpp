@@ -264,6 +264,7 @@ std::optional<ScheduledRow> View::scheduled(std::string_view key) const {
     return row;
 }
 std::size_t View::scheduled_waiting() const { return m_state->scheduled.waiting(); }
+std::size_t View::held_for_review() const { return m_state->scheduled.held(); }
 std::uint64_t View::scheduled_version() const { return m_state->scheduled.version(); }
 std::int64_t View::scheduled_lost_ns() const { return m_state->scheduled.lost_ns(); }
 

@@ -240,6 +240,7 @@ class View {
     std::vector<ScheduledRow> scheduled() const;                    // by day, then as they came
     std::optional<ScheduledRow> scheduled(std::string_view key) const;
     std::size_t scheduled_waiting() const;
+    std::size_t held_for_review() const;                         // of those
     std::uint64_t scheduled_version() const;                     // another one when something of them has changed
     std::int64_t scheduled_lost_ns() const;                      // records of who keeps them are lost: of what was taken from then on some may be missing; 0: none
     std::vector<FlowBucket> flow(std::int64_t from_second = 0) const;  // oldest first, at most a day

@@ -25,6 +25,7 @@ struct CompleteUntil {
     Text detail = {};           // the cause as a clause, such as "record 17 of node A is damaged"
 
     bool exact() const { return reason == Reason::none; }
+    friend bool operator==(const CompleteUntil&, const CompleteUntil&) = default;
 };
 
 std::string_view word(CompleteUntil::Reason reason);  // "rebuilding", "unreadable-log"; empty for none

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "events/series.h"
 #include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::view {
@@ -35,6 +36,15 @@ std::vector<TransactionPtr> open_of_same_payer(const View& view, const Transacti
 bool repeats(const Transaction& tx, const Transaction& other) {
     return tx.payment && other.payment && tx.payment->amount == other.payment->amount && shares(tx, other, events::LegKind::debit) &&
            shares(tx, other, events::LegKind::credit);
+}
+
+const std::string& shared_reference(const events::Payment& payment) {
+    return payment.refs.reference.empty() ? payment.refs.end_to_end_id : payment.refs.reference;
+}
+
+bool is_similar(const Transaction& tx, const Transaction& other) {
+    if (!repeats(tx, other) || shared_reference(*tx.payment) != shared_reference(*other.payment)) return false;
+    return !tx.payment->recurrence || events::series_key(tx.payment->idempotency_key) != events::series_key(other.payment->idempotency_key);
 }
 
 }  // namespace indoubt::view

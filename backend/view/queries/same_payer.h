@@ -11,5 +11,9 @@ namespace indoubt::view {
 std::vector<TransactionPtr> open_of_same_payer(const View& view, const Transaction& tx);
 // Both pay the same amount to the same account, so committing both would be a duplicate payment.
 bool repeats(const Transaction& tx, const Transaction& other);
+// The reference that a customer would use again for a second try; it may be empty.
+const std::string& shared_reference(const events::Payment& payment);
+// `other` repeats it with the same reference, and is not another payment of its standing order.
+bool is_similar(const Transaction& tx, const Transaction& other);
 
 }  // namespace indoubt::view

@@ -65,6 +65,10 @@ void add(std::vector<Group>& groups, const Group& added) {
                 [](const Group& one) { return std::tie(one.outcome, one.refusal, one.payer_node, one.payee_node, one.type); });
 }
 
+void add(std::vector<StatusVolumes>& totals, const StatusVolumes& added) {
+    merge_entry(totals, added, [](const StatusVolumes& one) { return one.status; });
+}
+
 void add(std::vector<RiskTotal>& totals, const RiskTotal& added) {
     RiskTotal& total = merge_entry(totals, added, [](const RiskTotal& one) { return std::tie(one.rule, one.result); });
     total.shadow = total.shadow && added.shadow;

@@ -31,6 +31,13 @@ struct Group {
 };
 void add(std::vector<Group>& groups, const Group& added);
 
+// Payments, each counted once however many attempts it had. Those that close or settle clearing windows are left out.
+struct StatusVolumes {
+    view::PaymentStatus status = view::PaymentStatus::none;
+    Volumes volumes = {};
+};
+void add(std::vector<StatusVolumes>& totals, const StatusVolumes& added);
+
 struct Latency {
     std::uint64_t count = 0;
     std::int64_t p50_us = 0, p99_us = 0, longest_us = 0;
@@ -94,6 +101,7 @@ struct DaySummary {
     std::vector<RiskTotal> risk;
     std::int64_t review_median_ns = 0, review_longest_ns = 0;
     std::vector<AssessedPayment> listed;
+    std::vector<StatusVolumes> payments;
 };
 
 }  // namespace indoubt::summary

@@ -39,6 +39,12 @@ constexpr void visit_fields(V& v, In<V, Figure>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, StatusTotal>& x) {
+    v.word(1, "status", x.status, view::any_value);
+    visit_one(v, 2, "figure", x.figure);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Total>& x) {
     v.word(1, "outcome", x.outcome, view::any_value);
     v.word(2, "refusal", x.refusal, view::any_value);
@@ -158,12 +164,19 @@ constexpr void visit_fields(V& v, In<V, RangeSummary>& x) {
     v.flag(15, "databases", x.databases);
     v.list(16, "incidents", x.incidents, entries_most);
     v.number(17, "incident_count", x.incident_count);
+    v.list(18, "payments", x.payments, entries_most);
 }
 
 template <class V>
 constexpr void visit_fields(V& v, In<V, Volume>& x) {
     visit_one(v, 1, "sum", x.sum);
     v.number(2, "count", x.count);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, StatusVolumes>& x) {
+    v.word(1, "status", x.status, view::any_value);
+    v.list(2, "volumes", x.volumes, entries_most);
 }
 
 template <class V>
@@ -236,6 +249,7 @@ constexpr void visit_fields(V& v, In<V, DaySummary>& x) {
     v.plain(9, "review_median_ns", x.review_median_ns);
     v.plain(10, "review_longest_ns", x.review_longest_ns);
     v.list(11, "listed", x.listed, entries_most);
+    v.list(12, "payments", x.payments, entries_most);
 }
 
 // A tally is only stored in the read model, so it has no protobuf message.
@@ -275,6 +289,7 @@ constexpr void visit_fields(V& v, In<V, Tally>& x) {
     v.list(5, "submitters", x.submitters, entries_most);
     v.list(6, "groups", x.groups, entries_most);
     v.list(7, "risk", x.risk, entries_most);
+    v.list(8, "payments", x.payments, entries_most);
 }
 
 }  // namespace indoubt::summary

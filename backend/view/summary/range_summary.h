@@ -42,6 +42,11 @@ struct Total {
     Figure figure = {};
 };
 
+struct StatusTotal {
+    view::PaymentStatus status = view::PaymentStatus::none;
+    Figure figure = {};
+};
+
 struct StateTotal {
     Text state;
     Figure figure = {};
@@ -158,6 +163,7 @@ struct RangeSummary {
     bool databases = false;
     std::vector<Incident> incidents;  // the newest, oldest first
     std::uint64_t incident_count = 0;
+    std::vector<StatusTotal> payments;  // each payment once, whereas `totals` counts attempts
     std::shared_ptr<const DaySummary> day;
     view::CompleteUntil complete_until;
 };

@@ -114,6 +114,11 @@ class PaymentPass {
     void add_totals(const Tally& tally) {
         for (const Total& total : tally.totals) figure_in(m_result.totals, total.outcome, total.refusal).add(total.figure);
         for (const Submitter& submitter : tally.submitters) add_submitter(m_submitters, submitter);
+        for (const auto& [status, volumes] : tally.payments) {
+            auto place = std::ranges::lower_bound(m_result.payments, status, {}, &StatusTotal::status);
+            if (place == m_result.payments.end() || place->status != status) place = m_result.payments.insert(place, StatusTotal{status});
+            place->figure.add(figure_of(volumes));
+        }
     }
 
     void add_waited(const view::TransactionPtr& payment) {

@@ -39,6 +39,7 @@ base::Result<> add_day_payments(DaySummary& day, Source& source, Span span, cons
             add(day.groups, group);
             if (group.outcome == events::Outcome::commit && !group.clearing()) add(day.hours[hour].committed, group.volumes);
         }
+        for (const StatusVolumes& total : tally.payments) add(day.payments, total);
         for (const RiskTotal& total : tally.risk) add(day.risk, total);
         for (const Second& second : tally.seconds) histograms[hour].add(second);
     };

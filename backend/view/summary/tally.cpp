@@ -5,8 +5,10 @@
 #include <limits>
 #include <utility>
 
+#include "events/clearing_leg.h"
 #include "events/order_record.h"
 #include "view/queries/party_nodes.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::summary {
 
@@ -100,6 +102,9 @@ void add_submitter(std::vector<Submitter>& submitters, const Submitter& added) {
 
 void Tally::add(const view::Transaction& payment) {
     using events::Outcome;
+    if (!view::is_superseded(payment) && !(payment.payment && events::is_of_clearing(*payment.payment)))
+        summary::add(payments, {view::status_of(payment, 0), {volume_of(payment)}});
+    if (payment.stored) return;
     const Outcome outcome = payment.open()                                   ? Outcome::none
                             : payment.state == view::PaymentState::committed ? Outcome::commit
                                                                              : Outcome::abort;

@@ -51,6 +51,7 @@ struct Tally {
     std::vector<Total> totals;
     std::vector<Submitter> submitters;
     std::vector<Group> groups;
+    std::vector<StatusVolumes> payments;                   // the only member that requests count in
     std::vector<RiskTotal> risk;                           // see add_started()
     std::vector<Second> seconds;                           // ascending
     std::int64_t first_begun_hlc = 0, last_ended_hlc = 0;  // an open payment ends at the largest time

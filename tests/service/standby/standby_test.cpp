@@ -94,7 +94,7 @@ class StandbyTest : public QObject {
     void every_method_is_local_or_forwarded() {
         const auto local = QString(
                                "GetInfo Watch GetClock ListParked ListTransactions ExportTransactions ResolveReference GetTransaction "
-                               "GetStatement ListDifferences "
+                               "GetPayment GetStatement ListDifferences "
                                "GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults "
                                "TryRiskRules TryRule ListAccounts GetAccountHistory KeepTrace ListPeople GetPositions")
                                .split(' ');
@@ -104,7 +104,7 @@ class StandbyTest : public QObject {
                 "ReadFeed AckFeed ListSubscriptions SetSubscription "
                 "GetRiskRules LoadRiskRules MarkPayment "
                 "RecordReconciliation ResolveDifferences AddSilence RemoveSilence AcknowledgeAlert "
-                "Order ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople Settle")
+                "Order ResolvePayment ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople Settle")
                 .split(' ');
         GatewayPair pair;
         pair.second.follow({}, "etcd has no majority");

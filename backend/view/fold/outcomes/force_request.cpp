@@ -103,6 +103,10 @@ Evidence evidence_of(const Transaction& tx, const std::vector<NodeRow>& nodes) {
 
 bool take_request(Transaction& tx, const events::OperatorNote& order, std::int64_t hlc) {
     const events::NoteFacts& facts = order.facts;
+    if (facts.kind == events::NoteKind::intent) {
+        tx.intent = std::make_shared<const events::OperatorNote>(order);
+        return true;
+    }
     if (facts.kind == events::NoteKind::request) {
         auto request = std::make_shared<ForceRequest>();
         request->commit = facts.request.kind == events::OrderKind::force_commit;
@@ -134,6 +138,13 @@ bool take_request(Transaction& tx, const events::OperatorNote& order, std::int64
     ended->ended_by = order.actor;
     ended->ended_reason = order.reason;
     ended->ended_hlc = hlc;
+    // No second record is needed, so a crash cannot leave an approval without its intent.
+    if (approves && ended->facts.request.all_branches)
+        tx.intent = std::make_shared<const events::OperatorNote>(
+            events::with_facts({ended->asked_by, {}, ended->ticket, {}, {}}, {.kind = events::NoteKind::intent,
+                                                                              .comment = ended->facts.comment,
+                                                                              .request = ended->facts.request,
+                                                                              .approved_by = order.actor}));
     tx.request = std::move(ended);
     return true;
 }

@@ -41,7 +41,7 @@ struct ForceRequest {
 // The current facts.
 events::Evidence evidence_of(const Transaction& tx, const std::vector<NodeRow>& nodes);
 
-// Applies an operator action to the payment's request. Returns false if the action does not concern a request.
+// Applies an operator action to the payment's request or intent. Returns false if the action concerns neither.
 bool take_request(Transaction& tx, const events::OperatorNote& order, std::int64_t hlc);
 // Checks whether the payment's request is still valid. Call it after every change.
 void judge_request(Transaction& tx, const std::vector<NodeRow>& nodes, std::int64_t hlc);

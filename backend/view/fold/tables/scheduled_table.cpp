@@ -45,6 +45,8 @@ bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int
         const bool queued = record->parking->reason == events::ParkingReason::queued;
         if (queued && !record->order && record->proof_lsn != 0 && record->proof_lsn < m_dropped_index) return false;
         if (!known || known->over) ++m_waiting;
+        if (known && known->held()) --m_held;
+        if (record->parking->reason == events::ParkingReason::review) ++m_held;
         Shard& shard = edit(record->idempotency_key);
         if (std::has_single_bit(shard.size()))  // occasionally drops rows that ended long ago
             std::erase_if(shard, [&](const auto& entry) { return is_listed_no_more(entry.second, record->at_ns); });
@@ -54,6 +56,7 @@ bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int
     }
     if (!same || known->over) return false;
     ScheduledRow& row = edit(record->idempotency_key).at(record->idempotency_key);
+    if (row.held()) --m_held;
     row.over = record;
     row.over_hlc = hlc;
     if (row.queued() && !row.released() && row.end() == ParkedEnd::started) {  // There are too many to keep, and the payment list has them.

@@ -24,6 +24,7 @@ class ScheduledTable {
     std::vector<ScheduledRow> rows() const;
     std::optional<ScheduledRow> find(std::string_view key) const;
     std::size_t waiting() const { return m_waiting; }
+    std::size_t held() const { return m_held; }
     std::uint64_t version() const { return m_version; }
     std::int64_t lost_ns() const { return m_lost_ns; }
 
@@ -32,7 +33,7 @@ class ScheduledTable {
     static constexpr std::size_t shards = 256;
     Shard& edit(std::string_view key);
     std::vector<std::shared_ptr<Shard>> m_shards = std::vector<std::shared_ptr<Shard>>(shards);
-    std::size_t m_waiting = 0;
+    std::size_t m_waiting = 0, m_held = 0;
     std::uint64_t m_version = 0;
     std::uint64_t m_dropped_index = 0;  // the highest Raft index at which a queued request was paid and its row removed
     std::int64_t m_lost_ns = 0;

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/actions/intents.h"
+
+#include <algorithm>
+#include <chrono>
+#include <memory>
+#include <utility>
+
+#include "events/notes.h"
+#include "service/host/barrier.h"
+
+namespace indoubt::operators {
+namespace {
+
+Result<ActionReply> take_step(Host& host, const view::Transaction& payment, const advice::WholePlan& plan,
+                              const events::OperatorNote& intent) {
+    const events::OperatorNote note =
+        events::with_facts({intent.actor, {}, intent.ticket, {}, {}},
+                           {.kind = events::NoteKind::action, .comment = intent.facts.comment, .approved_by = intent.facts.approved_by});
+    if (plan.safe_step) {
+        const auto branch = plan.safe_step->branch.empty() ? std::nullopt : std::optional(plan.safe_step->branch);
+        const auto steps = plan_order(plan.safe_step->order, branch, note.reason.english(), payment, host.nodes());
+        if (!steps) return steps.error();
+        return execute_plan(host, plan.safe_step->order, note, payment, *steps);
+    }
+    OrderPlan forced;
+    for (const NodeId node : plan.to_force) forced.steps.push_back({node, intent.facts.request.kind});
+    return execute_plan(host, intent.facts.request.kind, note, payment, forced);
+}
+
+}  // namespace
+
+advice::WholePlan plan_whole(Host& host, const view::Transaction& payment, const events::ApprovalRequest& asked) {
+    return host.hub().with_view([&](const view::View& view) { return advice::plan_whole(view, payment, advice::outcome_of(asked)); });
+}
+
+Result<> carry_out_intent(Host& host, const Xid& xid, const events::OperatorNote& intent, bool resumed) {
+    constexpr int rounds_max = 20;
+    constexpr std::chrono::milliseconds pause{50};
+    Result<> last = base::Ok{};
+    std::vector<std::optional<advice::Remedy>> taken;  // each kind of step once
+    for (int round = 0; round < rounds_max; ++round) {
+        if (auto current = await_barrier(host); !current) return current;
+        if (!host.hub().catch_up()) return base::unavailable(msg("the cluster is busy and the payment's state may be out of date"));
+        const view::TransactionPtr payment = host.hub().find(xid);
+        if (!payment) return last;
+        const advice::WholePlan plan = plan_whole(host, *payment, intent.facts.request);
+        if (!plan.safe_step && (plan.to_force.empty() || intent.facts.request.safe_only)) return base::Ok{};
+        const bool repeated = std::ranges::count(taken, plan.safe_step) > 0;
+        if (resumed && (repeated || (plan.safe_step && plan.safe_step->order == Action::retry))) return last;
+        if (repeated) {
+            host.clock().sleep_for(pause);  // The protocol's own messages are under way.
+            continue;
+        }
+        taken.push_back(plan.safe_step);
+        const auto reply = take_step(host, *payment, plan, intent);
+        last = !reply ? reply.error() : reply->missed.empty() || plan.safe_step ? Result<>(base::Ok{}) : base::unavailable(reply->text);
+    }
+    return last;
+}
+
+ActionReply whole_reply(Host& host, const view::Transaction& known, const events::ApprovalRequest& asked, const Result<>& steps) {
+    const view::TransactionPtr current = host.hub().find(known.xid);
+    view::WholeOutcome report = plan_whole(host, current && current->payment ? *current : known, asked).report;
+    if (report.refusal.empty() && asked.safe_only && report.forces)
+        report.refusal = msg("the safe way is no longer available, and nothing was forced");
+    if (!steps && !report.way.empty()) report.way = msg("A step failed, and will be tried again: %1", steps.error().message);
+    ActionReply reply;
+    std::vector<Text> results;
+    for (const view::BranchResult& branch : report.branches) {
+        results.push_back(msg("%1: %2", branch.node.name(), branch.text));
+        reply.nodes.push_back(branch.node);
+        if (branch.kind != view::BranchResult::Kind::done && branch.kind != view::BranchResult::Kind::forced)
+            reply.missed.push_back(branch.node);
+    }
+    reply.text = report.refusal.empty() ? base::join(results) : msg("stopped because %1; %2", report.refusal, base::join(results));
+    reply.whole = std::make_shared<const view::WholeOutcome>(std::move(report));
+    return reply;
+}
+
+}  // namespace indoubt::operators

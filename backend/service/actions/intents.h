@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Carries out the logged intent to commit or roll back all branches (view/advice/whole_outcome.h). The steps are not atomic, so each is
+// planned from the evidence at its time. These functions block, and the caller holds the payment's lock.
+#pragma once
+#include "service/actions/execution.h"
+#include "view/advice/whole_outcome.h"
+
+namespace indoubt::operators {
+
+advice::WholePlan plan_whole(Host& host, const view::Transaction& payment, const events::ApprovalRequest& asked);
+
+// Takes the steps that are possible now. `resumed`: no operator waits for the result, so nothing is retried or awaited. Fails with the
+// error of the last step if that step is still needed.
+Result<> carry_out_intent(Host& host, const Xid& xid, const events::OperatorNote& intent, bool resumed);
+
+// The result for each branch. `known` is used if the hub no longer has the payment.
+ActionReply whole_reply(Host& host, const view::Transaction& known, const events::ApprovalRequest& asked,
+                        const Result<>& steps = base::Ok{});
+
+}  // namespace indoubt::operators

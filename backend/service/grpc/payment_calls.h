@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The handlers of GetPayment and ResolvePayment. They block, so they run on a worker.
+#pragma once
+#include <grpcpp/support/status.h>
+
+#include "indoubt/v1/payment.pb.h"
+#include "service/actions/action_pipeline.h"
+#include "service/history/past.h"
+
+namespace indoubt::operators {
+
+grpc::Status get_payment(Host& host, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply, const GivenUp& given_up);
+Result<> resolve_payment(ActionPipeline& pipeline, const Caller& caller, const v1::ResolvePaymentRequest& request,
+                         v1::ResolvePaymentReply& reply);
+
+}  // namespace indoubt::operators

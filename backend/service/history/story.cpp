@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/history/story.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "view/advice/customer.h"
+#include "view/advice/evidence.h"
+#include "view/advice/story_steps.h"
+#include "view/advice/whole_outcome.h"
+#include "view/filter/lookups.h"
+#include "view/filter/order_filter.h"
+#include "view/filter/search.h"
+#include "view/queries/payment_status.h"
+#include "view/queries/same_payer.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr std::size_t story_rows_max = 100, story_follow_ups_max = 200, story_similar_max = 10, story_matches_max = 100;
+
+Result<HistoryReading> read_payments(Host& host, const GivenUp& given_up) {
+    auto reading = host.history().read(PaymentHistory::Needs::actions, given_up);
+    if (!reading) return reading;
+    if (auto grouped = reading->group(); !grouped) return grouped.error();
+    return reading;
+}
+
+Result<> scan_payments(HistoryReading& reading, const view::Filter& filter, const read_model::VisitPayment& visit) {
+    return reading.scan({filter, filter_context(&reading.view(), reading.now_hlc())}, read_model::no_limit, visit);
+}
+
+class StoryReader {
+  public:
+    StoryReader(Host& host, HistoryReading& reading) : m_host(host), m_reading(reading) {}
+
+    Result<view::PaymentStory> read(const view::TransactionPtr& row) {
+        m_story.now_hlc = m_reading.now_hlc();
+        m_story.complete_until = m_reading.complete_until();
+        m_story.has_every_payment = m_reading.has_every_payment();
+        if (auto done = add_rows(row); !done) return done.error();
+        if (m_story.payment->payment && !m_story.payment->payment->idempotency_key.empty())
+            for (const auto part : {&StoryReader::add_original, &StoryReader::add_follow_ups, &StoryReader::add_similar})
+                if (auto done = (this->*part)(); !done) return done.error();
+        for (const view::Transaction& attempt : m_story.rows)
+            if (attempt.order && !attempt.stored) add_actions(attempt.xid);
+        std::ranges::stable_sort(m_story.actions, {}, &view::GivenOrder::hlc);
+        add_advice();
+        return std::move(m_story);
+    }
+
+  private:
+    Result<std::vector<view::PaymentGroup>> payments_with(const std::string& key) {
+        const auto rows = m_reading.related(key);
+        if (!rows) return rows.error();
+        return view::payments_with_key(*rows, key);
+    }
+
+    Result<> add_rows(const view::TransactionPtr& row) {
+        const auto groups = payments_with(row->payment ? row->payment->idempotency_key : std::string());
+        if (!groups) return groups.error();
+        view::PaymentGroup own{row, {row}};
+        for (const view::PaymentGroup& group : *groups)
+            if (std::ranges::any_of(group.rows, [&](const view::TransactionPtr& one) { return one->xid == row->xid; })) own = group;
+        m_story.payment = own.lead;
+        for (std::size_t i = 0; i < own.rows.size(); ++i)
+            if (i == 0 || i + story_rows_max >= own.rows.size()) m_story.rows.push_back(*own.rows[i]);
+        return base::Ok{};
+    }
+
+    Result<> add_original() {
+        const auto groups = payments_with(m_story.payment->payment->follows);
+        if (!groups) return groups.error();
+        for (const view::PaymentGroup& group : *groups)
+            if (group.lead->state == view::PaymentState::committed) m_story.original = group.lead;
+        return base::Ok{};
+    }
+
+    Result<> add_follow_ups() {
+        if (m_story.payment->decision != events::Outcome::commit) return base::Ok{};
+        std::vector<std::string> keys{m_story.payment->payment->idempotency_key};
+        for (std::size_t next = 0; next < keys.size(); ++next) {
+            const std::string key = keys[next];
+            const auto rows = m_reading.related(key);
+            if (!rows) return rows.error();
+            for (const view::TransactionPtr& row : *rows) {
+                if (row->payment->follows != key || (view::is_superseded(*row) && row->state != view::PaymentState::committed)) continue;
+                m_story.follow_ups.push_back(*row);
+                const std::string& own = row->payment->idempotency_key;
+                if (keys.size() <= story_follow_ups_max && std::ranges::count(keys, own) == 0) keys.push_back(own);
+            }
+        }
+        auto& all = m_story.follow_ups;
+        std::ranges::sort(all, {}, &view::Transaction::begun_hlc);
+        if (all.size() > story_follow_ups_max) all.erase(all.begin(), all.end() - story_follow_ups_max);
+        return base::Ok{};
+    }
+
+    // Without a reference, only an unfinished payment is likely to be the same one.
+    Result<> add_similar() {
+        const view::Transaction& own = *m_story.payment;
+        const std::string& reference = view::shared_reference(*own.payment);
+        view::Filter alike = view::with_account(own.payment->debtor.account);
+        if (!reference.empty()) alike = alike.with(view::with_reference(reference));
+        const auto amount = own.payment->amount;
+        if (const auto exact = view::Filter::parse("amount:" + base::decimal_text(amount.minor, amount.currency.minor_digits(), false)))
+            alike = alike.with(*exact);
+        const auto add = [&](const view::TransactionPtr& other) {
+            if (other->xid != own.xid && view::is_similar(own, *other)) m_story.similar.push_back(*other);
+            return m_story.similar.size() < story_similar_max;
+        };
+        const std::string unfinished = "state:scheduled,held,in-progress,stuck,forced,damaged";
+        const auto scan = [&](const std::string& states) {
+            return scan_payments(m_reading, alike.with(view::Filter::parse(states, view::Scope::payments).value()), add);
+        };
+        if (auto done = scan(unfinished); !done || reference.empty()) return done;
+        return scan("-" + unfinished);
+    }
+
+    // The hub may have the records of a node that is down, whose log cannot be read.
+    void add_actions(const Xid& xid) {
+        std::map<std::pair<NodeId, std::uint64_t>, events::Event> records;
+        for (auto& events : {m_host.past_payment(xid, true).events, m_host.hub().events_of(xid)})
+            for (const events::Event& event : events)
+                if (event.kind == events::EventKind::append && event.record() && event.record()->kind == events::RecordKind::order &&
+                    event.record()->order)
+                    records.try_emplace({event.node, event.lsn}, event);
+        for (const auto& [place, event] : records) {
+            if (auto action = view::given_order(event)) m_story.actions.push_back(std::move(*action));
+        }
+    }
+
+    void add_advice() {
+        const view::Transaction& own = *m_story.payment;
+        const view::View& view = m_reading.view();
+        m_story.customer = advice::customer_words(view, own, advice::others_in(m_story));
+        if (own.stored)
+            m_story.advice = advice::advice_on_request(own);
+        else if (own.open() || own.forced_open())
+            m_story.advice = advice::reason_of(advice::advise(view, own), true);
+    }
+
+    Host& m_host;
+    HistoryReading& m_reading;
+    view::PaymentStory m_story;
+};
+
+base::Error no_story(const HistoryReading& reading, const Text& what) {
+    if (reading.has_every_payment()) return base::not_found(what);
+    return base::unavailable(msg("%1, but %2; try again in a few seconds", what, view::cause_text(reading.complete_until())));
+}
+
+// A follow-up bears the reference of its original payment, so the reference means the original.
+Result<view::TransactionPtr> only_payment(view::Rows matches, const std::string& text) {
+    constexpr std::size_t named_max = 8;
+    const auto by_key =
+        std::ranges::find_if(matches, [&](const auto& row) { return row->payment && row->payment->idempotency_key == text; });
+    if (by_key != matches.end()) return *by_key;
+    std::set<std::string> keys;
+    for (const view::TransactionPtr& row : matches)
+        if (row->payment && !row->payment->idempotency_key.empty()) keys.insert(row->payment->idempotency_key);
+    std::erase_if(matches, [&](const view::TransactionPtr& row) { return row->payment && keys.contains(row->payment->follows); });
+    const view::TransactionPtr& newest = matches.front();
+    if (std::ranges::all_of(matches, [&](const view::TransactionPtr& row) { return row == newest || view::is_similar(*newest, *row); }))
+        return newest;
+    std::vector<Text> names;
+    for (const view::TransactionPtr& row : matches)
+        if (names.size() < named_max) names.push_back(base::verbatim(row->payment ? row->payment->idempotency_key : row->xid.text()));
+    return base::failed_precondition(msg("'%1' matches more than one payment; use one of their keys: %2", text,
+                                         base::join(names) + (matches.size() > named_max ? " ..." : "")));
+}
+
+}  // namespace
+
+Result<view::PaymentStory> story_of(Host& host, const Xid& row, const GivenUp& given_up) {
+    auto reading = read_payments(host, given_up);
+    if (!reading) return reading.error();
+    const auto found = reading->find(row);
+    if (!found) return found.error();
+    if (!*found) return no_story(*reading, unknown_payment(row).message);
+    return StoryReader(host, *reading).read(*found);
+}
+
+Result<view::PaymentStory> story_of(Host& host, const std::string& text, const GivenUp& given_up) {
+    auto reading = read_payments(host, given_up);
+    if (!reading) return reading.error();
+    const auto words = view::Filter::parse(view::SearchQuery::as_filter(text));
+    if (!words) return words.error();
+    view::Rows matches;
+    for (const view::Filter& filter : {view::with_reference(text), *words}) {
+        if (!matches.empty() || filter.empty()) break;
+        const auto scanned = scan_payments(*reading, filter, [&](view::TransactionPtr row) {
+            matches.push_back(std::move(row));
+            return matches.size() < story_matches_max;
+        });
+        if (!scanned) return scanned.error();
+    }
+    if (matches.empty()) return no_story(*reading, msg("no payment matches '%1'", text));
+    const auto meant = only_payment(std::move(matches), text);
+    if (!meant) return meant.error();
+    return StoryReader(host, *reading).read(*meant);
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Collects everything about one payment from one state of the history. On a worker.
+#pragma once
+#include <string>
+
+#include "service/history/past.h"
+#include "view/queries/payment_story.h"
+
+namespace indoubt::operators {
+
+// `row` is the XID of an attempt, or the id of a request.
+Result<view::PaymentStory> story_of(Host& host, const Xid& row, const GivenUp& given_up);
+// `text` is a key, a reference, or words that match one payment. Of similar payments, the newest is meant.
+Result<view::PaymentStory> story_of(Host& host, const std::string& text, const GivenUp& given_up);
+
+}  // namespace indoubt::operators

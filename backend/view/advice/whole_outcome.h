@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How to bring about one outcome at all branches of a transaction. The preview, the first run and every resumption use the same plan,
+// from the evidence at that time. Pure; any thread.
+#pragma once
+#include <optional>
+#include <vector>
+
+#include "view/advice/remedy.h"
+#include "view/queries/payment_story.h"
+
+namespace indoubt::advice {
+
+struct WholePlan {
+    view::WholeOutcome report;
+    // The next step is one of these. Both are empty if the plan is refused, finished, or waiting for a node.
+    std::optional<Remedy> safe_step = {};
+    std::vector<base::NodeId> to_force = {};
+};
+WholePlan plan_whole(const view::View& view, const view::Transaction& transaction, events::Outcome wanted);
+
+inline events::Outcome outcome_of(const events::ApprovalRequest& asked) {
+    return asked.kind == events::OrderKind::force_commit ? events::Outcome::commit : events::Outcome::abort;
+}
+
+}  // namespace indoubt::advice
