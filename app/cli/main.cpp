@@ -82,6 +82,7 @@ int main(int argc, char** argv) {
 
     add_payment_commands(app, context);
     add_type_commands(app, context);
+    add_story_commands(app, context);
     add_scheduled_commands(app, context);
     add_review_commands(app, context);
     add_loan_commands(app, context);

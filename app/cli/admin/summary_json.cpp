@@ -7,6 +7,7 @@
 #include "cli/common/completeness.h"
 #include "cli/common/json.h"
 #include "client/report/day_document.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::cli {
 
@@ -111,6 +112,10 @@ Json summary_json(summary::Span span, const summary::RangeSummary& range) {
     return {{"from", instant_or_null(span.from_hlc)},
             {"until", instant_or_null(span.until_hlc)},
             {"totals", list_of(range.totals, outcome_total_json)},
+            {"payments", list_of(range.payments,
+                                 [](const summary::StatusTotal& total) {
+                                     return with_figure({{"state", view::word(total.status)}}, total.figure);
+                                 })},
             {"waited", with_figure(Json::object(), waited)},
             {"rejected", rejected_submissions(range)},
             {"causes", list_of(range.causes, counted_cause)},

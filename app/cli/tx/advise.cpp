@@ -100,7 +100,7 @@ std::optional<Known> ask(Context& context, const base::Xid& xid) {
     client::ClusterInfo info;
     auto events = batch::read_timeline(*client, xid, info, known.coverage);
     if (!context.take(events)) return std::nullopt;
-    known.attempts = batch::add_other_attempts(*client, *events);
+    known.attempts = batch::other_attempts(*client, xid);
     known.view = batch::known_of(*client, std::move(*events), info);
     known.payment = known.view.find(xid);
     if (known.payment) return known;

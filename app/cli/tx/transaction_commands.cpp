@@ -7,6 +7,7 @@
 #include "cli/common/completeness.h"
 #include "cli/common/server_names.h"
 #include "cli/payments/risk_commands.h"
+#include "cli/tx/resolve_whole.h"
 #include "cli/tx/show_xa.h"
 #include "client/api/payment_lists.h"
 #include "view/advice/if_forced.h"
@@ -44,7 +45,7 @@ namespace {
 
 struct PaymentOptions {
     std::string filter, reference, branch, reason, ticket, key, at, due;
-    bool commit = false, rollback = false, yes = false, csv = false, informed = false;
+    bool commit = false, rollback = false, yes = false, csv = false, informed = false, all_branches = false, dry_run = false;
     std::size_t limit = 100;
     std::int64_t asked_at = 0;
     std::vector<Text> informed_words;
@@ -206,6 +207,7 @@ void show_payment(Context& context, client::OperatorClient& client, const Paymen
     if (view::is_xa(tx.xid)) print_xa_transaction(tx, now);
     else print_payment(client, tx, now, broken);
     if (tx.request) print_request(*tx.request);
+    if (tx.intent && tx.open()) say("\nIntent of {}: {}\n", tx.intent->actor, tx.intent->action);
     if (tx.order) print_orders(client, tx.xid);
     context.message(missing_coverage(coverage));
 }
@@ -372,18 +374,25 @@ void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOpti
 
 void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOptions>& options) {
     auto* command =
-        on_payment(tx, options, "resolve", "force an outcome at one branch, without its coordinator. It cannot be undone, only "
+        on_payment(tx, options, "resolve", "commit or roll back the whole payment, or force an outcome at one branch. A forced outcome cannot be undone, only "
                                            "compensated. Above the approval threshold, this only creates an approval request (exit code "
                                            "1)");
-    auto* commit = command->add_flag("--commit", options->commit, "commit the branch");
-    auto* rollback = command->add_flag("--rollback", options->rollback, "roll back the branch");
+    auto* commit = command->add_flag("--commit", options->commit, "commit the branches");
+    auto* rollback = command->add_flag("--rollback", options->rollback, "roll back the branches");
     commit->excludes(rollback);
-    command->add_option("--branch", options->branch, "the participant whose branch to force")->required()->type_name("NODE");
-    command->add_option("--reason", options->reason, "the reason to record in the audit log")->required()->type_name("TEXT");
+    auto* all = command->add_flag("--all-branches", options->all_branches, "apply the outcome to every branch, and force it only if there is no safe way");
+    command->add_option("--branch", options->branch, "force only the branch of this participant")->excludes(all)->type_name("NODE");
+    command->add_flag("--dry-run", options->dry_run, "with --all-branches, only show the preview")->needs(all);
+    command->add_option("--reason", options->reason, "the reason to record in the audit log; required, except with --dry-run")->type_name("TEXT");
     command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
     command->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
-    command->callback([&context, options] {
+    command->callback([&context, options, command] {
+        if (!options->all_branches && options->branch.empty()) return context.fail(base::invalid_argument("--branch is required, or --all-branches"));
+        if (!options->dry_run && command->count("--reason") == 0) return context.fail(base::invalid_argument("--reason is required"));
         if (!options->commit && !options->rollback) return context.fail(base::invalid_argument("--commit or --rollback is required"));
+        if (options->all_branches)
+            return context.connected(resolve_all_branches, options->reference,
+                                     client::WholeRequest{{}, options->commit, options->dry_run, false, {}, options->reason, options->ticket, options->key});
         order(context, *options, options->commit ? client::Action::force_commit : client::Action::force_rollback);
     });
 }
@@ -394,7 +403,7 @@ void add_transaction_commands(CLI::App& app, Context& context) {
     auto* tx = add_group(app, "tx", "inspect and resolve payments");
     auto options = std::make_shared<PaymentOptions>();
 
-    auto* all = tx->add_subcommand("list", "list payments, newest first");
+    auto* all = tx->add_subcommand("list", "list transactions, newest first; `payment list` also has payments that have none");
     all->add_option("--filter", options->filter, "a filter such as 'is:stuck age>30s node:B'")->type_name("EXPR");
     all->add_option("--limit", options->limit, "the maximum number of rows")->capture_default_str()->check(CLI::Range(1, 1'000'000'000));
     all->add_option("--at", options->at, "show the state at this time: 09:15, 09:15:30 or 2026-11-20T09:15:30Z")->type_name("TIME");

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// payment list|show: payments in every state, as their customers know them.
+#include <cstddef>
+#include <memory>
+#include <string>
+
+#include "cli/common/completeness.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "cli/payments/business_commands.h"
+#include "client/api/payment_calls.h"
+#include "client/api/payment_lists.h"
+#include "view/advice/story_steps.h"
+#include "view/fold/causes/why.h"
+#include "view/queries/payment_status.h"
+
+namespace indoubt::cli {
+namespace {
+
+struct StoryOptions {
+    std::string filter, payment;
+    std::size_t limit = 100;
+};
+
+const events::Payment& content_of(const view::Transaction& row) {
+    static const events::Payment unknown;
+    return row.payment ? *row.payment : unknown;
+}
+
+Json xid_or_null(const base::Xid& row) { return row.empty() || view::is_request(row) ? Json() : Json(row.text()); }
+
+Json payment_json(const view::Transaction& row, std::int64_t now_hlc) {
+    const events::Payment& payment = content_of(row);
+    const Json attempt = to_json(row, now_hlc, {});
+    const view::PaymentFacts facts = row.whole ? *row.whole : view::PaymentFacts();
+    Json json{{"key", payment.idempotency_key}, {"state", view::word(view::status_of(row, now_hlc))}};
+    for (const char* shared : {"refs", "debtor", "creditor", "amount_minor", "currency", "reason"}) json[shared] = attempt.at(shared);
+    json["type"] = payment.type.empty() ? "transfer" : payment.type;
+    json["submitted_at"] = view::utc_text(view::submitted_hlc(row));
+    json["execution_date"] = payment.execution_date.empty() ? Json() : Json(payment.execution_date);
+    json["attempts"] = view::attempts_of(row);
+    json["xid"] = xid_or_null(row.xid);
+    json["follows"] = payment.follows.empty() ? Json() : Json(payment.follows);
+    json["captured_minor"] = facts.captured_minor;
+    json["refunded_minor"] = facts.refunded_minor;
+    return json;
+}
+
+std::string status_detail(const view::Transaction& row, view::PaymentStatus status) {
+    const events::Payment& payment = content_of(row);
+    if (status == view::PaymentStatus::scheduled) return "for " + row.stored->due;
+    if (row.whole && row.whole->refunded_minor > 0) return money(row.whole->refunded_minor, payment.amount.currency) + " paid back";
+    if (row.whole && row.whole->captured_minor > 0) return money(row.whole->captured_minor, payment.amount.currency) + " captured";
+    if (row.stored) return events::display_text(row.reason);
+    return !row.reason.empty() ? view::why_aborted(row).english() : payment.follows.empty() ? "" : payment.type;
+}
+
+void list_whole(Context& context, client::OperatorClient& client, const StoryOptions& options) {
+    const auto found = client::list_by_pages(client, options.filter, options.limit, context.actor, view::Scope::payments);
+    if (!context.take(found)) return;
+    const std::uint64_t matched = found->matched.value_or(found->transactions.size());
+    const bool exact = found->complete_until.exact();
+    if (context.json) {
+        context.print({{"payments", list_of(found->transactions, [&](const auto& row) { return payment_json(*row, found->now_hlc); })},
+                       {"matched", matched},
+                       {"complete", exact},
+                       {"complete_until", to_json(found->complete_until)},
+                       {"coverage", to_json(found->coverage)}});
+        return warn_if_incomplete(context, found->complete_until);
+    }
+    Table table({{"SUBMITTED"},
+                 {"REFERENCE", Align::left, 24},
+                 {"FROM", Align::left, 24},
+                 {"TO", Align::left, 24},
+                 {"AMOUNT", Align::right},
+                 {"STATE"},
+                 {"ATTEMPTS", Align::right},
+                 {"DETAILS", Align::left, 60}});
+    for (const view::TransactionPtr& row : found->transactions) {
+        const events::Payment& payment = content_of(*row);
+        const view::PaymentStatus status = view::status_of(*row, found->now_hlc);
+        table.row({local_time(view::submitted_hlc(*row)), events::best_reference(payment), party_name(payment.debtor),
+                   party_name(payment.creditor), money(payment.amount.minor, payment.amount.currency), std::string(view::word(status)),
+                   std::to_string(view::attempts_of(*row)), status_detail(*row, status)});
+    }
+    if (table.empty())
+        say("{}\n", !exact                   ? "No payment was found, but the search is incomplete."
+                    : options.filter.empty() ? "No payments yet."
+                                             : "No payment matches.");
+    else
+        table.print();
+    if (matched > found->transactions.size())
+        say("{} of {}{}; --limit shows more\n", count_text(found->transactions.size()), exact ? "" : "at least ", count_text(matched));
+    warn_if_incomplete(context, found->complete_until);
+}
+
+// The commands that apply to the payment now.
+std::vector<std::string> next_commands(const view::PaymentStory& story) {
+    const view::PaymentStatus status = view::status_of(*story.payment, story.now_hlc);
+    const std::string key = shell_quoted(content_of(*story.payment).idempotency_key);
+    if (status == view::PaymentStatus::held) return {"review release " + key + " --reason TEXT", "review reject " + key + " --reason TEXT"};
+    if (status == view::PaymentStatus::scheduled) return {"scheduled cancel " + key + " --reason TEXT"};
+    if (story.payment->open() || story.payment->forced_open()) return {"tx advise " + story.payment->xid.text()};
+    return {};
+}
+
+void show_story(Context& context, client::OperatorClient& client, const StoryOptions& options) {
+    const auto story = client::story_of(client, {.text = options.payment});
+    if (!context.take(story)) return;
+    const view::Transaction& row = *story->payment;
+    const auto steps = advice::steps_of(*story);
+    const std::string customer = join(story->customer, " ");
+    if (context.json) {
+        const auto rows_json = [&](const auto& rows) {
+            return list_of(rows, [&](const view::Transaction& one) { return payment_json(one, story->now_hlc); });
+        };
+        Json document = payment_json(row, story->now_hlc);
+        document["story"] = list_of(steps, [](const advice::StoryStep& step) {
+            return Json{{"at", view::utc_text(step.hlc)},
+                        {"kind", word(step.kind)},
+                        {"what", step.what},
+                        {"detail", step.detail},
+                        {"xid", xid_or_null(step.row)}};
+        });
+        document["follow_ups"] = rows_json(story->follow_ups);
+        document["similar"] = rows_json(story->similar);
+        document["advice"] = story->advice;
+        document["customer"] = customer;
+        document["complete"] = story->complete_until.exact();
+        document["complete_until"] = to_json(story->complete_until);
+        context.print(document);
+        return warn_if_incomplete(context, story->complete_until);
+    }
+    const events::Payment& payment = content_of(row);
+    say("{}  {}  {} -> {}  {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency),
+        party_name(payment.debtor), party_name(payment.creditor), view::label(view::status_of(row, story->now_hlc)));
+    say("key {}\n", payment.idempotency_key);
+    Table table({{"TIME"}, {"STEP", Align::left, 44}, {"TRANSACTION"}, {"DETAILS", Align::left, 100}});
+    for (const advice::StoryStep& step : steps)
+        table.row({local_time(step.hlc), events::display_text(step.what), xid_or_null(step.row).is_null() ? "" : step.row.short_text(),
+                   events::display_text(step.detail)});
+    table.print_section();
+    say("\n");
+    if (!story->advice.empty()) say("Advice: {}\n", story->advice);
+    for (const std::string& command : next_commands(*story)) say("  indoubtctl {}\n", command);
+    say("For the customer: {}\n", customer);
+    warn_if_incomplete(context, story->complete_until);
+}
+
+}  // namespace
+
+void add_story_commands(CLI::App& app, Context& context) {
+    auto* payment = add_group(app, "payment", "find payments in any state, and show what happened to them");
+    auto options = std::make_shared<StoryOptions>();
+
+    auto* all = payment->add_subcommand("list", "list payments in every state, newest first; a payment that was retried has one row");
+    all->add_option("--filter", options->filter, "a filter such as 'Lindholm 120.00' or 'state:held,scheduled'")->type_name("EXPR");
+    all->add_option("--limit", options->limit, "the maximum number of rows")->capture_default_str()->check(CLI::Range(1, 1'000'000));
+    all->callback([&context, options] { context.connected(list_whole, *options); });
+
+    auto* one = payment->add_subcommand("show", "show what happened to one payment, and what to tell its customer");
+    one->add_option("payment", options->payment, "its key or reference, the XID of an attempt, or words that match only this payment")
+        ->required()
+        ->type_name("REF");
+    one->callback([&context, options] { context.connected(show_story, *options); });
+}
+
+}  // namespace indoubt::cli
