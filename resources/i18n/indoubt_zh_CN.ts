@@ -65,6 +65,49 @@
     </message>
 </context>
 <context>
+    <name>CancelScheduled</name>
+    <message>
+        <source>cancel the payment</source>
+        <translation>取消支付</translation>
+    </message>
+    <message>
+        <source>The payment was not cancelled. %1</source>
+        <translation>支付未能取消。%1</translation>
+    </message>
+    <message>
+        <source>%1 was cancelled and will not be paid.</source>
+        <translation>%1 已取消，不会再支付。</translation>
+    </message>
+    <message>
+        <source>Cancel %1</source>
+        <translation>取消 %1</translation>
+    </message>
+    <message>
+        <source>The payment of %1 from %2 to %3 is scheduled for %4. If you cancel it, it will not be made. No money is on hold for it.</source>
+        <translation>%2 向 %3 支付 %1，预约于 %4 执行。取消后将不再支付。该支付未冻结任何资金。</translation>
+    </message>
+    <message>
+        <source>All later payments of this standing order or loan are cancelled too.</source>
+        <translation>该定期支付或贷款的所有后续支付也将一并取消。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Keep payment</source>
+        <translation>保留支付</translation>
+    </message>
+    <message>
+        <source>Cancel payment</source>
+        <translation>取消支付</translation>
+    </message>
+</context>
+<context>
     <name>CauseFilter</name>
     <message>
         <source>1 payment is also waiting for it, and is listed under another cause: %1.</source>
@@ -2075,31 +2118,10 @@
     </message>
 </context>
 <context>
-    <name>Scheduled</name>
+    <name>SelectAll</name>
     <message>
-        <source>in review</source>
-        <translation>待审核</translation>
-    </message>
-    <message>
-        <source>scheduled</source>
-        <translation>已预约</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <comment>a payment that has waited for its day</comment>
-        <translation>已发起</translation>
-    </message>
-    <message>
-        <source>rejected</source>
-        <translation>被拒绝</translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation>已取消</translation>
-    </message>
-    <message>
-        <source>expired</source>
-        <translation>已过期</translation>
+        <source>Payments that have not started were left out; open them one at a time.</source>
+        <translation>尚未开始的支付未包含在内；请逐笔打开。</translation>
     </message>
 </context>
 <context>
@@ -3037,10 +3059,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>如果它在此期间已投票，该请求不起作用。</translation>
     </message>
     <message>
-        <source>Ask %1 to vote NO</source>
-        <translation>要求 %1 投 NO 票</translation>
-    </message>
-    <message>
         <source>COMMIT requires a YES vote from every branch. Once one branch has voted NO, the payment can only abort.</source>
         <translation>COMMIT 需要所有分支都投 YES。只要有一个分支投了 NO，支付就只能中止。</translation>
     </message>
@@ -3117,10 +3135,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>请在核对后清除该分支。</translation>
     </message>
     <message>
-        <source>Every branch has committed. No action is needed.</source>
-        <translation>所有分支均已提交，无需操作。</translation>
-    </message>
-    <message>
         <source>Nothing was posted, and no funds are on hold for this payment.</source>
         <translation>这笔支付未入账，也没有冻结资金。</translation>
     </message>
@@ -3147,10 +3161,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Safe after one step</source>
         <translation>一步操作后可安全处置</translation>
-    </message>
-    <message>
-        <source>Abort at %1</source>
-        <translation>由 %1 中止</translation>
     </message>
     <message>
         <source>The decision is %1.</source>
@@ -3964,6 +3974,30 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Heuristic damage in external accounts cannot be compensated from Indoubt.</source>
         <translation>外部账户中的启发式不一致无法通过 Indoubt 补偿。</translation>
     </message>
+    <message>
+        <source>Abort at %1...</source>
+        <translation>在 %1 中止...</translation>
+    </message>
+    <message>
+        <source>Ask %1 to vote NO...</source>
+        <translation>要求 %1 投 NO...</translation>
+    </message>
+    <message>
+        <source>Every branch has committed. This payment needs no action.</source>
+        <translation>所有分支均已提交。这笔支付无需处理。</translation>
+    </message>
+    <message>
+        <source>Ordered by %1: %2.</source>
+        <translation>%1 已发起：%2。</translation>
+    </message>
+    <message>
+        <source>The remaining banks follow as soon as they can.</source>
+        <translation>其余银行将尽快跟进。</translation>
+    </message>
+    <message>
+        <source>Stopped: %1.</source>
+        <translation>已停止：%1。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -3999,10 +4033,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>后续</translation>
     </message>
     <message>
-        <source>Force an outcome...</source>
-        <translation>强制结果……</translation>
-    </message>
-    <message>
         <source>Copy</source>
         <translation>复制</translation>
     </message>
@@ -4013,10 +4043,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>as of %1</source>
         <translation>截至 %1</translation>
-    </message>
-    <message>
-        <source>%1, record %2</source>
-        <translation>%1，记录 %2</translation>
     </message>
     <message>
         <source>Less</source>
@@ -4081,10 +4107,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Compensate at %1</source>
         <translation>在 %1 补偿</translation>
-    </message>
-    <message>
-        <source>BASED ON</source>
-        <translation>依据</translation>
     </message>
     <message>
         <source>Explanation of the verdict</source>
@@ -4186,6 +4208,50 @@ All views will show that point in time. The history starts at %1.</source>
         <source>The branch is waiting for its external accounts</source>
         <translation>该分支正在等待其外部账户</translation>
     </message>
+    <message>
+        <source>Roll back at all banks...</source>
+        <translation>在所有银行回滚...</translation>
+    </message>
+    <message>
+        <source>Commit at all banks...</source>
+        <translation>在所有银行提交...</translation>
+    </message>
+    <message>
+        <source>Force one branch...</source>
+        <translation>强制单个分支...</translation>
+    </message>
+    <message>
+        <source>Roll back every branch, without forcing if there is a safe way</source>
+        <translation>回滚所有分支；若有安全方式则不强制</translation>
+    </message>
+    <message>
+        <source>Commit every branch, without forcing if there is a safe way</source>
+        <translation>提交所有分支；若有安全方式则不强制</translation>
+    </message>
+    <message>
+        <source>Ask %1 to vote NO</source>
+        <translation>要求 %1 投 NO 票</translation>
+    </message>
+    <message>
+        <source>every branch already has this outcome</source>
+        <translation>所有分支均已是该结果</translation>
+    </message>
+    <message>
+        <source>Commit this payment at all banks...</source>
+        <translation>在所有银行提交这笔支付...</translation>
+    </message>
+    <message>
+        <source>Roll back this payment at all banks...</source>
+        <translation>在所有银行回滚这笔支付...</translation>
+    </message>
+    <message>
+        <source>no attempt is under way</source>
+        <translation>没有进行中的尝试</translation>
+    </message>
+    <message>
+        <source>Force an outcome at one branch...</source>
+        <translation>在单个分支强制结果...</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AnswerDialog</name>
@@ -4232,6 +4298,13 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Reason</source>
         <translation>理由</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::CaseDialog</name>
+    <message>
+        <source>Confirm amount (%1)</source>
+        <translation>确认金额（%1）</translation>
     </message>
 </context>
 <context>
@@ -4884,6 +4957,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1 payments</source>
         <translation>%1 笔支付</translation>
     </message>
+    <message>
+        <source>held for review</source>
+        <translation>待审核</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::DifferenceList</name>
@@ -5096,10 +5173,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>If %1 decided COMMIT</source>
         <translation>如果 %1 决定了 COMMIT</translation>
-    </message>
-    <message>
-        <source>Confirm amount (%1)</source>
-        <translation>确认金额（%1）</translation>
     </message>
     <message>
         <source>Keep waiting</source>
@@ -5610,6 +5683,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>The note is recorded under your name on every selected payment (%1). It cannot be removed.</source>
         <translation>备注将以您的名义记录在每笔已选支付上（共 %1 笔），且无法删除。</translation>
     </message>
+    <message>
+        <source>After this vote, the payments can only be aborted. It cannot be undone. Nothing is forced and no money moves.</source>
+        <translation>投票后，这些支付只能中止。此操作无法撤销。不会强制任何结果，也不会转移资金。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::NoteDialog</name>
@@ -5636,6 +5713,117 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Add note</source>
         <translation>添加备注</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::PaymentActions</name>
+    <message>
+        <source>Release for payment...</source>
+        <translation>放行并支付...</translation>
+    </message>
+    <message>
+        <source>Reject payment...</source>
+        <translation>拒绝支付...</translation>
+    </message>
+    <message>
+        <source>Cancel payment...</source>
+        <translation>取消支付...</translation>
+    </message>
+    <message>
+        <source>Mark as fraud...</source>
+        <translation>标记为欺诈...</translation>
+    </message>
+    <message>
+        <source>Mark as good...</source>
+        <translation>标记为正常...</translation>
+    </message>
+    <message>
+        <source>no payment is selected</source>
+        <translation>未选择支付</translation>
+    </message>
+    <message>
+        <source>it does not apply to the selected payment</source>
+        <translation>不适用于所选支付</translation>
+    </message>
+    <message>
+        <source>You submitted this payment, so another user must review it.</source>
+        <translation>这笔支付由你提交，须由其他用户审核。</translation>
+    </message>
+    <message>
+        <source>The payment starts as soon as it is due. The banks still check the funds and limits.</source>
+        <translation>支付到期即开始执行。银行仍会检查资金和限额。</translation>
+    </message>
+    <message>
+        <source>A rejection is final, and the risk rules count the payment as fraud.</source>
+        <translation>拒绝后不可更改，风控规则会将这笔支付计为欺诈。</translation>
+    </message>
+    <message>
+        <source>The risk rules count the payment as fraud from now on. No money is moved.</source>
+        <translation>风控规则今后将这笔支付计为欺诈。不会发生资金变动。</translation>
+    </message>
+    <message>
+        <source>The risk rules no longer count the payment as fraud. No money is moved.</source>
+        <translation>风控规则不再将这笔支付计为欺诈。不会发生资金变动。</translation>
+    </message>
+    <message>
+        <source>Release payment</source>
+        <translation>放行支付</translation>
+    </message>
+    <message>
+        <source>Reject payment</source>
+        <translation>拒绝支付</translation>
+    </message>
+    <message>
+        <source>Mark as fraud</source>
+        <translation>标记为欺诈</translation>
+    </message>
+    <message>
+        <source>Mark as good</source>
+        <translation>标记为正常</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3.</source>
+        <translation>%2 向 %3 支付 %1。</translation>
+    </message>
+    <message>
+        <source>Your decision applies to the whole standing order (%1).</source>
+        <translation>你的决定适用于整个定期支付（%1）。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Decide later</source>
+        <translation>稍后决定</translation>
+    </message>
+    <message>
+        <source>%1 was released.</source>
+        <translation>%1 已放行。</translation>
+    </message>
+    <message>
+        <source>%1 was rejected.</source>
+        <translation>%1 已被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 was marked as fraud.</source>
+        <translation>%1 已标记为欺诈。</translation>
+    </message>
+    <message>
+        <source>%1 was marked as good.</source>
+        <translation>%1 已标记为正常。</translation>
+    </message>
+    <message>
+        <source>review the payment</source>
+        <translation>审核支付</translation>
     </message>
 </context>
 <context>
@@ -5899,6 +6087,37 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Searching...</source>
         <translation>正在搜索…</translation>
     </message>
+    <message>
+        <source>held for review</source>
+        <translation>待审核</translation>
+    </message>
+    <message>
+        <source>No payments are held for review.</source>
+        <translation>没有待审核的支付。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::RefuseDialog</name>
+    <message>
+        <source>Ask %1 to vote NO</source>
+        <translation>要求 %1 投 NO 票</translation>
+    </message>
+    <message>
+        <source>With a NO vote, %1 can only abort. Nothing is forced and no money moves.</source>
+        <translation>投 NO 后，%1 只能中止。不会强制任何结果，也不会发生资金变动。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Keep waiting</source>
+        <translation>继续等待</translation>
+    </message>
+    <message>
+        <source>Vote NO</source>
+        <translation>投 NO</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::RequestBox</name>
@@ -6016,158 +6235,46 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::desk::ReviewList</name>
-    <message>
-        <source>shadow mode</source>
-        <translation>影子模式</translation>
-    </message>
-    <message>
-        <source>history unavailable</source>
-        <translation>历史不可用</translation>
-    </message>
-    <message>
-        <source>held for review</source>
-        <translation>待审核</translation>
-    </message>
-    <message>
-        <source>Held for review</source>
-        <translation>待审核</translation>
-    </message>
-    <message>
-        <source>Reject...</source>
-        <translation>拒绝...</translation>
-    </message>
-    <message>
-        <source>Release...</source>
-        <translation>放行...</translation>
-    </message>
-    <message>
-        <source>reference</source>
-        <translation>参考号</translation>
-    </message>
-    <message>
-        <source>debtor → creditor</source>
-        <translation>付款方 → 收款方</translation>
-    </message>
-    <message>
-        <source>amount</source>
-        <translation>金额</translation>
-    </message>
-    <message>
-        <source>score</source>
-        <translation>评分</translation>
-    </message>
-    <message>
-        <source>submitted by</source>
-        <translation>提交人</translation>
-    </message>
-    <message>
-        <source>held since</source>
-        <translation>暂扣时间</translation>
-    </message>
-    <message>
-        <source>rule</source>
-        <translation>规则</translation>
-    </message>
-    <message>
-        <source>points</source>
-        <translation>分值</translation>
-    </message>
+    <name>indoubt::console::desk::StoryPane</name>
     <message>
         <source>time</source>
         <translation>时间</translation>
+    </message>
+    <message>
+        <source>step</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>details</source>
+        <translation>详情</translation>
     </message>
     <message>
         <source>counterparty</source>
         <translation>对方</translation>
     </message>
     <message>
-        <source>Why it is held</source>
-        <translation>暂扣原因</translation>
+        <source>amount</source>
+        <translation>金额</translation>
     </message>
     <message>
         <source>Debtor&apos;s recent payments</source>
         <translation>付款方近期的支付</translation>
     </message>
     <message>
-        <source>the first %1 of %2</source>
-        <translation>共 %2 笔，显示前 %1 笔</translation>
+        <source>loading...</source>
+        <translation>正在加载...</translation>
     </message>
     <message>
-        <source>Select a payment that is still held.</source>
-        <translation>请选择一笔待审核的支付。</translation>
+        <source>click a step to open it</source>
+        <translation>点击某一步可打开</translation>
     </message>
     <message>
-        <source>You submitted this payment, so another user must review it.</source>
-        <translation>这笔支付由你提交，须由其他用户审核。</translation>
+        <source>Steps of this payment</source>
+        <translation>这笔支付的各个步骤</translation>
     </message>
     <message>
-        <source>No payments are held for review.</source>
-        <translation>没有待审核的支付。</translation>
-    </message>
-    <message>
-        <source>%1 from %2 to %3.</source>
-        <translation>%2 向 %3 支付 %1。</translation>
-    </message>
-    <message>
-        <source>Your decision applies to the whole standing order (%1).</source>
-        <translation>你的决定适用于整个定期支付（%1）。</translation>
-    </message>
-    <message>
-        <source>It expires unless it is released by %1.</source>
-        <translation>若在 %1 前未放行，将会过期。</translation>
-    </message>
-    <message>
-        <source>It is due on %1, and expires unless it is released by the end of %2.</source>
-        <translation>执行日期为 %1；若在 %2 结束前未放行，将会过期。</translation>
-    </message>
-    <message>
-        <source>Release %1</source>
-        <translation>放行 %1</translation>
-    </message>
-    <message>
-        <source>Reject %1</source>
-        <translation>拒绝 %1</translation>
-    </message>
-    <message>
-        <source>The payment starts as soon as it is due. The banks still check the funds and limits.</source>
-        <translation>支付到期即开始执行。银行仍会检查资金和限额。</translation>
-    </message>
-    <message>
-        <source>A rejection is final, and the risk rules count the payment as fraud.</source>
-        <translation>拒绝后不可更改，风控规则会将这笔支付计为欺诈。</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
-    </message>
-    <message>
-        <source>Decide later</source>
-        <translation>稍后决定</translation>
-    </message>
-    <message>
-        <source>Release payment</source>
-        <translation>放行支付</translation>
-    </message>
-    <message>
-        <source>Reject payment</source>
-        <translation>拒绝支付</translation>
-    </message>
-    <message>
-        <source>review the payment</source>
-        <translation>审核支付</translation>
-    </message>
-    <message>
-        <source>%1 was released.</source>
-        <translation>%1 已放行。</translation>
-    </message>
-    <message>
-        <source>%1 was rejected.</source>
-        <translation>%1 已被拒绝。</translation>
+        <source>What happened</source>
+        <translation>经过</translation>
     </message>
 </context>
 <context>
@@ -6195,6 +6302,157 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>amount</source>
         <translation>金额</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::WholeDialog</name>
+    <message>
+        <source>Commit at all banks</source>
+        <translation>在所有银行提交</translation>
+    </message>
+    <message>
+        <source>Roll back at all banks</source>
+        <translation>在所有银行回滚</translation>
+    </message>
+    <message>
+        <source>bank</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>effect</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>Banks of this payment</source>
+        <translation>这笔支付涉及的银行</translation>
+    </message>
+    <message>
+        <source>If the decision is COMMIT</source>
+        <translation>如果决定是 COMMIT</translation>
+    </message>
+    <message>
+        <source>If the decision is ABORT</source>
+        <translation>如果决定是 ABORT</translation>
+    </message>
+    <message>
+        <source>every bank agrees with it</source>
+        <translation>所有银行都与之一致</translation>
+    </message>
+    <message>
+        <source>heuristic damage of %1 is recorded under your name</source>
+        <translation>将以你的名义记录 %1 的启发式不一致</translation>
+    </message>
+    <message>
+        <source>Heuristic damage in external accounts cannot be compensated from Indoubt.</source>
+        <translation>外部账户中的启发式不一致无法通过 Indoubt 补偿。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>What the customer was told</source>
+        <translation>已告知客户的内容</translation>
+    </message>
+    <message>
+        <source>Keep waiting</source>
+        <translation>继续等待</translation>
+    </message>
+    <message>
+        <source>Commit payment</source>
+        <translation>提交支付</translation>
+    </message>
+    <message>
+        <source>Roll back payment</source>
+        <translation>回滚支付</translation>
+    </message>
+    <message>
+        <source>%1 is debited</source>
+        <translation>%1 已扣款</translation>
+    </message>
+    <message>
+        <source>the hold of %1 is released</source>
+        <translation>解除 %1 的冻结</translation>
+    </message>
+    <message>
+        <source>%1 is credited</source>
+        <translation>%1 已入账</translation>
+    </message>
+    <message>
+        <source>%1 is not credited</source>
+        <translation>%1 未入账</translation>
+    </message>
+    <message>
+        <source>result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Checking whether approval is required...</source>
+        <translation>正在检查是否需要审批……</translation>
+    </message>
+    <message>
+        <source>Amounts above %1 require four-eyes approval. Approvers: %2.</source>
+        <translation>金额超过 %1 需要双人审批。审批人：%2。</translation>
+    </message>
+    <message>
+        <source>Request COMMIT</source>
+        <translation>申请强制 COMMIT</translation>
+    </message>
+    <message>
+        <source>Request ROLLBACK</source>
+        <translation>申请强制 ROLLBACK</translation>
+    </message>
+    <message>
+        <source>This is no longer possible: %1.</source>
+        <translation>现已无法执行：%1。</translation>
+    </message>
+    <message>
+        <source>The evidence has changed. Close this dialog and read the new advice.</source>
+        <translation>证据已变化。请关闭此对话框并查看新的建议。</translation>
+    </message>
+    <message>
+        <source>Requesting approval...</source>
+        <translation>正在提交审批请求……</translation>
+    </message>
+    <message>
+        <source>Resolving the branches...</source>
+        <translation>正在处置各分支...</translation>
+    </message>
+    <message>
+        <source>The result is unknown; check the payment. %1</source>
+        <translation>结果未知；请查看这笔支付。%1</translation>
+    </message>
+    <message>
+        <source>Approval requested for %1; nothing has been forced yet.</source>
+        <translation>已为 %1 申请审批；尚未强制任何结果。</translation>
+    </message>
+    <message>
+        <source>Stopped: %1.</source>
+        <translation>已停止：%1。</translation>
+    </message>
+    <message>
+        <source>Not finished. The intent is logged, and the cluster completes it unless the evidence changes.</source>
+        <translation>尚未完成。操作意图已写入日志；只要证据不变，集群就会继续完成。</translation>
+    </message>
+    <message>
+        <source>Done. The decision is still unknown, so the customer must not pay again yet.</source>
+        <translation>已完成。决定仍然未知，因此客户暂时不能再次支付。</translation>
+    </message>
+    <message>
+        <source>Done. Nothing was forced.</source>
+        <translation>已完成。未强制任何结果。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -6738,6 +6996,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Next file</source>
         <translation>下一个文件</translation>
+    </message>
+    <message>
+        <source>%1...</source>
+        <translation>%1...</translation>
+    </message>
+    <message>
+        <source>Pay %1</source>
+        <translation>支付 %1</translation>
+    </message>
+    <message>
+        <source>The payments in the preview will be submitted. A committed payment cannot be cancelled.</source>
+        <translation>将发起预览中的支付。已提交的支付无法取消。</translation>
     </message>
 </context>
 <context>
@@ -8281,8 +8551,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>手动支付、导入、备注、认领、处置、节点重启和故障注入都会永久记录在此，包括用户、时间和理由。</translation>
     </message>
     <message>
-        <source>Export the audit log, newest first</source>
-        <translation>导出审计日志（最新的在前）</translation>
+        <source>Export the audit log</source>
+        <translation>导出审计日志</translation>
     </message>
 </context>
 <context>
@@ -8511,6 +8781,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Event copied</source>
         <translation>已复制事件</translation>
+    </message>
+    <message>
+        <source>Only the listed events are included. To export all matches, restore the default order.</source>
+        <translation>仅包含已列出的事件。要导出所有匹配项，请恢复默认排序。</translation>
     </message>
 </context>
 <context>
@@ -8824,22 +9098,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::money::AccountBar</name>
     <message>
-        <source>One debit at a time</source>
-        <translation>逐笔扣款</translation>
-    </message>
-    <message>
-        <source>Change...</source>
-        <translation>更改...</translation>
-    </message>
-    <message>
-        <source>Close...</source>
-        <translation>销户...</translation>
-    </message>
-    <message>
-        <source>Each debit waits for the decision on the previous one. If this is off, a debit waits only when its result depends on money that is on hold.</source>
-        <translation>每笔扣款都等待前一笔的决定。关闭后，仅当扣款结果取决于冻结资金时才等待。</translation>
-    </message>
-    <message>
         <source>The account is closed</source>
         <translation>账户已销户</translation>
     </message>
@@ -8856,20 +9114,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>销户并将余额转入其他账户</translation>
     </message>
     <message>
-        <source>%1: debits wait only when funds are short.</source>
-        <translation>%1：仅在资金不足时，扣款才需等待。</translation>
+        <source>Change account...</source>
+        <translation>更改账户...</translation>
     </message>
     <message>
-        <source>change the account</source>
-        <translation>更改账户</translation>
-    </message>
-    <message>
-        <source>The account was not changed. %1</source>
-        <translation>账户未更改。%1</translation>
-    </message>
-    <message>
-        <source>%1: one debit at a time.</source>
-        <translation>%1：逐笔扣款。</translation>
+        <source>Close account...</source>
+        <translation>销户...</translation>
     </message>
 </context>
 <context>
@@ -8973,10 +9223,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>Save</source>
-        <translation>保存</translation>
-    </message>
-    <message>
         <source>The account can neither send nor receive payments.</source>
         <translation>该账户不能收款，也不能付款。</translation>
     </message>
@@ -9035,6 +9281,22 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 is available.</source>
         <translation>可用 %1。</translation>
+    </message>
+    <message>
+        <source>One debit at a time</source>
+        <translation>逐笔扣款</translation>
+    </message>
+    <message>
+        <source>Each debit waits for the decision on the previous one. If this is off, a debit waits only when its result depends on money that is on hold.</source>
+        <translation>每笔扣款都等待前一笔的决定。关闭后，仅当扣款结果取决于冻结资金时才等待。</translation>
+    </message>
+    <message>
+        <source>Change account</source>
+        <translation>更改账户</translation>
+    </message>
+    <message>
+        <source>Each debit waits for the decision on the previous one.</source>
+        <translation>每笔扣款都会等待上一笔扣款的决定。</translation>
     </message>
 </context>
 <context>
@@ -9606,10 +9868,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>设置结算...</translation>
     </message>
     <message>
-        <source>Cap...</source>
-        <translation>上限...</translation>
-    </message>
-    <message>
         <source>Intraday positions</source>
         <translation>日间头寸</translation>
     </message>
@@ -9624,14 +9882,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>When a customer pays a customer of another bank, one bank owes the other that amount. Clearing nets these debts, so that only the differences are paid. One bank, the settlement agent, keeps a settlement account for each of the others.</source>
         <translation>客户跨行付款时，付款行即欠收款行这笔款项。清算对这些欠款进行轧差，只需支付净额。由一家银行担任结算代理行，为其他各行开设结算账户。</translation>
-    </message>
-    <message>
-        <source>Close window...</source>
-        <translation>关闭场次...</translation>
-    </message>
-    <message>
-        <source>Settle...</source>
-        <translation>结算...</translation>
     </message>
     <message>
         <source>Add funds...</source>
@@ -9722,16 +9972,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>待结算</translation>
     </message>
     <message>
-        <source>Guarantee fund...</source>
-        <translation>担保基金...</translation>
-    </message>
-    <message>
         <source>Bank</source>
         <translation>银行</translation>
-    </message>
-    <message>
-        <source>Credit line...</source>
-        <translation>信用额度...</translation>
     </message>
     <message>
         <source>pays %1</source>
@@ -9768,6 +10010,26 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Add to fund...</source>
+        <translation>向基金注资...</translation>
+    </message>
+    <message>
+        <source>Close settlement window...</source>
+        <translation>关闭结算场次...</translation>
+    </message>
+    <message>
+        <source>Settle debts...</source>
+        <translation>结算债务...</translation>
+    </message>
+    <message>
+        <source>Set credit line...</source>
+        <translation>设定信用额度...</translation>
+    </message>
+    <message>
+        <source>Set cap...</source>
+        <translation>设置上限...</translation>
     </message>
 </context>
 <context>
@@ -9952,20 +10214,12 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::money::ScheduledPage</name>
     <message>
-        <source>All later payments of this standing order or loan are cancelled too.</source>
-        <translation>该定期支付或贷款的所有后续支付也将一并取消。</translation>
-    </message>
-    <message>
         <source>New payment</source>
         <translation>新建支付</translation>
     </message>
     <message>
         <source>Scheduled</source>
         <translation>预约支付</translation>
-    </message>
-    <message>
-        <source>payments with a future execution date</source>
-        <translation>执行日期在未来的支付</translation>
     </message>
     <message>
         <source>Cancel payment...</source>
@@ -10012,48 +10266,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>请选择尚未执行的预约支付</translation>
     </message>
     <message>
-        <source>Cancel %1</source>
-        <translation>取消 %1</translation>
-    </message>
-    <message>
-        <source>The payment of %1 from %2 to %3 is scheduled for %4. If you cancel it, it will not be made. No money is on hold for it.</source>
-        <translation>%2 向 %3 支付 %1，预约于 %4 执行。取消后将不再支付。该支付未冻结任何资金。</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
-    </message>
-    <message>
-        <source>Keep payment</source>
-        <translation>保留支付</translation>
-    </message>
-    <message>
-        <source>Cancel payment</source>
-        <translation>取消支付</translation>
-    </message>
-    <message>
-        <source>cancel the payment</source>
-        <translation>取消支付</translation>
-    </message>
-    <message>
-        <source>The payment was not cancelled. %1</source>
-        <translation>支付未能取消。%1</translation>
-    </message>
-    <message>
-        <source>%1 was cancelled and will not be paid.</source>
-        <translation>%1 已取消，不会再支付。</translation>
+        <source>waiting for their execution date; the Desk also finds those that have ended</source>
+        <translation>等待执行日期；已结束的可在处置台搜索</translation>
     </message>
 </context>
 <context>
     <name>indoubt::console::money::ScheduledRows</name>
-    <message>
-        <source>started on %1</source>
-        <translation>已于 %1 发起</translation>
-    </message>
     <message>
         <source>state</source>
         <translation>状态</translation>
@@ -10079,21 +10297,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>执行日期</translation>
     </message>
     <message>
-        <source>No longer scheduled</source>
-        <translation>已结束的预约</translation>
-    </message>
-    <message>
         <source>amount</source>
         <translation>金额</translation>
     </message>
     <message>
         <source>remark</source>
         <translation>说明</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a person, and their reason</comment>
-        <translation>%1：%2</translation>
     </message>
     <message>
         <source>1 payment</source>
@@ -11353,10 +11562,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>导入支付文件</translation>
     </message>
     <message>
-        <source>Previous or next selection</source>
-        <translation>上一个或下一个选中项</translation>
-    </message>
-    <message>
         <source>Copy the selected rows</source>
         <translation>复制所选行</translation>
     </message>
@@ -11519,6 +11724,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Ctrl+Shift+N</source>
         <translation>Ctrl+Shift+N</translation>
+    </message>
+    <message>
+        <source>Previous or next view and payment</source>
+        <translation>上一个或下一个视图和支付</translation>
     </message>
 </context>
 <context>
@@ -11741,6 +11950,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Enter the name of the account at %1.</source>
         <translation>请输入 %1 的账户名称。</translation>
+    </message>
+    <message>
+        <source>%1: select an account.</source>
+        <translation>%1：请选择账户。</translation>
     </message>
 </context>
 <context>
@@ -13380,6 +13593,22 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1 is not available for this payment now.</source>
         <translation>该支付当前无法执行“%1”。</translation>
     </message>
+    <message>
+        <source>Return payment</source>
+        <translation>退汇</translation>
+    </message>
+    <message>
+        <source>Refund payment</source>
+        <translation>退款</translation>
+    </message>
+    <message>
+        <source>Capture funds</source>
+        <translation>请款</translation>
+    </message>
+    <message>
+        <source>%1...</source>
+        <translation>%1...</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::timeline::LegsPreview</name>
@@ -13589,6 +13818,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Copied: &quot;%1&quot;</source>
         <translation>已复制：“%1”</translation>
+    </message>
+    <message>
+        <source>Filter this payment&apos;s events</source>
+        <translation>筛选此支付的事件</translation>
     </message>
 </context>
 <context>
@@ -14475,12 +14708,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>持续中</translation>
     </message>
     <message>
-        <source>Differences: %1</source>
-        <translation>差异：%1</translation>
-    </message>
-    <message>
         <source>Click a bar to list its payments.</source>
         <translation>点击柱形可列出对应的支付。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -14980,10 +15213,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Cannot export: the cluster is not responding.</source>
         <translation>无法导出：集群无响应。</translation>
-    </message>
-    <message>
-        <source>Export payments, newest first</source>
-        <translation>导出支付，最新的在前</translation>
     </message>
     <message>
         <source>payments</source>

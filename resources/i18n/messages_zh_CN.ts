@@ -64,6 +64,10 @@
         <translation>此操作不适用</translation>
     </message>
     <message>
+        <source>the need for approval has changed; open the dialog again</source>
+        <translation>审批要求已变化；请重新打开对话框</translation>
+    </message>
+    <message>
         <source>line %1</source>
         <translation>第 %1 行</translation>
     </message>
@@ -1104,6 +1108,10 @@
         <translation>服务未完成搜索</translation>
     </message>
     <message>
+        <source>the daemon is too old to list payments in every state; upgrade it</source>
+        <translation>守护进程版本过旧，无法列出所有状态的支付；请升级</translation>
+    </message>
+    <message>
         <source>the export was interrupted</source>
         <translation>导出已中断</translation>
     </message>
@@ -1812,8 +1820,8 @@
         <translation>超过 2 秒</translation>
     </message>
     <message>
-        <source>Committed payments per hour</source>
-        <translation>每小时已提交的支付</translation>
+        <source>Committed attempts per hour</source>
+        <translation>每小时已提交的尝试</translation>
     </message>
     <message>
         <source>Committed %1 per hour</source>
@@ -1832,12 +1840,20 @@
         <translation>中位数</translation>
     </message>
     <message>
-        <source>Payments: %1 committed, %2 aborted, %3 in progress.</source>
-        <translation>支付：已提交 %1 笔，已中止 %2 笔，进行中 %3 笔。</translation>
+        <source>Payments: %1, of which %2 paid (%3).</source>
+        <translation>支付：%1 笔，其中 %2 笔已支付（%3）。</translation>
     </message>
     <message>
-        <source>In addition, risk control rejected %1 and holds %2 for review.</source>
-        <translation>另有 %1 笔被风控拒绝，%2 笔待审核。</translation>
+        <source>Payments: %1, of which %2 paid.</source>
+        <translation>支付：%1 笔，其中 %2 笔已支付。</translation>
+    </message>
+    <message>
+        <source>Attempts: %1 committed, %2 aborted, %3 in progress.</source>
+        <translation>尝试：%1 次已提交，%2 次已中止，%3 次进行中。</translation>
+    </message>
+    <message>
+        <source>Risk control rejected %1 and holds %2 for review.</source>
+        <translation>风控拒绝了 %1 笔，另有 %2 笔待审核。</translation>
     </message>
     <message>
         <source>Open statement differences: %1.</source>
@@ -1944,20 +1960,44 @@
         <translation>已提交（按收款方银行）</translation>
     </message>
     <message>
-        <source>Payments by outcome</source>
-        <translation>按结果统计的支付</translation>
+        <source>Attempts</source>
+        <translation>尝试次数</translation>
+    </message>
+    <message>
+        <source>Payments by state</source>
+        <translation>按状态统计的支付</translation>
+    </message>
+    <message>
+        <source>There were no payments.</source>
+        <translation>没有支付。</translation>
+    </message>
+    <message>
+        <source>Value paid</source>
+        <translation>已支付金额</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>币种</translation>
+    </message>
+    <message>
+        <source>Nothing was paid.</source>
+        <translation>没有已支付的款项。</translation>
+    </message>
+    <message>
+        <source>Attempts by outcome</source>
+        <translation>按结果统计的尝试</translation>
     </message>
     <message>
         <source>Outcome</source>
         <translation>结果</translation>
     </message>
     <message>
-        <source>Committed, by currency</source>
-        <translation>已提交（按币种）</translation>
+        <source>Every retry, authorisation and release counts here, and in the tables of committed and aborted attempts.</source>
+        <translation>每次重试、预授权和预授权解除都计入此表，也计入已提交和已中止尝试的各表。</translation>
     </message>
     <message>
-        <source>Currency</source>
-        <translation>币种</translation>
+        <source>Committed, by currency</source>
+        <translation>已提交（按币种）</translation>
     </message>
     <message>
         <source>Committed, by type</source>
@@ -2132,6 +2172,10 @@
         <translation>每根柱代表 %1，最后一根代表 %2。</translation>
     </message>
     <message>
+        <source>Payments by outcome</source>
+        <translation>按结果统计的支付</translation>
+    </message>
+    <message>
         <source>Committed: %1, aborted: %2.</source>
         <translation>已提交 %1 笔，已中止 %2 笔。</translation>
     </message>
@@ -2272,8 +2316,12 @@
         <translation>没有提交决定的最长时段：%1，始于 %2。</translation>
     </message>
     <message>
-        <source>Payments started in this time range</source>
-        <translation>此时间范围内开始的支付</translation>
+        <source>Payments in this time range</source>
+        <translation>此时间范围内的支付</translation>
+    </message>
+    <message>
+        <source>Attempts started in this time range</source>
+        <translation>此时间范围内开始的尝试</translation>
     </message>
     <message>
         <source>aborted: %1</source>
@@ -5210,6 +5258,22 @@
     <message>
         <source>%1; it counts %2</source>
         <translation>%1；统计范围：%2</translation>
+    </message>
+    <message>
+        <source>commit all branches</source>
+        <translation>提交所有分支</translation>
+    </message>
+    <message>
+        <source>roll back all branches</source>
+        <translation>回滚所有分支</translation>
+    </message>
+    <message>
+        <source>force COMMIT at all branches</source>
+        <translation>在所有分支强制 COMMIT</translation>
+    </message>
+    <message>
+        <source>force ROLLBACK at all branches</source>
+        <translation>在所有分支强制 ROLLBACK</translation>
     </message>
     <message>
         <source> (%1 does not remember how it ended)</source>
@@ -8732,6 +8796,10 @@
         <translation>审核支付</translation>
     </message>
     <message>
+        <source>resolve all branches</source>
+        <translation>处置所有分支</translation>
+    </message>
+    <message>
         <source>mark payment</source>
         <translation>标记支付</translation>
     </message>
@@ -9136,6 +9204,26 @@
         <translation>reason：此账户变更必须填写原因</translation>
     </message>
     <message>
+        <source>the branches of an XA transaction are resolved one by one</source>
+        <translation>XA 事务的分支须逐个处置</translation>
+    </message>
+    <message>
+        <source>every branch already has this outcome</source>
+        <translation>所有分支均已是该结果</translation>
+    </message>
+    <message>
+        <source>reason: required for a forced outcome</source>
+        <translation>reason：强制结果必须填写原因</translation>
+    </message>
+    <message>
+        <source>another action on this payment is in progress; check its state, then try again</source>
+        <translation>此支付上有另一个操作正在进行；请查看其状态后重试</translation>
+    </message>
+    <message>
+        <source>the evidence has changed, and the outcome would now have to be forced; review it again</source>
+        <translation>证据已变化，现在只能强制该结果；请重新查看</translation>
+    </message>
+    <message>
         <source>action: required</source>
         <translation>action：必填</translation>
     </message>
@@ -9162,10 +9250,6 @@
     <message>
         <source>the cluster is busy and the payment's state may be out of date; try again in a moment</source>
         <translation>集群繁忙，该支付的状态可能不是最新的；请稍后重试</translation>
-    </message>
-    <message>
-        <source>another action on this payment is in progress; check its state, then try again</source>
-        <translation>此支付上有另一个操作正在进行；请查看其状态后重试</translation>
     </message>
     <message>
         <source>this payment has no approval request</source>
@@ -9400,6 +9484,22 @@
         <translation>%1；证据不完整：%2</translation>
     </message>
     <message>
+        <source>the cluster is busy and the payment's state may be out of date</source>
+        <translation>集群繁忙，这笔支付的状态可能已过时</translation>
+    </message>
+    <message>
+        <source>the safe way is no longer available, and nothing was forced</source>
+        <translation>安全方式已不可用，未强制任何结果</translation>
+    </message>
+    <message>
+        <source>A step failed, and will be tried again: %1</source>
+        <translation>有一步失败，将会重试：%1</translation>
+    </message>
+    <message>
+        <source>stopped because %1; %2</source>
+        <translation>已停止，因为%1；%2</translation>
+    </message>
+    <message>
         <source>faults cannot be injected in the environment '%1'; use a sandbox or drill environment</source>
         <translation>在“%1”环境中不能注入故障；请使用沙箱或演练环境</translation>
     </message>
@@ -9490,10 +9590,6 @@
     <message>
         <source>branch: %1 is not a participant in payment %2</source>
         <translation>branch：%1 不是支付 %2 的参与者</translation>
-    </message>
-    <message>
-        <source>reason: required for a forced outcome</source>
-        <translation>reason：强制结果必须填写原因</translation>
     </message>
     <message>
         <source>it has no funds on hold, so there is nothing to force</source>
@@ -10088,6 +10184,10 @@
         <translation>现在无法读取节点 %1 的日志</translation>
     </message>
     <message>
+        <source>specify either xid or text</source>
+        <translation>请指定 xid 或 text 之一</translation>
+    </message>
+    <message>
         <source>order_by: payments cannot be sorted by "%1"</source>
         <translation>order_by：无法按“%1”对支付排序</translation>
     </message>
@@ -10294,6 +10394,14 @@
     <message>
         <source>record %1 of node %2 cannot be read</source>
         <translation>无法读取节点 %2 的第 %1 条记录</translation>
+    </message>
+    <message>
+        <source>%1, but %2; try again in a few seconds</source>
+        <translation>%1，但%2；请过几秒再试</translation>
+    </message>
+    <message>
+        <source>'%1' matches more than one payment; use one of their keys: %2</source>
+        <translation>“%1”匹配多笔支付；请使用其中一个幂等键：%2</translation>
     </message>
     <message>
         <source>%1: has %2 bytes; the limit is %3</source>
@@ -12536,6 +12644,18 @@
         <translation>我们正在处理您的支付。款项已冻结。在我们确认之前，请勿重复支付。</translation>
     </message>
     <message>
+        <source>The same payment was submitted again and is being checked: please do not pay again until we confirm.</source>
+        <translation>同一笔支付已再次发起，正在审核：在我们确认之前，请勿再次支付。</translation>
+    </message>
+    <message>
+        <source>It is still scheduled and will be retried: please do not pay again.</source>
+        <translation>该预约支付仍然有效，稍后将重试：请勿重复支付。</translation>
+    </message>
+    <message>
+        <source>The same payment is scheduled for %1: please do not pay again.</source>
+        <translation>同一笔支付已预约在 %1 执行：请勿再次支付。</translation>
+    </message>
+    <message>
         <source>Another attempt, for %1, was successful: please do not pay again.</source>
         <translation>另一次支付已成功，金额为 %1：请勿重复支付。</translation>
     </message>
@@ -12546,10 +12666,6 @@
     <message>
         <source>Another attempt is still in progress: please do not pay again until we confirm.</source>
         <translation>另一次支付仍在处理中：在我们确认之前，请勿重复支付。</translation>
-    </message>
-    <message>
-        <source>It is still scheduled and will be retried: please do not pay again.</source>
-        <translation>该预约支付仍然有效，稍后将重试：请勿重复支付。</translation>
     </message>
     <message>
         <source>We cannot yet tell whether another attempt was successful: please do not pay again until we confirm.</source>
@@ -12646,6 +12762,30 @@
     <message>
         <source>Your payment will not be carried out. The amount may still be reserved; please do not pay again until we confirm.</source>
         <translation>您的支付不会执行。款项可能仍在冻结；在我们确认之前，请勿重复支付。</translation>
+    </message>
+    <message>
+        <source>Your payment is being checked. No amount is reserved. Please do not pay again until we confirm.</source>
+        <translation>您的支付正在审核，未冻结任何款项。在我们确认之前，请勿再次支付。</translation>
+    </message>
+    <message>
+        <source>Your payment has not been carried out yet, and will be retried. Please do not pay again.</source>
+        <translation>您的支付尚未执行，系统将会重试。请勿再次支付。</translation>
+    </message>
+    <message>
+        <source>Your payment is scheduled for %1. No amount is reserved. Please do not pay again.</source>
+        <translation>您的支付已预约在 %1 执行，未冻结任何款项。请勿再次支付。</translation>
+    </message>
+    <message>
+        <source>Your payment was cancelled, and nothing was debited.</source>
+        <translation>您的支付已取消，未扣除任何款项。</translation>
+    </message>
+    <message>
+        <source>We could not accept your payment because of a technical problem. Nothing was debited.</source>
+        <translation>由于技术故障，我们未能受理您的支付。未扣除任何款项。</translation>
+    </message>
+    <message>
+        <source>You may pay again.</source>
+        <translation>您可以再次支付。</translation>
     </message>
     <message>
         <source>We made an error in processing this payment. Please do not pay again until we confirm that it is corrected.</source>
@@ -12794,6 +12934,154 @@
     <message>
         <source>finished</source>
         <translation>已结束</translation>
+    </message>
+    <message>
+        <source>%1 (shadow mode)</source>
+        <translation>%1（影子模式）</translation>
+    </message>
+    <message>
+        <source>%1 (%2 points)</source>
+        <translation>%1（%2 分）</translation>
+    </message>
+    <message>
+        <source>accepted by the risk rules</source>
+        <translation>风控规则已通过</translation>
+    </message>
+    <message>
+        <source>rejected by the risk rules</source>
+        <translation>被风控规则拒绝</translation>
+    </message>
+    <message>
+        <source>score %1</source>
+        <translation>评分 %1</translation>
+    </message>
+    <message>
+        <source>score %1: %2</source>
+        <translation>评分 %1：%2</translation>
+    </message>
+    <message>
+        <source>rejected during an outage</source>
+        <translation>服务中断期间被拒绝</translation>
+    </message>
+    <message>
+        <source>released after review</source>
+        <translation>审核后放行</translation>
+    </message>
+    <message>
+        <source>scheduled</source>
+        <translation>已预约</translation>
+    </message>
+    <message>
+        <source>execution date %1</source>
+        <translation>执行日期 %1</translation>
+    </message>
+    <message>
+        <source>no more attempts</source>
+        <translation>不再尝试</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>original payment</source>
+        <translation>原支付</translation>
+    </message>
+    <message>
+        <source>entered by %1</source>
+        <translation>由 %1 录入</translation>
+    </message>
+    <message>
+        <source>in the file %1</source>
+        <translation>来自文件 %1</translation>
+    </message>
+    <message>
+        <source>submitted</source>
+        <translation>已受理</translation>
+    </message>
+    <message>
+        <source>attempt %1</source>
+        <translation>第 %1 次尝试</translation>
+    </message>
+    <message>
+        <source>similar payment</source>
+        <translation>相似支付</translation>
+    </message>
+    <message>
+        <source>%1, with the key %2</source>
+        <translation>%1，幂等键为 %2</translation>
+    </message>
+    <message>
+        <source>A reviewer must release or reject it. It is due on %1, and expires on %2 unless it is released.</source>
+        <translation>须由审核人放行或拒绝。执行日期为 %1；若未放行，将于 %2 过期。</translation>
+    </message>
+    <message>
+        <source>It is retried automatically, and can be cancelled between two attempts.</source>
+        <translation>系统会自动重试，可在两次尝试之间取消。</translation>
+    </message>
+    <message>
+        <source>It starts automatically on %1, and can be cancelled until then.</source>
+        <translation>将于 %1 自动开始，在此之前可以取消。</translation>
+    </message>
+    <message>
+        <source>It was paid, but the records of its attempt cannot be read.</source>
+        <translation>已支付，但无法读取该次尝试的记录。</translation>
+    </message>
+    <message>
+        <source>It was never accepted, and is not retried unless its sender submits it again.</source>
+        <translation>从未被受理；除非发起方再次发起，否则不会重试。</translation>
+    </message>
+    <message>
+        <source>No money was moved, and it will not be tried again.</source>
+        <translation>未发生资金变动，也不会再尝试。</translation>
+    </message>
+    <message>
+        <source>forced to %1</source>
+        <translation>已强制 %1</translation>
+    </message>
+    <message>
+        <source>waiting for its external accounts</source>
+        <translation>正在等待其外部账户</translation>
+    </message>
+    <message>
+        <source>has not voted, and holds nothing</source>
+        <translation>尚未投票，未冻结任何款项</translation>
+    </message>
+    <message>
+        <source>unreachable; it follows when it is back</source>
+        <translation>不可达；恢复后跟进</translation>
+    </message>
+    <message>
+        <source>the outcome is already known to be %1</source>
+        <translation>已知结果为 %1</translation>
+    </message>
+    <message>
+        <source>the branch at %1 already has the outcome %2</source>
+        <translation>%1 的分支已有结果 %2</translation>
+    </message>
+    <message>
+        <source>%1 is not known to have voted YES, so only a part of the payment could be booked</source>
+        <translation>无法确认 %1 已投 YES，因此这笔支付可能只有一部分入账</translation>
+    </message>
+    <message>
+        <source>a quorum is reachable and will decide by itself; wait for its decision</source>
+        <translation>法定多数可达，将自行决定；请等待其决定</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>不可达</translation>
+    </message>
+    <message>
+        <source>Nothing is forced: %1.</source>
+        <translation>不强制任何结果：%1。</translation>
+    </message>
+    <message>
+        <source>The outcome is forced, because a node that the safe way needs is unreachable. The decision cannot contradict it.</source>
+        <translation>安全方式所需的节点不可达，因此将强制结果。决定不可能与之相反。</translation>
+    </message>
+    <message>
+        <source>The decision is unknown, so the outcome is forced. If the decision turns out to be the opposite, every forced branch must be compensated.</source>
+        <translation>决定未知，因此将强制结果。如果决定与之相反，每个被强制的分支都必须补偿。</translation>
     </message>
     <message>
         <source>approved</source>
@@ -13164,6 +13452,66 @@
         <translation>已标记为正常</translation>
     </message>
     <message>
+        <source>waiting for its execution date or a retry</source>
+        <translation>等待执行日期或重试</translation>
+    </message>
+    <message>
+        <source>rejected, or its retries have ended</source>
+        <translation>被拒绝，或重试已结束</translation>
+    </message>
+    <message>
+        <source>cancelled before it was paid</source>
+        <translation>在支付前已取消</translation>
+    </message>
+    <message>
+        <source>could not start in time</source>
+        <translation>未能按时开始</translation>
+    </message>
+    <message>
+        <source>an attempt is under way</source>
+        <translation>有一次尝试正在进行</translation>
+    </message>
+    <message>
+        <source>an attempt has been open for more than two seconds</source>
+        <translation>有一次尝试已进行超过两秒</translation>
+    </message>
+    <message>
+        <source>an outcome was forced, and the decision is unknown</source>
+        <translation>已强制结果，但决定未知</translation>
+    </message>
+    <message>
+        <source>a branch contradicts the decision</source>
+        <translation>有分支与决定相反</translation>
+    </message>
+    <message>
+        <source>its last attempt aborted</source>
+        <translation>最后一次尝试已中止</translation>
+    </message>
+    <message>
+        <source>an amount is reserved</source>
+        <translation>款项已冻结</translation>
+    </message>
+    <message>
+        <source>an authorisation that was captured</source>
+        <translation>已请款的预授权</translation>
+    </message>
+    <message>
+        <source>an authorisation that was released</source>
+        <translation>已解除的预授权</translation>
+    </message>
+    <message>
+        <source>paid, and not refunded</source>
+        <translation>已支付，未退款</translation>
+    </message>
+    <message>
+        <source>paid, and partly paid back</source>
+        <translation>已支付，已部分退回</translation>
+    </message>
+    <message>
+        <source>paid, and paid back in full</source>
+        <translation>已支付，已全额退回</translation>
+    </message>
+    <message>
         <source>¥ is ambiguous: write JPY or CNY</source>
         <translation>¥ 有歧义：请写 JPY 或 CNY</translation>
     </message>
@@ -13332,10 +13680,6 @@
         <translation>保留至 %1</translation>
     </message>
     <message>
-        <source>rejected by the risk rules</source>
-        <translation>被风控规则拒绝</translation>
-    </message>
-    <message>
         <source>several accounts</source>
         <translation>多个账户</translation>
     </message>
@@ -13358,10 +13702,6 @@
     <message>
         <source>an amount needs a currency, as in %1 EUR</source>
         <translation>金额需要指定币种，例如 %1 EUR</translation>
-    </message>
-    <message>
-        <source>%1 at %2</source>
-        <translation>%1（%2）</translation>
     </message>
     <message>
         <source>several accounts have the number %1 (%2); specify the bank</source>
@@ -13474,10 +13814,6 @@
     <message>
         <source>%1 from %2 held back</source>
         <translation>来自 %2 的 %1 被暂扣</translation>
-    </message>
-    <message>
-        <source>submitted</source>
-        <translation>已受理</translation>
     </message>
     <message>
         <source>%1 waits for %2</source>
@@ -13952,10 +14288,6 @@
         <translation>运行中</translation>
     </message>
     <message>
-        <source>unreachable</source>
-        <translation>不可达</translation>
-    </message>
-    <message>
         <source>PostgreSQL subscription</source>
         <translation>PostgreSQL 订阅</translation>
     </message>
@@ -13970,6 +14302,30 @@
     <message>
         <source>This result is complete only up to %1: %2.</source>
         <translation>此结果仅在 %1 之前是完整的：%2。</translation>
+    </message>
+    <message>
+        <source>stuck</source>
+        <translation>滞留</translation>
+    </message>
+    <message>
+        <source>forced, decision unknown</source>
+        <translation>已强制，决定未知</translation>
+    </message>
+    <message>
+        <source>damaged</source>
+        <translation>不一致</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>authorisation released</source>
+        <translation>预授权已解除</translation>
+    </message>
+    <message>
+        <source>partly refunded</source>
+        <translation>部分退款</translation>
     </message>
     <message>
         <source>older events are folded into the state here</source>

@@ -50,7 +50,7 @@ bool matchesOnlyLeg(const view::Transaction& t, const std::vector<view::SearchWo
 
 }  // namespace
 
-PaymentProvider::PaymentProvider(const feed::Context& context) : m_context(context), m_found(context) {
+PaymentProvider::PaymentProvider(const feed::Context& context) : m_context(context), m_found(context, nullptr, view::Scope::payments) {
     m_found.setCounting(false);
     m_found.refreshSlowly();
     connect(&m_found, &feed::PaymentPages::changed, this, &PaymentProvider::changed);
@@ -64,10 +64,10 @@ widgets::PaletteItem PaymentProvider::itemOf(const view::Transaction& t) const {
     item.text = feed::referenceText(t);
     // One reference may have been paid twice: when it began and the xid tell them apart.
     item.detail = QStringLiteral("%1  %2  %3  %4  %5")
-                      .arg(t.payment ? feed::amountText(t.payment->amount.minor, t.payment->amount.currency) : QString(), feed::partiesText(t), feed::stateWord(t),
-                           t.begun_hlc ? feed::timeText(t.begun_hlc, m_context.session->zone(), feed::Precision::Seconds) : QString(), feed::qs(t.xid.short_text()));
+                      .arg(t.payment ? feed::amountText(t.payment->amount.minor, t.payment->amount.currency) : QString(), feed::partiesText(t), feed::statusWord(t, m_context.feed->nowHlc()),
+                           t.begun_hlc ? feed::timeText(t.begun_hlc, m_context.session->zone(), feed::Precision::Seconds) : QString(), t.stored ? QString() : feed::qs(t.xid.short_text()));
     if (t.payment && types::type_of(*t.payment) != types::transfer) item.detail.prepend(feed::localized(types::title(t.payment->type)) + QStringLiteral("  "));
-    item.glyph = theme::stateGlyph(feed::stateOf(t));
+    item.glyph = feed::statusGlyph(t);
     return item;
 }
 
@@ -111,9 +111,9 @@ void PaymentProvider::choose(const QString& id) {
     const auto xid = base::Xid::parse(id.toStdString());
     if (!xid.ok()) return;
     // What needs a person wants the Desk; what is settled wants to be looked at.
-    auto t = m_context.feed->view().find(*xid);
-    if (!t) t = m_found.find(*xid);
-    const bool person = t && (m_atDesk || t->stuck(m_context.feed->nowHlc()) || t->state == view::PaymentState::blocked || t->forced_open() || t->damage_open());
+    auto t = m_found.find(*xid);
+    if (!t) t = m_context.feed->view().find(*xid);
+    const bool person = t && (m_atDesk || t->stored || t->whole || t->stuck(m_context.feed->nowHlc()) || t->state == view::PaymentState::blocked || t->forced_open() || t->damage_open());
     m_context.navigator->openPayment(person ? QStringLiteral("desk") : QStringLiteral("timeline"), *xid);
 }
 

@@ -14,23 +14,6 @@ class FeedSelectionTest : public QObject {
     Q_OBJECT
     static base::Xid xid(std::uint64_t counter) { return {base::NodeId::of("T"), 1, counter}; }
   private slots:
-    void history_goes_back_and_forward_and_forgets_the_branch_not_taken() {
-        Selection selection;
-        QSignalSpy changed(&selection, &Selection::paymentChanged);
-        for (const std::uint64_t i : {1, 2, 3}) selection.selectPayment(xid(i));
-        selection.back();
-        selection.back();
-        QCOMPARE(selection.xid(), xid(1));
-        QVERIFY(!selection.canGoBack());
-        selection.forward();
-        QCOMPARE(selection.xid(), xid(2));
-        selection.selectPayment(xid(9));
-        QVERIFY(!selection.canGoForward());
-        selection.back();
-        QCOMPARE(selection.xid(), xid(2));
-        QCOMPARE(changed.size(), 8);
-    }
-
     void an_event_of_another_payment_selects_that_payment() {
         Selection selection;
         selection.selectPayment(xid(1));

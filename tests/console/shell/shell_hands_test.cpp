@@ -4,6 +4,7 @@
 // asks while payments are in doubt.
 #include <QListView>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTableView>
 
 #include "console/support/barriers.h"
@@ -106,13 +107,14 @@ class ShellHandsTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(console.feed().view().counters(console.feed().nowHlc()).stuck > 0, 10000);
         auto& selection = *console.context().selection;
         QVERIFY(selection.xid().empty());  // or the Desk would not choose
+        const QSignalSpy changes(&selection, &console::feed::Selection::paymentChanged);
         console.context().navigator->openPayment(QStringLiteral("desk"), paid->xid);
         QCOMPARE(selection.xid(), paid->xid);
-        QVERIFY(!selection.canGoBack());
+        QCOMPARE(changes.size(), 1);
         console.context().navigator->run(QStringLiteral("window.tearoff"));
         QTRY_VERIFY(console.find<QWidget>(QStringLiteral("window.desk")));
         QCOMPARE(selection.xid(), paid->xid);
-        QVERIFY(!selection.canGoBack());
+        QCOMPARE(changes.size(), 1);
     }
 
     void closing_asks_while_payments_are_in_doubt_and_keeps_the_cluster() {

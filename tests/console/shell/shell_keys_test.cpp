@@ -267,6 +267,9 @@ class ShellKeysTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(button("act.6") && button("act.6")->isEnabled(), 10'000);  // ask C to refuse
         button("act.6")->setFocus(Qt::TabFocusReason);
         press(Qt::Key_Return);
+        QTRY_COMPARE(focused(), QStringLiteral("refuseReason"));
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return, Qt::ControlModifier);
+        console.window().activateWindow();                                      // There is no window manager to do so.
         QTRY_COMPARE_WITH_TIMEOUT(focused(), QStringLiteral("act.4"), 10'000);  // deliver the decision that the refusal proves
         const auto* focusFrame = console.window().findChild<QFocusFrame*>();
         QVERIFY(focusFrame && focusFrame->isVisible() && focusFrame->widget() == button("act.4"));

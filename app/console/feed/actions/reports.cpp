@@ -3,6 +3,7 @@
 
 #include <QCoreApplication>
 
+#include "feed/text/customer_words.h"
 #include "feed/text/localized.h"
 #include "feed/text/reasons.h"
 #include "feed/text/wording.h"
@@ -40,6 +41,7 @@ std::optional<report::Report> reportNow(const Context& context, const base::Xid&
     const auto events = feed.eventsOf(xid);
     known.orders = report::orders_in(events);
     known.events = events;
+    known.attempts = othersOf(*context.selection, xid);
     report::Report made = report::of_payment(known, *payment, readerOf(context));
     sayReport(made);
     if (const QString notKnown = feed.notKnownThen(); !notKnown.isEmpty())

@@ -11,14 +11,16 @@
 
 namespace indoubt::console::feed {
 
+static view::Scope scopeOf(Counted counted) { return counted == Counted::WholePayments ? view::Scope::payments : view::Scope::attempts; }
+
 QString FilterHint::of(const QString& filter) {
     if (filter == m_filter) return m_words;
     m_scan.request_stop();
     m_filter = filter;
     m_words.clear();
-    const auto compiled = compilePaymentFilter(filter, m_context);
+    const auto compiled = compilePaymentFilter(filter, m_context, scopeOf(m_counted));
     if (!compiled.ok || compiled.filter.conjuncts().size() < 2) return m_words;
-    if (m_counted == Counted::Payments)
+    if (m_counted != Counted::Events)
         countPayments(compiled.filter);
     else
         countEvents(compiled.filter);
@@ -28,7 +30,7 @@ QString FilterHint::of(const QString& filter) {
 void FilterHint::countPayments(const view::Filter& filter) {
     m_scan = {};
     const auto stop = m_scan.get_token();
-    const PaymentSource source(m_context, {});
+    const PaymentSource source(m_context, {}, {}, false, scopeOf(m_counted));
     const auto work = [source, filter, stop](client::OperatorClient* client) -> base::Result<view::FilterRemoval> {
         bool exact = true;
         const auto most = view::removes_most(filter, [&](const view::Filter& part) -> std::size_t {

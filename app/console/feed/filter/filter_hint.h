@@ -12,7 +12,7 @@
 
 namespace indoubt::console::feed {
 
-enum class Counted : std::uint8_t { Payments, Events };  // what the list shows
+enum class Counted : std::uint8_t { WholePayments, Payments, Events };  // what the list shows
 
 class FilterHint : public QObject {
     Q_OBJECT

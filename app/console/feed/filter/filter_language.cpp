@@ -26,14 +26,14 @@ QString nounOf(const QString& field) {
 
 class Language : public widgets::FilterLanguage {
   public:
-    explicit Language(const Context& context) : m_context(context) {}
+    Language(const Context& context, view::Scope scope) : m_context(context), m_scope(scope) {}
 
     widgets::FilterVerdict check(const QString& text) const override {
         widgets::FilterVerdict verdict;
         const std::string utf8 = text.toStdString();
         view::Filter filter;
         view::FilterError error;
-        verdict.ok = view::Filter::parse(utf8, filter, error);
+        verdict.ok = view::Filter::parse(utf8, filter, error, m_scope);
         if (!verdict.ok) {
             verdict.errorFrom = characters(utf8, error.at);
             verdict.errorLength = std::max(1, characters(utf8, error.at + error.length) - verdict.errorFrom);
@@ -50,7 +50,7 @@ class Language : public widgets::FilterLanguage {
 
     widgets::CompletionList complete(const QString& text, int cursor) const override {
         const std::string utf8 = text.toStdString();
-        const auto completion = view::complete_filter(utf8, text.left(cursor).toUtf8().size(), &m_context.feed->view());
+        const auto completion = view::complete_filter(utf8, text.left(cursor).toUtf8().size(), &m_context.feed->view(), m_scope);
         widgets::CompletionList list;
         const int from = characters(utf8, completion.from);
         list.replaces = {from, characters(utf8, completion.to) - from};
@@ -58,7 +58,7 @@ class Language : public widgets::FilterLanguage {
         list.hint = localized(completion.hint);
         // What was typed narrows the list: said beside how many there are in all.
         const std::string open = utf8.substr(0, completion.from) + utf8.substr(std::min(completion.to, utf8.size()));
-        list.all = static_cast<int>(std::max(view::complete_filter(open, completion.from, &m_context.feed->view()).candidates.size(), completion.candidates.size()));
+        list.all = static_cast<int>(std::max(view::complete_filter(open, completion.from, &m_context.feed->view(), m_scope).candidates.size(), completion.candidates.size()));
         list.noun = nounOf(qs(completion.field));
         for (const auto& candidate : completion.candidates) list.items.push_back({exact(candidate.text), {}, localized(candidate.description), -1});
         return list;
@@ -66,16 +66,17 @@ class Language : public widgets::FilterLanguage {
 
   private:
     Context m_context;
+    view::Scope m_scope;
 };
 
 }  // namespace
 
-std::unique_ptr<widgets::FilterLanguage> paymentFilterLanguage(const Context& context) { return std::make_unique<Language>(context); }
+std::unique_ptr<widgets::FilterLanguage> paymentFilterLanguage(const Context& context, view::Scope scope) { return std::make_unique<Language>(context, scope); }
 
-PaymentFilter compilePaymentFilter(const QString& text, const Context& context) {
+PaymentFilter compilePaymentFilter(const QString& text, const Context& context, view::Scope scope) {
     PaymentFilter compiled;
     view::FilterError error;
-    compiled.ok = view::Filter::parse(text.toStdString(), compiled.filter, error);
+    compiled.ok = view::Filter::parse(text.toStdString(), compiled.filter, error, scope);
     if (!compiled.ok) {
         compiled.error = localized(error.message);
         return compiled;

@@ -12,7 +12,7 @@
 namespace indoubt::console::feed {
 
 // Must not outlive the context.
-std::unique_ptr<widgets::FilterLanguage> paymentFilterLanguage(const Context& context);
+std::unique_ptr<widgets::FilterLanguage> paymentFilterLanguage(const Context& context, view::Scope scope = view::Scope::attempts);
 
 struct PaymentFilter {
     bool ok = true;
@@ -21,6 +21,6 @@ struct PaymentFilter {
     // Null: everything matches.
     std::function<bool(const view::View&, const view::Transaction&, std::int64_t nowHlc)> matches;
 };
-PaymentFilter compilePaymentFilter(const QString& text, const Context& context);
+PaymentFilter compilePaymentFilter(const QString& text, const Context& context, view::Scope scope = view::Scope::attempts);
 
 }  // namespace indoubt::console::feed

@@ -51,7 +51,8 @@ void PaymentPages::Lane::cancel() {
     notice.clear();
 }
 
-PaymentPages::PaymentPages(const Context& context, QObject* parent) : QObject(parent), m_context(context) {
+PaymentPages::PaymentPages(const Context& context, QObject* parent, view::Scope scope)
+    : QObject(parent), m_context(context), m_scope(scope) {
     for (Lane* lane : {&m_reading, &m_counting}) {
         lane->rest.setSingleShot(true);
         connect(&lane->rest, &QTimer::timeout, this, &PaymentPages::next);
@@ -144,7 +145,8 @@ view::TransactionPtr PaymentPages::at(int row) const {
     const auto seen = m_context.feed->view().find(listed.xid);
     const bool fresher =
         seen && seen->whole_payment && seen->last_hlc >= listed.payment->last_hlc && (listed.payment->open() || !seen->open());
-    return fresher ? seen : listed.payment;
+    const bool hasFacts = m_scope == view::Scope::payments && listed.payment->whole && !listed.payment->open();  // the view has none
+    return fresher && !hasFacts ? seen : listed.payment;
 }
 
 int PaymentPages::rowOf(const base::Xid& xid) const {
@@ -161,7 +163,7 @@ QString PaymentPages::notice() const {
 
 // Rows that came from the service stay when it is unreachable. For a new query, the view is the only source left.
 PaymentSource PaymentPages::source() const {
-    return {m_context, m_filter, m_order, m_unsupported || (m_context.feed->outOfTouch() && !m_fromService)};
+    return {m_context, m_filter, m_order, m_unsupported || (m_context.feed->outOfTouch() && !m_fromService), m_scope};
 }
 
 void PaymentPages::onFeed(bool restarted) {

@@ -22,7 +22,7 @@ namespace indoubt::console::feed {
 class PaymentPages : public QObject {
     Q_OBJECT
   public:
-    explicit PaymentPages(const Context& context, QObject* parent = nullptr);
+    explicit PaymentPages(const Context& context, QObject* parent = nullptr, view::Scope scope = view::Scope::attempts);
     ~PaymentPages() override;
 
     // Starts a query, and cancels the calls of the previous one. Its rows stay until the first page has arrived (see answered()).
@@ -42,6 +42,7 @@ class PaymentPages : public QObject {
     int rowOf(const base::Xid& xid) const;                        // -1: not among the rows read
     view::TransactionPtr find(const base::Xid& xid) const { return at(rowOf(xid)); }
 
+    view::Scope scope() const { return m_scope; }
     bool asked() const { return m_asked; }
     bool answered() const { return m_answered; }                                      // the rows belong to the current query
     bool hasMore() const { return m_more; }                                           // further rows follow the last one
@@ -98,6 +99,7 @@ class PaymentPages : public QObject {
     void setRows(std::vector<Row> rows, bool first);
 
     Context m_context;
+    const view::Scope m_scope;
     QString m_filter;
     view::PaymentOrder m_order;
     std::vector<Row> m_rows;

@@ -7,13 +7,17 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/filter/filter.h"
+#include "view/filter/lookups.h"
+#include "view/queries/payment_rows.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::feed {
 
-PaymentSource::PaymentSource(const Context& context, const QString& filter, view::PaymentOrder order, bool fromView)
+PaymentSource::PaymentSource(const Context& context, const QString& filter, view::PaymentOrder order, bool fromView, view::Scope scope)
     : m_filter(filter.toStdString()),
       m_actor(context.session->actor()),
       m_order(order),
+      m_scope(scope),
       m_watched(context.session->watched()),
       m_zone(clockOf(context.session->zone())),
       m_nowHlc(context.feed->nowHlc()) {
@@ -35,6 +39,7 @@ client::PageRequest PaymentSource::request() const {
     asked.filter = view::filter_in_utc(m_filter, m_zone, QDateTime::currentMSecsSinceEpoch() * ns_per_ms);
     asked.order = m_order;
     asked.actor = m_actor;
+    asked.scope = m_scope;
     asked.watched.assign(m_watched->begin(), m_watched->end());
     return asked;
 }
@@ -44,12 +49,17 @@ view::FilterContext PaymentSource::filterContext() const {
 }
 
 base::Result<std::vector<view::TransactionPtr>> PaymentSource::selectLocally(const std::string& from) const {
-    const auto filter = view::Filter::parse(m_filter);
+    const auto filter = view::Filter::parse(m_filter, m_scope);
     if (!filter) return filter.error();
     if (!m_view) return base::unavailable(msg("not connected to a cluster"));
     std::vector<view::TransactionPtr> payments;
-    payments.reserve(m_view->size());
-    for (std::size_t i = 0; i < m_view->size(); ++i) payments.push_back(m_view->find(m_view->at(i).xid));
+    if (m_scope == view::Scope::payments && !view::names_attempt(*filter)) {
+        payments = view::rows_of_payments(*m_view);
+        std::erase_if(payments, [](const view::TransactionPtr& row) { return view::is_superseded(*row); });
+    } else {
+        payments.reserve(m_view->size());
+        for (std::size_t i = 0; i < m_view->size(); ++i) payments.push_back(m_view->find(m_view->at(i).xid));
+    }
     return view::select(payments, {*filter, filterContext(), m_order, view::key_of_token(from)});
 }
 

@@ -22,7 +22,8 @@ class PaymentSource {
     Q_DECLARE_TR_FUNCTIONS(PaymentSource)
   public:
     // `fromView`: the view answers even if there is a service.
-    PaymentSource(const Context& context, const QString& filter, view::PaymentOrder order = {}, bool fromView = false);
+    PaymentSource(const Context& context, const QString& filter, view::PaymentOrder order = {}, bool fromView = false,
+                  view::Scope scope = view::Scope::attempts);
     PaymentSource withFilter(std::string filter) const;
     bool local() const { return m_view.has_value(); }
 
@@ -53,6 +54,7 @@ class PaymentSource {
 
     std::string m_filter, m_actor;
     view::PaymentOrder m_order;
+    view::Scope m_scope;
     std::shared_ptr<const Watched> m_watched;
     view::Zone m_zone;
     std::int64_t m_nowHlc;

@@ -3,14 +3,9 @@
 
 namespace indoubt::console::feed {
 
-namespace {
-constexpr std::size_t history_max = 200;
-}
-
 void Selection::selectPayment(const base::Xid& xid) {
     if (xid == m_xid && m_event.empty()) return;
     show(xid);
-    remember();
 }
 
 void Selection::show(const base::Xid& xid) {
@@ -47,7 +42,6 @@ void Selection::selectEvent(const events::EventRef& event, const base::Xid& xid)
     if (payment) emit paymentChanged();
     emit eventChanged();
     emit changed();
-    if (payment) remember();
 }
 
 void Selection::clear() {
@@ -55,22 +49,11 @@ void Selection::clear() {
     show({});
 }
 
-void Selection::remember() {
-    if (m_xid.empty() || (!m_history.empty() && m_history[m_at] == m_xid)) return;
-    if (!m_history.empty()) m_history.resize(m_at + 1);
-    m_history.push_back(m_xid);
-    if (m_history.size() > history_max) m_history.erase(m_history.begin());
-    m_at = m_history.size() - 1;
-}
-
-void Selection::back() {
-    if (!canGoBack()) return;
-    show(m_history[--m_at]);
-}
-
-void Selection::forward() {
-    if (!canGoForward()) return;
-    show(m_history[++m_at]);
+void Selection::setStory(std::shared_ptr<const view::PaymentStory> story, bool unknown) {
+    if (story == m_story && unknown == m_storyUnknown) return;
+    m_story = std::move(story);
+    m_storyUnknown = unknown;
+    emit storyChanged();
 }
 
 }  // namespace indoubt::console::feed

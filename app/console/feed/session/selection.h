@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is selected, once for all panes: a payment, a node, an event. A pinned pane keeps its own copy and does not connect.
-// Each change of payment enters a history (Alt+Left, Alt+Right). GUI thread only.
+// GUI thread only.
 #pragma once
 #include <QObject>
-#include <vector>
+#include <memory>
 
 #include "events/event.h"
+#include "view/queries/payment_story.h"
 
 namespace indoubt::console::feed {
 
@@ -24,10 +25,10 @@ class Selection : public QObject {
     void selectEvent(const events::EventRef& event, const base::Xid& xid);  // an event of no payment keeps the payment
     void clear();
 
-    bool canGoBack() const { return m_at > 0; }
-    bool canGoForward() const { return m_at + 1 < m_history.size(); }
-    void back();
-    void forward();
+    // Of the selected payment; a StoryReader sets it. Without one, `unknown` says that a cluster has it, but has not told it yet.
+    const std::shared_ptr<const view::PaymentStory>& story() const { return m_story; }
+    bool storyUnknown() const { return m_storyUnknown; }
+    void setStory(std::shared_ptr<const view::PaymentStory> story, bool unknown = false);
 
   signals:
     void changed();          // any of the below, once per call
@@ -35,16 +36,16 @@ class Selection : public QObject {
     void nodeChanged();
     void eventChanged();
     void accountChanged();
+    void storyChanged();
 
   private:
-    void remember();
     void show(const base::Xid& xid);
     base::Xid m_xid;
     base::NodeId m_node;
     events::EventRef m_event;
     QString m_account;
-    std::vector<base::Xid> m_history;
-    std::size_t m_at = 0;
+    std::shared_ptr<const view::PaymentStory> m_story;
+    bool m_storyUnknown = false;
 };
 
 }  // namespace indoubt::console::feed

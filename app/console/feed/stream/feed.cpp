@@ -8,6 +8,7 @@
 
 #include "feed/stream/feed_inside.h"
 #include "feed/text/localized.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::feed {
 
@@ -199,7 +200,7 @@ std::vector<events::Event> Feed::eventsOf(const base::Xid& xid) const {
 
 void Feed::wantTrace(const base::Xid& xid) {
     auto* inside = m_inside.get();
-    if (!inside->client || xid.empty()) return;
+    if (!inside->client || xid.empty() || view::is_request(xid)) return;
     inside->pool.start([inside, client = inside->client, xid] {
         // A service that has the trace no longer, or does not answer, changes nothing here: the pane says "not traced".
         if (!client->keep_trace(xid).ok()) return;

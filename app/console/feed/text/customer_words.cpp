@@ -9,8 +9,15 @@
 
 namespace indoubt::console::feed {
 
-QString customerWords(const view::View& view, const view::Transaction& transaction) {
-    return saidToCustomer(advice::customer_words(view, transaction));
+advice::OtherAttempts othersOf(const Selection& selection, const base::Xid& xid) {
+    if (xid != selection.xid()) return {};
+    advice::OtherAttempts others = selection.story() ? advice::others_in(*selection.story()) : advice::OtherAttempts();
+    others.unknown = others.unknown || selection.storyUnknown();
+    return others;
+}
+
+QString customerWords(const view::View& view, const view::Transaction& transaction, const advice::OtherAttempts& others) {
+    return saidToCustomer(advice::customer_words(view, transaction, others));
 }
 
 QString saidToCustomer(const std::vector<Text>& sentences) {

@@ -3,11 +3,15 @@
 #pragma once
 #include <QString>
 
+#include "feed/session/selection.h"
+#include "view/advice/customer.h"
 #include "view/fold/view.h"
 
 namespace indoubt::console::feed {
 
-QString customerWords(const view::View& view, const view::Transaction& transaction);
+// What the story adds to the view, if `xid` is the selected payment.
+advice::OtherAttempts othersOf(const Selection& selection, const base::Xid& xid);
+QString customerWords(const view::View& view, const view::Transaction& transaction, const advice::OtherAttempts& others = {});
 QString saidToCustomer(const std::vector<Text>& sentences);
 
 }  // namespace indoubt::console::feed

@@ -19,6 +19,7 @@
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/outcomes/forced_outcomes.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::feed {
 
@@ -208,6 +209,7 @@ theme::PaymentState stateOf(const view::Transaction& t) {
 }
 
 QString stateWord(const view::Transaction& t) {
+    if (t.stored) return statusWord(t, 0);
     if (t.contradictory()) return Wording::tr("contradictory");
     if (view::compensated(t)) return Wording::tr("%1, compensated").arg(theme::stateWord(stateOf(t)));
     if (t.damage) return Wording::tr("damage");
@@ -218,6 +220,19 @@ QString stateWord(const view::Transaction& t) {
                                                                  : Wording::tr("forced ROLLBACK");
     return theme::stateWord(stateOf(t));
 }
+
+QString statusWord(const view::Transaction& row, std::int64_t nowHlc) {
+    const view::PaymentStatus status = view::status_of(row, nowHlc);
+    return status == view::PaymentStatus::forced ? stateWord(row) : localized(view::label(status));
+}
+
+theme::Glyph statusGlyph(const view::Transaction& row) {
+    const view::PaymentStatus status = view::status_of(row, 0);
+    if (view::is_waiting(status)) return status == view::PaymentStatus::held ? theme::Glyph::Pause : theme::Glyph::Clock;
+    return theme::stateGlyph(stateOf(row));
+}
+
+std::int64_t shownDue(const view::Transaction& row) { return row.open() || row.stored ? row.next_due_ns() : row.look_again_ns; }
 
 theme::Glyph voteGlyph(const view::Transaction& t, base::NodeId node) {
     const view::Branch* branch = t.branch(node);

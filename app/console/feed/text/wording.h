@@ -50,6 +50,11 @@ QString amountsText(const std::map<base::Currency, std::int64_t>& minor);
 
 theme::PaymentState stateOf(const view::Transaction& transaction);   // heuristic and damage outrank the protocol's state
 QString stateWord(const view::Transaction& transaction);
+// Of the payment that the row leads, and not of the attempt: "paid", "held for review".
+QString statusWord(const view::Transaction& row, std::int64_t nowHlc);
+theme::Glyph statusGlyph(const view::Transaction& row);
+// When it next needs attention. A finished payment is not due, but may have a reminder. 0: never.
+std::int64_t shownDue(const view::Transaction& row);
 theme::Glyph voteGlyph(const view::Transaction& transaction, base::NodeId node);  // Yes, No, ReadOnly, Pending, NotEnrolled
 
 QString accountText(std::string_view account, const Session& session);            // masked unless unmasked

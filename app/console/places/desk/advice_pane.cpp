@@ -15,15 +15,19 @@
 #include <utility>
 
 #include "feed/actions/may_order.h"
+#include "feed/queries/story_reader.h"
+#include "feed/text/customer_words.h"
 #include "places/desk/facts_list.h"
 #include "places/desk/force_dialog.h"
 #include "places/desk/log_reading.h"
 #include "places/desk/outcome_check.h"
+#include "places/desk/payment_actions.h"
 #include "places/desk/request_box.h"
 #include "places/desk/informed_box.h"
 #include "feed/text/reasons.h"
 #include "feed/text/localized.h"
 #include "places/desk/together.h"
+#include "places/desk/whole_dialog.h"
 #include "places/desk/words.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
@@ -32,6 +36,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/typed_text.h"
 #include "view/fold/accounts/external.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::desk {
 
@@ -125,8 +130,6 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     auto* factLines = new QVBoxLayout(facts);
     factLines->setContentsMargins(16, 14, 16, 8);
     factLines->setSpacing(8);
-    m_rests = new FactsList(tr("BASED ON"), facts);
-    m_rests->setObjectName(QStringLiteral("restsOn"));
     m_why = widgets::wrappedLabel("adviceWhy", TextRole::Small, Ink::Muted, facts);
     m_why->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     m_why->setFocusPolicy(Qt::TabFocus);
@@ -138,7 +141,6 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     m_rule = new widgets::Rule(Qt::Horizontal, true, facts);
     m_next = new FactsList(tr("NEXT"), facts);
     m_next->setObjectName(QStringLiteral("adviceNext"));
-    factLines->addWidget(m_rests);
     factLines->addWidget(m_why);
     factLines->addSpacing(4);
     factLines->addWidget(m_rule);
@@ -146,17 +148,24 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     factLines->addWidget(m_next);
     column->addWidget(facts);
     column->addStretch(1);
-    m_force = widgets::linkButton(tr("Force an outcome..."), second);
+    m_rollBack = widgets::linkButton(tr("Roll back at all banks..."), second);
+    m_rollBack->setObjectName(QStringLiteral("rollBackLink"));
+    m_commit = widgets::linkButton(tr("Commit at all banks..."), second);
+    m_commit->setObjectName(QStringLiteral("commitLink"));
+    m_force = widgets::linkButton(tr("Force one branch..."), second);
     m_force->setObjectName(QStringLiteral("forceLink"));
     m_forceWhy = widgets::wrappedLabel("forceWhyNot", TextRole::Small, Ink::Muted, second);
     auto* foot = new QVBoxLayout;
     foot->setContentsMargins(16, 8, 16, 14);
     foot->setSpacing(2);
-    foot->addWidget(m_force, 0, Qt::AlignLeft);
+    for (QPushButton* link : {m_rollBack, m_commit, m_force}) foot->addWidget(link, 0, Qt::AlignLeft);
     foot->addWidget(m_forceWhy);
     column->addLayout(foot);
     m_halves->addWidget(second, 1);
     connect(m_force, &QPushButton::clicked, this, &AdvicePane::chooseForce);
+    connect(m_rollBack, &QPushButton::clicked, this, [this] { openWhole(events::Outcome::abort); });
+    connect(m_commit, &QPushButton::clicked, this, [this] { openWhole(events::Outcome::commit); });
+    connect(context.selection, &feed::Selection::storyChanged, this, &AdvicePane::refresh);
     connect(context.selection, &feed::Selection::paymentChanged, this, [this] {
         m_order.reset();
         m_resultBox->hide();
@@ -206,6 +215,8 @@ QWidget* AdvicePane::makeVerdict() {
     m_actions->setSpacing(8);
     m_actions->setContentsMargins(0, 2, 0, 0);
     lines->addLayout(m_actions);
+    m_paymentActions = new PaymentActions(m_context, top);
+    lines->addWidget(m_paymentActions);
     lines->addWidget(m_resultBox);  // below what was pressed: buttons do not move away from under the hand
     m_off = widgets::wrappedLabel("adviceOff", TextRole::Small, Ink::Muted, top);
     lines->addWidget(m_off);
@@ -272,7 +283,7 @@ void AdvicePane::refresh() {
     m_xid = m_context.selection->xid();
     const auto& view = m_context.feed->view();
     const bool reading = m_context.feed->partly();  // half of what happened proves nothing
-    const auto transaction = m_xid.empty() || reading ? nullptr : view.find(m_xid);
+    const auto transaction = reading ? nullptr : feed::selectedRow(m_context);
     m_nothing->setText(reading ? m_context.feed->notKnown() : tr("Select a payment to see its evidence, the safe actions and a "
                                                                  "suggested customer message."));
     m_nothing->setVisible(!transaction);
@@ -292,8 +303,9 @@ void AdvicePane::refresh() {
     m_copyCustomer->setEnabled(!past);
     m_copyCustomer->setToolTip(past ? off : QString());
     m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : tr("updated %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
-    const auto advice = advice::advise(view, *transaction);
-    auto words = wordsOf(view, *transaction, advice, m_context.session->faultsAllowed());
+    const auto advice = transaction->stored ? commit::Advice() : advice::advise(view, *transaction);
+    const auto others = feed::othersOf(*m_context.selection, m_xid);
+    auto words = transaction->stored ? wordsOfRequest(view, *transaction, others) : wordsOf(view, *transaction, advice, m_context.session->faultsAllowed(), others);
     for (auto& action : words.actions)
         if (action.act == Act::Restart && off.isEmpty() && action.whyNot.isEmpty()) action.whyNot = m_context.session->whyNot(&view::Person::act);
     const auto put = [](TextLabel* label, const QString& text) {
@@ -313,43 +325,46 @@ void AdvicePane::refresh() {
     mark(m_settles, words.settles.isEmpty() ? Markup() : Markup::of(tr("<span style='color:%1'>Needed to resolve:</span> %2"), muted, words.settles));
     m_customer->setProperty("plain", words.customer);
     mark(m_customer, Markup::of(QStringLiteral("<span style='font-size:15px'>%1</span>"), tr("\"%1\"").arg(words.customer)));
-    m_informed->show(*transaction);
+    m_informed->setVisible(!transaction->stored);
+    if (!transaction->stored) m_informed->show(*transaction);
+    m_paymentActions->refresh();
     mark(m_beside, alsoOpen(view, *transaction, theme::tokensOf(this).text));
-    put(m_off, off);
+    put(m_off, transaction->stored ? untouchable : off);
     fillActions(words, !off.isEmpty());
     // Once a request is answered its buttons go, and Enter must not press what comes next.
     if (answering && !m_request->isAncestorOf(window()->focusWidget())) restingPlace()->setFocus(Qt::ShortcutFocusReason);
     fillFacts(*transaction, words);
     checkOrder(*transaction);
-    const QString whyNot = transaction->open() ? whyNotForce(*transaction, advice.verdict) : QString();
-    const bool can = off.isEmpty() && transaction->open() && whyNot.isEmpty();
-    m_force->setVisible(transaction->open());
-    // Else it would hand the focus on to what comes next, and the pane scroll there.
-    if (!can && window()->focusWidget() == m_force) restingPlace()->setFocus(Qt::OtherFocusReason);
-    m_force->setEnabled(can);
-    m_force->setToolTip(can ? tr("Commit or roll back one branch without the coordinator's decision") : !off.isEmpty() ? off : whyNot);
-    put(m_forceWhy, off.isEmpty() ? whyNot : QString());  // to be read without a mouse
+    showForcing(*transaction, advice.verdict, off);
+}
+
+void AdvicePane::showForcing(const view::Transaction& transaction, commit::Verdict verdict, const QString& off) {
+    const auto offer = [&](QPushButton* link, const QString& whyNot, const QString& help) {
+        const bool can = off.isEmpty() && transaction.open() && whyNot.isEmpty();
+        link->setVisible(transaction.open());
+        // Else it would hand the focus on to what comes next, and the pane scroll there.
+        if (!can && window()->focusWidget() == link) restingPlace()->setFocus(Qt::OtherFocusReason);
+        link->setEnabled(can);
+        link->setToolTip(can ? help : !off.isEmpty() ? off : whyNot);
+    };
+    offer(m_rollBack, whyNotWhole(transaction, events::Outcome::abort), tr("Roll back every branch, without forcing if there is a safe way"));
+    offer(m_commit, whyNotWhole(transaction, events::Outcome::commit), tr("Commit every branch, without forcing if there is a safe way"));
+    const QString whyNot = transaction.open() ? whyNotForce(transaction, verdict) : QString();
+    offer(m_force, whyNot, tr("Commit or roll back one branch without the coordinator's decision"));
+    const QString readable = off.isEmpty() ? whyNot : QString();  // without a mouse
+    if (m_forceWhy->text() != readable) m_forceWhy->setText(readable);
+    m_forceWhy->setVisible(!readable.isEmpty());
 }
 
 void AdvicePane::fillFacts(const view::Transaction& transaction, const AdviceWords& words) {
     const auto& view = m_context.feed->view();
     const std::int64_t now = m_context.feed->nowHlc();
     const bool past = !m_context.feed->actable();
-    const auto rows = evidenceRows(view, transaction, now, *m_context.session, past);
-    const auto readings = advice::readings_of(view, transaction);
-    QList<QPair<QString, QString>> facts;
-    for (int i = 0; i < rows.size(); ++i) {
-        const auto& reading = readings[static_cast<std::size_t>(i)];
-        const auto* node = view.node(reading.node);
-        const QString says = rows[i].cells[0].plate + u' ' + rows[i].cells[2].text;
-        facts.append({reading.lsn ? tr("%1, record %2").arg(says, feed::countText(reading.lsn)) : says,
-                      reading.reached || !node || node->since_hlc == 0 ? rows[i].cells[5].text : wholeAgeText(now - node->since_hlc)});
-    }
-    m_rests->setFacts(facts);
     Markup why = tr("Wait times, retries and traces are not evidence.");
     why.add(Markup::link(QStringLiteral("why"), m_explained ? tr("Less") : tr("Why"), theme::tokensOf(this).text));
     if (m_explained) why += u'\n' + words.rule;
     m_why->setMarkup(why);
+    m_why->setVisible(!transaction.stored);
     const auto next = past ? QList<QPair<QString, QString>>{} : nextSteps(view, transaction, now, *m_context.session);  // what came next is on record
     m_rule->setVisible(!next.isEmpty());
     m_next->setVisible(!next.isEmpty());
@@ -479,7 +494,7 @@ void AdvicePane::act(const AdviceAction& action) {
             send(m_xid, client::Action::deliver, std::nullopt, qs(feed::reason::passed_on), action.label);
             break;
         case Act::AskToRefuse:
-            send(m_xid, client::Action::refuse, action.node, qs(feed::reason::asked_to_refuse), action.label);
+            refuse(action);
             break;
         case Act::AbortAtCoordinator:
             abortAtCoordinator();
@@ -555,6 +570,14 @@ void AdvicePane::abortAtCoordinator() {
     dialog->open();
 }
 
+void AdvicePane::refuse(const AdviceAction& action) {
+    auto* dialog = new RefuseDialog(m_context, m_xid, action.node, this);
+    connect(dialog, &RefuseDialog::confirmed, this, [this, xid = m_xid, node = action.node](const QString& reason) {
+        send(xid, client::Action::refuse, node, reason.isEmpty() ? qs(feed::reason::asked_to_refuse) : reason, tr("Ask %1 to vote NO").arg(qs(node.name())));
+    });
+    dialog->open();
+}
+
 void AdvicePane::forget(const AdviceAction& action) {
     auto* dialog = new ForgetDialog(m_context, m_xid, action.node, this);
     connect(dialog, &ForgetDialog::confirmed, this,
@@ -599,6 +622,17 @@ QString AdvicePane::whyNotForce(const view::Transaction& transaction, commit::Ve
     return forceable(m_context.feed->view(), transaction).empty() ? tr("No reachable branch is prepared") : QString();
 }
 
+QString AdvicePane::whyNotWhole(const view::Transaction& transaction, events::Outcome outcome) const {
+    if (!transaction.open()) return tr("the payment has finished");
+    const view::WholeOutcome plan = advice::plan_whole(m_context.feed->view(), transaction, outcome).report;
+    if (!plan.refusal.empty()) return feed::localized(plan.refusal);
+    return plan.way.empty() ? tr("every branch already has this outcome") : QString();
+}
+
+void AdvicePane::openWhole(events::Outcome outcome) {
+    if (m_context.feed->view().find(m_xid)) (new WholeDialog(m_context, m_xid, outcome, this))->open();
+}
+
 // From any place, for the selected payment. They open what the buttons open: nothing is decided here.
 void AdvicePane::addCommands() {
     const auto add = [this](const char* id, const QString& text, theme::Glyph glyph, auto&& run, auto&& whyNot) {
@@ -615,8 +649,19 @@ void AdvicePane::addCommands() {
     add(
         "request.decline", tr("Decline or withdraw the request to force an outcome"), theme::Glyph::None,
         [this] { m_request->answer(false); }, [this] { return m_request->whyNotAnswer(false); });
+    for (const events::Outcome outcome : {events::Outcome::abort, events::Outcome::commit}) {
+        const bool commits = outcome == events::Outcome::commit;
+        add(commits ? "payment.commit" : "payment.rollback", commits ? tr("Commit this payment at all banks...") : tr("Roll back this payment at all banks..."),
+            theme::Glyph::Heuristic, [this, outcome] { openWhole(outcome); }, [this, outcome] {
+                const auto transaction = m_context.feed->view().find(m_context.selection->xid());
+                if (!transaction) return view::is_request(m_context.selection->xid()) ? tr("no attempt is under way") : tr("no payment is selected");
+                if (QString several = whyNotOne(m_context); !several.isEmpty()) return several;
+                if (QString off = feed::whyNotNow(m_context, &view::Person::resolve); !off.isEmpty()) return off;
+                return whyNotWhole(*transaction, outcome);
+            });
+    }
     add(
-        "payment.force", tr("Force an outcome..."), theme::Glyph::Heuristic, [this] { chooseForce(); },
+        "payment.force", tr("Force an outcome at one branch..."), theme::Glyph::Heuristic, [this] { chooseForce(); },
         [this] {
             const auto& view = m_context.feed->view();
             const auto transaction = view.find(m_context.selection->xid());

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The right of the Desk: the verdict on the selected payment, what it rests on, what to tell the customer, and the actions that
-// fit, the safe ones first. Forcing is a small link at the bottom. Bound to the xid it shows, never to a row.
+// The right of the Desk: the verdict on the selected payment, what to tell the customer, and the actions that
+// fit, the safe ones first. Forcing is left to small links at the bottom. Bound to the xid it shows, never to a row.
 #pragma once
 #include <QElapsedTimer>
 #include <QPointer>
@@ -21,6 +21,7 @@ namespace indoubt::console::desk {
 class FactsList;
 class RequestBox;
 class InformedBox;
+class PaymentActions;
 
 class AdvicePane : public widgets::Surface {
     Q_OBJECT
@@ -56,11 +57,15 @@ class AdvicePane : public widgets::Surface {
     void addCommands();
     // Why no outcome of this payment can be forced, whoever asks; empty: one can.
     QString whyNotForce(const view::Transaction& transaction, commit::Verdict verdict) const;
+    QString whyNotWhole(const view::Transaction& transaction, events::Outcome outcome) const;
+    void openWhole(events::Outcome outcome);
+    void showForcing(const view::Transaction& transaction, commit::Verdict verdict, const QString& off);
     void openForce(const base::Xid& xid, const Force& force);
     void sayOf(const base::Xid& xid, const QString& text, bool problem = false);
     void answerRequest(const base::Xid& xid, std::int64_t askedHlc, client::Action action, const QString& reason);
     void showRecord(const AdviceAction& action);
     void abortAtCoordinator();
+    void refuse(const AdviceAction& action);
     void forget(const AdviceAction& action);
     void compensate(const AdviceAction& action);
     bool isAimed() const;
@@ -85,7 +90,8 @@ class AdvicePane : public widgets::Surface {
     RequestBox* m_request;
     InformedBox* m_informed;
     QBoxLayout* m_halves;
-    FactsList *m_rests, *m_next;
+    FactsList* m_next;
+    PaymentActions* m_paymentActions;
     QWidget *m_case, *m_rule, *m_resultBox;
     struct Standing {  // what a result speaks of: it is old once that has changed
         view::PaymentState state = view::PaymentState::active;
@@ -99,7 +105,7 @@ class AdvicePane : public widgets::Surface {
     Standing m_resultAt;           // of the payment when the result was shown
     bool m_resultForces = false;   // it tells of what is forced a moment later
     bool m_resultStays = false;  // somebody else was first: that says why the payment has moved on
-    QPushButton *m_force, *m_copyCustomer;
+    QPushButton *m_force, *m_rollBack, *m_commit, *m_copyCustomer;
     bool m_watching = false, m_explained = false;
     bool m_fromTop = false;  // what comes of the order is read from the top on
     bool m_awaits = false;  // the next step: the focus waits for it at what came of the one before

@@ -13,9 +13,12 @@
 #include "feed/text/discrepancy.h"
 #include "feed/text/localized.h"
 #include "feed/queries/vote_time.h"
+#include "view/advice/story_steps.h"
+#include "view/advice/whole_outcome.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/node_names.h"
+#include "view/queries/payment_status.h"
 #include "view/queries/same_payer.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/causes/reachability.h"
@@ -247,7 +250,7 @@ void fillFence(AdviceWords& words, const view::View& view, const view::Transacti
         return;
     }
     if (advice.ground == Ground::abort_at_coordinator) {
-        words.actions << AdviceAction{Act::AbortAtCoordinator, tr("Abort at %1").arg(qs(advice.node.name())), advice.node};
+        words.actions << AdviceAction{Act::AbortAtCoordinator, tr("Abort at %1...").arg(qs(advice.node.name())), advice.node};
         words.actions << tellWhenSettled(t);
     } else if (const auto start = advice::start_first(view, advice); !start.empty()) {
         const auto* away = view.node(advice.node);
@@ -261,7 +264,7 @@ void fillFence(AdviceWords& words, const view::View& view, const view::Transacti
         words.actions << tellWhenSettled(t);
     } else {
         words.reason.add(tr("If it has voted in the meantime, the request has no effect."));
-        words.actions << AdviceAction{Act::AskToRefuse, tr("Ask %1 to vote NO").arg(qs(advice.node.name())), advice.node};
+        words.actions << AdviceAction{Act::AskToRefuse, tr("Ask %1 to vote NO...").arg(qs(advice.node.name())), advice.node};
         offerAsking(words, view, t);
     }
     words.rule = tr("COMMIT requires a YES vote from every branch. Once one branch has voted NO, the payment can only abort.");
@@ -292,7 +295,7 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
         } else if (view::ended_externally(t)) {
             words.reason = tr("The heuristic outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then forget the branch.") : QString());
         } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then forget the branch.") : QString());
-        else words.reason = commits ? tr("Every branch has committed. No action is needed.") : tr("Nothing was posted, and no funds are on hold for this payment.");
+        else words.reason = commits ? tr("Every branch has committed. This payment needs no action.") : tr("Nothing was posted, and no funds are on hold for this payment.");
         if (!commits && !t.reason.empty()) words.reason.add(tr("Abort reason: %1.").arg(feed::localized(view::why_aborted(t))));
     }
     for (const auto& branch : t.branches) {
@@ -381,9 +384,9 @@ Markup alsoOpen(const view::View& view, const view::Transaction& t, const QColor
     return text;
 }
 
-AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
+AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed, const advice::OtherAttempts& others) {
     AdviceWords words;
-    words.customer = feed::customerWords(view, t);
+    words.customer = feed::customerWords(view, t, others);
     // The verdict and its reason are those of the command line and the reports. The functions below add to them, or replace them.
     words.title = capitalized(advice::verdict_text(advice, advice::forced_against(view, t)));
     words.reason = sentenceOf(advice::reason_of(advice));
@@ -398,6 +401,20 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
         case Verdict::settled: fillSettled(words, view, t, advice); break;
     }
     addExternal(words, view, t, advice);
+    if (t.intent && t.open()) {
+        const Text refusal = advice::plan_whole(view, t, advice::outcome_of(t.intent->facts.request)).report.refusal;
+        const QString ordered = tr("Ordered by %1: %2.").arg(qs(t.intent->actor), feed::localized(t.intent->action));
+        words.reason.add(ordered).add(refusal.empty() ? tr("The remaining banks follow as soon as they can.") : tr("Stopped: %1.").arg(feed::localized(refusal)));
+    }
+    return words;
+}
+
+AdviceWords wordsOfRequest(const view::View& view, const view::Transaction& request, const advice::OtherAttempts& others) {
+    AdviceWords words;
+    words.glyph = feed::statusGlyph(request);
+    words.title = capitalized(view::label(view::status_of(request, 0)));
+    words.reason = feed::localized(advice::advice_on_request(request));
+    words.customer = feed::customerWords(view, request, others);
     return words;
 }
 

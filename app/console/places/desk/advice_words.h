@@ -7,6 +7,7 @@
 #include "engine/commit/advisor.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/typed_text.h"
+#include "view/advice/customer.h"
 
 namespace indoubt::console::desk {
 
@@ -37,6 +38,7 @@ QString startLabel(const view::View& view, base::NodeId node);  // "Resume C"
 QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Transaction& transaction, std::int64_t nowHlc, const feed::Session& session);
 // What else of the same payer is not settled, each a link with its xid, of many the rest as one with a filter; empty: nothing.
 widgets::Markup alsoOpen(const view::View& view, const view::Transaction& transaction, const QColor& ink);
-AdviceWords wordsOf(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice, bool faultsAllowed);
+AdviceWords wordsOf(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice, bool faultsAllowed, const advice::OtherAttempts& others = {});
+AdviceWords wordsOfRequest(const view::View& view, const view::Transaction& request, const advice::OtherAttempts& others);
 
 }  // namespace indoubt::console::desk

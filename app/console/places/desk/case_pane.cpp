@@ -17,6 +17,8 @@
 #include <utility>
 
 #include "feed/actions/may_order.h"
+#include "feed/queries/story_reader.h"
+#include "feed/text/days.h"
 #include "places/desk/case_facts.h"
 #include "places/desk/case_remark.h"
 #include "places/desk/force_dialog.h"
@@ -24,6 +26,7 @@
 #include "events/order.h"
 #include "feed/text/reasons.h"
 #include "feed/actions/reports.h"
+#include "places/desk/story_pane.h"
 #include "places/desk/together.h"
 #include "places/desk/verdict_delegate.h"
 #include "places/desk/waiting_pane.h"
@@ -101,7 +104,10 @@ CasePane::CasePane(const feed::Context& context, QWidget* parent) : Surface(pare
     auto* below = new QWidget(scroll);
     m_below = theme::tight<QVBoxLayout>(below);
     m_below->addWidget(timeline::FollowUps::ofSelection(context, below));
-    m_below->addWidget(makeEvidence());
+    m_story = new StoryPane(context, below);
+    m_below->addWidget(m_story);
+    m_evidencePane = makeEvidence();
+    m_below->addWidget(m_evidencePane);
     m_below->addWidget(makeWhatIf());
     m_waiting = new WaitingPane(context, m_case);
     m_below->addWidget(m_waiting);
@@ -115,6 +121,7 @@ CasePane::CasePane(const feed::Context& context, QWidget* parent) : Surface(pare
     split->setSizes({282, 600});
     column->addWidget(split, 1);
     connect(context.selection, &feed::Selection::paymentChanged, this, &CasePane::refresh);
+    connect(context.selection, &feed::Selection::storyChanged, this, &CasePane::refresh);
     connect(context.selection, &feed::Selection::eventChanged, this, &CasePane::followEvent);
     connect(m_tables[Events], &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
         if (m_eventsShown && static_cast<std::size_t>(index.row()) < m_eventsShown->events.size()) m_context.selection->selectEvent(m_eventsShown->events[static_cast<std::size_t>(index.row())].ref(), m_xid);
@@ -219,13 +226,18 @@ void CasePane::refresh() {
     const bool other = m_xid != m_context.selection->xid();
     m_xid = m_context.selection->xid();
     const auto& view = m_context.feed->view();
-    const auto transaction = m_xid.empty() ? nullptr : view.find(m_xid);
+    const auto transaction = feed::selectedRow(m_context);
     // The view may have evicted the payment, or hold only its late events. The service then sends all of its events.
     const bool whole = transaction && transaction->whole_payment;
     if (const base::Xid missing = whole ? base::Xid() : m_xid; std::exchange(m_requested, missing) != missing) m_context.feed->wantTrace(missing);
     m_nothing->setVisible(!transaction);
     m_case->setVisible(transaction != nullptr);
     if (!transaction) return;
+    m_story->refresh();
+    placeStory(!transaction->open());
+    for (QWidget* part : std::initializer_list<QWidget*>{m_timeline, m_evidencePane, m_claim, m_note, findChild<QPushButton*>(QStringLiteral("report")), findChild<QPushButton*>(QStringLiteral("copyTicket"))})
+        part->setVisible(!transaction->stored);
+    if (transaction->stored) return showRequest(*transaction);
     if (m_timeline->xid() != m_xid) m_timeline->showPayment(m_xid);
     const std::int64_t now = m_context.feed->nowHlc();
     showHead(*transaction, now);
@@ -250,11 +262,37 @@ void CasePane::refresh() {
     // Evidence is as high as its rows and what follows stands right below; the other tabs take all the height there is.
     m_stack->setMinimumHeight(tableHeight(std::max(3, static_cast<int>(evidence.size()))));
     m_stack->setMaximumHeight(tab == Evidence ? m_stack->minimumHeight() : QWIDGETSIZE_MAX);
-    m_below->setStretch(1, tab == Evidence ? 0 : 1);
+    m_below->setStretchFactor(m_evidencePane, tab == Evidence ? 0 : 1);
     m_below->setStretch(m_below->count() - 1, tab == Evidence ? 1 : 0);
     showWhatIf(*transaction);
     m_waiting->showFor(*transaction, now);
     layOut();
+}
+
+// While an attempt is open, its evidence matters most.
+void CasePane::placeStory(bool first) {
+    if ((m_below->indexOf(m_story) < m_below->indexOf(m_evidencePane)) == first) return;
+    m_below->removeWidget(m_story);
+    m_below->insertWidget(first ? m_below->indexOf(m_evidencePane) : m_below->count() - 1, m_story);
+}
+
+// It has no attempt, so its story is all there is to show.
+void CasePane::showRequest(const view::Transaction& request) {
+    const events::Payment& payment = *request.payment;
+    m_reference->setText(feed::referenceText(request));
+    m_amount->setAmount(feed::amountOf(payment.amount));
+    m_parties->setText(feed::partiesText(request));
+    m_parties->show();
+    m_state->setState(theme::PaymentState::Active, {});
+    m_state->setText(feed::stateWord(request));
+    m_state->setGlyph(feed::statusGlyph(request));
+    m_due->setText(tr("due %1").arg(feed::dayText(request.stored->due)));
+    m_due->setVisible(request.next_due_ns() != 0);
+    m_accounts->setText(QStringLiteral("%1 → %2").arg(feed::accountText(payment.debtor.account, *m_context.session), feed::accountText(payment.creditor.account, *m_context.session)));
+    m_remark->show(view::Transaction(), {});
+    for (QWidget* part : std::initializer_list<QWidget*>{m_heuristic, m_held, m_waits, m_claimed, m_whatIfPane, m_waiting}) part->hide();
+    m_below->setStretch(m_below->count() - 1, 1);
+    fitReference();
 }
 
 // Now, not with the next turn of the event loop: until then words would stand over the last row of the preview.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The middle of the Desk: the payment's head, its timeline, the evidence (money, events, references, history beside it), what
+// The middle of the Desk: the payment's head, its story, the timeline of one attempt, the evidence (money, events, references, history beside it), what
 // would happen to the books, and who waits behind it. GUI thread.
 #pragma once
 #include <functional>
@@ -21,6 +21,7 @@ class TimelinePanel;
 namespace indoubt::console::desk {
 
 class CaseRemark;
+class StoryPane;
 
 class CasePane : public widgets::Surface {
     Q_OBJECT
@@ -43,6 +44,8 @@ class CasePane : public widgets::Surface {
     QWidget* makeWhatIf();
     widgets::DataTable* addTable(const char* object, const QString& name, const QList<widgets::Column>& columns, const QList<int>& amounts = {}, int plate = -1);
     void showHead(const view::Transaction& transaction, std::int64_t now);
+    void showRequest(const view::Transaction& request);
+    void placeStory(bool first);
     void fitReference();
     void chooseBranch(const view::Transaction& transaction);
     void followRequest(const view::Transaction& transaction, bool other);
@@ -86,7 +89,8 @@ class CasePane : public widgets::Surface {
     std::shared_ptr<const view::TimelineModel> m_eventsShown;
     std::shared_ptr<const view::ForceRequest> m_requestShown;
     bool m_narrow = false;
-    QWidget* m_whatIfPane;
+    QWidget *m_whatIfPane, *m_evidencePane;
+    StoryPane* m_story;
     class WaitingPane* m_waiting;
     widgets::PaneHead *m_evidenceHead, *m_whatIfHead;
     widgets::SegmentedControl* m_choice = nullptr;

@@ -32,7 +32,7 @@ CompensateDialog::CompensateDialog(const feed::Context& context, const base::Xid
     auto* ticket = addInput("Ticket", tr("Ticket"), false);
     ticket->setMaximumWidth(220);
     endRow();
-    setButtons(tr("Cancel"), tr("Post entries"), false);  // it books what was decided: nobody decides here
+    setButtons(tr("Cancel"), tr("Post entries"), true);
     confirmWith(reason, ticket);
     connect(context.feed, &feed::Feed::advanced, this, &CompensateDialog::review);
 }

@@ -12,12 +12,12 @@
 #include <algorithm>
 #include <map>
 
+#include "feed/queries/story_reader.h"
 #include "places/desk/advice_pane.h"
 #include "places/desk/case_pane.h"
 #include "places/desk/difference_list.h"
 #include "places/desk/many_pane.h"
 #include "places/desk/queues_pane.h"
-#include "places/desk/review_list.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/style.h"
@@ -35,6 +35,7 @@ constexpr int stacked_case = 460, stacked_advice = 320;
 DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(context, parent) {
     setObjectName(QStringLiteral("deskPlace"));
     setProperty("leastHeight", 450);  // causes, the queue and four rows of its list; a smaller window scrolls
+    new feed::StoryReader(context, this);  // first, so that no pane shows the story of the payment before
     m_columns = new QSplitter(Qt::Horizontal, this);
     m_columns->setObjectName(QStringLiteral("deskColumns"));
     m_columns->setChildrenCollapsible(false);
@@ -159,7 +160,14 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
         m_shown->setCurrentWidget(list ? list : m_right);
         if (list) list->setFocus(Qt::OtherFocusReason);
     });
-    addList(new ReviewList(context, this));
+    context.commands->add(this, {QStringLiteral("desk.review"), tr("Desk: %1").arg(tr("held for review")), {}, {}, theme::Glyph::Pause, [this] {
+                                     this->context().navigator->open(id());
+                                     m_queues->choose(Queue::Review);
+                                 }, {}});
+    // The rows of a queue that is a query arrive after it was opened.
+    connect(m_queues->model(), &QueueModel::refreshed, this, [this] {
+        if (isVisible() && selection().xid().empty() && m_queues->model()->queue() == Queue::Review) selectSomething();
+    }, Qt::QueuedConnection);
     addList(new DifferenceList(context, this));
 }
 
@@ -214,6 +222,14 @@ void DeskPlace::activate() {
     m_queues->forgetChoice();
     refresh();
     selectSomething();
+    // A payment that the Desk itself had selected, and that has finished since, gives way to one that needs attention.
+    const auto chosen = feed().view().find(selection().xid());
+    const QueueModel& queue = *m_queues->model();
+    const bool stale = chosen && !chosen->open() && !chosen->forced_open() && !view::waits_for_a_person(*chosen) && chosen->xid == m_proposed && !m_queues->searches() && !showsMany();
+    if (!stale || queue.count(Whose::All) == 0) return;
+    selection().clear();
+    m_queues->refresh();
+    selectSomething();
 }
 
 // Who comes to the Desk without a selection gets the most urgent payment of the queue. What somebody selected stays, settled or not.
@@ -224,7 +240,8 @@ void DeskPlace::selectSomething() {
     m_queues->openUrgent();
     // A selected payment that the view lacks is being fetched.
     if (chosen || (!selection().xid().empty() && feed().connected() && feed().isLive())) return;
-    if (const auto xid = m_queues->model()->xidAt(0); !xid.empty()) selection().selectPayment(xid);
+    m_proposed = m_queues->model()->xidAt(0);
+    if (!m_proposed.empty()) selection().selectPayment(m_proposed);
 }
 
 bool DeskPlace::focusFilter() {

@@ -58,6 +58,7 @@ class DeskPlace : public feed::Place {
     QStackedWidget* m_shown;  // one payment, or many
     QSplitter *m_columns, *m_right;
     QScrollArea* m_scroll;
+    base::Xid m_proposed;  // the payment that the Desk last selected by itself
     std::set<base::Xid> m_away;  // watched payments whose coordinator did not answer when last looked at
 };
 

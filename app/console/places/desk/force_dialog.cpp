@@ -42,6 +42,16 @@ QLineEdit* CaseDialog::addInput(const char* part, const QString& label, bool req
     return field;
 }
 
+void CaseDialog::addAmountCheck() {
+    if (!m_payment || !m_payment->payment) return;
+    const auto& amount = m_payment->payment->amount;
+    auto* typed = addTypeToContinue(tr("Confirm amount (%1)").arg(qs(amount.currency.code())), qs(base::decimal_text(amount.minor, amount.currency.minor_digits(), true)), [amount](const QString& text) {
+        const auto read = base::typed_amount(text.toStdString(), amount.currency);
+        return read.ok() && read->minor == amount.minor;
+    });
+    typed->setObjectName(m_name + QStringLiteral("Amount"));
+}
+
 void CaseDialog::setButtons(const QString& safe, const QString& act, bool dangerous) {
     setSafeButton(safe);
     setActButton(act, dangerous);
@@ -62,7 +72,15 @@ AbortDialog::AbortDialog(const feed::Context& context, const base::Xid& xid, QWi
                  .arg(m_reference) +
              u' ' + feed::givesUpText(*context.session));
     auto* reason = addInput("Reason", tr("Reason"));
-    setButtons(tr("Keep waiting"), tr("Abort"), false);
+    setButtons(tr("Keep waiting"), tr("Abort"), true);
+    confirmWith(reason);
+}
+
+RefuseDialog::RefuseDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent)
+    : CaseDialog(context, xid, "refuse", tr("Ask %1 to vote NO").arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
+    addWords(tr("With a NO vote, %1 can only abort. Nothing is forced and no money moves.").arg(m_reference));
+    auto* reason = addInput("Reason", tr("Reason"), false);
+    setButtons(tr("Keep waiting"), tr("Vote NO"), true);
     confirmWith(reason);
 }
 
@@ -137,14 +155,7 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
     m_ticket->setMaximumWidth(220);
     beginRow();
     m_told = addField(tr("What the customer was told"), false);
-    if (m_payment && m_payment->payment) {
-        const auto& amount = m_payment->payment->amount;
-        auto* typed = addTypeToContinue(tr("Confirm amount (%1)").arg(qs(amount.currency.code())), qs(base::decimal_text(amount.minor, amount.currency.minor_digits(), true)), [amount](const QString& text) {
-            const auto read = base::typed_amount(text.toStdString(), amount.currency);
-            return read.ok() && read->minor == amount.minor;
-        });
-        typed->setObjectName(QStringLiteral("forceAmount"));
-    }
+    addAmountCheck();
     endRow();
     setSafeButton(tr("Keep waiting"));
     m_second = new widgets::TextLabel;

@@ -19,6 +19,7 @@ class CaseDialog : public widgets::DialogFrame {
   protected:
     CaseDialog(const feed::Context& context, const base::Xid& xid, const char* name, const QString& title, QWidget* parent);
     QLineEdit* addInput(const char* part, const QString& label, bool required = true);
+    void addAmountCheck();  // the act needs the payment's amount to be typed
     void setButtons(const QString& safe, const QString& act, bool dangerous);
     void confirmWith(const QLineEdit* reason, const QLineEdit* ticket = nullptr);  // the act emits confirmed() and closes the dialog
 
@@ -32,6 +33,12 @@ class AbortDialog : public CaseDialog {
     Q_OBJECT
   public:
     AbortDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent);
+};
+
+class RefuseDialog : public CaseDialog {
+    Q_OBJECT
+  public:
+    RefuseDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent);
 };
 
 // A remark on a payment; it changes nothing but the log.

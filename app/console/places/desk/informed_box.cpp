@@ -57,7 +57,7 @@ void InformedBox::say(const QString& words) {
 
 void InformedBox::show(const view::Transaction& payment) {
     m_xid = payment.xid;
-    m_words = advice::customer_words(m_context.feed->view(), payment);
+    m_words = advice::customer_words(m_context.feed->view(), payment, feed::othersOf(*m_context.selection, m_xid));
     feed::allow(m_button, feed::whyNoOrder(m_context, &view::Person::resolve), tr("Log this message with your name and the current time"));
     if (m_writing == m_xid) return;
     std::vector<view::GivenOrder> orders;

@@ -7,6 +7,8 @@
 #include <unordered_set>
 #include <utility>
 
+#include "feed/queries/story_reader.h"
+#include "feed/text/days.h"
 #include "places/desk/request_box.h"
 #include "feed/filter/cause_filter.h"
 #include "feed/text/wording.h"
@@ -14,6 +16,7 @@
 #include "view/fold/causes/why.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/roles.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::desk {
 
@@ -47,7 +50,8 @@ QVariant QueueModel::headerData(int section, Qt::Orientation orientation, int ro
 QueueModel::QueueModel(const feed::Context& context, QObject* parent)
     : ColumnsModel(parent),
       m_context(context),
-      m_found(new feed::PaymentPages(context, this)),
+      m_found(new feed::PaymentPages(context, this, view::Scope::payments)),
+      m_review(new feed::PaymentPages(context, this, view::Scope::payments)),
       m_mine(new feed::PaymentPages(context, this)),
       m_reminders(new feed::PaymentPages(context, this)),
       m_freeReminders(new feed::PaymentPages(context, this)) {
@@ -65,6 +69,7 @@ QueueModel::QueueModel(const feed::Context& context, QObject* parent)
 
 QString QueueModel::filterOf(const feed::PaymentPages* query) const {
     if (query == m_found) return m_text;
+    if (query == m_review) return m_queue == Queue::Review ? QStringLiteral("state:held") : QString();  // the view has their number
     if (query == m_mine) return QStringLiteral("claimed:me is:open,uncompared,uncorrected,to-tell,reminder");
     const QString due = QStringLiteral("is:to-tell,look-again");
     return query == m_reminders ? due : due + QStringLiteral(" claimed:none");
@@ -72,6 +77,7 @@ QString QueueModel::filterOf(const feed::PaymentPages* query) const {
 
 view::PaymentOrder QueueModel::orderOf(const feed::PaymentPages* query) const {
     using view::SortField;
+    if (!m_sort && query == m_review) return {SortField::begun, false};
     if (!m_sort) return query == m_found ? view::PaymentOrder{} : view::PaymentOrder{SortField::due, false};
     const std::array fields{SortField::due, SortField::state, SortField::best_reference, query ? SortField::amount : SortField::held};
     return {fields.at(static_cast<std::size_t>(m_sort->column)), m_sort->down};
@@ -87,12 +93,13 @@ void QueueModel::ask(feed::PaymentPages* query) {
 feed::PaymentPages* QueueModel::listed() const {
     if (!m_text.isEmpty()) return m_found;
     if (m_whose == Whose::Mine) return m_mine;
+    if (!ofCause() && m_queue == Queue::Review) return m_review;
     if (ofCause() || m_queue != Queue::Reminders) return nullptr;
     return m_whose == Whose::All ? m_reminders : m_freeReminders;
 }
 
 void QueueModel::setQueue(Queue queue) {
-    m_queue = queue;
+    if ((std::exchange(m_queue, queue) == Queue::Review) != (queue == Queue::Review)) ask(m_review);
     m_cause.clear();
     setFilter({});
 }
@@ -150,7 +157,7 @@ void QueueModel::selectAll(const Selected& then) {
         return then(std::move(all), {});
     }
     m_selecting = std::stop_source();
-    selectMatches(m_context, this, {m_context, filterOf(listed()), orderOf(listed())}, m_selecting.get_token(),
+    selectMatches(m_context, this, {m_context, filterOf(listed()), orderOf(listed()), false, listed()->scope()}, m_selecting.get_token(),
                   [this, then](std::vector<base::Xid> payments, const QString& problem) {
                       stopSelecting();
                       then(std::move(payments), problem);
@@ -161,7 +168,7 @@ void QueueModel::stopSelecting() { std::exchange(m_selecting, std::stop_source(s
 
 view::TransactionPtr QueueModel::find(const base::Xid& xid) const {
     if (auto found = listed() ? listed()->find(xid) : nullptr) return found;
-    if (auto here = m_context.feed->view().find(xid)) return here;
+    if (auto here = xid == m_context.selection->xid() ? feed::selectedRow(m_context) : m_context.feed->view().find(xid)) return here;
     return m_keptPayment && m_keptPayment->xid == xid ? m_keptPayment : nullptr;
 }
 
@@ -200,7 +207,8 @@ bool QueueModel::belongs(Queue queue, const view::Transaction& t, std::int64_t n
         case Queue::Watched: return m_context.session->watches(t.xid);
         case Queue::ToApprove: return t.to_approve() && !askedMyself(*m_context.session, *t.request) && m_context.session->whyNot(&view::Person::approve).isEmpty();
         case Queue::PastDue: return view::past_due(t, now);
-        case Queue::Reminders: return false;  // a query counts and lists them
+        case Queue::Review:
+        case Queue::Reminders: return false;  // a query lists them
     }
     return false;
 }
@@ -263,7 +271,9 @@ std::vector<base::Xid> QueueModel::inOrder(std::vector<view::TransactionPtr> pay
 std::vector<base::Xid> QueueModel::collect() {
     auto payments = countInView();
     m_counts[static_cast<int>(Queue::Reminders)] = totalOf(*m_reminders);
+    m_counts[static_cast<int>(Queue::Review)] = static_cast<int>(m_context.feed->view().held_for_review());
     m_whoseCounts[static_cast<int>(Whose::Mine)] = totalOf(*m_mine);
+    if (!ofCause() && m_queue == Queue::Review) m_whoseCounts[static_cast<int>(Whose::All)] = m_whoseCounts[static_cast<int>(Whose::Unclaimed)] = count(Queue::Review);
     if (!ofCause() && m_queue == Queue::Reminders) {
         m_whoseCounts[static_cast<int>(Whose::All)] = totalOf(*m_reminders);
         m_whoseCounts[static_cast<int>(Whose::Unclaimed)] = totalOf(*m_freeReminders);
@@ -331,12 +341,13 @@ int QueueModel::count(Queue queue) const { return m_counts[static_cast<int>(queu
 QueueModel::Columns QueueModel::describe() const {
     const auto due = [this](const view::Transaction& t) {
         if (t.to_tell()) return tr("now", "a reminder is due");
-        const std::int64_t at = t.next_due_ns();
+        const std::int64_t at = feed::shownDue(t);
+        if (t.stored && at) return feed::dayShort(t.stored->due);
         return at ? feed::dueShort(at, m_context.feed->nowHlc(), m_context.session->zone()) : QStringLiteral("–");
     };
     // The design gives the queue 360 px: each column begins with what its head needs, and grows with what is listed.
     return {{{"due", tr("due"), 45, Qt::AlignLeft, Tone::Muted}, due},
-            {{"state", tr("state"), 80}, [](const view::Transaction& t) { return feed::stateWord(t); }},
+            {{"state", tr("state"), 80}, [this](const view::Transaction& t) { return m_text.isEmpty() ? feed::stateWord(t) : feed::statusWord(t, m_context.feed->nowHlc()); }},
             {{"reference", tr("reference"), -1, Qt::AlignLeft, Tone::Reference}, [](const view::Transaction& t) { return feed::referenceText(t); }},
             {{"held", tr("on hold"), 98, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : amountOf(t).minor == 0 ? QStringLiteral("–") : widgets::amountText(amountOf(t)); }}};
 }
@@ -345,12 +356,12 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
     const auto t = index.isValid() ? find(xidAt(index.row())) : nullptr;
     if (role == widgets::CopyRole) {  // a row that has not been read has only its XID
         QStringList cells;
-        if (t && !m_text.isEmpty()) cells << feed::stateWord(*t) << index.data(DateRole).toString() << feed::partiesText(*t);
+        if (t && !m_text.isEmpty()) cells << m_columns[State].text(*t) << index.data(DateRole).toString() << feed::partiesText(*t);
         if (t && t->payment && !listed()) cells << widgets::amountText(feed::amountOf(t->payment->amount));
-        return cells << feed::qs(xidAt(index.row()).text());
+        return view::is_request(xidAt(index.row())) ? cells : cells << feed::qs(xidAt(index.row()).text());
     }
     if (!t) return {};
-    const std::int64_t now = m_context.feed->nowHlc(), due = t->next_due_ns();
+    const std::int64_t now = m_context.feed->nowHlc(), due = feed::shownDue(*t);
     const int column = index.column();
     if (m_text.isEmpty() && !stands(*t, now)) {
         if (role == widgets::ToneRole) return int(Tone::Muted);
@@ -366,11 +377,14 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
         case widgets::ToneRole: return int(column == Due && (t->to_tell() || (due && due - now < 3'600'000'000'000)) ? Tone::Reference : m_columns[column].tone);
         case widgets::StateRole: return column == State ? QVariant(int(feed::stateOf(*t))) : QVariant();
         case widgets::AmountRole: return column == OnHold && amountOf(*t).minor != 0 && !(t->payment && t->payment->amount.currency.empty()) ? QVariant::fromValue(amountOf(*t)) : QVariant();
-        case DateRole: return feed::datedText(t->begun_hlc, now, m_context.session->zone(), feed::Precision::Minutes);
-        case PartiesRole: return feed::partiesText(*t);
+        case DateRole: return m_text.isEmpty() ? QString() : feed::datedText(t->begun_hlc, now, m_context.session->zone(), feed::Precision::Minutes);
+        case GlyphRole: return int(feed::statusGlyph(*t));
+        case PartiesRole:  // A queue has room only for the payer.
+            if (!m_text.isEmpty() || !t->payment) return feed::partiesText(*t);
+            return t->payment->debtor.name.empty() ? feed::accountText(t->payment->debtor.account, *m_context.session) : feed::qs(t->payment->debtor.name);
         case widgets::TailRole: return column == Reference && listed() == m_reminders && !t->claimed_by.empty() ? QVariant(feed::qs(t->claimed_by)) : QVariant();
         case Qt::AccessibleDescriptionRole:
-            return m_text.isEmpty() ? QVariant() : QVariant(QStringList{feed::stateWord(*t), index.data(DateRole).toString(), feed::partiesText(*t)}.join(QStringLiteral(", ")));
+            return m_text.isEmpty() ? index.data(PartiesRole) : QVariant(QStringList{m_columns[State].text(*t), index.data(DateRole).toString(), feed::partiesText(*t)}.join(QStringLiteral(", ")));
         case Qt::ToolTipRole:
             if (column == Reference) return feed::partiesText(*t);
             if (column == Due && t->to_tell()) return tr("reminder: inform the customer");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One queue of the Desk, or the result of a search, as a table: due, state, reference, on hold. Queues of open and forced payments come
-// from the view, most urgent first. The search, the reminders and "Mine" include finished payments, so they are queries of the service.
+// One queue of the Desk, or the result of a search, as a table: due, state, reference with customer, on hold. Queues of open and forced payments come
+// from the view, most urgent first. The search, the reviews, the reminders and "Mine" are queries of the service.
 // While `setHeld(true)`, rows change in place and new ones wait. The selected payment keeps its row until another one is selected. GUI thread.
 #pragma once
 #include <array>
@@ -16,15 +16,15 @@
 
 namespace indoubt::console::desk {
 
-enum class Queue { Stuck, Undelivered, Waiting, Heuristic, Damage, Watched, ToApprove, PastDue, Reminders };
-inline constexpr int queue_count = 9;
+enum class Queue { Stuck, Undelivered, Waiting, Heuristic, Damage, Watched, ToApprove, PastDue, Reminders, Review };
+inline constexpr int queue_count = 10;
 enum class Whose { All, Mine, Unclaimed };  // of the queue or cause; but Mine are all that somebody has claimed, wherever they stand
 
 class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transaction>> {
     Q_OBJECT
   public:
     enum Column { Due, State, Reference, OnHold };
-    enum Role { DateRole = Qt::UserRole, PartiesRole };  // QString, in any column
+    enum Role { DateRole = Qt::UserRole, PartiesRole, GlyphRole };  // in any column; QString, except for the theme::Glyph
 
     QueueModel(const feed::Context& context, QObject* parent);
     ~QueueModel() override { stopSelecting(); }
@@ -71,7 +71,7 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     bool belongs(Queue queue, const view::Transaction& transaction, std::int64_t now) const;
     bool isMeant(const view::Transaction& transaction, std::int64_t now) const;  // by the queue, or the cause, that is shown
     bool stands(const view::Transaction& t, std::int64_t now) const;  // in the list, and not only kept there or under the hand
-    std::array<feed::PaymentPages*, 4> queries() const { return {m_found, m_mine, m_reminders, m_freeReminders}; }
+    std::array<feed::PaymentPages*, 5> queries() const { return {m_found, m_review, m_mine, m_reminders, m_freeReminders}; }
     feed::PaymentPages* listed() const;
     QString filterOf(const feed::PaymentPages* query) const;
     view::PaymentOrder orderOf(const feed::PaymentPages* query) const;
@@ -91,7 +91,7 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     Whose m_whose = Whose::All;
     widgets::ChosenSort m_sort;
     QString m_text;                        // the search; empty: a queue or a cause is listed
-    feed::PaymentPages *m_found, *m_mine, *m_reminders, *m_freeReminders;
+    feed::PaymentPages *m_found, *m_review, *m_mine, *m_reminders, *m_freeReminders;
     std::stop_source m_selecting{std::nostopstate};
     std::vector<base::Xid> m_rows;
     int m_counts[queue_count] = {}, m_whoseCounts[3] = {};

@@ -37,21 +37,22 @@
 #include "ui/widgets/rest_focus.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/typed_text.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::desk {
 
 QueuesPane::~QueuesPane() = default;
 
-static constexpr Queue seldom[] = {Queue::ToApprove, Queue::Reminders};  // on top while there is something in them: else they only take room
+static constexpr Queue seldom[] = {Queue::ToApprove, Queue::Review, Queue::Reminders};  // on top while there is something in them: else they only take room
 
 static QString whoseKey() { return QStringLiteral("desk/whose"); }
 
 static QStringList whoseWords() { return {QueuesPane::tr("All", "payments of a queue"), QueuesPane::tr("Mine"), QueuesPane::tr("Unclaimed")}; }
 
-QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context), m_language(feed::paymentFilterLanguage(context)) {
+QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context), m_language(feed::paymentFilterLanguage(context, view::Scope::payments)) {
     setObjectName(QStringLiteral("queuesPane"));
     m_model = new QueueModel(context, this);
-    m_hint = new feed::FilterHint(context, feed::Counted::Payments, this);
+    m_hint = new feed::FilterHint(context, feed::Counted::WholePayments, this);
     connect(m_hint, &feed::FilterHint::changed, this, &QueuesPane::showEmpty);
     auto* outer = theme::tight<QVBoxLayout>(this);
     // Above all that comes and goes: whoever types here finds it where it was.
@@ -88,6 +89,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_group = new QButtonGroup(this);
     m_group->setExclusive(true);
     addQueue(Queue::ToApprove, theme::Glyph::Check, tr("awaiting approval"));
+    addQueue(Queue::Review, theme::Glyph::Pause, tr("held for review"));
     addQueue(Queue::Reminders, theme::Glyph::Clock, tr("reminders due"));
     for (const Queue queue : seldom) m_rows[int(queue)]->hide();
     addQueue(Queue::Stuck, theme::Glyph::InDoubt, tr("in doubt > 2 s"));
@@ -124,8 +126,11 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     amounts->setAligned(true);
     m_table->setItemDelegateForColumn(QueueModel::OnHold, amounts);
     m_amounts = amounts;
-    m_resultReferences = new ResultReferenceDelegate(m_table);
-    m_resultAmounts = new ResultAmountDelegate(m_table);
+    m_table->setItemDelegateForColumn(QueueModel::Reference, new ResultReferenceDelegate(m_table));
+    m_table->verticalHeader()->setDefaultSectionSize(result_row_height);
+    auto* resultAmounts = new ResultAmountDelegate(m_table);
+    resultAmounts->setAligned(true);
+    m_resultAmounts = resultAmounts;
     giveWay();
     m_empty = widgets::wrappedLabel("deskQueueEmpty", theme::TextRole::Body, widgets::Ink::Muted, m_table->viewport());
     auto* inside = new QVBoxLayout(m_table->viewport());
@@ -141,7 +146,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     };
     connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, lookOn);
     connect(m_table->verticalScrollBar(), &QScrollBar::rangeChanged, this, lookOn);
-    m_table->setMinimumHeight(theme::grid::tableHead + theme::grid::row);
+    m_table->setMinimumHeight(theme::grid::tableHead + result_row_height);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &QueuesPane::followRows);
     connect(m_table, &QTableView::pressed, this, [this] { chooseList(nullptr); });
@@ -162,8 +167,9 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
         m_context.selection->selectPayment(xid);
     });
     connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        if (const auto xid = m_model->xidAt(index.row()); !xid.empty()) m_context.navigator->openPayment(QStringLiteral("timeline"), xid);
+        if (const auto xid = m_model->xidAt(index.row()); !xid.empty() && !view::is_request(xid)) m_context.navigator->openPayment(QStringLiteral("timeline"), xid);
     });
+    connect(context.selection, &feed::Selection::storyChanged, m_table->viewport(), qOverload<>(&QWidget::update));
     connect(m_model, &QAbstractItemModel::modelReset, this, &QueuesPane::followSelection);
     connect(context.selection, &feed::Selection::paymentChanged, this, [this] {
         m_opensOnly = false;  // somebody has chosen meanwhile
@@ -341,6 +347,11 @@ void QueuesPane::chooseFirst() {
     if (many && m_model->rowCount() > 0) markOne(0);  // it may have been one of them
 }
 
+void QueuesPane::choose(Queue queue) {
+    open(queue);
+    m_rows[int(queue)]->click();
+}
+
 void QueuesPane::openUrgent() {
     // Yesterday's choice of Mine would show an empty list, and no payment, to whoever has claimed none yet.
     const bool noneMine = !m_whoseByHand && m_model->whose() == Whose::Mine && m_model->settled() && m_model->rowCount() == 0;
@@ -352,7 +363,7 @@ void QueuesPane::openUrgent() {
         markQueue();
     }
     if (m_byHand || m_model->count(Whose::All) > 0 || !m_filter->text().isEmpty()) return;
-    for (const Queue queue : {Queue::Stuck, Queue::Damage, Queue::Undelivered, Queue::Heuristic, Queue::Waiting})
+    for (const Queue queue : {Queue::Stuck, Queue::Damage, Queue::Undelivered, Queue::Heuristic, Queue::Waiting, Queue::Review})
         if (m_model->count(queue) > 0) return open(queue);
     // Reminders come from a query, which may be answered before the feed has delivered the stuck payments.
     if (m_context.feed->connected() && !m_context.feed->reading() && m_model->count(Queue::Reminders) > 0) open(Queue::Reminders);
@@ -400,6 +411,8 @@ void QueuesPane::followRows() {
     m_model->stopSelecting();
     std::vector<base::Xid> chosen;
     for (const auto& index : m_table->selectionModel()->selectedRows()) chosen.push_back(m_model->xidAt(index.row()));
+    if (chosen.size() > 1 && !std::ranges::all_of(chosen, view::is_request)) std::erase_if(chosen, view::is_request);  // bulk actions are for attempts
+    if (chosen.size() > 1 && view::is_request(chosen.front())) chosen.clear();
     const std::vector<base::Xid> before = std::exchange(m_many, chosen.size() > 1 ? chosen : std::vector<base::Xid>());
     const base::Xid& xid = m_context.selection->xid();
     if (const int row = m_model->rowOf(xid); chosen.empty() && row >= 0) markOne(row);
@@ -522,15 +535,13 @@ void QueuesPane::giveWay() {
         showCauses();
     }
     m_table->setGivingWay({QueueModel::State, QueueModel::Due});
-    setTwoLineRows(looksFor);
+    showAsResults(looksFor);
 }
 
-void QueuesPane::setTwoLineRows(bool on) {
-    if (std::exchange(m_twoLines, on) == on) return;
+void QueuesPane::showAsResults(bool on) {
+    if (std::exchange(m_showsResults, on) == on) return;
     for (const int column : {QueueModel::Due, QueueModel::State}) m_table->setColumnHidden(column, on);
-    m_table->setItemDelegateForColumn(QueueModel::Reference, on ? m_resultReferences : nullptr);
     m_table->setItemDelegateForColumn(QueueModel::OnHold, on ? m_resultAmounts : m_amounts);
-    m_table->verticalHeader()->setDefaultSectionSize(on ? result_row_height : theme::grid::row);
     m_table->fitAnew();
 }
 
@@ -545,7 +556,7 @@ void QueuesPane::applyFilter(const QString& text) {
     const QString wanted = text.trimmed();
     if (wanted != m_together) m_together.clear();
     giveWay();
-    if (!feed::compilePaymentFilter(wanted, m_context).ok) return;  // the field itself points at the character
+    if (!feed::compilePaymentFilter(wanted, m_context, view::Scope::payments).ok) return;  // the field itself points at the character
     if (wanted == m_lookedFor) return;  // the field reports a change late, and asking again would cancel "All"
     lookFor(wanted);
     m_model->setFilter(wanted);
@@ -617,6 +628,7 @@ QString QueuesPane::whyEmpty() const {
         case Queue::Damage: return tr("No forced outcome contradicts a decision.");
         case Queue::PastDue: return tr("No open payment is overdue.");
         case Queue::Reminders: return tr("No reminders are due.");
+        case Queue::Review: return tr("No payments are held for review.");
         case Queue::ToApprove: return tr("No approval requests.");
         case Queue::Watched: return tr("You are not watching any payments. To add one, click \"Notify me\" in its advice.");
         case Queue::Stuck: break;
@@ -644,7 +656,7 @@ static constexpr Queue usual[] = {Queue::Damage,  Queue::Heuristic, Queue::Stuck
 
 bool QueuesPane::shows(Queue queue) const {
     if (m_model->count(queue) > 0 || m_model->queue() == queue) return true;
-    return queue != Queue::ToApprove && queue != Queue::Reminders;
+    return std::ranges::count(seldom, queue) == 0;
 }
 
 int QueuesPane::usualQueues() const {

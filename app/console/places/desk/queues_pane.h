@@ -31,6 +31,7 @@ class QueuesPane : public QWidget {
     void focusFilter();
     void setFilter(const QString& text);
     void openUrgent();                   // where the queue that is shown is empty: the first one that is not, unless somebody chose this one
+    void choose(Queue queue);            // as a click on its row does
     void forgetChoice() { m_byHand = false; }
     void setWhose(Whose whose);          // as the switch does, which is remembered
     void chooseAll();                    // of the queue, or all that match, as one selection
@@ -63,7 +64,7 @@ class QueuesPane : public QWidget {
   private:
     bool looksFor() const;
     void giveWay();
-    void setTwoLineRows(bool on);
+    void showAsResults(bool on);
     void open(Queue queue);
     void list(const QString& cause);
     void chooseFirst();
@@ -110,11 +111,11 @@ class QueuesPane : public QWidget {
     widgets::FilterField* m_filter;
     widgets::SegmentedControl* m_whose;
     widgets::DataTable* m_table;
-    QAbstractItemDelegate *m_amounts, *m_resultReferences, *m_resultAmounts;
+    QAbstractItemDelegate *m_amounts, *m_resultAmounts;
     QPushButton* m_all;
     std::vector<base::Xid> m_many;
     QString m_togetherOf;
-    bool m_following = false, m_twoLines = false;
+    bool m_following = false, m_showsResults = false;
     bool m_byHand = false;               // this queue, since the Desk was opened: it may be empty
     bool m_whoseByHand = false;          // since the start: Mine may be empty
     QString m_together;                  // what this filter finds is meant together, once all of it is found

@@ -7,6 +7,7 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "events/notes.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -65,6 +66,7 @@ QString anyOneOf(QStringList names) {
 }  // namespace
 
 QString wantedText(const view::View& view, const view::ForceRequest& request) {
+    if (request.facts.request.all_branches) return feed::localized(events::whole_action(request.facts.request));
     if (request.branch.empty()) return request.commit ? RequestBox::tr("force COMMIT") : RequestBox::tr("force ROLLBACK");
     const QString where = feed::nodeTitle(view, request.branch);
     return (request.commit ? RequestBox::tr("force COMMIT at %1") : RequestBox::tr("force ROLLBACK at %1")).arg(where);

@@ -22,7 +22,7 @@ int smallTextWidth(const QString& text) {
 
 }  // namespace
 
-void ResultReferenceDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem&, const QModelIndex& index,
+void ResultReferenceDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& option, const QModelIndex& index,
                                         const theme::Tokens& tokens) const {
     constexpr int gap = 6;
     const QString date = index.data(QueueModel::DateRole).toString();
@@ -32,7 +32,10 @@ void ResultReferenceDelegate::paintCell(QPainter& painter, const QRect& cell, co
     };
     painter.setFont(theme::font(theme::TextRole::Reference));
     painter.setPen(tokens.text);
-    draw(upperLine(cell).adjusted(0, 0, -smallTextWidth(date) - gap, 0), index.data().toString(), Qt::ElideMiddle);
+    if (date.isEmpty())
+        RowDelegate::paintCell(painter, upperLine(cell), option, index, tokens);
+    else
+        draw(upperLine(cell).adjusted(0, 0, -smallTextWidth(date) - gap, 0), index.data().toString(), Qt::ElideMiddle);
     painter.setFont(theme::font(theme::TextRole::Small));
     painter.setPen(tokens.muted);
     theme::drawTabular(painter, upperLine(cell), Qt::AlignRight | Qt::AlignVCenter, date);
@@ -44,13 +47,13 @@ void ResultAmountDelegate::paintCell(QPainter& painter, const QRect& cell, const
     constexpr int glyph_size = 14, gap = 4;
     AmountDelegate::paintCell(painter, upperLine(cell), option, index, tokens);
     const QModelIndex state = index.siblingAtColumn(QueueModel::State);
-    const QVariant value = state.data(widgets::StateRole);
+    const QVariant value = state.data(QueueModel::GlyphRole);
     if (!value.isValid()) return;
     const QString word = state.data().toString();
     const QRect line = lowerLine(cell);
     const int width = glyph_size + gap + smallTextWidth(word);
     if (width > line.width()) needRoom(index, width - line.width());
-    theme::stampGlyph(painter, theme::stateGlyph(static_cast<theme::PaymentState>(value.toInt())),
+    theme::stampGlyph(painter, static_cast<theme::Glyph>(value.toInt()),
                       QRect(line.right() + 1 - width, line.top() + 2, glyph_size, glyph_size), tokens);
     painter.setFont(theme::font(theme::TextRole::Small));
     painter.setPen(tokens.text);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/select_all.h"
 
+#include <algorithm>
 #include "feed/text/wording.h"
 
 namespace indoubt::console::desk {
@@ -13,13 +14,19 @@ void selectMatches(const feed::Context& context, QObject* receiver, const feed::
     };
     const auto read = [source, stop](client::OperatorClient* client) -> base::Result<Matches> {
         Matches matches;
+        bool requests = false;
         const auto take = [&](const std::vector<view::TransactionPtr>& payments) {
-            for (const auto& payment : payments) matches.payments.push_back(payment->xid);
+            for (const auto& payment : payments)
+                if (!payment->stored) matches.payments.push_back(payment->xid);
+            requests = requests || std::ranges::any_of(payments, [](const view::TransactionPtr& row) { return row->stored != nullptr; });
             return true;
         };
         const auto end = source.all(client, take, stop);
         if (!end) return end.error();
         matches.problem = source.incompleteText(end->complete_until);
+        if (requests && matches.problem.isEmpty())
+            matches.problem =
+                QCoreApplication::translate("SelectAll", "Payments that have not started were left out; open them one at a time.");
         return matches;
     };
     const auto done = [then, stop](const base::Result<Matches>& matches) {

@@ -403,10 +403,14 @@ void FilePage::open(int row) {
         openEarlier(*order);
 }
 
-// A payment that is still scheduled, or was cancelled before its date, opens in the list of scheduled payments.
+// A payment that is still scheduled opens in the list of scheduled payments, and one that was cancelled on the Desk.
 void FilePage::openEarlier(std::size_t order) {
     const auto& earlier = m_run.earlier(order);
-    if (earlier && earlier->xid.empty())
+    if (earlier && earlier->xid.empty() && !earlier->withdrawn_on.empty())
+        m_context.navigator->openFiltered(
+            QStringLiteral("desk"), QStringLiteral("state:cancelled,rejected ") +
+                                        feed::filterTerm("ref", earlier->reference.empty() ? earlier->end_to_end_id : earlier->reference));
+    else if (earlier && earlier->xid.empty())
         m_context.navigator->run(QStringLiteral("money.parked"));
     else if (earlier)
         m_context.navigator->openPayment(QStringLiteral("timeline"), earlier->xid);

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/money/scheduled_page.h"
 
-#include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include "feed/actions/cancel_scheduled.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/days.h"
 #include "feed/text/wording.h"
 #include "places/money/scheduled_rows.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/delegates.h"
-#include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/list_page.h"
+#include "view/queries/request_rows.h"
 
 namespace indoubt::console::money {
 
@@ -23,13 +23,13 @@ ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
     : QWidget(parent), m_context(context), m_rows(new ScheduledRows(context, this)) {
     setObjectName(QStringLiteral("parkedPage"));
     m_head = new widgets::PaneHead(tr("Scheduled"), this);
-    m_head->setRemark(tr("payments with a future execution date"));
+    m_head->setRemark(tr("waiting for their execution date; the Desk also finds those that have ended"));
     m_withdraw = widgets::secondaryButton(tr("Cancel payment..."), this, true);
     m_withdraw->setObjectName(QStringLiteral("parked.withdraw"));
     m_head->addRight(m_withdraw);
     connect(m_withdraw, &QPushButton::clicked, this, &ScheduledPage::withdraw);
     auto* list = new widgets::ListPage({"parkedTable", tr("Scheduled payments"), "parkedFilter", tr("Filter scheduled payments"),
-                                        QStringLiteral("state:waiting ref: party: account: amount: file:"), nullptr, "parked.empty"},
+                                        QStringLiteral("state:held ref: party: account: amount: file:"), nullptr, "parked.empty"},
                                        m_rows, this);
     m_field = list->field();
     m_table = list->table();
@@ -66,12 +66,11 @@ void ScheduledPage::setUpTable() {
     connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
         const auto* row = m_rows->rowAt(index.row());
         m_chosen = row ? row->key() : std::string();
-        if (row && !row->xid().empty()) m_context.selection->selectPayment(row->xid());
         showActions();
     });
     connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
-        if (const auto* row = m_rows->rowAt(index.row()); row && !row->xid().empty())
-            m_context.navigator->openPayment(QStringLiteral("timeline"), row->xid());
+        if (const auto* row = m_rows->rowAt(index.row()); row)
+            m_context.navigator->openPayment(QStringLiteral("desk"), view::request_row(*row)->xid);
     });
 }
 
@@ -87,7 +86,7 @@ void ScheduledPage::showList() {
     m_reading = m_context.feed->reading();
     if (const int row = m_rows->rowOf(m_chosen); row >= 0)
         m_table->selectionModel()->setCurrentIndex(m_rows->index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-    m_head->setRight(list.order.empty() ? QString() : feed::counted(list.waiting, tr("1 waiting"), tr("%1 waiting")));
+    m_head->setRight(list.order.empty() ? QString() : feed::counted(list.rows.size(), tr("1 waiting"), tr("%1 waiting")));
     m_empty->setVisible(list.order.empty());
     m_pay->hide();
     if (!list.problem.isEmpty())
@@ -120,44 +119,8 @@ void ScheduledPage::showActions() {
 void ScheduledPage::withdraw() {
     const auto row = m_context.feed->view().scheduled(m_chosen);
     if (!row || row->over) return;
-    const auto& payment = *row->payment();
-    auto* dialog = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(),
-                                            tr("Cancel %1").arg(feed::referenceText(payment.refs)), window());
-    dialog->setObjectName(QStringLiteral("withdrawDialog"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    const auto name = [this](const events::Party& party) {
-        return party.name.empty() ? feed::accountText(party.account, *m_context.session) : qs(party.name);
-    };
-    dialog->addWords(
-        tr("The payment of %1 from %2 to %3 is scheduled for %4. If you cancel it, it will not be made. No money is on hold for it.")
-            .arg(feed::amountText(payment.amount.minor, payment.amount.currency), name(payment.debtor), name(payment.creditor),
-                 feed::dayText(row->due())));
-    if (payment.recurrence) dialog->addWords(tr("All later payments of this standing order or loan are cancelled too."));
-    dialog->beginRow();
-    auto* reason = dialog->addField(tr("Reason"));
-    auto* ticket = dialog->addField(tr("Ticket"), false);
-    dialog->endRow();
-    dialog->setSafeButton(tr("Keep payment"));
-    dialog->setActButton(tr("Cancel payment"), false);
-    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, ticket, key = row->key()] {
-        order(key, reason->text().trimmed(), ticket->text().trimmed());
-        dialog->accept();
-    });
-    dialog->open();
-}
-
-void ScheduledPage::order(const std::string& key, const QString& reason, const QString& ticket) {
-    client::WithdrawOrder order;
-    order.payment = key;
-    m_context.session->sign(order, reason.toStdString(), ticket.toStdString());
     m_table->letGo();  // the list shows what comes of it
-    m_context.executor->run(
-        this, tr("cancel the payment"), [order](client::OperatorClient& c) { return c.withdraw_scheduled(order); },
-        [this](const base::Result<client::ParkedPayment>& answer) {
-            if (!answer.ok())
-                return m_context.navigator->say(tr("The payment was not cancelled. %1").arg(feed::errorText(answer.error())), true);
-            m_context.navigator->say(tr("%1 was cancelled and will not be paid.").arg(feed::referenceText(answer->payment->refs)));
-        });
+    feed::askToCancel(m_context, *row->payment(), row->due(), this);
 }
 
 void ScheduledPage::focusFilter() { m_field->focusAndSelect(); }

@@ -33,7 +33,6 @@ class ScheduledPage : public QWidget {
     void showActions();
     QString whyNotWithdraw() const;
     void withdraw();
-    void order(const std::string& key, const QString& reason, const QString& ticket);
     feed::Context m_context;
     ScheduledRows* m_rows;
     widgets::PaneHead* m_head;

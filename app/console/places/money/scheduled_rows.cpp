@@ -11,8 +11,9 @@
 #include "feed/text/wording.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/roles.h"
-#include "view/filter/scheduled_filter.h"
+#include "view/filter/filter.h"
 #include "view/fold/text_match.h"
+#include "view/queries/request_rows.h"
 
 namespace indoubt::console::money {
 
@@ -21,39 +22,13 @@ using widgets::Tone;
 
 namespace {
 
-struct Scheduled {
-    Q_DECLARE_TR_FUNCTIONS(Scheduled)
-};
-
-struct ScheduledLook {
-    theme::Glyph sign = theme::Glyph::None;
-    QString word = {};
-};
-
-ScheduledLook lookOf(const view::ScheduledRow& row) {
-    if (row.held()) return {theme::Glyph::Pause, Scheduled::tr("in review")};
-    switch (row.end()) {
-        case events::ParkedEnd::none:
-            return {theme::Glyph::Clock, Scheduled::tr("scheduled")};
-        case events::ParkedEnd::started:
-            return {theme::Glyph::Committed, Scheduled::tr("started", "a payment that has waited for its day")};
-        case events::ParkedEnd::refused:
-            return {theme::Glyph::Aborted, Scheduled::tr("rejected")};
-        case events::ParkedEnd::withdrawn:
-            return {theme::Glyph::Close, Scheduled::tr("cancelled")};
-        case events::ParkedEnd::expired:
-            return {theme::Glyph::Undetermined, Scheduled::tr("expired")};
-    }
-    return {};
-}
-
 // The sort key of a payment for each column.
 widgets::SortKey scheduledKey(const view::ScheduledRow& row, int column) {
     const events::Payment& payment = *row.payment();
     const auto letters = [](const std::string& text) { return widgets::SortKey{view::lower(text), 0, text.empty()}; };
     switch (column) {
         case ScheduledRows::State:
-            return {{}, static_cast<std::int64_t>(row.end()), false};
+            return {{}, row.held() ? 1 : 0, false};
         case ScheduledRows::Reference:
             return letters(events::best_reference(payment));
         case ScheduledRows::Parties:
@@ -67,7 +42,7 @@ widgets::SortKey scheduledKey(const view::ScheduledRow& row, int column) {
         case ScheduledRows::Day:
             return {row.due(), 0, false};
         default:
-            return letters(row.over ? row.actor() + ' ' + row.reason().english() : payment.refs.file);
+            return letters(payment.refs.file);
     }
 }
 
@@ -78,7 +53,7 @@ ScheduledList listScheduled(const view::View& view, const std::string& filter, s
     ScheduledList list;
     list.lost_ns = view.scheduled_lost_ns();
     list.filtered = !filter.empty();
-    const auto wanted = view::ScheduledFilter::parse(filter);
+    const auto wanted = view::Filter::parse(filter, view::Scope::payments);
     if (!wanted) {
         list.problem = feed::localized(wanted.error().message);
         return list;
@@ -88,11 +63,10 @@ ScheduledList listScheduled(const view::View& view, const std::string& filter, s
     about.now_hlc = now_ns;
     about.zone = zone;
     for (auto& row : view.scheduled())
-        if (wanted->matches(row, about)) list.rows.push_back(std::move(row));
+        if (!row.over && (wanted->empty() || wanted->matches(*view::request_row(row), about))) list.rows.push_back(std::move(row));
     if (sort) {
         widgets::Sorting<std::int32_t> sorting;
         for (const auto& row : list.rows) {
-            list.waiting += row.over ? 0 : 1;
             sorting.emplace_back(scheduledKey(row, sort->column), static_cast<std::int32_t>(sorting.size()));
         }
         widgets::putInOrder(sorting, sort->down);
@@ -109,23 +83,11 @@ ScheduledList listScheduled(const view::View& view, const std::string& filter, s
         ++list.days.back().payments;
         events::add(list.days.back().sums, payment->amount);
     };
-    std::vector<std::int32_t> over;
     for (std::size_t i = 0; i < list.rows.size(); ++i) {  // by day, as the view has them
         const auto& row = list.rows[i];
-        if (row.over) {
-            over.push_back(static_cast<std::int32_t>(i));
-            continue;
-        }
         if (list.days.empty() || list.days.back().due != row.due()) begin(row.due());
         take(static_cast<std::int32_t>(i));
-        ++list.waiting;
     }
-    if (over.empty()) return list;
-    std::stable_sort(over.begin(), over.end(), [&list](std::int32_t a, std::int32_t b) {
-        return list.rows[static_cast<std::size_t>(a)].over_hlc > list.rows[static_cast<std::size_t>(b)].over_hlc;
-    });
-    begin("");
-    for (const std::int32_t place : over) take(place);
     return list;
 }
 
@@ -225,12 +187,9 @@ ScheduledRows::Columns ScheduledRows::describe() const {
         return feed::timeText(row.scheduled_hlc, m_context.session->zone(), feed::Precision::Minutes);
     };
     const auto remark = [](const Row& row) {
-        if (!row.over) return row.payment()->recurrence ? feed::seriesText(*row.payment()->recurrence) : qs(row.payment()->refs.file);
-        if (row.end() == events::ParkedEnd::started) return tr("started on %1").arg(feed::dayText(row.due()));
-        const QString who = qs(row.actor()), why = feed::localized(row.reason());
-        return who.isEmpty() ? why : why.isEmpty() ? who : tr("%1: %2", "a person, and their reason").arg(who, why);
+        return row.payment()->recurrence ? feed::seriesText(*row.payment()->recurrence) : qs(row.payment()->refs.file);
     };
-    return {{{"state", tr("state"), 116}, [](const Row& row) { return lookOf(row).word; }},
+    return {{{"state", tr("state"), 136}, [](const Row& row) { return feed::statusWord(*view::request_row(row), 0); }},
             {{"reference", tr("reference"), 148, left, Tone::Reference}, reference},
             {{"parties", tr("debtor → creditor"), -1}, parties},
             {{"creditor_account", tr("creditor account"), 190, left, Tone::MonoMuted}, account},
@@ -250,12 +209,12 @@ QVariant ScheduledRows::headData(const ScheduledDay& day, int column, int role) 
     switch (role) {
         case Qt::DisplayRole:
         case widgets::GroupRole:
-            return day.due.empty() ? tr("No longer scheduled") : feed::dayText(day.due);
+            return feed::dayText(day.due);
         case widgets::TailRole:
             return QStringLiteral("%1  ·  %2")
                 .arg(feed::counted(day.payments, tr("1 payment"), tr("%1 payments")), feed::amountsText(day.sums));
         case widgets::GlyphRole:
-            return int(day.due.empty() ? theme::Glyph::Log : theme::Glyph::Clock);
+            return int(theme::Glyph::Clock);
         default:
             return {};
     }
@@ -273,9 +232,9 @@ QVariant ScheduledRows::data(const QModelIndex& index, int role) const {
         case Qt::TextAlignmentRole:
             return widgets::alignment(m_columns[column]);
         case widgets::GlyphRole:
-            return column == State ? QVariant(int(lookOf(*row).sign)) : QVariant();
+            return column == State ? QVariant(int(feed::statusGlyph(*view::request_row(*row)))) : QVariant();
         case widgets::ToneRole:
-            return int(row->over && m_columns[column].tone == Tone::Text ? Tone::Muted : m_columns[column].tone);
+            return int(m_columns[column].tone);
         case widgets::AmountRole:
             return column == Amount ? QVariant::fromValue(feed::amountOf(row->payment()->amount)) : QVariant();
         default:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Scheduled payments, grouped by execution date under headings with a count and a sum. Those no longer pending come last. A worker sorts
+// The payments that are scheduled or held, grouped by execution date under headings with a count and a sum. A worker sorts
 // them, using the common fold and filter language. When sorted by a column, the list has no headings and each row shows its date.
 #pragma once
 #include <memory>
@@ -12,7 +12,7 @@
 namespace indoubt::console::money {
 
 struct ScheduledDay {
-    std::string due;  // empty: no longer pending
+    std::string due;
     std::size_t payments = 0;
     std::map<base::Currency, std::int64_t> sums;
 };
@@ -20,7 +20,6 @@ struct ScheduledList {
     std::vector<view::ScheduledRow> rows;
     std::vector<ScheduledDay> days;
     std::vector<std::int32_t> order;  // indices into `rows`; a heading is -1 minus its index in `days`
-    std::size_t waiting = 0;          // of those that match
     bool filtered = false;
     QString problem;           // of the filter
     std::int64_t lost_ns = 0;  // payments accepted from this time on may be missing

@@ -323,7 +323,7 @@ void TimelinePane::setPinned(bool pinned) {
 // The Desk's words: whoever finds a payment that is over by Ctrl+K comes here, with the same person on the phone.
 QString TimelinePane::customerWords() const {
     const view::TransactionPtr tx = m_panel->payment()->transaction();
-    return !tx || feed().partly() || !feed().actable() || (feed().behind() && !feed().hosts().empty()) ? QString() : feed::customerWords(feed().view(), *tx);  // what could be said then does not hold now
+    return !tx || feed().partly() || !feed().actable() || (feed().behind() && !feed().hosts().empty()) ? QString() : feed::customerWords(feed().view(), *tx, feed::othersOf(selection(), tx->xid));  // what could be said then does not hold now
 }
 
 QString TimelinePane::whyNoWords() const {

@@ -115,7 +115,8 @@ QWidget* DayPage::makeTiles() {
         }
     };
     addRow({"hours", "latency"});
-    addRow({"outcomes", "currencies", "types"});
+    addRow({"payments", "value"});
+    addRow({"outcomes", "types"});
     addRow({"payer_banks", "payee_banks", "settlement"});
     addRow({"failures", "stuck", "causes"});
     addRow({"differences", "risk", "rules"});

@@ -47,7 +47,8 @@ void DayTile::showReport(const report::DayReport& day, base::Currency currency) 
     m_day = day.day;
     if (m_id == "latency") return showLatency(day);
     if (m_id == "causes") return showCauses(day);
-    showSection(day.section(m_id), m_id == "currencies" ? base::Currency() : currency);
+    m_scope = day.section(m_id).scope;
+    showSection(day.section(m_id), m_id == "value" ? base::Currency() : currency);
     if (m_id != "hours") return;
     m_remarks->setText(day.last_week.groups.empty() ? tr("Click a bar to list its payments.")
                                                     : tr("The marks show last week. Click a bar to list its payments."));
@@ -69,9 +70,9 @@ void DayTile::showSection(const report::DaySection& section, base::Currency curr
         const base::WideSum now = counts ? figure.count : volume.sum.minor;
         const base::WideSum before = counts ? lastWeek.count : summary::volume_in(row.last_week, currency).sum.minor;
         const Target& target = m_targets.emplace_back(targetOf(row, currency));
-        QString detail = (differences ? tr("Differences: %1") : tr("Payments: %1")).arg(dayFigureText(figure));
+        QString detail = tr("%1: %2").arg(feed::localized(section.counted), dayFigureText(figure));
         if (section.compared) detail += u'\n' + tr("Last week: %1").arg(dayFigureText(lastWeek));
-        const bool namesAmount = m_id == "currencies" && !figure.money.empty();
+        const bool namesAmount = m_id == "value" && !figure.money.empty();
         bars.append({namesAmount ? feed::qs(summary::sums_text(figure.money)) : feed::localized(row.label), static_cast<double>(now),
                      static_cast<double>(before), feed::qs(counts ? report::count_text(figure.count) : base::wide_sum_text(now, currency)),
                      feed::qs(report::change_text(now, before)), detail,
@@ -138,7 +139,8 @@ void DayTile::open(int bar) {
     if (m_context.feed->isPast()) m_context.feed->setLive();  // the report is not of a past point in time
     if (target.risk) return (new AssessedWindow(m_context, m_chart->bars().at(bar).label, m_day, *target.risk, this))->open();
     if (m_id == "differences") return m_context.navigator->run(QStringLiteral("desk.differences"));
-    m_context.navigator->openFiltered(QStringLiteral("watch"), feed::exact(target.filter));
+    m_context.navigator->openFiltered(m_scope == view::Scope::payments ? QStringLiteral("desk") : QStringLiteral("watch"),
+                                      feed::exact(target.filter));
 }
 
 }  // namespace indoubt::console::watch

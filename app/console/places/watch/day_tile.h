@@ -35,6 +35,7 @@ class DayTile : public widgets::Pane {
     void open(int bar);
 
     feed::Context m_context;
+    view::Scope m_scope = view::Scope::attempts;  // of the filters of its bars
     std::string m_id;
     report::CalendarDay m_day;
     widgets::BarChart* m_chart;

@@ -182,7 +182,7 @@ class DeskFoundTest : public QObject {
             for (const auto& one : tests::paintedTexts(pane)) painted += one.text;
             return painted.remove(u' ').contains(words.remove(u' '));
         };
-        QTRY_VERIFY(paints(QStringLiteral("committed")) && paints(QString::fromStdString(payment->payment->creditor.name)));
+        QTRY_VERIFY(paints(QStringLiteral("paid")) && paints(QString::fromStdString(payment->payment->creditor.name)));
         QTRY_COMPARE(tests::spoiltTexts(pane), QStringList());
         QVERIFY(!pane.table()->horizontalScrollBar()->isVisible());
     }
@@ -195,7 +195,7 @@ class DeskFoundTest : public QObject {
         QTest::keyClick(pane.table(), Qt::Key_C, Qt::ControlModifier);
         const QStringList lines = QGuiApplication::clipboard()->text().split(u'\n');
         QCOMPARE(lines.size(), 10);
-        QVERIFY2(lines.first().startsWith(QStringLiteral("NEW-789\t17.89 EUR\tcommitted\t")), qPrintable(lines.first()));
+        QVERIFY2(lines.first().startsWith(QStringLiteral("NEW-789\t17.89 EUR\tpaid\t")), qPrintable(lines.first()));
         QCOMPARE(lines.last().section(u'\t', -1), QString::fromStdString(m_script.xid(780).text()));
     }
 

@@ -184,7 +184,7 @@ class DeskHandOverTest : public QObject {
         QTRY_COMPARE(remark->accessibleName(), QStringLiteral("Mia: bank called"));
         QVERIFY(remark->isVisible());
         QCOMPARE(head->height(), plain);
-        QVERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
+        QTRY_VERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
 
         const std::string whole =
             "The customer has called twice and wants to hear from us before five; the bank of the shop looks for the "

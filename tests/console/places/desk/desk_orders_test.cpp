@@ -180,7 +180,9 @@ class DeskOrdersTest : public QObject {
         QCOMPARE(confirmed.size(), 0);  // in a field Enter goes on
         dialog.actButton()->setFocus();
         QTest::keyClick(dialog.actButton(), Qt::Key_Return);
-        QCOMPARE(confirmed.size(), 1);  // nobody decides here: what was decided is booked
+        QCOMPARE(confirmed.size(), 0);  // It moves money, so Enter does not confirm.
+        QTest::mouseClick(dialog.actButton(), Qt::LeftButton);
+        QCOMPARE(confirmed.size(), 1);
         // Somebody else was quicker: nothing is ordered on what no longer holds.
         made->order("A", DeskCase::Order::Compensate);
         here.show({made->takeEvents(), made->xid(), 0});
@@ -315,6 +317,9 @@ class DeskOrdersTest : public QObject {
         const auto english = qScopeGuard([] { shell::speak(shell::Language::English); });
         AtDesk here(*made);
         QVERIFY(here.press(Act::AskToRefuse));
+        QTRY_VERIFY(QApplication::activeModalWidget());
+        QVERIFY(here.cluster->taken().empty());
+        QTest::mouseClick(QApplication::activeModalWidget()->findChild<QAbstractButton*>("refuseConfirm"), Qt::LeftButton);
         QTRY_COMPARE(here.cluster->taken().size(), std::size_t(1));
         QCOMPARE(here.cluster->taken().front().reason, std::string("asked to refuse before voting"));
     }

@@ -27,21 +27,26 @@ class ReviewListTest : public QObject {
             QVERIFY(reply.ok() && reply->held);
         }
         console.context().navigator->run(QStringLiteral("desk.review"));
-        QTRY_COMPARE(console.rows("reviewTable").size(), 3);
-        QTRY_VERIFY(console.rows("reviewRules").join(u'|').contains("large-amount"));
+        QTRY_COMPARE(console.rows("queueTable").size(), 3);
+        QTRY_VERIFY(console.rows("storyTable").join(u'|').contains("large-amount"));
         const auto matching = [&](const char* filter) { return console.client().scheduled(filter, 10).value().payments.size(); };
         for (const auto& [button, left] : {std::pair("review.release", 2), std::pair("review.reject", 1)}) {
+            QTRY_COMPARE(console.text("caseReference"), QString(left == 2 ? "GOOD" : "BAD"));
             QVERIFY(console.press(button));
             QDialog* dialog = nullptr;
             QTRY_VERIFY((dialog = console.find<QDialog>("reviewDialog")));
             QVERIFY(!console.find<QAbstractButton>("dialog.act")->isEnabled());
             QTest::keyClicks(dialog->findChildren<QLineEdit*>().first(), "checked by phone");
             QVERIFY(console.press("dialog.act"));
-            QTRY_COMPARE(console.rows("reviewTable").size(), left);
+            QTRY_COMPARE(matching("state:held"), static_cast<std::size_t>(left));
+            auto* queue = console.find<QTableView>("queueTable");
+            QTest::keyClick(queue, Qt::Key_Down);
         }
+        QTRY_COMPARE_WITH_TIMEOUT(console.rows("queueTable").size(), 1, 30'000);  // Rows stay in place for a while after a key press.
         QTRY_COMPARE(matching("state:started ref:GOOD"), std::size_t{1});
         QCOMPARE(matching("state:rejected ref:BAD"), std::size_t{1});
-        const auto* release = console.find<QAbstractButton>("review.release");
+        const QAbstractButton* release = nullptr;
+        QTRY_VERIFY((release = console.find<QAbstractButton>("review.release")));
         QVERIFY(!release->isEnabled() && release->toolTip().contains("You submitted"));
     }
 };

@@ -137,9 +137,11 @@ class MoneyScheduledTest : public QObject {
         QVERIFY2(act && !act->isEnabled(), "a reason is asked");
         QTest::keyClicks(dialog->findChildren<QLineEdit*>().first(), QStringLiteral("paid in cash"));
         QVERIFY(console.press(QStringLiteral("dialog.act")));
-        QTRY_VERIFY2(console.rows(QStringLiteral("parkedTable")).join(u'|').contains(QStringLiteral("cancelled")),
-                     qPrintable(console.rows(QStringLiteral("parkedTable")).join(u'|')));
-        QVERIFY(console.rows(QStringLiteral("parkedTable")).join(u'|').contains(QStringLiteral("paid in cash")));
+        QTRY_COMPARE(table->model()->rowCount(), 0);
+        console.context().navigator->openFiltered(QStringLiteral("desk"), QStringLiteral("D-3"));
+        const auto story = [&] { return console.rows(QStringLiteral("storyTable")).join(u'|'); };
+        QTRY_VERIFY2(story().contains(QStringLiteral("cancelled")) && story().contains(QStringLiteral("paid in cash")),
+                     qPrintable(story()));
         const auto left = console.client().scheduled("state:waiting", 10);
         QVERIFY(left.ok());
         QCOMPARE(left->payments.size(), std::size_t{2});

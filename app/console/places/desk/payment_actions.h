@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The actions on the selected payment as a whole: release, reject, cancel, and mark as fraud or as good. Each has a button while it
+// applies, and a command. GUI thread.
+#pragma once
+#include <QWidget>
+#include <array>
+#include <cstdint>
+
+#include "feed/stream/place.h"
+
+class QPushButton;
+
+namespace indoubt::console::desk {
+
+class PaymentActions : public QWidget {
+    Q_OBJECT
+  public:
+    PaymentActions(const feed::Context& context, QWidget* parent);
+    void refresh();
+
+  private:
+    enum Action : std::uint8_t { Release, Reject, Cancel, MarkFraud, MarkGood };
+    static constexpr std::size_t action_count = 5;
+
+    view::TransactionPtr payment() const;
+    bool applies(Action action) const;
+    QString whyNot(Action action) const;
+    void confirm(Action action);
+    QString effectOf(Action action) const;
+    void send(Action action, const view::Transaction& row, const QString& reason, const QString& ticket);
+
+    feed::Context m_context;
+    std::array<QPushButton*, action_count> m_buttons = {};
+};
+
+}  // namespace indoubt::console::desk
