@@ -106,6 +106,8 @@ indoubt_script(model.simulated_model_test ${model} --simulated --seed 1 --steps 
 indoubt_script(model.simulated_model_long_test ${model} --coverage --simulated --seed 26 --steps 170 LABELS nightly)
 indoubt_script(model.history_oracle_test model/history_oracle_test.py ${bin})
 indoubt_script(model.history_oracle_long_test model/history_oracle_test.py ${bin} --seed 2 --rounds 5 LABELS nightly)
+indoubt_script(model.payment_oracle_test model/payment_oracle_test.py ${bin})
+indoubt_script(intents.command service/intents/command_test.py ${bin})
 indoubt_script(model.day_report_test model/day_report_test.py ${bin})
 indoubt_script(model.day_report_raft_test model/day_report_test.py ${bin} --protocol raft-2pc LABELS nightly)
 indoubt_script(bench.history_bench_test bench/history/history_bench_test.py ${bin} LABELS bench)

@@ -20,10 +20,10 @@ indoubt_label(long
   "cli\\.(accounts|alerts|audit|backup|duplicates|exact_target|help|import|import_accounts|many_payments|measure|one_key|operations)_test"
   "cli\\.(refund_keys|refused_orders|report_commands|restrictions|rule_commands|scheduled_commands|slow_past|standard_names|totals)_test"
   "cli\\.(treasurer|usage)_test"
-  "console\\.(.*_pictures|console_oracle|desk_(approval|found|many|reminders)|feed_(invariants|past)|i18n_window|lab_teaching)_test"
+  "console\\.(.*_pictures|console_oracle|payment_states|desk_(approval|found|many|reminders)|feed_(invariants|past)|i18n_window|lab_teaching)_test"
   "console\\.(log_(past|sort)|money_waits|pay_file|watch_history|working_day)_test"
   "console\\.shell_(approval_notifier|design|keys|language|notifications|report|room|typed_text)_test"
-  "(model|statements|workbook|mapping|on_call|access)\\..*" "risk\\.(controls|daemon)" "series\\.(loans|review)" "outbox\\.stream_test"
+  "(model|intents|statements|workbook|mapping|on_call|access)\\..*" "risk\\.(controls|daemon)" "series\\.(loans|review)" "outbox\\.stream_test"
   "subscriptions\\.daemon" "remote\\.(check|example\\.python)" "hosts\\.(guards|tls_link_test)" "compatibility\\.release" "docs\\.command_reference"
   "packaging\\.(run_script|subproject)_test"
   # These executables take long to compile for the few tests that they have.

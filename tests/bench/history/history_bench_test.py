@@ -20,7 +20,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))
 from compatibility.cluster import Cluster
 from support.cases import argument_parser
 
-FILTER, LIMIT, WANTED = 1, 2, 8  # fields of ListTransactionsRequest
+FILTER, LIMIT, WANTED, PAYMENTS = 1, 2, 8, 11  # fields of ListTransactionsRequest
 ROWS, MATCHED, INCOMPLETE = 1, 2, 6  # fields of ListTransactionsReply
 ONLY_ROWS, ONLY_TOTAL = 1, 2
 PER_SECOND, PAGE_ROWS, RUNS = int(os.environ.get("INDOUBT_PER_SECOND", "100")), 100, 5
@@ -59,14 +59,15 @@ def generate(generator, directory, payments):
 
 class Benchmark:
     def __init__(self, cluster, history):
-        self.cluster, self.history = cluster, history
+        self.cluster, self.history, self.of_payments = cluster, history, False
 
     def daemon_peak(self):
         status = Path(f"/proc/{self.cluster.process.pid}/status").read_text()
         return f"daemon's peak so far {int(re.search(r'VmHWM:[^0-9]*([0-9]+)', status)[1]) // 1024} MB"
 
     def page(self, text, wanted):
-        status, message, reply = self.cluster.call("ListTransactions", {FILTER: text, LIMIT: PAGE_ROWS, WANTED: wanted})
+        status, message, reply = self.cluster.call("ListTransactions", {FILTER: text, LIMIT: PAGE_ROWS, WANTED: wanted,
+                                                                        PAYMENTS: int(self.of_payments)})
         expect(f"the status of {text} ({message})", status, "OK")
         return reply
 
@@ -117,6 +118,15 @@ class Benchmark:
         expect("the first hour", self.query("exact count: one hour", hour, ONLY_TOTAL, "200 ms")[0], min(payments, 3600 * PER_SECOND))
         expect("the total", self.query("exact count: all", "*", ONLY_TOTAL, "none")[0], payments)
 
+    def payment_queries(self):
+        self.of_payments = True
+        expect("held payments", self.query("first page: a state without payments", "state:held", ONLY_ROWS, "200 ms")[0], 0)
+        self.query("first page: failed payments", "state:failed", ONLY_ROWS, "200 ms")
+        self.of_payments = False
+        runs = [timed(lambda: self.cluster.do(f"payment show {self.history['reference']}")) for _ in range(RUNS)]
+        expect("the story", runs[0][1]["refs"]["reference"], self.history["reference"])
+        show("payment show", f"{statistics.median(seconds for seconds, _ in runs) * 1000:.0f} ms; {self.daemon_peak()}")
+
     def daily_report(self):
         """The reader's zone is one in which the first payment began in the first minute of a day."""
         first_s = self.history["first_ns"] // 10**9
@@ -143,7 +153,10 @@ class Benchmark:
         self.daily_report()
         if only_day:
             return
-        self.queries()
+        for self.of_payments in True, False:
+            show("searches for", "payments in every state" if self.of_payments else "transactions")
+            self.queries()
+        self.payment_queries()
         report = self.command("eight-hour report", ["--json", "report", "shift", "--hours", "8"], json.load, "3 s")
         show("  payments in it", f"{sum(sum(series['values']) for series in report['plots'][0]['series']):,.0f}")
         since = utc(self.history["first_ns"] - 10**9)[:19] + "Z"

@@ -71,6 +71,7 @@ struct SimulatedCluster::Node final : ports::Observer {
 
     void publish(events::Event&& event) override {
         if (event.kind == events::EventKind::submit) submitted = event.xid;
+        if (event.kind == events::EventKind::crash) last_crash = event;
         cluster.m_events.push_back(std::move(event));
     }
 
@@ -83,7 +84,8 @@ struct SimulatedCluster::Node final : ports::Observer {
     std::int64_t last_hlc = 0;            // of the previous incarnation
     std::optional<std::int64_t> wake_ns;  // the earliest planned wake-up
     std::optional<base::Xid> submitted;   // the payment that the current input has begun
-    std::size_t appended = 0;             // the number of records given to `copy`
+    std::optional<events::Event> last_crash;
+    std::size_t appended = 0;  // the number of records given to `copy`
     std::atomic<std::uint64_t> copied_lsn = 0;
     std::unique_ptr<storage::SqliteLog> copy;
 };
@@ -112,12 +114,23 @@ operators::NodeFacts SimulatedCluster::facts(NodeId id) const {
     return facts;
 }
 
-void SimulatedCluster::start(operators::HubSource& hub) {
+void SimulatedCluster::start(operators::HubSource& hub, const std::set<NodeId>& down) {
     const std::lock_guard lock(m_mutex);
     m_hub = &hub;
     for (const auto& [id, node] : m_nodes)
         for (const auto& record : node->disk.all()) m_events.emplace_back(*record).durable = false;  // No sync will follow.
-    for (const auto& [id, node] : m_nodes) start_node(*node);
+    // A gateway reports the same of a host that is down: how far its log is on disk, and that it crashed.
+    for (const NodeId id : down) {
+        const Node& node = *m_nodes.at(id);
+        events::Event& sync = m_events.emplace_back(*node.disk.all().back());
+        sync.kind = events::EventKind::sync;
+        sync.payload = {};
+        sync.xid = {};
+        sync.seq = UINT64_MAX;
+        if (node.last_crash) m_events.push_back(*node.last_crash);
+    }
+    for (const auto& [id, node] : m_nodes)
+        if (!down.contains(id)) start_node(*node);
     run_for(10 * ms);
 }
 
@@ -134,6 +147,17 @@ void SimulatedCluster::restart(NodeId id) {
     run_for(10 * ms);
     start_node(*m_nodes.at(id));
     run_for(10 * ms);
+}
+
+void SimulatedCluster::plan_crash(std::size_t steps, std::set<NodeId> nodes) {
+    const std::lock_guard lock(m_mutex);
+    m_steps_to_crash = steps;
+    m_to_crash = std::move(nodes);
+}
+
+bool SimulatedCluster::crash_is_planned() const {
+    const std::lock_guard lock(m_mutex);
+    return !m_to_crash.empty();
 }
 
 void SimulatedCluster::advance(std::int64_t duration_ns) {
@@ -275,13 +299,18 @@ void SimulatedCluster::after_step(Node& node) {
     });
 }
 
+void SimulatedCluster::crash_if_due() {
+    if (m_to_crash.empty() || m_steps_to_crash-- > 0) return;
+    for (const NodeId id : std::exchange(m_to_crash, {})) crash_node(*m_nodes.at(id));
+}
+
 void SimulatedCluster::run_for(std::int64_t duration_ns) {
     // The hub folds only events that are older than its clock, so a run ends with a millisecond without events.
     for (std::int64_t step_ns = duration_ns;; step_ns = ms) {
         const std::size_t before = m_events.size();
         const std::int64_t until_ns = m_scheduler.now_ns() + step_ns;
-        while (m_scheduler.step(until_ns)) {
-        }
+        do crash_if_due();
+        while (m_scheduler.step(until_ns));
         if (m_events.size() == before) break;
     }
     for (const auto& [id, node] : m_nodes)

@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <vector>
 
 #include "engine/runtime/driver.h"
@@ -30,11 +31,14 @@ class SimulatedCluster {
     runtime::FaultBox& faults() { return m_faults; }
     operators::NodeFacts facts(base::NodeId id) const;
 
-    // Replays the logs into `hub`, which also receives all later events, and starts the nodes.
-    void start(operators::HubSource& hub);
+    // Replays the logs into `hub`, which also receives all later events, and starts the nodes except `down`.
+    void start(operators::HubSource& hub, const std::set<base::NodeId>& down = {});
     // Crashes all nodes. Records that are not synced yet are lost.
     void kill();
     void restart(base::NodeId id);
+    // Crashes the nodes after so many further steps of the scheduler. Without nodes, it cancels that plan.
+    void plan_crash(std::size_t steps, std::set<base::NodeId> nodes);
+    bool crash_is_planned() const;
     void advance(std::int64_t duration_ns);
 
     // These return after the last answer, or fail if the node is down.
@@ -57,6 +61,7 @@ class SimulatedCluster {
     void crash_node(Node& node);
     void deliver(Node& node, runtime::DriverInput input);
     void after_step(Node& node);
+    void crash_if_due();
     void run_for(std::int64_t duration_ns);
 
     const std::shared_ptr<const events::ClusterShape> m_shape;
@@ -69,6 +74,8 @@ class SimulatedCluster {
     const std::unique_ptr<Clock> m_clock;
     std::map<base::NodeId, std::unique_ptr<Node>> m_nodes;
     operators::HubSource* m_hub = nullptr;
+    std::set<base::NodeId> m_to_crash;
+    std::size_t m_steps_to_crash = 0;
     std::vector<events::Event> m_events;           // not published yet
     std::vector<std::function<void()>> m_answers;  // given after those events are published
     std::atomic<std::int64_t> m_published_ns;

@@ -4,6 +4,7 @@
 #pragma once
 #include <algorithm>
 #include <chrono>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -23,13 +24,13 @@ class SimulatedHost final : public operators::Host {
     using Note = events::OperatorNote;
     using Answer = operators::AnswerCallback;
 
-    SimulatedHost(SimulatedCluster& cluster, const std::string& address, const std::string& directory)
+    SimulatedHost(SimulatedCluster& cluster, const std::string& address, const std::string& directory, const std::set<NodeId>& down = {})
         : m_cluster(cluster), m_hub([&cluster] { return cluster.now_ns(); }) {
         m_facts.shape = cluster.shape();
         m_facts.address = address;
         m_facts.data_directory = directory;
         m_facts.trace = "all";
-        cluster.start(m_hub.add_source());
+        cluster.start(m_hub.add_source(), down);
         m_hub.start();
         while (!m_hub.catch_up()) {
         }

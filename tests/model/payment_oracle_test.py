@@ -1,0 +1,287 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Brings payments into every state, and compares lists, searches, stories and the daily report with a plain list of what was asked for.
+
+The daemon keeps ten finished payments in memory. The comparison is repeated after restarts, a kill and rebuilds of the history.
+"""
+import collections
+import datetime
+import random
+import shlex
+import sys
+from dataclasses import dataclass
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from compatibility.cluster import Cluster
+from history_oracle import NAMES, Account, decimal
+from history_oracle_test import expect
+from support.cases import argument_parser
+from support.checks import eventually, wait_for
+from support.clock import fake_clock, seconds_until
+
+FIRST_DAY = datetime.date(2055, 3, 1)
+PAYMENTS, MATCHED = 11, 2  # fields of ListTransactionsRequest and its reply
+STATES = ("scheduled held rejected cancelled expired in-progress stuck forced damaged failed authorised captured released paid "
+          "partly-refunded refunded").split()
+PAID = ("paid", "partly-refunded", "refunded")
+HELD, BLOCKED, UNFUNDED = 500_000, 600_000, 10**12  # added to an amount
+RULES = "review 50\nreject 100\nrule check 50 amount:5000..5999.99EUR\nrule stop 100 amount:6000..6999.99EUR\n"
+
+
+@dataclass
+class Wish:
+    key: str
+    reference: str
+    payer: Account
+    payee: Account
+    minor: int
+    day: datetime.date  # of its last attempt, or else of its submission
+    state: str = ""
+    attempts: int = 0
+    captured: int = 0
+    refunded: int = 0
+    may_repeat: bool = False  # what the customer is told
+    follows: bool = False
+
+
+class Run:
+    def __init__(self, cluster, seed):
+        self.cluster, self.random, self.wishes, self.releases, self.seen = cluster, random.Random(seed), [], 0, set()
+        self.day, self.starts = FIRST_DAY, 0
+        self.start()
+        self.accounts = [self.account(f"ACC{7001 + 113 * i}X", "ABC"[i % 3], name, 10**9) for i, name in enumerate(NAMES)]
+        self.load_rules(RULES)
+
+    def start(self):
+        self.starts += 1
+        self.cluster.daemon_environment = fake_clock(seconds_until(f"{self.day}T{self.starts:02}:00+00:00"))
+        self.cluster.start("--no-story-accounts --memory-payments 10")
+
+    def load_rules(self, text):
+        (self.cluster.directory / "rules.txt").write_text(text)
+        self.cluster.do("risk load rules.txt --reason test")
+
+    def account(self, number, node, holder, minor):
+        self.cluster.do(f"account open {number} --node {node} --holder {shlex.quote(holder)} --balance {decimal(minor)}")
+        return Account(number, node, "EUR", holder)
+
+    def wish(self, extra=0, payer=None, payee=None):
+        payer = payer or self.random.choice([one for one in self.accounts if not payee or one.node != payee.node])
+        payee = payee or self.random.choice([one for one in self.accounts if one.node != payer.node])
+        number = len(self.wishes) + 1
+        self.wishes.append(Wish(f"k_{number:03}", f"INV-Z{number:03}Q", payer, payee, extra + 1001 + 701 * number, self.day))
+        return self.wishes[-1]
+
+    def submit(self, wish, state, options="--wait applied", attempts=1, may_repeat=False):
+        self.cluster.run(f"submit --from {wish.payer.number} --to {wish.payee.number} --amount {decimal(wish.minor)} "
+                         f"--reference {wish.reference} --key {wish.key} {options}")
+        wish.state, wish.attempts, wish.may_repeat = state, wish.attempts + attempts, may_repeat
+        return wish
+
+    def follow(self, original, kind, minor):
+        parties = (original.payee, original.payer) if kind == "refund" else (original.payer, original.payee)
+        wish = self.wish(0, *parties)
+        wish.minor, wish.reference, wish.state, wish.attempts, wish.follows = minor, original.reference, "paid", 1, True
+        self.cluster.do(f"submit --type {kind} --of {original.key} --amount {decimal(minor)} --key {wish.key} --wait applied")
+        return wish
+
+    def review(self, wish, verb, state):
+        self.cluster.do(f"--as ben review {verb} {wish.key} --reason checked")
+        wish.state, wish.attempts = state, int(verb == "release")
+
+    def cancel(self, wish):
+        self.cluster.do(f"scheduled cancel {wish.key} --reason mistake")
+        wish.state = "cancelled"
+
+    # Ways into the states
+
+    def transfers(self):
+        self.submit(self.submit(self.wish(), "paid"), "paid", attempts=0)
+        self.submit(self.submit(self.wish(UNFUNDED), "failed"), "failed")
+        poor = self.account(f"POOR{len(self.wishes)}", "A", "Ines Varga", 0)
+        retried = self.wish(payer=poor)
+        for _ in range(3):
+            self.submit(retried, "failed")
+        self.submit(self.wish(100_000, payee=poor), "paid")
+        self.submit(retried, "paid")
+
+    def requests(self):
+        def held():
+            return self.submit(self.wish(HELD), "held", attempts=0)
+
+        def scheduled(days):
+            return self.submit(self.wish(), "scheduled", f"--execution-date {self.day + datetime.timedelta(days)}", attempts=0)
+
+        held()
+        self.review(held(), "release", "paid")
+        self.review(held(), "reject", "rejected")
+        self.cancel(held())
+        self.submit(self.wish(BLOCKED), "rejected", attempts=0)
+        scheduled(400)
+        self.cancel(scheduled(30))
+        self.due = scheduled(2)
+
+    def cards(self):
+        def authorised():
+            return self.submit(self.wish(), "authorised", "--type card-authorise --wait applied")
+
+        authorised()
+        released = authorised()
+        self.cluster.do(f"submit --type card-release --of {released.key} --wait applied")
+        released.state, self.releases = "released", self.releases + 1
+        for kind, state in ("card-capture-part", "authorised"), ("card-capture", "captured"):
+            card = authorised()
+            capture = self.follow(card, kind, 900)
+            card.state, card.captured = state, 900
+            for minor in [300] if state == "authorised" else [300, 600]:
+                self.follow(capture, "refund", minor)
+                capture.refunded += minor
+            capture.state = "refunded" if capture.refunded == 900 else "partly-refunded"
+
+    def prepared(self, fault):
+        self.cluster.do(f"fault add {fault}")
+        wish = self.submit(self.wish(), "stuck", "--wait none")
+        self.cluster.wait_for_branches(wish.key, "prepared", "prepared")
+        return wish
+
+    def retry_in_review(self):
+        """The first payment may be repeated only until its retry, with the same reference and a new key, waits for a review."""
+        first = self.wish(payer=self.accounts[0])
+        self.cluster.do("fault add hold YES from A to T")
+        self.submit(first, "stuck", "--wait none")
+        self.cluster.wait_for_branches(first.key, "prepared", "prepared")
+        state = self.cluster.do(f"payment show {first.key}")["state"]
+        expect("a new payment", state in ("in-progress", "stuck"), True)
+        self.seen.add("in-progress")
+        self.compare()
+        self.cluster.do(f"tx resolve {first.key} --rollback --all-branches --reason cancelled")
+        self.cluster.do("fault clear")
+        first.state, first.may_repeat = "failed", True
+        self.compare()
+        self.load_rules("rule all 60 amount>0\n")
+        second = self.wish(0, first.payer, first.payee)
+        second.reference, second.minor, first.may_repeat = first.reference, first.minor, False
+        self.submit(second, "held", attempts=0)
+        self.load_rules(RULES)
+        self.compare()
+        self.review(second, "release", "paid")
+
+    def outage(self):
+        forced = self.prepared("crash before force COMMIT at T")
+        self.cluster.wait_for_node("T", "down")
+        self.cluster.do(f"tx resolve {forced.key} --rollback --all-branches --reason 'T is lost'")
+        forced.state = "forced"
+        lost, repeated = (self.submit(self.wish(), "rejected", attempts=0, may_repeat=True) for _ in range(2))
+        self.submit(lost, "rejected", attempts=0, may_repeat=True)
+        self.compare()
+        self.cluster.do("node restart T")
+        forced.state, forced.may_repeat = "failed", True
+        self.submit(repeated, "paid")
+
+    def damage(self):
+        wish = self.prepared("crash after force COMMIT at T")
+        self.cluster.wait_for_node("T", "down")
+        self.cluster.do(f"tx resolve {wish.key} --rollback --branch {wish.payer.node} --reason guess")
+        self.cluster.do("node restart T")
+        wish.state = "damaged"
+
+    # Disturbances
+
+    def restart(self):
+        self.cluster.stop()
+        self.start()
+
+    def kill(self):
+        self.cluster.kill()
+        self.start()
+
+    def rebuild(self):
+        self.cluster.stop()
+        for file in self.cluster.data.glob("payments.sqlite*"):
+            file.unlink()
+        self.start()
+
+    def days_pass(self):
+        self.day += datetime.timedelta(3)
+        self.restart()
+        self.due.state, self.due.attempts, self.due.day = "paid", 1, self.day
+        for wish in self.wishes:
+            wish.state = "expired" if wish.state == "held" else wish.state
+            wish.may_repeat |= wish.state == "expired"
+
+    def months_pass(self):
+        """The nodes and the view forget finished requests after 30 days."""
+        self.day += datetime.timedelta(60)
+        self.restart()
+
+    # Comparisons
+
+    def exact(self, command):
+        return wait_for(f"an exact answer to {command}",
+                        lambda: (answer := self.cluster.do(command))["complete_until"]["reason"] is None and answer)
+
+    def compare_list(self, text, wishes):
+        answer = self.exact(f"payment list --limit 1000 --filter {shlex.quote(text)}")
+        rows = sorted((row["key"], row["state"], row["attempts"], row["amount_minor"], row["captured_minor"], row["refunded_minor"])
+                      for row in answer["payments"])
+        expected = sorted((one.key, one.state, one.attempts, one.minor, one.captured, one.refunded) for one in wishes)
+        expect(f"the rows of {text}", [row for row in rows if row not in expected], [row for row in expected if row not in rows])
+        expect(f"the total of {text}", (answer["matched"], len(rows)), (len(wishes), len(wishes)))
+        return True
+
+    def compare_story(self, wish):
+        story = self.exact(f"payment show {wish.key}")
+        kinds = collections.Counter(step["kind"] for step in story["story"])
+        expect(f"the story of {wish}", (story["key"], story["state"], kinds["attempt"]), (wish.key, wish.state, wish.attempts))
+        expect(f"the order of {story}", [step["at"] for step in story["story"]], sorted(step["at"] for step in story["story"]))
+        expect(f"the message for {wish}: {story['customer']}", "may pay again" in story["customer"], wish.may_repeat)
+
+    def compare_report(self, day):
+        report, wishes = self.exact(f"report day --day {day}"), [one for one in self.wishes if one.day == day]
+        states = collections.Counter("in-progress" if one.state == "stuck" else one.state for one in wishes)
+        expect(f"the payments of {day}", {row["key"]: row["payments"] for row in report["payments"] if row["payments"]}, dict(states))
+        expect(f"the value of {day}", [row["amounts"] for row in report["value"] if row["payments"]],
+               [{"EUR": decimal(sum(one.minor for one in wishes if one.state in PAID))}])
+        for row in report["payments"]:
+            expect(f"the list behind {row}", self.exact(f"payment list --filter {shlex.quote(row['filter'])}")["matched"], row["payments"])
+
+    def compare(self):
+        eventually(lambda: self.compare_list("*", self.wishes), patience_s=60)
+        self.seen |= {one.state for one in self.wishes}
+        for state in STATES:
+            self.compare_list(f"state:{state}", [one for one in self.wishes if one.state == state])
+        self.compare_list("not state:paid,held", [one for one in self.wishes if one.state not in ("paid", "held")])
+        for wish in self.random.sample([one for one in self.wishes if not one.follows], 6):
+            name = wish.payer.holder.split()[-1]
+            self.compare_list(f'"{name}" amount:{decimal(wish.minor)}', [one for one in self.wishes if one.minor == wish.minor])
+            self.compare_list(wish.reference, [one for one in self.wishes if one.reference == wish.reference])
+        for wish in self.wishes:
+            self.compare_story(wish)
+        attempts = sum(one.attempts for one in self.wishes) + self.releases
+        expect("the transactions", self.exact("tx list")["matched"], attempts)
+        for flag, total in (0, attempts), (1, len(self.wishes)):
+            expect("the total over gRPC", self.cluster.call("ListTransactions", {1: "*", PAYMENTS: flag})[2][MATCHED], [total])
+        for day in {one.day for one in self.wishes}:
+            self.compare_report(day)
+
+    def run(self):
+        for work in self.transfers, self.requests, self.cards:
+            work()
+        for step in (self.retry_in_review, self.outage, self.damage, self.restart, self.kill, self.rebuild, self.days_pass,
+                     self.months_pass, self.rebuild):
+            print(step.__name__, flush=True)
+            step()
+            self.compare()
+        expect("the states that were compared", self.seen, set(STATES))
+
+
+def main():
+    parser = argument_parser(__doc__)
+    parser.add_argument("--seed", type=int, default=1)
+    arguments = parser.parse_args()
+    with Cluster(arguments.bin) as cluster:
+        Run(cluster, arguments.seed).run()
+
+
+if __name__ == "__main__":
+    main()
