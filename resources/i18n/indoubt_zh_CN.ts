@@ -3987,16 +3987,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>所有分支均已提交。这笔支付无需处理。</translation>
     </message>
     <message>
-        <source>Ordered by %1: %2.</source>
-        <translation>%1 已发起：%2。</translation>
-    </message>
-    <message>
-        <source>The remaining banks follow as soon as they can.</source>
-        <translation>其余银行将尽快跟进。</translation>
-    </message>
-    <message>
-        <source>Stopped: %1.</source>
-        <translation>已停止：%1。</translation>
+        <source>It is marked as fraud.</source>
+        <translation>已被标记为欺诈。</translation>
     </message>
 </context>
 <context>

@@ -10396,6 +10396,10 @@
         <translation>无法读取节点 %2 的第 %1 条记录</translation>
     </message>
     <message>
+        <source>the forced outcome agrees with the decision; forget the forced branches to close the case</source>
+        <translation>强制结果与决定一致；清除被强制的分支即可结案</translation>
+    </message>
+    <message>
         <source>%1, but %2; try again in a few seconds</source>
         <translation>%1，但%2；请过几秒再试</translation>
     </message>
@@ -12668,6 +12672,10 @@
         <translation>另一次支付仍在处理中：在我们确认之前，请勿重复支付。</translation>
     </message>
     <message>
+        <source>Another payment of the same amount was made to the same payee: please check it before you pay again.</source>
+        <translation>已有一笔金额相同的支付付给同一收款方：再次支付前请先核对。</translation>
+    </message>
+    <message>
         <source>We cannot yet tell whether another attempt was successful: please do not pay again until we confirm.</source>
         <translation>目前尚无法确定另一次支付是否成功：在我们确认之前，请勿重复支付。</translation>
     </message>
@@ -12712,12 +12720,12 @@
         <translation>其中 %1 已退回。</translation>
     </message>
     <message>
-        <source>The remaining %1 is no longer reserved.</source>
-        <translation>其余 %1 已解除冻结。</translation>
+        <source>Of the authorised %1, %2 is no longer reserved.</source>
+        <translation>预授权的 %1 中，%2 已解除冻结。</translation>
     </message>
     <message>
-        <source>The remaining %1 is still reserved.</source>
-        <translation>其余 %1 仍处于冻结状态。</translation>
+        <source>Of the authorised %1, %2 is still reserved.</source>
+        <translation>预授权的 %1 中，%2 仍处于冻结状态。</translation>
     </message>
     <message>
         <source>It was declined: please contact us before you try again.</source>
@@ -12997,7 +13005,7 @@
     </message>
     <message>
         <source>submitted</source>
-        <translation>已受理</translation>
+        <translation>已发起</translation>
     </message>
     <message>
         <source>attempt %1</source>
@@ -13082,6 +13090,18 @@
     <message>
         <source>The decision is unknown, so the outcome is forced. If the decision turns out to be the opposite, every forced branch must be compensated.</source>
         <translation>决定未知，因此将强制结果。如果决定与之相反，每个被强制的分支都必须补偿。</translation>
+    </message>
+    <message>
+        <source>%1 chose to %2. That has stopped: %3.</source>
+        <translation>%1 已选择%2。该操作已停止：%3。</translation>
+    </message>
+    <message>
+        <source>%1 chose to %2.</source>
+        <translation>%1 已选择%2。</translation>
+    </message>
+    <message>
+        <source>%1 chose to %2. The remaining banks follow as soon as they can.</source>
+        <translation>%1 已选择%2。其余银行将尽快跟进。</translation>
     </message>
     <message>
         <source>approved</source>
@@ -15490,6 +15510,14 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>The remaining %1 is no longer reserved.</source>
+        <translation type="vanished">其余 %1 已解除冻结。</translation>
+    </message>
+    <message>
+        <source>The remaining %1 is still reserved.</source>
+        <translation type="vanished">其余 %1 仍处于冻结状态。</translation>
     </message>
     <message>
         <source>cannot search %1</source>

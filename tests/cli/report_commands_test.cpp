@@ -142,7 +142,7 @@ class ReportCommandsTest : public QObject {
 
         const Answer shift = daemon.json({"report", "shift", "--hours", "1"});
         QVERIFY2(shift.code == 0, shift.text());
-        const QJsonArray paid = rows(shift, "Payments started in this time range");
+        const QJsonArray paid = rows(shift, "Attempts started in this time range");
         QCOMPARE(paid.at(0).toArray().at(0).toString(), QString("committed"));
         QCOMPARE(paid.at(0).toArray().at(1).toString(), QString("2"));
         QCOMPARE(paid.at(0).toArray().at(2).toString(), QString("240.00 EUR"));

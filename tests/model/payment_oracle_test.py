@@ -72,9 +72,15 @@ class Run:
         self.wishes.append(Wish(f"k_{number:03}", f"INV-Z{number:03}Q", payer, payee, extra + 1001 + 701 * number, self.day))
         return self.wishes[-1]
 
+    def twin(self, original):
+        """The same payment with a new key."""
+        wish = self.wish(0, original.payer, original.payee)
+        wish.reference, wish.minor = original.reference, original.minor
+        return wish
+
     def submit(self, wish, state, options="--wait applied", attempts=1, may_repeat=False):
         self.cluster.run(f"submit --from {wish.payer.number} --to {wish.payee.number} --amount {decimal(wish.minor)} "
-                         f"--reference {wish.reference} --key {wish.key} {options}")
+                         f"--reference '{wish.reference}' --key {wish.key} {options}")
         wish.state, wish.attempts, wish.may_repeat = state, wish.attempts + attempts, may_repeat
         return wish
 
@@ -159,24 +165,32 @@ class Run:
         first.state, first.may_repeat = "failed", True
         self.compare()
         self.load_rules("rule all 60 amount>0\n")
-        second = self.wish(0, first.payer, first.payee)
-        second.reference, second.minor, first.may_repeat = first.reference, first.minor, False
-        self.submit(second, "held", attempts=0)
+        second, first.may_repeat = self.submit(self.twin(first), "held", attempts=0), False
         self.load_rules(RULES)
         self.compare()
         self.review(second, "release", "paid")
 
     def outage(self):
+        paid, declined = self.submit(self.wish(), "paid"), self.submit(self.wish(UNFUNDED), "failed")
         forced = self.prepared("crash before force COMMIT at T")
         self.cluster.wait_for_node("T", "down")
         self.cluster.do(f"tx resolve {forced.key} --rollback --all-branches --reason 'T is lost'")
         forced.state = "forced"
         lost, repeated = (self.submit(self.wish(), "rejected", attempts=0, may_repeat=True) for _ in range(2))
         self.submit(lost, "rejected", attempts=0, may_repeat=True)
+        self.submit(declined, "failed", attempts=0)
+        self.submit(self.twin(paid), "rejected", attempts=0)
+        unnamed = self.wish()
+        unnamed.reference = ""
+        self.submit(unnamed, "rejected", attempts=0, may_repeat=True)
         self.compare()
         self.cluster.do("node restart T")
         forced.state, forced.may_repeat = "failed", True
         self.submit(repeated, "paid")
+        self.submit(self.twin(unnamed), "paid")
+        unnamed.may_repeat = False
+        words = shlex.quote(f"{unnamed.payer.number} {decimal(unnamed.minor)}")
+        expect("two payments without a reference", self.cluster.run(f"payment show {words}").json["error"]["code"], "FAILED_PRECONDITION")
 
     def damage(self):
         wish = self.prepared("crash after force COMMIT at T")
@@ -251,7 +265,7 @@ class Run:
         for state in STATES:
             self.compare_list(f"state:{state}", [one for one in self.wishes if one.state == state])
         self.compare_list("not state:paid,held", [one for one in self.wishes if one.state not in ("paid", "held")])
-        for wish in self.random.sample([one for one in self.wishes if not one.follows], 6):
+        for wish in self.random.sample([one for one in self.wishes if one.reference and not one.follows], 6):
             name = wish.payer.holder.split()[-1]
             self.compare_list(f'"{name}" amount:{decimal(wish.minor)}', [one for one in self.wishes if one.minor == wish.minor])
             self.compare_list(wish.reference, [one for one in self.wishes if one.reference == wish.reference])

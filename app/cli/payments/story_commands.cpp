@@ -51,6 +51,7 @@ std::string status_detail(const view::Transaction& row, view::PaymentStatus stat
     if (status == view::PaymentStatus::scheduled) return "for " + row.stored->due;
     if (row.whole && row.whole->refunded_minor > 0) return money(row.whole->refunded_minor, payment.amount.currency) + " paid back";
     if (row.whole && row.whole->captured_minor > 0) return money(row.whole->captured_minor, payment.amount.currency) + " captured";
+    if (row.stored && row.stored->ended_by) return row.stored->ended_by->actor + ": " + events::display_text(row.stored->ended_by->reason);
     if (row.stored) return events::display_text(row.reason);
     return !row.reason.empty() ? view::why_aborted(row).english() : payment.follows.empty() ? "" : payment.type;
 }
@@ -153,7 +154,8 @@ void add_story_commands(CLI::App& app, Context& context) {
     auto* payment = add_group(app, "payment", "find payments in any state, and show what happened to them");
     auto options = std::make_shared<StoryOptions>();
 
-    auto* all = payment->add_subcommand("list", "list payments in every state, newest first; a payment that was retried has one row");
+    auto* all = payment->add_subcommand(
+        "list", "list payments in every state, the most recently attempted first; a payment that was retried has one row");
     all->add_option("--filter", options->filter, "a filter such as 'Lindholm 120.00' or 'state:held,scheduled'")->type_name("EXPR");
     all->add_option("--limit", options->limit, "the maximum number of rows")->capture_default_str()->check(CLI::Range(1, 1'000'000));
     all->callback([&context, options] { context.connected(list_whole, *options); });

@@ -13,6 +13,7 @@
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "view/advice/whole_outcome.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/outcomes/forced_outcomes.h"
@@ -155,6 +156,7 @@ void advise(Context& context, const base::Xid& xid) {
                                                                                    "opposite outcome is unsafe.\n", amounts(stake));
     if (const Text settled = advice::settled_by(advice); !settled.empty()) say("{} would resolve it. The waiting time is not evidence "
                                                                                "of the outcome.\n", capitalized(settled));
+    if (const Text intent = advice::intent_text(known, *payment); !intent.empty()) say("{}\n", intent);
     print_external(known, *payment, against);
     if (print_corrections(known.shape(), *payment)) say("To compensate by posting the decided outcome: {}\n{}\n", next, overdraft_hint);
     else if (!safe.empty()) say("Next step (forces nothing): {}\n", safe);

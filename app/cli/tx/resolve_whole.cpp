@@ -48,13 +48,19 @@ void resolve_all_branches(Context& context, client::OperatorClient& client, cons
     const bool needs_approval = !preview->approval_above.currency.empty();
     if (!context.json && (request.preview || preview->refusal.empty())) {
         say("{} all branches of {}. {}\n", request.commit ? "Commit" : "Roll back", xid->short_text(),
-            preview->refusal.empty() ? preview->way.english() : "This is refused: " + preview->refusal.english() + ".");
+            preview->refusal.empty() ? preview->way.english() : "This is not possible: " + preview->refusal.english() + ".");
         print_branches(*preview, "NOW");
         if (needs_approval && request.preview) say("It requires four-eyes approval.\n");
     }
     if (request.idempotency_key.empty()) request.idempotency_key = Context::new_key();
-    request.may_force = true;  // The command was given before its preview was read, and a retry must repeat the same request.
-    const auto result = request.preview ? preview : client::resolve_whole(client, request);
+    request.may_force = preview->forces;
+    auto result = request.preview ? preview : client::resolve_whole(client, request);
+    // A key gets its first answer only with the same request, whose preview may have differed. No other invalid request depends on this
+    // flag.
+    if (!result && result.error().code == base::ErrorCode::invalid_argument) {
+        request.may_force = !request.may_force;
+        result = client::resolve_whole(client, request);
+    }
     if (!result && tell_asked(context, *xid, result.error())) return;
     if (!context.take(result)) return;
     if (!result->refusal.empty() || (!request.preview && !has_outcome_everywhere(*result))) context.fail_expectation();

@@ -329,7 +329,9 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
         return context.print(with_coverage(std::move(document), reply->coverage));
     }
     say("{}  {}{}\n", xid->short_text(), reply->text, taken_from.empty() ? "" : ", taken over from " + taken_from);
-    if (!reply->missed.empty()) context.message("Not done at " + join(names_of(reply->missed), ", ") + ": repeat the command when it is reachable" + (options.key.empty() ? "." : ", with a new --key; the same key returns the same result."));
+    if (!reply->missed.empty() && request.action == client::Action::approve_request)
+        context.message("Not done at " + join(names_of(reply->missed), ", ") + " yet. `indoubtctl tx advise` shows what remains.");
+    else if (!reply->missed.empty()) context.message("Not done at " + join(names_of(reply->missed), ", ") + ": repeat the command when it is reachable" + (options.key.empty() ? "." : ", with a new --key; the same key returns the same result."));
     if (consequence && !view::is_xa(*xid)) say("{}\n", Lines{consequence->text()});
     context.message(missing_coverage(reply->coverage));
 }

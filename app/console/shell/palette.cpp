@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 #include <QSignalBlocker>
 #include <algorithm>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -38,14 +39,21 @@ std::string paletteFilter(const view::View& view, const std::string& text, const
     return filter;
 }
 
-// A typed amount is that of one of the payment's legs, such as its fee, and not that of the payment.
-bool matchesOnlyLeg(const view::Transaction& t, const std::vector<view::SearchWord>& words) {
-    const auto typed = [&words](const events::Amount& amount) {
-        return std::ranges::any_of(words, [&amount](const view::SearchWord& word) {
+// How many typed words are the payment's amount or a whole word of a name. One that is only the amount of a leg, such as a fee, counts against it.
+int exactness(const view::Transaction& t, const QString& typed) {
+    if (!t.payment) return 0;
+    const QStringList names = feed::qs(t.payment->debtor.name + " " + t.payment->creditor.name).split(u' ', Qt::SkipEmptyParts);
+    int score = 0;
+    for (const QString& one : typed.split(u' ') + QStringList{typed}) {
+        const std::string text = one.toStdString();
+        const auto isAmount = [word = view::SearchWord(text)](const events::Amount& amount) {
             return word.minor_amounts().at(static_cast<std::size_t>(amount.currency.minor_digits())) == amount.minor;
-        });
-    };
-    return t.payment && !typed(t.payment->amount) && std::ranges::any_of(t.payment->legs, typed, &events::Leg::amount);
+        };
+        const auto isName = [&](const QString& name) { return view::Needle(text).within(name.toStdString()) && view::Needle(name.toStdString()).within(text); };
+        if (isAmount(t.payment->amount) || std::ranges::any_of(names, isName)) ++score;
+        else if (std::ranges::any_of(t.payment->legs, isAmount, &events::Leg::amount)) --score;
+    }
+    return score;
 }
 
 }  // namespace
@@ -93,13 +101,10 @@ QList<widgets::PaletteItem> PaymentProvider::search(const QString& query) {
         item.enabled = false;
         items << item;
     };
-    std::vector<view::SearchWord> typedWords{view::SearchWord(m_wanted.toStdString())};
-    for (const QString& word : m_wanted.split(u' ')) typedWords.emplace_back(word.toStdString());
-    std::vector<view::TransactionPtr> found;
+    std::multimap<int, view::TransactionPtr, std::greater<>> found;
     for (int row = 0; m_found.answered() && row < m_found.size(); ++row)
-        if (auto t = m_found.at(row)) found.push_back(std::move(t));
-    std::stable_partition(found.begin(), found.end(), [&](const auto& t) { return !matchesOnlyLeg(*t, typedWords); });
-    for (const auto& t : found)
+        if (const auto t = m_found.at(row)) found.emplace(exactness(*t, m_wanted), t);
+    for (const auto& [score, t] : found)
         if (items.size() < shown_most) items << itemOf(*t);
     if (!m_found.notice().isEmpty()) say(m_found.notice());
     else if (!m_found.answered()) say(Palette::tr("Searching..."));
@@ -110,11 +115,7 @@ QList<widgets::PaletteItem> PaymentProvider::search(const QString& query) {
 void PaymentProvider::choose(const QString& id) {
     const auto xid = base::Xid::parse(id.toStdString());
     if (!xid.ok()) return;
-    // What needs a person wants the Desk; what is settled wants to be looked at.
-    auto t = m_found.find(*xid);
-    if (!t) t = m_context.feed->view().find(*xid);
-    const bool person = t && (m_atDesk || t->stored || t->whole || t->stuck(m_context.feed->nowHlc()) || t->state == view::PaymentState::blocked || t->forced_open() || t->damage_open());
-    m_context.navigator->openPayment(person ? QStringLiteral("desk") : QStringLiteral("timeline"), *xid);
+    m_context.navigator->openPayment(QStringLiteral("desk"), *xid);
 }
 
 CommandProvider::CommandProvider(const feed::Context& context) : m_context(context) {

@@ -24,7 +24,6 @@ class PaymentProvider : public QObject, public widgets::PaletteProvider {
     bool ranked() const override { return true; }
     bool searching() const override { return !m_wanted.isEmpty() && !m_found.answered() && !m_found.failed(); }
     void choose(const QString& id) override;
-    void setAtDesk(bool atDesk) { m_atDesk = atDesk; }  // whoever searches there stays there
 
   signals:
     void changed();
@@ -33,7 +32,6 @@ class PaymentProvider : public QObject, public widgets::PaletteProvider {
     widgets::PaletteItem itemOf(const view::Transaction& transaction) const;
     void begin(const QString& text);
     feed::Context m_context;
-    bool m_atDesk = false;
     QString m_wanted;
     std::stop_source m_scan;
     feed::PaymentPages m_found;

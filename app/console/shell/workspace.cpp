@@ -104,7 +104,6 @@ QWidget* Workspace::buildBody(imports::FileRun& file) {
         // A place opens at its top left corner, even if the focused list is further down.
         QTimer::singleShot(0, room, [room] { room->ensureVisible(0, 0); });
         m_rail->setCurrent(id == QLatin1String("story") ? QStringLiteral("timeline") : id);
-        m_payments->setAtDesk(id == QLatin1String("desk"));
     });
     return notificationRoom;
 }

@@ -98,7 +98,6 @@ class StoryReader {
         return base::Ok{};
     }
 
-    // Without a reference, only an unfinished payment is likely to be the same one.
     Result<> add_similar() {
         const view::Transaction& own = *m_story.payment;
         const std::string& reference = view::shared_reference(*own.payment);
@@ -107,16 +106,20 @@ class StoryReader {
         const auto amount = own.payment->amount;
         if (const auto exact = view::Filter::parse("amount:" + base::decimal_text(amount.minor, amount.currency.minor_digits(), false)))
             alike = alike.with(*exact);
-        const auto add = [&](const view::TransactionPtr& other) {
-            if (other->xid != own.xid && view::is_similar(own, *other)) m_story.similar.push_back(*other);
-            return m_story.similar.size() < story_similar_max;
-        };
         const std::string unfinished = "state:scheduled,held,in-progress,stuck,forced,damaged";
-        const auto scan = [&](const std::string& states) {
+        const auto scan = [&](const std::string& states, bool finished) {
+            const auto add = [&](const view::TransactionPtr& other) {
+                const bool likely = !finished || view::may_be_same(own, *other);
+                if (likely && other->xid != own.xid && view::is_similar(own, *other)) m_story.similar.push_back(*other);
+                return m_story.similar.size() < story_similar_max && (likely || other->begun_hlc > own.begun_hlc);
+            };
             return scan_payments(m_reading, alike.with(view::Filter::parse(states, view::Scope::payments).value()), add);
         };
-        if (auto done = scan(unfinished); !done || reference.empty()) return done;
-        return scan("-" + unfinished);
+        // The list is limited, so those that forbid a repetition come first.
+        const std::string paid = "state:paid,partly-refunded,authorised,captured";
+        if (auto done = scan(unfinished, false); !done) return done;
+        if (auto done = scan(paid, true); !done) return done;
+        return scan("-" + unfinished + " -" + paid, true);
     }
 
     // The hub may have the records of a node that is down, whose log cannot be read.
@@ -138,8 +141,12 @@ class StoryReader {
         m_story.customer = advice::customer_words(view, own, advice::others_in(m_story));
         if (own.stored)
             m_story.advice = advice::advice_on_request(own);
+        else if (!own.open() && own.forced_open() && view::status_of(own, 0) != view::PaymentStatus::damaged &&
+                 own.decision != events::Outcome::none)
+            m_story.advice = msg("the forced outcome agrees with the decision; forget the forced branches to close the case");
         else if (own.open() || own.forced_open())
             m_story.advice = advice::reason_of(advice::advise(view, own), true);
+        if (const Text intent = advice::intent_text(view, own); !intent.empty()) m_story.advice = msg("%1. %2", m_story.advice, intent);
     }
 
     Host& m_host;
@@ -163,8 +170,10 @@ Result<view::TransactionPtr> only_payment(view::Rows matches, const std::string&
         if (row->payment && !row->payment->idempotency_key.empty()) keys.insert(row->payment->idempotency_key);
     std::erase_if(matches, [&](const view::TransactionPtr& row) { return row->payment && keys.contains(row->payment->follows); });
     const view::TransactionPtr& newest = matches.front();
-    if (std::ranges::all_of(matches, [&](const view::TransactionPtr& row) { return row == newest || view::is_similar(*newest, *row); }))
-        return newest;
+    const auto repeated = [&](const view::TransactionPtr& row) {
+        return row == newest || (view::is_similar(*newest, *row) && !view::shared_reference(*row->payment).empty());
+    };
+    if (std::ranges::all_of(matches, repeated)) return newest;
     std::vector<Text> names;
     for (const view::TransactionPtr& row : matches)
         if (names.size() < named_max) names.push_back(base::verbatim(row->payment ? row->payment->idempotency_key : row->xid.text()));

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The payment tables of the read model, and how a payment becomes their rows. Internal to this library.
 //
-//   payment   one narrow row per attempt or request: id, then the members of PaymentColumns, then route. Indexes: xid, begun, ended and
-//   flags. body      data: the whole payment (bodies.h), and sources (PaymentRow), under the same id. route     each distinct route_of()
-//   once. Its `type` is the payment type, or an empty string. grams     the full-text index (grams.h), under the same id. grouped
-//   key_hash() of the idempotency keys that have more than one ordinary row, or may have (view::regroup). position, progress: the members
-//   of Progress. excluded  a temporary table of each snapshot: the ids that Snapshot::exclude() was given.
+//   payment   one narrow row per attempt or request: id, the members of PaymentColumns, and route. Indexes: xid, begun, ended, flags.
+//   body      data: the whole payment (bodies.h), and sources (PaymentRow), under the same id.
+//   route     each distinct route_of() once. Its `type` is the payment type, or an empty string.
+//   grams     the full-text index (grams.h), under the same id.
+//   grouped   key_hash() of the idempotency keys that have or may get several rows (view::regroup).
+//   position, progress: the members of Progress.
+//   excluded  a temporary table of each snapshot: the ids that Snapshot::exclude() was given.
 #pragma once
 #include <cstdint>
 #include <mutex>

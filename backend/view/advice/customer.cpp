@@ -101,7 +101,7 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
     using view::PaymentStatus;
     if (!t.payment) return {};
     const events::Payment& failed = *t.payment;
-    bool attempt_open = false;
+    bool attempt_open = false, similar_paid = false;
     Text waiting;
     for (const view::Transaction* row : rows_beside(view, 0, attempts)) {
         const view::Transaction& other = *row;
@@ -116,6 +116,9 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
         else if (status == PaymentStatus::scheduled)
             waiting = msg("The same payment is scheduled for %1: please do not pay again.", other.stored->due);
         const bool sent_again = same_key || (other.begun_hlc > t.begun_hlc && !view::shared_reference(failed).empty());
+        const bool stands = status == PaymentStatus::paid || status == PaymentStatus::partly_refunded ||
+                            status == PaymentStatus::authorised || status == PaymentStatus::captured || status == PaymentStatus::damaged;
+        similar_paid = similar_paid || (stands && view::may_be_same(t, other));
         if (other.stored || status == PaymentStatus::failed || !sent_again) continue;
         if (other.state == view::PaymentState::committed || other.state == view::PaymentState::committing)
             if (status != PaymentStatus::forced)
@@ -129,6 +132,7 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
     if (!waiting.empty()) return waiting;
     if (const auto scheduled = view.scheduled(failed.idempotency_key); scheduled && !scheduled->over)
         return msg("It is still scheduled and will be retried: please do not pay again.");
+    if (similar_paid) return msg("Another payment of the same amount was made to the same payee: please check it before you pay again.");
     if (attempts.unknown || !view::unreachable_for(view, t).empty())
         return msg("We cannot yet tell whether another attempt was successful: please do not pay again until we confirm.");
     return {};
@@ -184,9 +188,9 @@ Sentences committed(const view::View& view, const view::Transaction& t, const Ot
     if (later.back > 0) words.push_back(msg("Of that, %1 was returned.", money(later.back)));
     if (!card || later.taken >= whole) return words;
     if (later.released)
-        words.push_back(msg("The remaining %1 is no longer reserved.", money(whole - later.taken)));
+        words.push_back(msg("Of the authorised %1, %2 is no longer reserved.", money(whole), money(whole - later.taken)));
     else
-        words.push_back(msg("The remaining %1 is still reserved.", money(whole - later.taken)));
+        words.push_back(msg("Of the authorised %1, %2 is still reserved.", money(whole), money(whole - later.taken)));
     return words;
 }
 

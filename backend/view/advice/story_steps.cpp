@@ -70,7 +70,7 @@ void add_action_steps(const std::vector<view::GivenOrder>& actions, std::vector<
                 break;
             nodes.push_back(node);
         }
-        std::ranges::sort(nodes);
+        std::ranges::sort(nodes, {}, [](const Text& node) { return node.english(); });
         const Text what =
             first->facts.kind <= events::NoteKind::action ? msg("%1 at %2", first->action, base::join_and(nodes)) : first->action;
         steps.push_back({Kind::action, first->hlc, what, signed_reason(first->actor, first->reason), first->xid});

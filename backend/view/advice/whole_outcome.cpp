@@ -106,4 +106,15 @@ WholePlan plan_whole(const view::View& view, const view::Transaction& transactio
     return plan;
 }
 
+Text intent_text(const view::View& view, const view::Transaction& transaction) {
+    if (!transaction.intent || !transaction.open()) return {};
+    const events::OperatorNote& intent = *transaction.intent;
+    const view::WholeOutcome report = plan_whole(view, transaction, outcome_of(intent.facts.request)).report;
+    const bool needs_force = intent.facts.request.safe_only && report.forces;
+    const Text refusal = needs_force ? msg("the safe way is no longer available, and nothing was forced") : report.refusal;
+    if (!refusal.empty()) return msg("%1 chose to %2. That has stopped: %3.", intent.actor, intent.action, refusal);
+    if (report.way.empty()) return msg("%1 chose to %2.", intent.actor, intent.action);
+    return msg("%1 chose to %2. The remaining banks follow as soon as they can.", intent.actor, intent.action);
+}
+
 }  // namespace indoubt::advice

@@ -18,6 +18,9 @@ struct WholePlan {
 };
 WholePlan plan_whole(const view::View& view, const view::Transaction& transaction, events::Outcome wanted);
 
+// Who requested an outcome for all branches of an open transaction, and what remains of it; empty if there is no such request.
+base::Text intent_text(const view::View& view, const view::Transaction& transaction);
+
 inline events::Outcome outcome_of(const events::ApprovalRequest& asked) {
     return asked.kind == events::OrderKind::force_commit ? events::Outcome::commit : events::Outcome::abort;
 }

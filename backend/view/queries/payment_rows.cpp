@@ -39,14 +39,15 @@ bool can_be_superseded(const Transaction& row) {
 bool still_waits(const TransactionPtr& row) { return row->stored && is_waiting(own_status(*row)); }
 
 // Of rows that moved no money, a waiting request leads. Otherwise the last one to end does, but a request that its attempt ended does not.
+// A rejection during an outage says nothing about the payment, so it leads only if there is nothing else.
 TransactionPtr lead_of_unpaid(const Rows& rows) {
     const auto rank = [](const TransactionPtr& row) {
         const StoredRequest* request = row->stored.get();
         const bool by_attempt = request && request->end == events::ParkedEnd::refused && !request->ended_by && !request->outage &&
                                 request->reason != events::ParkingReason::risk;
         const bool started = request && request->end == events::ParkedEnd::started;
-        return std::tuple(started, still_waits(row), !row->duplicates_another(), request && !by_attempt ? row->last_hlc : row->begun_hlc,
-                          row->xid);
+        return std::tuple(started, still_waits(row), !request || !request->outage, !row->duplicates_another(),
+                          request && !by_attempt ? row->last_hlc : row->begun_hlc, row->xid);
     };
     return *std::ranges::max_element(rows, {}, rank);
 }

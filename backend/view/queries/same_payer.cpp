@@ -2,6 +2,7 @@
 #include "view/queries/same_payer.h"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "events/series.h"
 #include "view/fold/accounts/account_identity.h"
@@ -45,6 +46,10 @@ const std::string& shared_reference(const events::Payment& payment) {
 bool is_similar(const Transaction& tx, const Transaction& other) {
     if (!repeats(tx, other) || shared_reference(*tx.payment) != shared_reference(*other.payment)) return false;
     return !tx.payment->recurrence || events::series_key(tx.payment->idempotency_key) != events::series_key(other.payment->idempotency_key);
+}
+
+bool may_be_same(const Transaction& tx, const Transaction& similar) {
+    return !shared_reference(*tx.payment).empty() || std::abs(tx.begun_hlc - similar.begun_hlc) <= same_within_ns;
 }
 
 }  // namespace indoubt::view

@@ -15,5 +15,8 @@ bool repeats(const Transaction& tx, const Transaction& other);
 const std::string& shared_reference(const events::Payment& payment);
 // `other` repeats it with the same reference, and is not another payment of its standing order.
 bool is_similar(const Transaction& tx, const Transaction& other);
+// Whether a similar payment that has finished is likely to serve the same purpose. Without a reference, it must be close in time.
+bool may_be_same(const Transaction& tx, const Transaction& similar);
+inline constexpr std::int64_t same_within_ns = 24LL * 3600 * 1'000'000'000;
 
 }  // namespace indoubt::view

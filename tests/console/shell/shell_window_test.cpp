@@ -52,7 +52,7 @@ class ShellWindowTest : public QObject {
         QTRY_VERIFY(palette->rows() > 0);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QTRY_COMPARE(console.context().selection->xid(), reply->xid);
-        QCOMPARE(console.window().places()->current(), QStringLiteral("timeline"));
+        QCOMPARE(console.window().places()->current(), QStringLiteral("desk"));
         QTest::keyClick(&console.window(), Qt::Key_F8);
         QVERIFY(console.feed().isPast());
         QTest::keyClick(&console.window(), Qt::Key_End);

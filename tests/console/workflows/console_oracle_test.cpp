@@ -225,7 +225,11 @@ class ConsoleOracleTest : public QObject {
                 if (item.enabled) all << item.id;
             return all;
         };
-        QTRY_COMPARE_WITH_TIMEOUT(listed(), xids(newestFirst(typed)).mid(0, shown), patienceMs);
+        // Among the 100 newest matches, those with the typed name come first.
+        std::vector<Entry> expected = newestFirst(typed);
+        expected.resize(std::min<std::size_t>(expected.size(), 100));
+        std::ranges::stable_partition(expected, [&](const Entry& e) { return e.debtor.endsWith(typed.text); });
+        QTRY_COMPARE_WITH_TIMEOUT(listed(), xids(expected).mid(0, shown), patienceMs);
     }
 
     void compareAll() {

@@ -156,11 +156,12 @@ class WorkingWordsTest : public QObject {
 
         QCOMPARE(toCustomer(card), QString("Your card payment was authorised. You will be charged when the merchant delivers."));
         const base::Xid part = followed(card, "card-capture-part", 5'000);
-        QCOMPARE(toCustomer(card), QString("The merchant has charged 50.00 EUR to your card. The remaining 70.00 EUR is still reserved."));
+        QCOMPARE(toCustomer(card),
+                 QString("The merchant has charged 50.00 EUR to your card. Of the authorised 120.00 EUR, 70.00 EUR is still reserved."));
         const base::Xid refund = followed(part, "refund", 3'000);
         QVERIFY(!refund.empty() && !followed(card, "card-capture", 3'000).empty());
         QCOMPARE(toCustomer(card), QString("The merchant has charged 80.00 EUR to your card. Of that, 30.00 EUR was returned. "
-                                           "The remaining 40.00 EUR is no longer reserved."));
+                                           "Of the authorised 120.00 EUR, 40.00 EUR is no longer reserved."));
         QVERIFY(!followed(refund, "return", 1'000).empty());
         QCOMPARE(toCustomer(refund), QString("An amount of 30.00 EUR was returned. Of that, 10.00 EUR was paid again."));
         QVERIFY(reported(card).contains("Of that, 20.00 EUR was returned."));

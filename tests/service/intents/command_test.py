@@ -54,7 +54,8 @@ def a_rollback_is_forced_everywhere_and_the_customer_waits_for_the_decision(clus
 
 def the_safe_way_forces_nothing(cluster):
     change = stuck(cluster, "hold YES from C to T")
-    reply = cluster.do(ROLL_BACK)
+    reply = cluster.do(ROLL_BACK + " --key once")
+    equal(cluster.do(ROLL_BACK + " --key once"), reply)
     equal((reply["forces"], results(reply), change(), forced_branches(cluster)), (False, "A:done B:done C:done", (0, 0, 0), []))
 
 
@@ -77,6 +78,8 @@ def an_unreachable_bank_is_named_and_follows_when_it_is_back(cluster):
     cluster.do("node crash A")
     equal(results(cluster.do("tx resolve INV-1 --rollback --all-branches --dry-run")), "A:unreachable B:pending C:pending")
     equal(results(cluster.do(ROLL_BACK, 1)), "A:unreachable B:forced C:forced")
+    matches("remaining banks follow", cluster.do("payment show INV-1")["advice"])
+    matches("remaining banks follow", cluster.execute([cluster.ctl_program, "tx", "advise", "INV-1"]).output)
     cluster.do("node restart A")
     eventually(lambda: equal((change(), forced_branches(cluster)), ((0, 0, 0), ["A", "B", "C"])))
 

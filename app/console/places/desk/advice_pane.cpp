@@ -306,6 +306,10 @@ void AdvicePane::refresh() {
     const auto advice = transaction->stored ? commit::Advice() : advice::advise(view, *transaction);
     const auto others = feed::othersOf(*m_context.selection, m_xid);
     auto words = transaction->stored ? wordsOfRequest(view, *transaction, others) : wordsOf(view, *transaction, advice, m_context.session->faultsAllowed(), others);
+    // "Committed" says too little of an authorisation, or of a payment that was refunded.
+    if (const auto& story = m_context.selection->story(); story && story->payment->xid == m_xid)
+        if (const auto status = view::status_of(*story->payment, 0); status >= view::PaymentStatus::authorised && status != view::PaymentStatus::paid)
+            words.title = capitalized(view::label(status));
     for (auto& action : words.actions)
         if (action.act == Act::Restart && off.isEmpty() && action.whyNot.isEmpty()) action.whyNot = m_context.session->whyNot(&view::Person::act);
     const auto put = [](TextLabel* label, const QString& text) {

@@ -401,11 +401,8 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
         case Verdict::settled: fillSettled(words, view, t, advice); break;
     }
     addExternal(words, view, t, advice);
-    if (t.intent && t.open()) {
-        const Text refusal = advice::plan_whole(view, t, advice::outcome_of(t.intent->facts.request)).report.refusal;
-        const QString ordered = tr("Ordered by %1: %2.").arg(qs(t.intent->actor), feed::localized(t.intent->action));
-        words.reason.add(ordered).add(refusal.empty() ? tr("The remaining banks follow as soon as they can.") : tr("Stopped: %1.").arg(feed::localized(refusal)));
-    }
+    if (const Text intent = advice::intent_text(view, t); !intent.empty()) words.reason.add(feed::localized(intent));
+    if (t.label == events::FraudLabel::fraud) words.reason.add(tr("It is marked as fraud."));
     return words;
 }
 

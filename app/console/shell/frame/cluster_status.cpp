@@ -131,7 +131,8 @@ void ClusterStatus::showHealth() {
     }
     m_noContact->setVisible(lost);
     // The badge counts each payment that needs an operator once, in whichever queue it is.
-    m_rail->setBadge(QStringLiteral("desk"), static_cast<qint64>(feed::heldUp(m_feed.causes()) + m_feed.view().held_for_review()));
+    m_rail->setBadge(QStringLiteral("desk"),
+                     static_cast<qint64>(feed::heldUp(m_feed.causes())) + static_cast<qint64>(m_feed.view().held_for_review()));
 }
 
 }  // namespace indoubt::console::shell

@@ -88,6 +88,22 @@ class DeskStoryTest : public QObject {
         QCOMPARE(m_console->client().scheduled("state:cancelled", 10).value().payments.size(), std::size_t{1});
     }
 
+    void the_palette_opens_the_exact_name_and_amount_first() {
+        const auto schedule = [&](const char* key, const char* name, std::int64_t minor) {
+            events::Payment payment = tests::story_payment(key, minor);
+            payment.debtor.name = name;
+            payment.execution_date = QDate::currentDate().addDays(9).toString(Qt::ISODate).toStdString();
+            return m_console->client().submit(payment, std::nullopt, client::Wait::none).ok();
+        };
+        // The payee is an "Atelier", and its account ends in 1200.
+        QVERIFY(schedule("WANTED", "Li Chen", 120'000) && schedule("NAME", "Wei Chen", 120'000) && schedule("AMOUNT", "Li Chen", 150'000));
+        m_console->keys(Qt::Key_K, Qt::ControlModifier);
+        QTRY_VERIFY(qobject_cast<QLineEdit*>(QApplication::focusWidget()));
+        QTest::keyClicks(QApplication::focusWidget(), "Li Chen 1200");
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        QTRY_COMPARE(m_console->text("caseReference"), QString("WANTED"));
+    }
+
     void a_paid_payment_is_marked_as_fraud() {
         QVERIFY(m_console->client().submit(tests::story_payment("INV-1"), std::nullopt, client::Wait::applied).ok());
         search("Lindholm 120", 1);
