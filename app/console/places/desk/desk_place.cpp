@@ -235,6 +235,7 @@ void DeskPlace::activate() {
 // Who comes to the Desk without a selection gets the most urgent payment of the queue. What somebody selected stays, settled or not.
 void DeskPlace::selectSomething() {
     const auto chosen = feed().view().find(selection().xid());
+    if (chosen && m_queues->model()->queue() == Queue::Review) m_queues->openUrgent();
     if (chosen && (chosen->open() || chosen->forced_open())) return;
     if (m_queues->searches()) return;  // the first result may be another customer's
     m_queues->openUrgent();

@@ -375,7 +375,7 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
         case Qt::DisplayRole: return m_columns[column].text(*t);
         case Qt::TextAlignmentRole: return widgets::alignment(m_columns[column]);
         case widgets::ToneRole: return int(column == Due && (t->to_tell() || (due && due - now < 3'600'000'000'000)) ? Tone::Reference : m_columns[column].tone);
-        case widgets::StateRole: return column == State ? QVariant(int(feed::stateOf(*t))) : QVariant();
+        case widgets::StateRole: return column == State && !t->stored ? QVariant(int(feed::stateOf(*t))) : QVariant();
         case widgets::AmountRole: return column == OnHold && amountOf(*t).minor != 0 && !(t->payment && t->payment->amount.currency.empty()) ? QVariant::fromValue(amountOf(*t)) : QVariant();
         case DateRole: return m_text.isEmpty() ? QString() : feed::datedText(t->begun_hlc, now, m_context.session->zone(), feed::Precision::Minutes);
         case GlyphRole: return int(feed::statusGlyph(*t));

@@ -128,6 +128,21 @@ class DeskStoryTest : public QObject {
         QCOMPARE(selection.xid(), second);
     }
 
+    void the_reviews_give_way_to_the_list_of_a_stuck_payment_that_is_opened() {
+        client::OperatorClient& client = m_console->client();
+        QVERIFY(client.risk().load("rule large-amount 60 amount>=500\n", {"chen", "test"}, std::nullopt).ok());
+        QVERIFY(client.submit(tests::story_payment("HELD", 50'000), std::nullopt, client::Wait::none).value().held);
+        m_console->context().navigator->open("desk");
+        QTRY_COMPARE(m_console->text("caseReference"), QString("HELD"));
+        m_console->context().navigator->open("watch");
+        const base::Xid xid = stuck("crash before force COMMIT at T");
+        QTRY_VERIFY(m_console->feed().view().find(xid)->stuck(m_console->feed().nowHlc()));
+        m_console->context().navigator->open("watch");
+        m_console->context().navigator->openPayment("desk", xid);
+        QTRY_VERIFY(m_console->rows("queueTable").join(u'|').contains("INV-1"));
+        QTRY_VERIFY(m_console->find<QAbstractButton>("rail.desk")->accessibleDescription().contains('2'));
+    }
+
     void one_dialog_rolls_back_all_banks() {
         const base::Xid xid = stuck("crash before force COMMIT at T");
         const auto* queue = m_console->find<QTableView>("queueTable")->model();
