@@ -96,8 +96,8 @@ std::vector<const view::Transaction*> rows_beside(const view::View& view, std::s
     return rows;
 }
 
-// Why the customer must not repeat a payment that failed; empty if they may.
-Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+// Why the customer must not repeat a payment that failed; empty if they may, or if they only need to hear that it was `declined`.
+Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts, bool declined) {
     using view::PaymentStatus;
     if (!t.payment) return {};
     const events::Payment& failed = *t.payment;
@@ -132,7 +132,8 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
     if (!waiting.empty()) return waiting;
     if (const auto scheduled = view.scheduled(failed.idempotency_key); scheduled && !scheduled->over)
         return msg("It is still scheduled and will be retried: please do not pay again.");
-    if (similar_paid) return msg("Another payment of the same amount was made to the same payee: please check it before you pay again.");
+    if (similar_paid && !declined)
+        return msg("Another payment of the same amount was made to the same payee: please check it before you pay again.");
     if (attempts.unknown || !view::unreachable_for(view, t).empty())
         return msg("We cannot yet tell whether another attempt was successful: please do not pay again until we confirm.");
     return {};
@@ -206,10 +207,9 @@ bool declines(events::Refusal refusal) {
 
 // `released`: the payer's bank had the amount on hold. The reason for a refusal is withheld, because it may concern the payee's account.
 Sentences not_carried_out(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts, bool released) {
-    Text why = reason_not_to_repeat(view, t, attempts);
-    const auto declined = [](const view::Branch& branch) { return declines(branch.refusal); };
-    if (why.empty() && (declines(t.refusal) || std::ranges::any_of(t.branches, declined)))
-        why = msg("It was declined: please contact us before you try again.");
+    const bool declined = declines(t.refusal) || std::ranges::any_of(t.branches, declines, &view::Branch::refusal);
+    Text why = reason_not_to_repeat(view, t, attempts, declined);
+    if (why.empty() && declined) why = msg("It was declined: please contact us before you try again.");
     if (why.empty())
         return {released ? msg("Your payment was not carried out. The amount is released; you may pay again.")
                          : msg("Your payment was not carried out. You may pay again.")};
@@ -271,9 +271,9 @@ Sentences of_request(const view::View& view, const view::Transaction& t, const O
     const Text what = status == view::PaymentStatus::cancelled ? msg("Your payment was cancelled, and nothing was debited.")
                       : request.outage ? msg("We could not accept your payment because of a technical problem. Nothing was debited.")
                                        : msg("Your payment was not carried out.");
-    if (Text why = reason_not_to_repeat(view, t, attempts); !why.empty()) return {what, std::move(why)};
-    if (status == view::PaymentStatus::cancelled) return {what};
     const bool declined = status == view::PaymentStatus::rejected && !request.outage;
+    if (Text why = reason_not_to_repeat(view, t, attempts, declined); !why.empty()) return {what, std::move(why)};
+    if (status == view::PaymentStatus::cancelled) return {what};
     return {what, declined ? msg("It was declined: please contact us before you try again.") : msg("You may pay again.")};
 }
 

@@ -227,12 +227,12 @@ class ShellNotificationsTest : public QObject {
     }
 
     // An operator with a customer on the phone needs the suggested wording, which is on the Desk.
-    void a_desk_search_for_a_finished_payment_stays_on_the_desk() {
+    void a_search_for_a_finished_payment_opens_the_desk() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         const auto paid = console.client().submit(tests::story_payment("OVER-7"), std::nullopt, client::Wait::applied);
         QVERIFY(paid.ok() && console.until(paid->xid, [](const view::Transaction& t) { return !t.open(); }));
-        for (const auto& [from, to] : {std::pair{2, "desk"}, {5, "timeline"}}) {
+        for (const int from : {2, 5}) {
             console.go(from);
             console.context().selection->clear();
             console.keys(Qt::Key_K, Qt::ControlModifier);
@@ -241,7 +241,7 @@ class ShellNotificationsTest : public QObject {
             QTest::qWait(500);
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
             QTRY_COMPARE(console.context().selection->xid(), paid->xid);
-            QCOMPARE(console.window().findChild<console::shell::PlaceStack*>()->current(), QLatin1String(to));
+            QCOMPARE(console.window().findChild<console::shell::PlaceStack*>()->current(), QLatin1String("desk"));
         }
     }
 
