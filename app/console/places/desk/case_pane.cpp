@@ -297,6 +297,8 @@ void CasePane::showRequest(const view::Transaction& request) {
 
 // Now, not with the next turn of the event loop: until then words would stand over the last row of the preview.
 void CasePane::layOut() {
+    for (const widgets::Pane* part : m_story->findChildren<widgets::Pane*>()) part->layout()->activate();
+    m_story->layout()->activate();
     for (const QWidget* part : {m_whatIf->parentWidget(), m_whatIfPane, static_cast<QWidget*>(m_waiting)}) part->layout()->activate();
     m_below->activate();
     QEvent request(QEvent::LayoutRequest);

@@ -222,7 +222,7 @@ void DeskPlace::activate() {
     m_queues->forgetChoice();
     refresh();
     selectSomething();
-    // A payment that the Desk itself had selected, and that has finished since, gives way to one that needs attention.
+    // If the automatically selected payment has finished, select one that needs attention instead.
     const auto chosen = feed().view().find(selection().xid());
     const QueueModel& queue = *m_queues->model();
     const bool stale = chosen && !chosen->open() && !chosen->forced_open() && !view::waits_for_a_person(*chosen) && chosen->xid == m_proposed && !m_queues->searches() && !showsMany();

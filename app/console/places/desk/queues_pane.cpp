@@ -362,11 +362,11 @@ void QueuesPane::openUrgent() {
         m_model->setWhose(Whose::All);
         markQueue();
     }
-    // The reviews are the least urgent, and give way unless one of them is selected.
-    const bool givesWay = m_model->queue() == Queue::Review && !view::is_request(m_context.selection->xid());
-    if (m_byHand || (m_model->count(Whose::All) > 0 && !givesWay) || !m_filter->text().isEmpty()) return;
+    // The review queue has the lowest priority. Another queue replaces it unless a held payment is selected.
+    const bool replaceable = m_model->queue() == Queue::Review && !view::is_request(m_context.selection->xid());
+    if (m_byHand || (m_model->count(Whose::All) > 0 && !replaceable) || !m_filter->text().isEmpty()) return;
     for (const Queue queue : {Queue::Stuck, Queue::Damage, Queue::Undelivered, Queue::Heuristic, Queue::Waiting, Queue::Review})
-        if (m_model->count(queue) > 0) return givesWay && queue == Queue::Review ? void() : open(queue);
+        if (m_model->count(queue) > 0) return replaceable && queue == Queue::Review ? void() : open(queue);
     // Reminders come from a query, which may be answered before the feed has delivered the stuck payments.
     if (m_context.feed->connected() && !m_context.feed->reading() && m_model->count(Queue::Reminders) > 0) open(Queue::Reminders);
 }

@@ -184,7 +184,7 @@ class DeskHandOverTest : public QObject {
         QTRY_COMPARE(remark->accessibleName(), QStringLiteral("Mia: bank called"));
         QVERIFY(remark->isVisible());
         QCOMPARE(head->height(), plain);
-        QTRY_VERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
+        QVERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
 
         const std::string whole =
             "The customer has called twice and wants to hear from us before five; the bank of the shop looks for the "
@@ -193,7 +193,7 @@ class DeskHandOverTest : public QObject {
         QVERIFY(order(client::Action::claim, "") && order(events::OrderKind::release_claim, whole));
         QTRY_COMPARE(remark->accessibleName(), both);
         QTRY_VERIFY(head->height() > plain);
-        QTRY_VERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
+        QVERIFY2(tests::cutTexts(place).isEmpty(), qPrintable(tests::cutTexts(place).join(u'\n')));
         tests::keepPicture(place.grab().toImage(), QStringLiteral("remark-long"));
         QVERIFY(order(client::Action::claim, ""));
         QTRY_COMPARE(place.findChild<widgets::Chip*>(QStringLiteral("claimedBy"))->text(), QStringLiteral("claimed by Mia"));

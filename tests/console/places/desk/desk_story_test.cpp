@@ -112,7 +112,7 @@ class DeskStoryTest : public QObject {
         QTRY_VERIFY(m_console->find<QAbstractButton>("payment.good"));
     }
 
-    void a_finished_payment_that_the_desk_had_selected_gives_way_to_a_stuck_one() {
+    void an_automatically_selected_payment_is_replaced_after_it_has_finished() {
         const base::Xid first = stuck("crash after force COMMIT at T");
         console::feed::Selection& selection = *m_console->context().selection;
         selection.clear();
@@ -128,7 +128,7 @@ class DeskStoryTest : public QObject {
         QCOMPARE(selection.xid(), second);
     }
 
-    void the_reviews_give_way_to_the_list_of_a_stuck_payment_that_is_opened() {
+    void opening_a_stuck_payment_replaces_the_review_queue() {
         client::OperatorClient& client = m_console->client();
         QVERIFY(client.risk().load("rule large-amount 60 amount>=500\n", {"chen", "test"}, std::nullopt).ok());
         QVERIFY(client.submit(tests::story_payment("HELD", 50'000), std::nullopt, client::Wait::none).value().held);

@@ -8,6 +8,7 @@
 
 #include "client/api/risk_calls.h"
 #include "console/support/story_support.h"
+#include "places/desk/queue_model.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 
@@ -38,11 +39,11 @@ class ReviewListTest : public QObject {
             QVERIFY(!console.find<QAbstractButton>("dialog.act")->isEnabled());
             QTest::keyClicks(dialog->findChildren<QLineEdit*>().first(), "checked by phone");
             QVERIFY(console.press("dialog.act"));
-            QTRY_COMPARE(matching("state:held"), static_cast<std::size_t>(left));
-            auto* queue = console.find<QTableView>("queueTable");
-            QTest::keyClick(queue, Qt::Key_Down);
+            // The selected payment keeps its row until the selection changes.
+            QTRY_COMPARE(qobject_cast<console::desk::QueueModel*>(console.find<QTableView>("queueTable")->model())->belonging(), left);
+            console.context().selection->clear();
+            QTRY_COMPARE(console.rows("queueTable").size(), left);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(console.rows("queueTable").size(), 1, 30'000);  // Rows stay in place for a while after a key press.
         QTRY_COMPARE(matching("state:started ref:GOOD"), std::size_t{1});
         QCOMPARE(matching("state:rejected ref:BAD"), std::size_t{1});
         const QAbstractButton* release = nullptr;
