@@ -8,6 +8,7 @@ import datetime
 import random
 import shlex
 import sys
+import time
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -150,15 +151,29 @@ class Run:
         self.cluster.wait_for_branches(wish.key, "prepared", "prepared")
         return wish
 
+    def in_progress(self):
+        """An open payment is in progress for two seconds. Answers that took longer prove nothing, so another payment is tried."""
+        while "in-progress" not in self.seen:
+            self.cluster.do("fault add hold YES from A to T")
+            began = time.monotonic()
+            wish = self.submit(self.wish(payer=self.accounts[0]), "paid", "--wait none")
+            lists = [[row["key"] for row in self.exact(f"payment list --filter state:{state}")["payments"]] for state in ("in-progress", "stuck")]
+            story = self.exact(f"payment show {wish.key}")
+            total = self.cluster.call("ListTransactions", {1: "state:in-progress", PAYMENTS: 1})[2].get(MATCHED)
+            if time.monotonic() - began < 2:
+                expect("a new payment", (lists, story["state"], total), ([[wish.key], []], "in-progress", [1]))
+                expect(f"the message {story['customer']}", "may pay again" in story["customer"], False)
+                self.seen.add("in-progress")
+            self.cluster.wait_for_branches(wish.key, "prepared", "prepared")
+            self.cluster.do("fault clear")
+            self.submit(wish, "paid", attempts=0)
+
     def retry_in_review(self):
         """The first payment may be repeated only until its retry, with the same reference and a new key, waits for a review."""
         first = self.wish(payer=self.accounts[0])
         self.cluster.do("fault add hold YES from A to T")
         self.submit(first, "stuck", "--wait none")
         self.cluster.wait_for_branches(first.key, "prepared", "prepared")
-        state = self.cluster.do(f"payment show {first.key}")["state"]
-        expect("a new payment", state in ("in-progress", "stuck"), True)
-        self.seen.add("in-progress")
         self.compare()
         self.cluster.do(f"tx resolve {first.key} --rollback --all-branches --reason cancelled")
         self.cluster.do("fault clear")
@@ -271,6 +286,13 @@ class Run:
             self.compare_list(wish.reference, [one for one in self.wishes if one.reference == wish.reference])
         for wish in self.wishes:
             self.compare_story(wish)
+        for state, alias in ("rejected", "refused"), ("held", "in-review"), ("cancelled", "withdrawn"):
+            self.compare_list(f"state:{alias}", [one for one in self.wishes if one.state == state])
+        waiting = [one for one in self.wishes if one.state in ("scheduled", "held")]
+        self.compare_list("state:waiting", waiting)
+        self.compare_list("state:started", [one for one in self.wishes if one.attempts])
+        expect("the scheduled list", self.cluster.do("scheduled list --filter state:waiting")["matched"], len(waiting))
+        expect("the review list", self.cluster.do("review list")["matched"], sum(one.state == "held" for one in waiting))
         attempts = sum(one.attempts for one in self.wishes) + self.releases
         expect("the transactions", self.exact("tx list")["matched"], attempts)
         for flag, total in (0, attempts), (1, len(self.wishes)):
@@ -281,7 +303,7 @@ class Run:
     def run(self):
         for work in self.transfers, self.requests, self.cards:
             work()
-        for step in (self.retry_in_review, self.outage, self.damage, self.restart, self.kill, self.rebuild, self.days_pass,
+        for step in (self.in_progress, self.retry_in_review, self.outage, self.damage, self.restart, self.kill, self.rebuild, self.days_pass,
                      self.months_pass, self.rebuild):
             print(step.__name__, flush=True)
             step()

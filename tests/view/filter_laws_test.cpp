@@ -7,7 +7,7 @@
 #include "view/filter/account_words.h"
 #include "view/filter/event_filter.h"
 #include "view/filter/order_filter.h"
-#include "view/filter/scheduled_filter.h"
+#include "view/queries/request_rows.h"
 
 using namespace indoubt;
 
@@ -44,15 +44,17 @@ class FilterLawsTest : public QObject {
         made->state = static_cast<view::PaymentState>(i % 8);
         return made;
     }
-    static view::ScheduledRow scheduled(int i, events::ParkedEnd end) {
+    static base::Result<view::Filter> parse(const std::string& text) { return view::Filter::parse(text, view::Scope::payments); }
+    static view::Transaction scheduled(int i, events::ParkedEnd end) {
         const auto record = [&](events::ParkedEnd with) {
             auto made = std::make_shared<events::Record>();
+            made->kind = with == events::ParkedEnd::none ? events::RecordKind::scheduled : events::RecordKind::scheduled_over;
             made->payment = payment(i);
             made->parking = std::make_shared<const events::Parking>(
                 events::Parking{"", "2030-01-01", with, {}, i % 2 == 0 ? events::ParkingReason::review : events::ParkingReason::dated});
             return made;
         };
-        return {node(i), record(events::ParkedEnd::none), end == events::ParkedEnd::none ? nullptr : record(end)};
+        return *view::request_row({node(i), record(events::ParkedEnd::none), end == events::ParkedEnd::none ? nullptr : record(end)});
     }
 
   private slots:
@@ -67,15 +69,15 @@ class FilterLawsTest : public QObject {
     void scheduled_payments() {
         QCOMPARE(violation({"state:waiting", "state:held", "state:cancelled", "state:withdrawn,started", "status:rejected", "state:refused",
                             "state:expired", "state:scheduled", "node:B", "by:ana", "ref:S-1", "amount>300", "Mara"},
-                           &view::ScheduledFilter::parse,
-                           [](const view::ScheduledFilter& filter, int i) {
+                           &parse,
+                           [](const view::Filter& filter, int i) {
                                return filter.matches(scheduled(i, static_cast<events::ParkedEnd>(i % 5)), {});
                            }),
                  QString());
     }
 
     void a_negated_state_does_not_negate_the_next_term() {
-        const auto filter = view::ScheduledFilter::parse("not state:cancelled ref:S-1").value();
+        const auto filter = parse("not state:cancelled ref:S-1").value();
         QVERIFY(filter.matches(scheduled(1, events::ParkedEnd::none), {}));
         QVERIFY(!filter.matches(scheduled(1, events::ParkedEnd::withdrawn), {}));
         QVERIFY(!filter.matches(scheduled(2, events::ParkedEnd::withdrawn), {}));
@@ -85,8 +87,8 @@ class FilterLawsTest : public QObject {
         view::FilterContext context;
         context.now_hlc = QDateTime::fromString("2029-12-31T12:00:00Z", Qt::ISODate).toMSecsSinceEpoch() * 1'000'000;
         const auto row = scheduled(0, events::ParkedEnd::none);
-        QVERIFY(view::ScheduledFilter::parse("due<13h")->matches(row, context));
-        QVERIFY(!view::ScheduledFilter::parse("due<11h")->matches(row, context));
+        QVERIFY(parse("due<13h")->matches(row, context));
+        QVERIFY(!parse("due<11h")->matches(row, context));
     }
 
     void a_name_or_number_that_reads_as_an_expression_is_still_found() {

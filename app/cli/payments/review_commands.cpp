@@ -5,7 +5,7 @@
 #include "cli/payments/business_commands.h"
 #include "events/likeness.h"
 #include "events/series.h"
-#include "view/filter/scheduled_filter.h"
+#include "view/filter/filter.h"
 
 namespace indoubt::cli {
 namespace {
@@ -23,7 +23,7 @@ std::string last_review_day(const client::ParkedPayment& held) {
 }
 
 void list_held(Context& context, client::OperatorClient& client, const ReviewOptions& options) {
-    if (!context.take(view::ScheduledFilter::parse(options.filter))) return;
+    if (!context.take(view::Filter::parse(options.filter, view::Scope::payments))) return;
     const bool all = options.filter.find_first_not_of(" \t") == std::string::npos;
     const auto found = client.scheduled(all ? "state:held" : "(" + options.filter + ") state:held", options.limit);
     if (!context.take(found)) return;

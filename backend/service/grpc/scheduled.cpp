@@ -8,7 +8,8 @@
 #include "service/grpc/handlers.h"
 #include "service/history/past.h"
 #include "service/host/page_token.h"
-#include "view/filter/scheduled_filter.h"
+#include "view/filter/filter.h"
+#include "view/queries/request_rows.h"
 
 namespace indoubt::operators {
 namespace {
@@ -26,7 +27,7 @@ void tell(const view::ScheduledRow& row, v1::ParkedPayment& out) {
 }  // namespace
 
 Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::ListParkedReply& reply) {
-    const auto filter = view::ScheduledFilter::parse(request.filter());
+    const auto filter = view::Filter::parse(request.filter(), view::Scope::payments);
     if (!filter) return to_status(filter.error());
     const view::View view = host.hub().snapshot();
     const view::FilterContext context = filter_context(&view, host.now_ns());
@@ -42,7 +43,7 @@ Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::List
             reached = row.key() == token.substr(11) || row.due() > token.substr(0, 10);
             if (!reached || row.key() == token.substr(11)) continue;
         }
-        if (!filter->matches(row, context)) continue;
+        if (!filter->empty() && !filter->matches(*view::request_row(row), context)) continue;
         ++matched;
         if (listed < limit && bytes < page_bytes_max) {
             auto* added = reply.add_payments();

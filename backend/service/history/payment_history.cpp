@@ -238,6 +238,7 @@ Result<> HistoryReading::open(const FollowerStatus& status, bool needs_actions, 
     }
     const std::int64_t watermark_hlc = m_file ? status.watermark_hlc : 0;
     m_file_hlc = m_file ? status.read_hlc : 0;
+    if (m_file && m_file_hlc >= m_changed_hlc) m_file_hlc = std::max(m_file_hlc, m_now_hlc - 1);
     auto live = live_set(m_view, file(), watermark_hlc);
     if (!live) return live.error();
     m_live = std::move(live->payments);
@@ -312,8 +313,9 @@ Result<HistoryReading> PaymentHistory::read(Needs needs, const read_model::Cance
     const bool needs_actions = needs == Needs::actions;
     const std::int64_t present_hlc = reading.m_now_hlc - 1;
     std::int64_t needed_hlc = std::min(present_hlc, required_hlc(run, reading.m_view));
+    reading.m_changed_hlc = std::min(present_hlc, std::max(hub.changed_hlc(), needed_hlc));
     const auto reached = [&](const FollowerStatus& status) {
-        return status.usable && status.watermark_hlc >= needed_hlc && (!needs_actions || status.read_hlc >= present_hlc);
+        return status.usable && status.watermark_hlc >= needed_hlc && (!needs_actions || status.read_hlc >= reading.m_changed_hlc);
     };
     const auto enough = [&](const FollowerStatus& status) {
         // The follower need not read the payments that the view still has.

@@ -59,6 +59,7 @@ class HistoryReading {
     std::uint64_t m_generation = 0;
     view::View m_view;
     std::int64_t m_now_hlc = 0, m_file_hlc = 0;
+    std::int64_t m_changed_hlc = 0;  // nothing has happened between this time and m_now_hlc
     view::CompleteUntil m_complete_until;
     view::Scope m_scope = view::Scope::attempts;
     bool m_caught_up = false;

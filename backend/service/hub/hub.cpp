@@ -233,7 +233,11 @@ bool Hub::cycle() {
     if (overrun > 0 && !ready.empty()) ready.push_back(overrun_gap(ready.front(), overrun));
     const bool any = !ready.empty();
     m_behind = ready.size() >= patient_events_max;
-    if (any) publish(ready, stopping ? now : edge);
+    if (any) {
+        publish(ready, stopping ? now : edge);
+        const std::lock_guard lock(m_door_mutex);
+        m_changed_hlc = m_host_ns();
+    }
     bool answered = false;
     {
         std::lock_guard lock(m_inbox_mutex);
@@ -363,7 +367,10 @@ std::vector<events::Event> Hub::take_rejected() {
 
 void Hub::turn_away(view::TransactionPtr payment, bool keep) {
     std::lock_guard lock(m_door_mutex);
-    if (keep) m_outage_entries.push_back(view::outage_entry(*payment));
+    if (keep) {
+        m_outage_entries.push_back(view::outage_entry(*payment));
+        m_changed_hlc = m_host_ns();
+    }
     if (m_at_the_door.size() < untaken_max) m_at_the_door.push_back(std::move(payment));
 }
 

@@ -70,6 +70,8 @@ class Hub {
     // What was made before this hlc is in the view, as of the last fold: after catch_up() that is now, or the hub is late. Ages are judged as of
     // then, for what would end them may be on its way.
     std::int64_t watermark() const { return m_edge_done; }
+    // When the hub last took in something that the read model may have to store. It is no earlier than the time of that event.
+    std::int64_t changed_hlc() const { return m_changed_hlc; }
     bool has_other_account_names() const { return m_other_names; }  // as the view says, without waiting for a fold
     bool has_seen_scheduled_payments() const { return m_scheduled_seen; }  // likewise
     // Reads the view as of the last fold. `read` must be quick and must not call the hub.
@@ -165,6 +167,8 @@ class Hub {
     std::atomic<int> m_hurried{0};                      // callers in catch_up(); written with m_inbox_mutex
     std::int64_t m_end_asked = 0;
     std::atomic<std::int64_t> m_edge_done{0};           // written with m_inbox_mutex
+
+    std::atomic<std::int64_t> m_changed_hlc{0};         // written with m_door_mutex
 
     std::vector<events::Event> m_pending;               // hub thread; events from the last edge on: they wait for a later one
     std::int64_t m_pending_from = 0;                    // hub thread; that last edge

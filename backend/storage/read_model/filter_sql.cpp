@@ -172,7 +172,6 @@ class FilterCompiler {
         const bool short_list = node.values.size() <= sql_operands_max;
         switch (node.field) {
             case FilterField::state:
-            case FilterField::node:
             case FilterField::payer_node:
             case FilterField::payee_node:
             case FilterField::refusal:
@@ -187,6 +186,8 @@ class FilterCompiler {
             case FilterField::message:
             case FilterField::record:
                 return by_route(node, exactly("0"));
+            case FilterField::node:
+                return by_route(node, flagged(flag::request));
             case FilterField::status:
                 return statuses(node);
             case FilterField::rule:
@@ -197,7 +198,7 @@ class FilterCompiler {
             case FilterField::reason:
                 return by_route(node, flagged(flag::refusal));
             case FilterField::by:
-                return by_route(node, flagged(flag::acted_on));
+                return by_route(node, flagged(flag::acted_on | flag::request));
             case FilterField::claimed:
                 return by_route(node, flagged(flag::claimed));
             case FilterField::manager:
@@ -228,7 +229,7 @@ class FilterCompiler {
             case FilterField::took:
                 return short_list ? took(node) : SqlCondition{};
             case FilterField::due:
-                return short_list ? flagged(flag::due, sql_within(node, "due", m_context.now_hlc)) : SqlCondition{};
+                return short_list ? due(node) : SqlCondition{};
             case FilterField::at:
             case FilterField::since:
                 return times(node, "begun");
@@ -317,6 +318,12 @@ class FilterCompiler {
         const SqlCondition finished =
             routes([&](const view::Transaction& route) { return !route.open() && view::term_matches(node, route, m_context); });
         return any_of({finished, possibly(flagged(flag::open))});
+    }
+
+    SqlCondition due(const FilterNode& node) {
+        SqlCondition attempts = flagged(flag::due, sql_within(node, "due", m_context.now_hlc));
+        attempts.must = sql_and(attempts.must, sql_not(sql_flags(flag::request)));
+        return any_of({attempts, possibly(flagged(flag::request))});
     }
 
     SqlCondition facts(const FilterNode& node) {

@@ -73,6 +73,7 @@ std::int64_t flags_of(const view::Transaction& payment) {
 
 }  // namespace
 
+static_assert((flag::superseded | flag::request) == 48, "the index payment_hidden names these flags");
 const char* const payment_schema = R"(
 CREATE TABLE payment(id INTEGER PRIMARY KEY, xid BLOB NOT NULL, begun INTEGER NOT NULL, ended INTEGER NOT NULL, age INTEGER NOT NULL,
     due INTEGER NOT NULL, amount INTEGER NOT NULL, currency INTEGER NOT NULL, state INTEGER NOT NULL, flags INTEGER NOT NULL,
@@ -81,6 +82,7 @@ CREATE UNIQUE INDEX payment_xid ON payment(xid);
 CREATE INDEX payment_begun ON payment(begun, flags);
 CREATE INDEX payment_ended ON payment(ended);
 CREATE INDEX payment_flags ON payment(flags) WHERE flags != 0;
+CREATE INDEX payment_hidden ON payment(begun, flags) WHERE flags & 48;
 CREATE TABLE body(id INTEGER PRIMARY KEY, data BLOB NOT NULL, sources BLOB NOT NULL);
 CREATE TABLE route(id INTEGER PRIMARY KEY, data BLOB NOT NULL UNIQUE, type BLOB NOT NULL);
 CREATE VIRTUAL TABLE grams USING fts5(text, content='', columnsize=0, detail=none, tokenize=ascii);

@@ -153,19 +153,22 @@ struct Snapshot::Parts {
         return base::Ok{};
     }
 
-    // The FROM and WHERE clauses for the rows that match. `index` is used unless there are few candidates.
-    Result<std::string> matching(RunningQuery& state, const std::string& index, const std::string& first_condition) {
+    Result<SqlCondition> compile(RunningQuery& state) {
         if (auto loaded = load_routes(); !loaded) return loaded.error();
-        const auto condition = compile_filter(state.query.filter, state.query.context, connection, routes, state.candidates);
-        if (!condition) return condition.error();
-        std::string sql = " FROM payment " + (condition->few ? "NOT INDEXED WHERE id IN " + sql_list(*condition->few) : index + " WHERE 1");
-        sql += " AND " + first_condition + " AND flags & " + std::to_string(hidden_flag(scope)) + " = 0 AND " + condition->may;
+        return compile_filter(state.query.filter, state.query.context, connection, routes, state.candidates);
+    }
+
+    // The FROM and WHERE clauses for the rows that match. `index` is used unless there are few candidates.
+    std::string matching(RunningQuery& state, const SqlCondition& condition, const std::string& index, const std::string& first) const {
+        std::string sql = " FROM payment " + (condition.few ? "NOT INDEXED WHERE id IN " + sql_list(*condition.few) : index + " WHERE 1");
+        sql += " AND " + first + " AND " + condition.may;
         if (excludes) sql += std::string(" AND ") + not_excluded;
-        state.filters_late = state.filters_late && condition->few && condition->must != condition->may;
-        if (condition->must != condition->may && !state.filters_late)
-            sql += " AND CASE WHEN " + condition->must + " THEN 1 ELSE matches(id) END";
+        state.filters_late = state.filters_late && condition.few && condition.must != condition.may;
+        if (condition.must != condition.may && !state.filters_late)
+            sql += " AND CASE WHEN " + condition.must + " THEN 1 ELSE matches(id) END";
         return sql;
     }
+    std::string is_hidden() const { return "flags & " + std::to_string(hidden_flag(scope)); }
 
     // Gives the first column of each row to `visit`, which may run other queries.
     template <class Visit>
@@ -231,9 +234,10 @@ Result<> Snapshot::scan(const view::PaymentQuery& query, std::uint64_t limit, co
         // A few candidates are sorted first, so that only those up to the end of the page are decoded.
         RunningQuery state{.query = query, .filters_late = limit > 0};
         const SqlOrder order = compile_order(query);
-        const auto rows = m_parts->matching(state, order.index, order.after);
-        if (!rows) return rows.error();
-        const std::string sql = "SELECT id" + *rows + " ORDER BY " + order.by +
+        const auto condition = m_parts->compile(state);
+        if (!condition) return condition.error();
+        const std::string rows = m_parts->matching(state, *condition, order.index, order.after + " AND NOT " + m_parts->is_hidden());
+        const std::string sql = "SELECT id" + rows + " ORDER BY " + order.by +
                                 (limit < no_limit && !state.filters_late ? " LIMIT " + std::to_string(limit) : "");
         return m_parts->run(state, sql, order.parameters, [&](std::int64_t id) -> Result<bool> {
             auto payment = m_parts->load(id);
@@ -248,17 +252,17 @@ Result<std::uint64_t> Snapshot::count(const view::Filter& filter, const view::Fi
     return m_parts->unless_cancelled([&]() -> Result<std::uint64_t> {
         const view::PaymentQuery query{filter, context};
         RunningQuery state{query};
-        // SQLite counts a whole table without reading its rows.
-        const std::string hidden = std::to_string(hidden_flag(m_parts->scope));
-        std::string sql =
-            "SELECT (SELECT count(*) FROM payment) - (SELECT count(*) FROM temp.excluded) - count(*) FROM payment INDEXED BY payment_flags "
-            "WHERE flags != 0 AND flags >= " +
-            hidden + " AND flags & " + hidden + " AND " + not_excluded;
-        if (!filter.empty()) {
-            const auto rows = m_parts->matching(state, "", "1");
-            if (!rows) return rows.error();
-            sql = "SELECT count(*)" + *rows;
-        }
+        const auto condition = m_parts->compile(state);
+        if (!condition) return condition.error();
+        const auto count = [&](const std::string& index, const std::string& first) {
+            return "(SELECT count(*)" + m_parts->matching(state, *condition, index, first) + ")";
+        };
+        // SQLite counts a whole table without reading its rows. Testing the flags of each row would double the time for a range.
+        const std::string all = filter.empty() ? "(SELECT count(*) FROM payment) - (SELECT count(*) FROM temp.excluded)" : count("", "1");
+        const std::string sql =
+            "SELECT " + (condition->few || condition->must != condition->may
+                             ? count("", "NOT " + m_parts->is_hidden())
+                             : all + " - " + count("INDEXED BY payment_hidden", "flags & 48 AND " + m_parts->is_hidden()));
         std::uint64_t total = 0;
         const auto counted = m_parts->run(state, sql, {}, [&](std::int64_t number) {
             total = static_cast<std::uint64_t>(number);

@@ -173,6 +173,8 @@ OwnFields fields_of(Scope scope) {
         std::vector<FilterChoice> all;
         for (int i = 0; i < payment_statuses; ++i) all.push_back({word(static_cast<PaymentStatus>(i + 1)), meanings[i]});
         for (const FilterChoice& state : filter_choices(FilterField::state)) all.push_back(state);
+        all.insert(all.end(), {{"waiting", translatable("scheduled or held")}, {"started", translatable("it has an attempt")},
+                               {"in-review", meanings[1]}, {"refused", meanings[2]}, {"withdrawn", meanings[3]}});
         return all;
     }();
     static const FilterFieldInfo state{FilterField::status, "state", FilterType::choice, "state:", translatable("state of the payment"), choices};

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A parsed filter against a payment.
 #include <algorithm>
+#include <chrono>
 
 #include "events/clearing_leg.h"
 #include "events/display_text.h"
+#include "events/likeness.h"
 #include "events/references.h"
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/outcomes/damage.h"
@@ -110,6 +112,25 @@ bool words_match(const FilterValue& value, const Transaction& tx) {
     return needle.within(state_word(tx)) || needle.within(tx.last_event.english());
 }
 
+bool status_matches(const FilterNode& term, const Transaction& tx, const FilterContext& context) {
+    const PaymentStatus status = status_of(tx, context.now_hlc);
+    const bool request = is_request(tx.xid);
+    const std::size_t first = payment_statuses + filter_choices(FilterField::state).size();
+    const auto names = [&](RequestState state, bool holds) { return holds && names_choice(term, first + static_cast<std::size_t>(state)); };
+    return names_choice(term, static_cast<std::size_t>(status) - 1) ||
+           (!request && names_choice(term, payment_statuses + static_cast<std::size_t>(tx.state))) ||
+           names(RequestState::waiting, is_waiting(status)) || names(RequestState::started, !request || is_paid(status)) ||
+           names(RequestState::in_review, status == PaymentStatus::held) || names(RequestState::refused, status == PaymentStatus::rejected) ||
+           names(RequestState::withdrawn, status == PaymentStatus::cancelled);
+}
+
+// A request without a deadline is due on its execution date.
+std::int64_t due_ns(const Transaction& tx) {
+    if (!tx.stored) return tx.next_due_ns();
+    if (tx.payment->due_at_ns != 0) return tx.payment->due_at_ns;
+    return std::chrono::nanoseconds(std::chrono::days(events::day_of(tx.stored->due).value_or(0))).count();
+}
+
 bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& context) {
     switch (fact) {
         case FilterIs::stuck: return tx.stuck(context.now_hlc);
@@ -171,13 +192,11 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
     const events::Payment* payment = tx.payment.get();
     switch (term.field) {
         case FilterField::state: return names_choice(term, tx.state);
-        case FilterField::status:
-            return names_choice(term, static_cast<std::size_t>(status_of(tx, context.now_hlc)) - 1) ||
-                   (!is_request(tx.xid) && names_choice(term, payment_statuses + static_cast<std::size_t>(tx.state)));
+        case FilterField::status: return status_matches(term, tx, context);
         case FilterField::age: return within(term, tx.age_ns(context.now_hlc));
         case FilterField::took: return !tx.open() && within(term, tx.age_ns(context.now_hlc));
         case FilterField::node:
-            return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return tx.xid.coordinator == value.node || tx.branch(value.node) != nullptr; });
+            return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return (tx.stored ? tx.stored->node : tx.xid.coordinator) == value.node || tx.branch(value.node) != nullptr; });
         case FilterField::payer_node: return payment && std::ranges::count(term.values, payer_node(*payment), &FilterValue::node) > 0;
         case FilterField::payee_node: return payment && std::ranges::count(term.values, payee_node(*payment), &FilterValue::node) > 0;
         case FilterField::refusal:
@@ -202,7 +221,7 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
             if (held.empty()) return filter_amount_matches(term, 0, payment->amount.currency);
             return std::any_of(held.begin(), held.end(), [&](const auto& one) { return filter_amount_matches(term, one.second, one.first); });
         }
-        case FilterField::due: return tx.next_due_ns() != 0 && within(term, tx.next_due_ns() - context.now_hlc);
+        case FilterField::due: return due_ns(tx) != 0 && within(term, due_ns(tx) - context.now_hlc);
         case FilterField::ref:
             return payment && (any_text(term, payment->idempotency_key) ||
                                std::any_of(events::reference_kinds.begin(), events::reference_kinds.end(), [&](const events::ReferenceKind& kind) {
@@ -227,7 +246,7 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
             return false;
         }
         case FilterField::waiting: return within(term, context.view ? static_cast<std::int64_t>(context.view->waiting_count(tx.xid)) : 0);
-        case FilterField::by: return tx.order && any_text(term, tx.order->actor);
+        case FilterField::by: return (tx.order && any_text(term, tx.order->actor)) || (tx.stored && any_text(term, payment->by));
         case FilterField::claimed:
             return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return claimed_matches(value, tx.claimed_by, context.actor); });
         case FilterField::at: return time_matches(term, tx.begun_hlc, context);

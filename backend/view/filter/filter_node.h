@@ -100,7 +100,8 @@ struct FilterNode {
 // The fields of a list that does not hold payments. They take precedence over the usual ones, and an error message offers only them.
 using OwnFields = std::span<const FilterFieldInfo>;
 enum class OtherFields : std::uint8_t { accepted, rejected, offered };  // offered: `own` only replaces some of them
-// For payments, the choices of state: are their statuses, followed by the states of their last attempts.
+// For payments, the choices of state: are their statuses, then the states of their last attempts, and then these.
+enum class RequestState : std::uint8_t { waiting, started, in_review, refused, withdrawn };
 OwnFields fields_of(Scope scope);
 base::Result<Filter> parse_filter(std::string_view text, OwnFields own, OtherFields others = OtherFields::accepted);
 

@@ -4,6 +4,7 @@
 // and a rebuild of the history. The service and the console each keep only ten finished payments in memory.
 #include <QDateTime>
 #include <QDir>
+#include <QElapsedTimer>
 #include <QSettings>
 #include <functional>
 #include <map>
@@ -108,6 +109,26 @@ class PaymentStatesTest : public QObject {
         }
     }
 
+    // An open payment is in progress for two seconds. Answers that took longer prove nothing, so another payment is tried.
+    void inProgress() {
+        QObject owner;
+        new console::feed::StoryReader(m_parts->context, &owner);
+        for (int round = 0; round < 10 && !m_seen.contains("in-progress"); ++round) {
+            const std::string key = "K-NOW" + std::to_string(round);
+            m_cluster.client().add_fault("hold YES from A to T", "ana").value();
+            QElapsedTimer age;
+            age.start();
+            submit(key, "stuck");
+            Queue queue(m_parts->context, nullptr);
+            queue.setFilter("state:in-progress");
+            const QStringList expected{QString::fromStdString(key + " in-progress")};
+            const auto shown = [&] { return queue.refresh(), openAll(queue) == expected; };
+            if (QTest::qWaitFor(shown, static_cast<int>(base::limits::stuck_after_ms - age.elapsed()))) m_seen.insert("in-progress");
+            QVERIFY(m_cluster.client().clear_faults(std::nullopt, "ana").ok());
+            submit(key, "paid");
+        }
+    }
+
     void incidents() {
         client::OperatorClient& client = m_cluster.client();
         client::OrderRequest guess{stuck("K-WRONG", "crash after force COMMIT at T"),
@@ -185,20 +206,15 @@ class PaymentStatesTest : public QObject {
             QDir data(QString::fromStdString(m_cluster.path()));
             for (const QString& file : data.entryList({"payments.sqlite*"})) QVERIFY(data.remove(file));
         };
-        const std::vector<std::function<void()>> steps{[this] { start(); },
-                                                       [this] { requestsAndFollowUps(); },
-                                                       [this] { incidents(); },
-                                                       [this] { compare(); },
-                                                       [this] { stop(); },
-                                                       [this] { start(); },
-                                                       [this] { compare(); },
-                                                       [this] { stop(); },
-                                                       rebuild,
-                                                       [this] { start(); },
-                                                       [this] { compare(); }};
+        const std::vector<std::function<void()>> steps{[this] { start(); },      [this] { requestsAndFollowUps(); },
+                                                       [this] { inProgress(); }, [this] { incidents(); },
+                                                       [this] { compare(); },    [this] { stop(); },
+                                                       [this] { start(); },      [this] { compare(); },
+                                                       [this] { stop(); },       rebuild,
+                                                       [this] { start(); },      [this] { compare(); }};
         for (const auto& step : steps)
             if (!QTest::currentTestFailed()) step();
-        QCOMPARE(m_seen.size(), std::size_t{view::payment_statuses - 1});  // "in progress" passes too quickly
+        QCOMPARE(m_seen.size(), std::size_t{view::payment_statuses});
     }
 
   private:
