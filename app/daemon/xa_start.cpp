@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "client/report/own_decisions.h"
 #include "xa/databases/survey.h"
 #include "xa/databases/terminal_password.h"
 #include "xa/takeover/takeover.h"
@@ -28,7 +29,8 @@ base::Result<> require_server(const std::string& environment) {
 
 base::Result<> open_xa_recovery(cluster::ClusterOptions& options) {
     if (auto attached = require_server(options.environment); !attached) return attached;
-    auto opened = recovery::open_with_takeover({.environment = options.environment}, {options.data_directory});
+    auto opened = recovery::open_with_takeover({.environment = options.environment, .ask_clusters = report::own_decisions()},
+                                               {options.data_directory});
     if (!opened) return opened.error();
     options.xa = std::move(*opened);
     const auto snapshot = options.xa->refresh();

@@ -42,6 +42,7 @@ constexpr Policy rpc_table[] = {
     {"ListPeople", Right::look, any_gateway, safe},
     {"GetPositions", Right::look, any_gateway, safe},
 
+    {"CompareStore", Right::look, primary, safe},
     {"ListRules", Right::look, primary, safe},
     {"ListTypes", Right::look, primary, safe},
     {"GetFollowUps", Right::look, primary, safe},
@@ -60,6 +61,7 @@ constexpr Policy rpc_table[] = {
     {"SetAccount", Right::accounts, primary, unsafe, translatable("set account"), "account"},
     {"RecordReconciliation", Right::act, primary, unsafe, translatable("reconcile")},
     {"ResolveDifferences", Right::act, primary, unsafe, translatable("resolve differences")},
+    {"RepairStore", Right::act, primary, safe, translatable("repair store"), "node"},
     {"Settle", Right::act, primary, unsafe, translatable("settlement")},
     {"ControlNode", Right::act, primary, unsafe},
     {"AddFault", Right::act, primary, unsafe, translatable("add fault"), "rule"},

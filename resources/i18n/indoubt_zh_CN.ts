@@ -598,6 +598,10 @@
         <source>Next step: %1.</source>
         <translation>下一步：%1。</translation>
     </message>
+    <message>
+        <source>Check the store...</source>
+        <translation>检查存储...</translation>
+    </message>
 </context>
 <context>
     <name>CountRow</name>
@@ -3907,10 +3911,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>启发式结果与决定相矛盾。决定送达后将记录启发式不一致。</translation>
     </message>
     <message>
-        <source>Balances in external accounts must be corrected there.</source>
-        <translation>外部账户的余额必须在外部系统中更正。</translation>
-    </message>
-    <message>
         <source>The heuristic outcome contradicts the decision. %1 at risk.</source>
         <translation>启发式结果与决定相矛盾。风险金额 %1。</translation>
     </message>
@@ -3969,10 +3969,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>falls by %1</source>
         <translation>减少 %1</translation>
-    </message>
-    <message>
-        <source>Heuristic damage in external accounts cannot be compensated from Indoubt.</source>
-        <translation>外部账户中的启发式不一致无法通过 Indoubt 补偿。</translation>
     </message>
     <message>
         <source>Abort at %1...</source>
@@ -6337,10 +6333,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>heuristic damage of %1 is recorded under your name</source>
         <translation>将以你的名义记录 %1 的启发式不一致</translation>
-    </message>
-    <message>
-        <source>Heuristic damage in external accounts cannot be compensated from Indoubt.</source>
-        <translation>外部账户中的启发式不一致无法通过 Indoubt 补偿。</translation>
     </message>
     <message>
         <source>Reason</source>
@@ -9688,6 +9680,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>built-in ledger, as of %1</source>
         <translation>内置账本，截至 %1</translation>
     </message>
+    <message>
+        <source>Postings at %1...</source>
+        <translation>%1 的分录...</translation>
+    </message>
+    <message>
+        <source>Check the store of %1...</source>
+        <translation>检查 %1 的存储...</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::NettingPicture</name>
@@ -11038,6 +11038,18 @@ All views will show that point in time. The history starts at %1.</source>
         <source>The host of %1 was killed. Its nodes return when indoubtd is started there again.</source>
         <translation>%1 所在的主机已终止。在该主机上重新启动 indoubtd 后，其节点将恢复。</translation>
     </message>
+    <message>
+        <source>Compare the store of %1 with its log...</source>
+        <translation>将 %1 的存储与其日志比较...</translation>
+    </message>
+    <message>
+        <source>finds lost payments and books them again</source>
+        <translation>查找丢失的付款并重新入账</translation>
+    </message>
+    <message>
+        <source>Show the postings to an account of %1...</source>
+        <translation>显示 %1 某账户的分录...</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::ClusterConnection</name>
@@ -12053,6 +12065,69 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::PostingsDialog</name>
+    <message>
+        <source>Postings at %1</source>
+        <translation>%1 的分录</translation>
+    </message>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>payment</source>
+        <translation>笔支付</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>Postings to this account</source>
+        <translation>此账户的分录</translation>
+    </message>
+    <message>
+        <source>The balance and the postings of other applications are unknown.</source>
+        <translation>余额以及其他应用的分录未知。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Show postings</source>
+        <translation>显示分录</translation>
+    </message>
+    <message>
+        <source>Reading the history...</source>
+        <translation>正在读取历史记录...</translation>
+    </message>
+    <message>
+        <source>compensation</source>
+        <translation>补偿</translation>
+    </message>
+    <message>
+        <source>Only the newest %1 are listed.</source>
+        <translation>仅列出最新的 %1 条。</translation>
+    </message>
+    <message>
+        <source>Recent postings may be missing.</source>
+        <translation>可能缺少最近的分录。</translation>
+    </message>
+    <message>
+        <source>Indoubt has made no postings to this account.</source>
+        <translation>Indoubt 未向此账户记过分录。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::ReportCommands</name>
     <message>
         <source>not connected</source>
@@ -12412,6 +12487,97 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>You need the cluster file, its ca.pem and your token (--token-file). To test the hosts, run indoubtctl cluster check.</source>
         <translation>需要集群文件、其 ca.pem 和您的令牌（--token-file）。如需检查主机，请运行 indoubtctl cluster check。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::StoreDialog</name>
+    <message>
+        <source>The store of %1</source>
+        <translation>%1 的存储</translation>
+    </message>
+    <message>
+        <source>action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>booked</source>
+        <translation>入账时间</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>postings</source>
+        <translation>分录</translation>
+    </message>
+    <message>
+        <source>Payments that only one side has</source>
+        <translation>仅一方存在的付款</translation>
+    </message>
+    <message>
+        <source>Skip or book the selected payment</source>
+        <translation>跳过或入账所选付款</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Comparing the store with the log...</source>
+        <translation>正在比较存储与日志...</translation>
+    </message>
+    <message>
+        <source>The first %1 are listed.</source>
+        <translation>仅列出前 %1 笔。</translation>
+    </message>
+    <message>
+        <source>Payments with this bank abort until they are booked again. Skip those that were corrected by hand.</source>
+        <translation>重新入账之前，涉及该银行的付款都会中止。请跳过已手工更正的付款。</translation>
+    </message>
+    <message>
+        <source>Reconcile them before you accept the store, because a retry of one of them would pay again.</source>
+        <translation>接受该存储前请先对账，因为重试其中任何一笔都会再次付款。</translation>
+    </message>
+    <message>
+        <source>Accept it only if it is the right store after all. A branch that it lacks will count as rolled back.</source>
+        <translation>仅在确认这就是正确的存储时才接受。其中缺少的分支将视为已回滚。</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>reconcile</source>
+        <translation>对账</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>skip</source>
+        <translation>跳过</translation>
+    </message>
+    <message>
+        <source>book again</source>
+        <translation>重新入账</translation>
+    </message>
+    <message>
+        <source>Book %1, skip %2</source>
+        <translation>入账 %1 笔，跳过 %2 笔</translation>
+    </message>
+    <message>
+        <source>Accept the store</source>
+        <translation>接受该存储</translation>
+    </message>
+    <message>
+        <source>Changing the store...</source>
+        <translation>正在更改存储...</translation>
     </message>
 </context>
 <context>

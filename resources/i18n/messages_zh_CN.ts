@@ -316,8 +316,12 @@
         <translation>数据库崩溃时可能丢失支付；请设置 %1</translation>
     </message>
     <message>
-        <source>another database connection still holds branch %1; if this persists, end that connection or restart the database server</source>
-        <translation>另一个数据库连接仍持有分支 %1；如果持续如此，请终止该连接或重启数据库服务器</translation>
+        <source>table %1 has no transactions, so an aborted payment would stay booked; run ALTER TABLE %1 ENGINE = InnoDB</source>
+        <translation>表 %1 不支持事务，已中止的付款会保持入账；请执行 ALTER TABLE %1 ENGINE = InnoDB</translation>
+    </message>
+    <message>
+        <source>a procedure has changed a table without transactions, such as MyISAM, for the aborted branch %1; undo that change, convert the table to InnoDB and restart this node</source>
+        <translation>存储过程为已中止的分支 %1 更改了不支持事务的表（如 MyISAM）；请撤销该更改，将表转换为 InnoDB，然后重启此节点</translation>
     </message>
     <message>
         <source>%1 calls are already waiting for a database connection</source>
@@ -336,6 +340,14 @@
         <translation>数据库未在 %1 内应答</translation>
     </message>
     <message>
+        <source>the database is waiting for its synchronous standby</source>
+        <translation>数据库正在等待其同步备库</translation>
+    </message>
+    <message>
+        <source>the database has not finished %1 earlier calls, so no further connection is opened</source>
+        <translation>数据库尚未完成先前的 %1 次调用，因此不再建立新连接</translation>
+    </message>
+    <message>
         <source>the database's locks cannot be read: %1</source>
         <translation>无法读取数据库的锁：%1</translation>
     </message>
@@ -346,6 +358,14 @@
     <message>
         <source>prepared transactions are disabled; set max_prepared_transactions to 200 or more and restart PostgreSQL</source>
         <translation>两阶段事务已禁用；请将 max_prepared_transactions 设为 200 或更大，并重启 PostgreSQL</translation>
+    </message>
+    <message>
+        <source>behind a pooler, a commit might not reach the synchronous standby; set %1 for this user</source>
+        <translation>使用连接池时，提交可能未到达同步备库；请为此用户设置 %1</translation>
+    </message>
+    <message>
+        <source>the wait for the synchronous standby was cancelled</source>
+        <translation>对同步备库的等待已被取消</translation>
     </message>
     <message>
         <source>%1; increase max_prepared_transactions</source>
@@ -362,6 +382,14 @@
     <message>
         <source>%1 is missing or not accessible to this database user, and cannot be created: %2</source>
         <translation>%1 不存在或该数据库用户无权访问，且无法创建：%2</translation>
+    </message>
+    <message>
+        <source>indoubt_journal does not match the log of this participant</source>
+        <translation>indoubt_journal 与该参与者的日志不一致</translation>
+    </message>
+    <message>
+        <source>another database connection still holds branch %1; if this persists, end that connection or restart the database server</source>
+        <translation>另一个数据库连接仍持有分支 %1；如果持续如此，请终止该连接或重启数据库服务器</translation>
     </message>
     <message>
         <source>invalid database address: %1</source>
@@ -1164,6 +1192,14 @@
         <translation>该账户在这些日期的记账超过 %1 笔，超出了对账单的上限</translation>
     </message>
     <message>
+        <source>the store has changed while it was being listed; try again</source>
+        <translation>列出期间存储已发生变化；请重试</translation>
+    </message>
+    <message>
+        <source>nothing was booked; try again</source>
+        <translation>未入账任何付款；请重试</translation>
+    </message>
+    <message>
         <source>the daemon is too old for incident and shift reports; upgrade it</source>
         <translation>守护进程版本过旧，不支持事故报告和班次报告；请升级</translation>
     </message>
@@ -1282,10 +1318,6 @@
     <message>
         <source>release the lock in the database</source>
         <translation>在数据库中释放该锁</translation>
-    </message>
-    <message>
-        <source>correct the external accounts, then forget</source>
-        <translation>更正外部账户，然后清除</translation>
     </message>
     <message>
         <source>They finish when the vote timeout expires at %1.</source>
@@ -2376,6 +2408,34 @@
         <translation>另有 %1 项</translation>
     </message>
     <message>
+        <source>see indoubtctl tx advise %1</source>
+        <translation>请参见 indoubtctl tx advise %1</translation>
+    </message>
+    <message>
+        <source>its cluster has recorded a heuristic outcome; %1</source>
+        <translation>其集群记录了启发式结果；%1</translation>
+    </message>
+    <message>
+        <source>its cluster decided to commit: %1</source>
+        <translation>其集群已决定提交：%1</translation>
+    </message>
+    <message>
+        <source>its cluster decided to roll back: %1</source>
+        <translation>其集群已决定回滚：%1</translation>
+    </message>
+    <message>
+        <source>its cluster has not decided yet; %1</source>
+        <translation>其集群尚未作出决定；%1</translation>
+    </message>
+    <message>
+        <source>its cluster has no record of it</source>
+        <translation>其集群没有它的记录</translation>
+    </message>
+    <message>
+        <source>two copies of its cluster are running, and they disagree</source>
+        <translation>其集群有两个副本在运行，且结论不一致</translation>
+    </message>
+    <message>
         <source>start time</source>
         <translation>开始时间</translation>
     </message>
@@ -3288,16 +3348,28 @@
         <translation>%1（节点运行时才能读取其日志）</translation>
     </message>
     <message>
-        <source>cannot use its external accounts: %1</source>
-        <translation>无法使用其外部账户：%1</translation>
-    </message>
-    <message>
         <source>this data directory is a copy, so it is not attached to the external accounts; if it replaces the original, stop the original and start indoubtd once with --attach-accounts</source>
         <translation>此数据目录是副本，因此未连接外部账户；如果要用它取代原目录，请停止原集群，并以 --attach-accounts 启动一次 indoubtd</translation>
     </message>
     <message>
-        <source>this data directory is a copy, and waits until no branch is prepared in the external accounts</source>
-        <translation>此数据目录是副本，正在等待外部账户中所有已准备的分支结束</translation>
+        <source>cannot use its external accounts: %1</source>
+        <translation>无法使用其外部账户：%1</translation>
+    </message>
+    <message>
+        <source>this data directory is a copy, and is not attached to the external accounts yet</source>
+        <translation>此数据目录是副本，尚未挂接到外部账户</translation>
+    </message>
+    <message>
+        <source>the node is stopping</source>
+        <translation>节点正在停止</translation>
+    </message>
+    <message>
+        <source>the store no longer matches the log, and is being compared with it</source>
+        <translation>存储与日志不再一致，正在进行比较</translation>
+    </message>
+    <message>
+        <source>%1; see indoubtctl participant compare %2</source>
+        <translation>%1；请参见 indoubtctl participant compare %2</translation>
     </message>
     <message>
         <source>this data directory is a copy, and cannot know what the original decided; commit or roll back the prepared branches by hand (%1 left, including %2)</source>
@@ -3326,6 +3398,10 @@
     <message>
         <source>its log failed: %1</source>
         <translation>日志故障：%1</translation>
+    </message>
+    <message>
+        <source>node %1 has no external accounts</source>
+        <translation>节点 %1 没有外部账户</translation>
     </message>
     <message>
         <source>node %1 is overloaded (%2 inputs queued); try again in a second</source>
@@ -3358,6 +3434,58 @@
     <message>
         <source>older trace of this payment was overwritten</source>
         <translation>这笔支付较早的跟踪事件已被覆盖</translation>
+    </message>
+    <message>
+        <source>the store has every commit of the log</source>
+        <translation>存储包含日志中的全部提交</translation>
+    </message>
+    <message>
+        <source>the service does not implement ListCommitted, so a wrong store and lost commits are not noticed</source>
+        <translation>该服务未实现 ListCommitted，因此无法发现错误的存储和丢失的提交</translation>
+    </message>
+    <message>
+        <source>this is not the store that the participant has used, so nothing is changed in it; check the address</source>
+        <translation>这不是该参与者使用过的存储，因此不会更改其中的任何内容；请检查地址</translation>
+    </message>
+    <message>
+        <source>the store has lost 1 committed payment</source>
+        <translation>存储丢失了 1 笔已提交的付款</translation>
+    </message>
+    <message>
+        <source>the store has lost %1 committed payments</source>
+        <translation>存储丢失了 %1 笔已提交的付款</translation>
+    </message>
+    <message>
+        <source>the store has 1 payment that this copy of the cluster does not know</source>
+        <translation>存储中有 1 笔此集群副本不知道的付款</translation>
+    </message>
+    <message>
+        <source>the store has %1 payments that this copy of the cluster does not know</source>
+        <translation>存储中有 %1 笔此集群副本不知道的付款</translation>
+    </message>
+    <message>
+        <source>the store is accepted, but has no journal; restart node %1 to create its tables</source>
+        <translation>已接受该存储，但其中没有流水表；请重启节点 %1 以创建各表</translation>
+    </message>
+    <message>
+        <source>the store has changed since the preview: %1</source>
+        <translation>预览之后存储已发生变化：%1</translation>
+    </message>
+    <message>
+        <source>cannot book %1 again: %2</source>
+        <translation>无法重新入账 %1：%2</translation>
+    </message>
+    <message>
+        <source>the index of the log is not complete yet</source>
+        <translation>日志索引尚不完整</translation>
+    </message>
+    <message>
+        <source>record %1 of the log cannot be read</source>
+        <translation>无法读取日志记录 %1</translation>
+    </message>
+    <message>
+        <source>the log does not have the legs of %1</source>
+        <translation>日志中没有 %1 的分录</translation>
     </message>
     <message>
         <source>timed out opening the initial accounts</source>
@@ -3968,10 +4096,6 @@
         <translation>无需补偿：%1 上的强制结果与决定一致</translation>
     </message>
     <message>
-        <source>compensation needs the built-in ledger; correct the balances in the external accounts of %1, and then forget the branch</source>
-        <translation>补偿需要内置账本；请在 %1 的外部账户中更正余额，然后清除该分支</translation>
-    </message>
-    <message>
         <source>the branch at %1 has already voted and can no longer vote NO</source>
         <translation>%1 上的分支已投票，不能再投 NO</translation>
     </message>
@@ -4416,6 +4540,10 @@
         <translation>节点 %1 上没有 %2 的进行中分支</translation>
     </message>
     <message>
+        <source>the external accounts of %1 are still booking an earlier action; try again shortly</source>
+        <translation>%1 的外部账户仍在为先前的操作入账；请稍后重试</translation>
+    </message>
+    <message>
         <source>%1 carried out at %2</source>
         <translation>%1 已在 %2 执行</translation>
     </message>
@@ -4426,6 +4554,14 @@
     <message>
         <source>set account</source>
         <translation>修改账户</translation>
+    </message>
+    <message>
+        <source>the service of %1 does not implement Book; correct the balances there, and then forget the branch</source>
+        <translation>%1 的服务未实现 Book；请在该处更正余额，然后遗忘该分支</translation>
+    </message>
+    <message>
+        <source>the external accounts of %1 have not confirmed the compensation: %2. Compensate again; it is booked at most once</source>
+        <translation>%1 的外部账户尚未确认补偿：%2。请再次补偿；补偿最多入账一次</translation>
     </message>
     <message>
         <source>the external accounts still had a branch of %1, which has now ended with %2</source>
@@ -8812,6 +8948,10 @@
         <translation>处理差异</translation>
     </message>
     <message>
+        <source>repair store</source>
+        <translation>修复存储</translation>
+    </message>
+    <message>
         <source>add fault</source>
         <translation>注入故障</translation>
     </message>
@@ -9082,6 +9222,10 @@
     <message>
         <source>a branch of payment %1 was forced to roll back, so it was not paid in full; compensate it first</source>
         <translation>支付 %1 的一个分支被强制回滚，因此未全额支付；请先补偿</translation>
+    </message>
+    <message>
+        <source>a branch of payment %1 was rolled back and then forgotten without compensation, so it was not paid in full; make a separate payment instead</source>
+        <translation>付款 %1 的一个分支已回滚，且未经补偿即被遗忘，因此未全额支付；请另行发起一笔付款</translation>
     </message>
     <message>
         <source>the authorisation has expired and can only be released</source>
@@ -10270,6 +10414,26 @@
     <message>
         <source>action: must be agent, fund, cap, close window, settle, credit, guarantee or repay</source>
         <translation>action：应为 agent、fund、cap、close window、settle、credit、guarantee 或 repay</translation>
+    </message>
+    <message>
+        <source>node %1 is still comparing its store; try again later</source>
+        <translation>节点 %1 仍在比较其存储；请稍后重试</translation>
+    </message>
+    <message>
+        <source>accept store %1 as it is</source>
+        <translation>按现状接受存储 %1</translation>
+    </message>
+    <message>
+        <source>repair store %1: book %2, skip %3</source>
+        <translation>修复存储 %1：入账 %2 笔，跳过 %3 笔</translation>
+    </message>
+    <message>
+        <source>book, skip, accept: give either 1 to %1 ids, or a state in which the store differs</source>
+        <translation>book, skip, accept：请给出 1 至 %1 个 ID，或存储不一致时所处的状态</translation>
+    </message>
+    <message>
+        <source>reason: required to repair a store</source>
+        <translation>reason：修复存储时必须填写</translation>
     </message>
     <message>
         <source>reason: required to change payment types</source>
@@ -11882,6 +12046,10 @@
     <message>
         <source>stability</source>
         <translation>稳定性</translation>
+    </message>
+    <message>
+        <source>lock order</source>
+        <translation>加锁顺序</translation>
     </message>
     <message>
         <source>commit validity</source>
@@ -13532,6 +13700,14 @@
         <translation>已支付，已全额退回</translation>
     </message>
     <message>
+        <source>scheduled or held</source>
+        <translation>已排期或待审核</translation>
+    </message>
+    <message>
+        <source>it has an attempt</source>
+        <translation>已有一次尝试</translation>
+    </message>
+    <message>
         <source>¥ is ambiguous: write JPY or CNY</source>
         <translation>¥ 有歧义：请写 JPY 或 CNY</translation>
     </message>
@@ -13792,8 +13968,8 @@
         <translation>已在 Indoubt 之外回滚</translation>
     </message>
     <message>
-        <source>Correct the balances in the external accounts of %1, and then forget the branch. Compensation needs the built-in ledger.</source>
-        <translation>请在 %1 的外部账户中更正余额，然后清除该分支。补偿需要内置账本。</translation>
+        <source>If the balances in the external accounts of %1 are corrected by hand, forget the branch and do not compensate it.</source>
+        <translation>如果已手工更正 %1 的外部账户余额，请遗忘该分支，不要再补偿。</translation>
     </message>
     <message>
         <source>the coordinator crashed before it logged this payment</source>
@@ -14856,6 +15032,18 @@
         <translation>参与者得知决定后会立即处理它，并将手动处理记录为启发式结果</translation>
     </message>
     <message>
+        <source>in dtm's store, as the status of the global transaction %1: submitted and succeed mean commit, aborting and failed mean rollback</source>
+        <translation>在 dtm 的存储中，即全局事务 %1 的状态：submitted 和 succeed 表示提交，aborting 和 failed 表示回滚</translation>
+    </message>
+    <message>
+        <source>a missing record proves nothing, because dtm deletes old ones</source>
+        <translation>缺少记录不能说明任何问题，因为 dtm 会删除旧记录</translation>
+    </message>
+    <message>
+        <source>dtm calls the application until it has ended the branch</source>
+        <translation>dtm 会反复调用应用，直到应用结束该分支</translation>
+    </message>
+    <message>
         <source>in the latest completed checkpoint or savepoint of job %1</source>
         <translation>在作业 %1 最近完成的检查点或保存点中</translation>
     </message>
@@ -14878,6 +15066,10 @@
     <message>
         <source>only the job's checkpoint holds the decision, so restore the job if you can. A rollback loses rows that the checkpoint covers, and a commit duplicates rows that it does not cover</source>
         <translation>决定只保存在作业的检查点中，因此请尽量恢复该作业。回滚会丢失检查点已包含的行，提交会使检查点未包含的行重复</translation>
+    </message>
+    <message>
+        <source>its cluster cannot be asked; start it, or name it with --connect</source>
+        <translation>无法询问其集群；请启动该集群，或用 --connect 指定</translation>
     </message>
     <message>
         <source>the transaction manager's records contradict each other: %1</source>
@@ -15232,6 +15424,10 @@
         <translation>其结果尚不确定：%1</translation>
     </message>
     <message>
+        <source>it is a payment of Indoubt, and %1</source>
+        <translation>这是 Indoubt 的付款，且%1</translation>
+    </message>
+    <message>
         <source>no transaction manager's log confirms this outcome. Make sure that the manager is stopped or has abandoned the transaction</source>
         <translation>没有事务管理器的日志能证实此结果。请确认事务管理器已停止或已放弃该事务</translation>
     </message>
@@ -15510,6 +15706,22 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>correct the external accounts, then forget</source>
+        <translation type="vanished">更正外部账户，然后清除</translation>
+    </message>
+    <message>
+        <source>this data directory is a copy, and waits until no branch is prepared in the external accounts</source>
+        <translation type="vanished">此数据目录是副本，正在等待外部账户中所有已准备的分支结束</translation>
+    </message>
+    <message>
+        <source>compensation needs the built-in ledger; correct the balances in the external accounts of %1, and then forget the branch</source>
+        <translation type="vanished">补偿需要内置账本；请在 %1 的外部账户中更正余额，然后清除该分支</translation>
+    </message>
+    <message>
+        <source>Correct the balances in the external accounts of %1, and then forget the branch. Compensation needs the built-in ledger.</source>
+        <translation type="vanished">请在 %1 的外部账户中更正余额，然后清除该分支。补偿需要内置账本。</translation>
     </message>
     <message>
         <source>The remaining %1 is no longer reserved.</source>

@@ -10,6 +10,7 @@
 
 #include "cli/accounts/account_bookings.h"
 #include "cli/accounts/accounts.h"
+#include "cli/accounts/external_history.h"
 #include "cli/accounts/statement_commands.h"
 #include "cli/common/csv_lists.h"
 #include "cli/common/json.h"
@@ -237,6 +238,11 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
     if (!context.take(at)) return;
     auto* client = context.client();
     if (!client) return;
+    if (!only_head && *at == 0) {
+        const auto external = client::external_history(*client, options.account, options.bookings);
+        if (!context.take(external)) return;
+        if (*external) return print_external_history(context, **external);
+    }
     auto found = client->history(base::account_number(options.account));
     if (!context.take(found)) return;
     name_others(context, *client, found->account);

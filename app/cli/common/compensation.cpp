@@ -44,10 +44,9 @@ Json to_json(const std::vector<Owed>& owed) {
 }
 
 bool print_corrections(const events::ClusterShape* shape, const view::Transaction& tx) {
-    const view::DamageRepair repair = view::damage_repair(shape, tx);
-    for (const base::NodeId node : repair.correct)
-        say("{}\nAfter the correction: indoubtctl tx forget {} --branch {} --reason TEXT\n", view::correction_text(node), tx.xid.text(), node.name());
-    return !repair.compensate.empty();
+    for (const base::NodeId node : view::correctable(shape, tx))
+        say("{}\nAfter such a correction: indoubtctl tx forget {} --branch {} --reason TEXT\n", view::correction_text(node), tx.xid.text(), node.name());
+    return std::ranges::any_of(tx.branches, [&](const view::Branch& branch) { return view::damage_open(tx, branch); });
 }
 
 bool print_corrections(client::OperatorClient& client, const view::Transaction& tx) {

@@ -11,6 +11,7 @@
 #include "base/spawn.h"
 #include "cli/common/confirm.h"
 #include "cli/participant/rules.h"
+#include "cli/participant/store_commands.h"
 
 namespace indoubt::cli {
 namespace {
@@ -99,9 +100,9 @@ void check_participant(Context& context, const ParticipantOptions& options) {
 
 void add_participant_commands(CLI::App& app, Context& context) {
     const auto options = std::make_shared<ParticipantOptions>();
+    auto* participant = add_group(app, "participant", "test, compare and repair your own service or database");
     auto* check =
-        add_group(app, "participant", "test your own service or database as a participant")
-            ->add_subcommand("check", "test a service or database against the accounts contract; exits with 1 if it breaks a rule");
+        participant->add_subcommand("check", "test a service or database against the accounts contract; exits with 1 if it breaks a rule");
     check->add_option("address", options->target.address, "grpc://HOST:PORT, or a postgresql://, mariadb:// or mysql:// address")
         ->type_name("ADDRESS")
         ->required();
@@ -122,6 +123,7 @@ void add_participant_commands(CLI::App& app, Context& context) {
         ->capture_default_str();
     check->add_flag("--yes", options->yes, "do not ask for confirmation");
     check->callback([options, &context] { check_participant(context, *options); });
+    add_store_commands(*participant, context);
 }
 
 }  // namespace indoubt::cli

@@ -140,7 +140,7 @@ void advise(Context& context, const base::Xid& xid) {
             evidence.push_back({{"node", full_name(one.node)}, {"coordinator", one.coordinator}, {"reached", one.reached}, {"says", commit::word(one)}, {"record", nullable(static_cast<std::int64_t>(one.lsn))}, {"as_of_ns", nullable(one.as_of_ns)}});
         return context.print(with_coverage({{"xid", xid.text()}, {"verdict", commit::word(advice.verdict)}, {"reason", xa ? there.reason : advice::reason_of(advice).english()}, {"what_to_do", xa ? Json(there.title) : Json()}, {"next", nullable(next)},
                                             {"to_tell", names_of(advice.to_tell)}, {"would_settle", names_of(advice.would_settle)}, {"rests_on", names_of(advice.rests_on)}, {"forced_against_it", names_of(against.branches)}, {"tell_customer", customer},
-                                            {"awaited_booking", nullable(view::booking_text(known, *payment).english())}, {"correct_externally", names_of(view::damage_repair(known.shape(), *payment).correct)}, {"evidence", evidence}}, coverage));
+                                            {"awaited_booking", nullable(view::booking_text(known, *payment).english())}, {"correct_externally", names_of(view::correctable(known.shape(), *payment))}, {"evidence", evidence}}, coverage));
     }
     if (xa) {
         say_xa(there);

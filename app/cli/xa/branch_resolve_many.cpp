@@ -191,6 +191,7 @@ void resolve_matching_branches(Context& context, const BranchOptions& options) {
     wait_for_managers(context, *matches);
     request->by.actor = context.actor;
     // Repeating an interrupted command then confirms the branches that it had already sent. Advice is no such confirmation.
+    request->by_filter = true;
     request->previewed = request->resolution.has_value();
     const auto preview = preview_matching(*inspection->recovery, *request);
     if (!context.take(preview)) return;

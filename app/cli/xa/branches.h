@@ -15,6 +15,7 @@ struct BranchOptions {
     std::vector<std::string> decisions;
     bool commit = false, rollback = false, as_advised = false, yes = false, prometheus = false;
     std::size_t limit = 100;
+    std::vector<client::Connection> clusters;  // to ask about Indoubt's own branches, beside those that run here
 };
 
 void list_branches(Context& context, const BranchOptions& options);

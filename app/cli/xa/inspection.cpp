@@ -9,6 +9,7 @@
 #include "cli/xa/daemon_link.h"
 #include "cli/xa/xa_text.h"
 #include "client/api/running.h"
+#include "client/report/own_decisions.h"
 #include "xa/databases/terminal_password.h"
 #include "xa/recovery/copy_time.h"
 #include "xa/recovery/filter.h"
@@ -25,6 +26,7 @@ base::Error no_server_attached() {
 base::Result<std::shared_ptr<recovery::Recovery>> open_recovery(const BranchOptions& options, const databases::Password& password) {
     recovery::Options wanted;
     wanted.password = password;
+    wanted.ask_clusters = report::own_decisions(options.clusters);
     for (const std::string& directory : options.decisions) {
         if (const auto logs = databases::Decisions::read(directory); !logs) return logs.error();
         wanted.logs.push_back(directory);
@@ -56,7 +58,9 @@ base::Result<Inspection> inspect(const BranchOptions& options, const databases::
 }
 
 std::optional<Inspection> inspect(Context& context, const BranchOptions& options) {
-    auto inspection = inspect(options, databases::terminal_password);
+    BranchOptions named = options;
+    named.clusters = context.targets();
+    auto inspection = inspect(named, databases::terminal_password);
     if (!context.take(inspection)) return std::nullopt;
     for (const Text& warning : inspection->snapshot->warnings) context.message(warning);
     for (const auto& server : inspection->snapshot->servers) {

@@ -10,6 +10,9 @@
 #include "feed/text/reasons.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "shell/dialogs/postings_dialog.h"
+#include "shell/dialogs/store_dialog.h"
+#include "view/fold/accounts/external.h"
 
 namespace indoubt::console::shell {
 
@@ -89,6 +92,13 @@ void ClusterCommands::addNode(const view::NodeRow& row) {
     add("pause", tr("Suspend %1"), theme::Glyph::Suspended, NodeAction::pause, tr("%1 is suspended."),
         [=, this] { return !sandbox().isEmpty() ? sandbox() : state() != NodeState::up ? tr("the node is not running") : QString(); });
     add("resume", tr("Resume %1"), theme::Glyph::Play, NodeAction::resume, tr("%1 resumed."), [=] { return state() != NodeState::suspended ? tr("the node is not suspended") : QString(); });
+    if (view::is_external(m_context.feed->newest(), node)) {
+        auto* window = qobject_cast<QWidget*>(parent());
+        m_context.commands->add(m_nodeCommands, {"node.store." + id, tr("Compare the store of %1 with its log...").arg(id), tr("finds lost payments and books them again"), {}, theme::Glyph::Check,
+                                                 [=, this] { (new StoreDialog(m_context, node, window))->open(); }, {}});
+        m_context.commands->add(m_nodeCommands, {"node.postings." + id, tr("Show the postings to an account of %1...").arg(id), title, {}, theme::Glyph::None,
+                                                 [=, this] { (new PostingsDialog(m_context, node, window))->open(); }, {}});
+    }
     if (m_hasHosts)
         add("kill-host", tr("Kill the host of %1"), theme::Glyph::Crash, NodeAction::kill_host,
             tr("The host of %1 was killed. Its nodes return when indoubtd is started there again."), sandbox);

@@ -21,7 +21,14 @@ struct BranchIds {
     std::string id(const base::Xid& xid) const;
     // Returns nothing for an id of another participant, cluster or program.
     std::optional<base::Xid> parse(std::string_view text) const;
+    // Every id of a branch sorts between these two.
+    std::string first() const;
+    std::string last() const { return first() + "g"; }
+    // The id whose presence shows that a store belongs to this participant.
+    std::string store() const;
 };
+
+inline constexpr std::size_t listed_ids_max = 2048;  // in one look_up
 
 struct Settings {
     std::string address;
@@ -31,6 +38,7 @@ struct Settings {
     // These are called on any thread, but not after the adapter's destructor has returned. They must not block.
     std::function<void(ports::AccountsAnswer)> answered;
     std::function<void(ports::AccountsWait)> waiting;
+    bool install = true;  // a database gets the tables and procedures that it lacks
 };
 
 }  // namespace indoubt::adapter

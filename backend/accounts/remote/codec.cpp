@@ -134,6 +134,10 @@ std::string method_name(AccountsMethod method) {
             return "Commit";
         case AccountsMethod::abort:
             return "Abort";
+        case AccountsMethod::book:
+            return "Book";
+        case AccountsMethod::look_up:
+            return "ListCommitted";
         case AccountsMethod::recover:
             break;
     }
@@ -141,25 +145,42 @@ std::string method_name(AccountsMethod method) {
 }
 
 std::string encode_request(const ports::AccountsCall& call, const adapter::Settings& settings) {
-    if (call.method == AccountsMethod::prepare) {
+    const auto with_required = [&call](auto& request) {
+        for (const std::string& id : call.required) request.add_required(id);
+        return request.SerializeAsString();
+    };
+    if (call.method == AccountsMethod::look_up) {
+        v1::ListCommittedRequest request;
+        for (const std::string& id : call.ids) request.add_ids(id);
+        if (call.ids.empty()) {
+            request.set_after(call.id);
+            request.set_before(settings.ids.last());
+            request.set_limit(adapter::listed_ids_max);
+        }
+        return request.SerializeAsString();
+    }
+    if (call.method == AccountsMethod::prepare || call.method == AccountsMethod::book) {
         v1::PrepareRequest request;
-        request.set_branch_id(settings.ids.id(call.xid));
+        request.set_branch_id(call.method == AccountsMethod::book ? call.id : settings.ids.id(call.xid));
         request.set_lock_timeout_ms(settings.lock_timeout_ms);
         encode_payment(*call.payment, request);
-        return request.SerializeAsString();
+        return with_required(request);
     }
     if (call.method == AccountsMethod::recover) {
         v1::RecoverRequest request;
         for (const base::Xid& xid : call.expected) request.add_expected(settings.ids.id(xid));
-        return request.SerializeAsString();
+        return with_required(request);
     }
     v1::EndBranchRequest request;
     request.set_branch_id(settings.ids.id(call.xid));
-    return request.SerializeAsString();
+    return with_required(request);
 }
 
 base::Result<ports::AccountsAnswer> decode_reply(const ports::AccountsCall& call, const std::string& bytes, const adapter::BranchIds& ids) {
-    if (call.method == AccountsMethod::prepare) {
+    if (call.method == AccountsMethod::look_up) {
+        if (v1::ListCommittedReply reply; reply.ParseFromString(bytes))
+            return ports::AccountsAnswer{.method = call.method, .committed = {reply.committed().begin(), reply.committed().end()}};
+    } else if (call.method == AccountsMethod::prepare || call.method == AccountsMethod::book) {
         if (v1::PrepareReply reply; reply.ParseFromString(bytes)) return decode_vote(call, reply);
     } else if (call.method == AccountsMethod::recover) {
         if (v1::RecoverReply reply; reply.ParseFromString(bytes)) return decode_branches(call, reply, ids);

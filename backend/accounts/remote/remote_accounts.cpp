@@ -133,7 +133,12 @@ class RemoteAccounts final : public ports::Accounts {
 
     ports::AccountsAnswer answer_of(const Rpc& rpc) const {
         const auto failure = [&rpc](Text text) {
-            return ports::AccountsAnswer{.method = rpc.call.method, .xid = rpc.call.xid, .failed = true, .text = std::move(text)};
+            return ports::AccountsAnswer{.method = rpc.call.method,
+                                         .xid = rpc.call.xid,
+                                         .failed = true,
+                                         .text = std::move(text),
+                                         .mismatch = rpc.status.error_code() == grpc::DATA_LOSS && !rpc.call.required.empty(),
+                                         .unsupported = rpc.status.error_code() == grpc::UNIMPLEMENTED};
         };
         const std::string method = method_name(rpc.call.method);
         if (!rpc.status.ok()) return failure(describe(method, rpc.status));

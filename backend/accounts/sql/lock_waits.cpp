@@ -38,6 +38,7 @@ ports::AccountsWait explain_wait(const ports::AccountsCall& call, std::int64_t s
     else if (!legs.empty() && std::ranges::all_of(legs, [&](const events::Leg& leg) { return leg.name() == legs.front().name(); }))
         wait.account = legs.front().name();
 
+    wait.foreign = wait.blocker.empty() && !(holder->prepared && holder->branch.empty());
     if (!wait.blocker.empty())
         wait.text = msg("payment %1 holds a database lock", wait.blocker.short_text());
     else if (!holder->branch.empty())

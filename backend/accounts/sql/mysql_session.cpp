@@ -5,6 +5,7 @@
 
 #include "accounts/sql/schema.h"
 #include "accounts/sql/session.h"
+#include "accounts/sql/storage_engines.h"
 #include "xa/databases/mariadb_connection.h"
 
 namespace indoubt::sql {
@@ -16,8 +17,9 @@ using databases::MariadbConnection;
 using events::Outcome;
 
 // The servers' error numbers.
-constexpr unsigned table_exists = 1050, lock_wait_timeout = 1205, procedure_exists = 1304, unknown_xid = 1397, xa_failure = 1401,
-                   xa_rolled_back = 1402, lock_not_free = 3572;
+constexpr unsigned bad_null = 1048, table_exists = 1050, duplicate_key = 1062, no_such_table = 1146, incomplete_rollback = 1196,
+                   lock_wait_timeout = 1205, procedure_exists = 1304, unknown_xid = 1397, xa_failure = 1401, xa_rolled_back = 1402,
+                   lock_not_free = 3572;
 
 class MysqlSession final : public Session {
   public:
@@ -76,6 +78,17 @@ class MysqlSession final : public Session {
         return waits;
     }
 
+    Result<std::vector<BusySession>> busy_sessions(const adapter::BranchIds& ids) override {
+        const auto rows = m_connection.ask("SELECT id, info LIKE '%" + ids.first() +
+                                           "%', lower(state) LIKE '%semi-sync%' FROM information_schema.processlist "
+                                           "WHERE user = substring_index(user(), '@', 1) AND command <> 'Sleep' AND id <> connection_id()");
+        if (!rows) return rows.error();
+        std::vector<BusySession> sessions;
+        for (const databases::Row& row : *rows)
+            sessions.push_back({databases::number<std::int64_t>(row, 0), databases::text(row, 1) == "1", databases::text(row, 2) == "1"});
+        return sessions;
+    }
+
   private:
     Result<databases::Row> first_row(const std::string& query) {
         const auto rows = m_connection.ask(query);
@@ -105,6 +118,33 @@ class MysqlSession final : public Session {
             unsuitable = msg("the database could lose payments in a crash; set %1", "innodb_flush_log_at_trx_commit = 1");
         else if (databases::text(*row, 2) != "1")
             unsuitable = msg("the database could lose payments in a crash; set %1", "sync_binlog = 1");
+        return check_tables();
+    }
+
+    Result<> check_tables() {
+        const auto tables = m_connection.ask(unsafe_tables_query);
+        if (!tables) return tables.error();
+        m_has_unsafe_tables = !tables->empty();
+        if (!m_has_unsafe_tables) return base::Ok{};
+        const auto programs = m_connection.ask(stored_programs_query);
+        if (!programs) return programs.error();
+        if (const std::string table = written_table(*tables, *programs); !table.empty())
+            unsuitable =
+                msg("table %1 has no transactions, so an aborted payment would stay booked; run ALTER TABLE %1 ENGINE = InnoDB", table);
+        return base::Ok{};
+    }
+
+    // Call it after a rollback. It finds the writes that check_tables() cannot see.
+    Result<> note_harm(const std::string& branch) {
+        if (m_connection.warnings() == 0) return base::Ok{};
+        const auto warnings = m_connection.ask("SHOW WARNINGS");
+        if (!warnings) return warnings.error();
+        if (std::ranges::any_of(*warnings,
+                                [](const databases::Row& row) { return databases::number<unsigned>(row, 1) == incomplete_rollback; }))
+            m_harm =
+                msg("a procedure has changed a table without transactions, such as MyISAM, for the aborted branch %1; undo that "
+                    "change, convert the table to InnoDB and restart this node",
+                    branch);
         return base::Ok{};
     }
 
@@ -127,7 +167,7 @@ class MysqlSession final : public Session {
         return m_connection.ask("XA " + verb + " '" + branch + "'");
     }
 
-    Result<> post(const Posting& posting) {
+    Result<> call_procedure(const Posting& posting) {
         if (posting.check)
             if (const auto saved = m_connection.ask("SAVEPOINT indoubt_check"); !saved) return saved.error();
         const auto called = m_connection.execute(
@@ -138,24 +178,46 @@ class MysqlSession final : public Session {
         return base::Ok{};
     }
 
-    Result<Vote> prepare(const std::string& branch, const std::vector<Posting>& postings) override {
-        if (const auto started = xa("START", branch); !started) return started.error();
-        if (const auto noted = m_connection.execute("INSERT INTO indoubt_journal (branch) VALUES (?)", {branch}); !noted)
-            return refuse(branch, noted.error(), nullptr);
-        for (const Posting& posting : postings)
-            if (const auto posted = post(posting); !posted) return refuse(branch, posted.error(), &posting);
+    // It violates the primary key's NOT NULL unless all required ids are there. At READ COMMITTED, reading them takes no locks.
+    Result<databases::Rows> write_journal(const Work& work) {
+        const std::string time = work.postings.empty() ? std::string("'") + never_pruned + "'" : "now()";
+        return m_connection.ask(
+            "INSERT INTO indoubt_journal (branch, prepared_at) SELECT if(count(*) = " + std::to_string(work.required.size()) + ", '" +
+            work.id + "', NULL), " + time + " FROM indoubt_journal WHERE " + (work.required.empty() ? "FALSE" : one_of(work.required)));
+    }
+
+    Result<Vote> post(const Work& work) override {
+        if (const auto started = work.prepares ? xa("START", work.id) : m_connection.ask("BEGIN"); !started) return started.error();
+        if (const auto noted = write_journal(work); !noted) {
+            if (m_connection.error_number() == bad_null) return mismatch();
+            if (m_connection.error_number() != duplicate_key || work.prepares) return refuse(work, noted.error(), nullptr);
+            return m_connection.ask("ROLLBACK") ? Result<Vote>(Vote{}) : noted.error();
+        }
+        for (const Posting& posting : work.postings)
+            if (const auto posted = call_procedure(posting); !posted) return refuse(work, posted.error(), &posting);
+        // The procedures may have rights to tables that this user cannot see, so each session checks at least once.
+        if (!work.postings.empty() && (!std::exchange(m_rollback_checked, true) || m_has_unsafe_tables)) {
+            for (const char* statement : {"SAVEPOINT indoubt_check", "ROLLBACK TO indoubt_check"})
+                if (const auto done = m_connection.ask(statement); !done) return done.error();
+            if (const auto noted = note_harm(work.id); !noted) return noted.error();
+            if (!m_harm.empty()) return refuse(work, base::failed_precondition(m_harm), nullptr);
+        }
+        if (!work.prepares) {
+            const auto committed = m_connection.ask("COMMIT /* " + work.id + " */");
+            return committed ? Result<Vote>(Vote{}) : committed.error();
+        }
         for (const char* verb : {"END", "PREPARE"})
-            if (const auto done = xa(verb, branch); !done) return done.error();
+            if (const auto done = xa(verb, work.id); !done) return done.error();
         m_attached = !m_detaches;
         return Vote{};
     }
 
-    Result<Vote> refuse(const std::string& branch, const base::Error& error, const Posting* posting) {
+    Result<Vote> refuse(const Work& work, const base::Error& error, const Posting* posting) {
         if (error.code == ErrorCode::unavailable) return error;
         Vote vote = vote_after_error(is_lock_error() ? lock_timeout_state : m_connection.state(), error.message, posting);
-        static_cast<void>(xa("END", branch));  // This fails after a deadlock, but the rollback is still needed.
-        if (!xa("ROLLBACK", branch)) return error;
-        return vote;
+        if (work.prepares) static_cast<void>(xa("END", work.id));  // This fails after a deadlock, but the rollback is still needed.
+        if (!(work.prepares ? xa("ROLLBACK", work.id) : m_connection.ask("ROLLBACK")) || !note_harm(work.id)) return error;
+        return m_harm.empty() ? vote : Vote{events::Refusal::accounts_error, m_harm};
     }
 
     bool is_lock_error() const { return m_connection.error_number() == lock_wait_timeout || m_connection.error_number() == lock_not_free; }
@@ -170,14 +232,10 @@ class MysqlSession final : public Session {
         if (!done && m_connection.error_number() != unknown_xid && m_connection.error_number() != xa_rolled_back) return done.error();
         if (reliable)
             if (const auto checked = check_server(); !checked) return checked.error();
-        auto found = journal_outcome(branch);
-        if (!found || *found != Outcome::none) return found;
-        return base::failed_precondition(
-            msg("another database connection still holds branch %1; if this persists, end that connection or restart the database server",
-                branch));
+        return Outcome::none;
     }
 
-    Result<std::vector<std::string>> prepared_branches() override {
+    Result<Ids> prepared_branches() override {
         const auto rows = m_connection.ask("XA RECOVER");
         if (!rows) return !m_mariadb && m_connection.error_number() == xa_failure ? needs("XA_RECOVER_ADMIN") : rows.error();
         std::vector<std::string> branches;
@@ -186,8 +244,33 @@ class MysqlSession final : public Session {
         return branches;
     }
 
-    // The row stays locked until the branch has ended, whether or not the server lists that branch.
+    // XA RECOVER lists the branches of the whole server.
+    Result<bool> is_in_this_database(const std::string& prepared_branch) override {
+        const auto outcome = row_outcome(prepared_branch);
+        return outcome ? Result<bool>(*outcome == Outcome::none) : outcome.error();
+    }
+
+    Result<Ids> journal_ids(const std::string& condition) override {
+        const auto rows = m_connection.ask("SELECT branch FROM indoubt_journal WHERE " + condition + " ORDER BY branch LIMIT " +
+                                           std::to_string(adapter::listed_ids_max));
+        if (!rows) return m_connection.error_number() == no_such_table ? base::data_loss(rows.error().message) : rows.error();
+        Ids ids;
+        for (const databases::Row& row : *rows) ids.push_back(databases::text(row, 0));
+        return ids;
+    }
+
+    // With semi-synchronous replication, the row can be visible while an abandoned XA COMMIT still waits for the replica.
     Result<Outcome> journal_outcome(const std::string& branch) override {
+        auto outcome = row_outcome(branch);
+        if (!outcome || *outcome != Outcome::commit) return outcome;
+        const auto committing =
+            m_connection.ask("SELECT 1 FROM information_schema.processlist WHERE info LIKE 'XA COMMIT _" + branch + "_'");
+        if (!committing) return committing.error();
+        return committing->empty() ? Outcome::commit : Outcome::none;
+    }
+
+    // The row stays locked until the branch has ended, whether or not the server lists that branch.
+    Result<Outcome> row_outcome(const std::string& branch) {
         const auto rows = m_connection.execute(
             std::string("SELECT 1 FROM indoubt_journal WHERE branch = ? ") + (m_mariadb ? "LOCK IN SHARE MODE NOWAIT" : "FOR SHARE NOWAIT"),
             {branch});
@@ -200,6 +283,7 @@ class MysqlSession final : public Session {
     std::int64_t m_number = 0;
     std::string m_user;
     bool m_mariadb = false, m_detaches = false, m_attached = false;
+    bool m_has_unsafe_tables = false, m_rollback_checked = false;
 };
 
 }  // namespace

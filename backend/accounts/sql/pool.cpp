@@ -25,7 +25,6 @@ namespace {
 
 constexpr auto idle_time_max = 30s;
 constexpr auto attached_time_max = 1s;  // After that, an administrator can end the branch.
-constexpr auto batch_delay_max = 20ms;
 constexpr auto detach_time = 250ms;
 constexpr auto deadline_interval = 100ms;
 constexpr auto lock_interval = 200ms;  // InnoDB refreshes its list of transactions only if the list has not been read for 100 ms.
@@ -61,6 +60,10 @@ AccountsAnswer failure(const ports::AccountsCall& call, Text text) {
     return {.method = call.method, .xid = call.xid, .failed = true, .text = std::move(text)};
 }
 
+AccountsAnswer refusal(const ports::AccountsCall& call, Refusal reason, Text text) {
+    return {.method = call.method, .xid = call.xid, .refusal = reason, .text = std::move(text)};
+}
+
 }  // namespace
 
 Pool::Pool(adapter::Settings settings, databases::Engine engine) : m_settings(std::move(settings)), m_engine(engine) {}
@@ -68,8 +71,7 @@ Pool::Pool(adapter::Settings settings, databases::Engine engine) : m_settings(st
 void Pool::start() {
     const Lock lock(m_mutex);
     spawn(nullptr, &Pool::watch_deadlines);
-    spawn(nullptr, &Pool::watch_locks);
-    m_batcher = &spawn(nullptr, &Pool::deliver_batches);
+    spawn(nullptr, &Pool::watch_server);
 }
 
 void Pool::stop() {
@@ -117,30 +119,58 @@ Pool::Worker& Pool::spawn(Lane* lane, void (Pool::*loop)(Worker&, Lock&)) {
     return worker;
 }
 
+Pool::Lane& Pool::lane_of(AccountsMethod method) {
+    return method == AccountsMethod::prepare || method == AccountsMethod::book ? m_prepares : m_decisions;
+}
+
 void Pool::submit(ports::AccountsCall call) {
     Lock lock(m_mutex);
     if (m_stopping) return;
-    Lane& lane = call.method == AccountsMethod::prepare ? m_prepares : m_decisions;
-    Job job{std::move(call), Clock::now()};
-    if (Worker* worker = free_worker(lane, job.call.xid)) {
-        worker->job = std::move(job);
-        lock.unlock();
+    Lane& lane = lane_of(call.method);
+    const bool ends = call.method == AccountsMethod::commit || call.method == AccountsMethod::abort;
+    const auto owner =
+        std::ranges::find_if(m_workers, [&](const Worker& worker) { return ends && worker.attached == call.xid && !worker.job; });
+    if (owner != m_workers.end()) {
+        owner->job = {std::move(call), Clock::now()};
+        return owner->wake.notify_one();
+    }
+    if (&lane == &m_prepares && !m_harm.empty()) return deliver(m_settings.answered, refusal(call, Refusal::accounts_error, m_harm), lock);
+    if (lane.queue.size() >= lane.queue_max && call.method != AccountsMethod::recover) {
+        const Text full = msg("%1 calls are already waiting for a database connection", lane.queue_max);
+        return deliver(m_settings.answered, &lane == &m_prepares ? refusal(call, Refusal::too_many_waiters, full) : failure(call, full),
+                       lock);
+    }
+    const auto place = call.method == AccountsMethod::recover ? lane.queue.begin() : lane.queue.end();
+    lane.queue.insert(place, {std::move(call), Clock::now()});
+    dispatch(lane);
+}
+
+void Pool::dispatch(Lane& lane) {
+    std::set<std::string> taken;  // by running jobs, and by earlier ones in the queue
+    const auto take = [&taken](const Job& job) {
+        if (!job.call.payment) return true;
+        const auto& legs = job.call.payment->legs;
+        const bool free = std::ranges::none_of(legs, [&](const events::Leg& leg) { return taken.contains(leg.name()); });
+        for (const events::Leg& leg : legs) taken.insert(leg.name());
+        return free;
+    };
+    if (&lane == &m_prepares && !lane.queue.empty())
+        for (const Worker& worker : m_workers)
+            if (worker.job) take(*worker.job);
+    for (auto job = lane.queue.begin(); job != lane.queue.end();) {
+        if (!take(*job)) {
+            ++job;
+            continue;
+        }
+        Worker* const worker = free_worker(lane);
+        if (!worker) return;
+        worker->job = std::move(*job);
         worker->wake.notify_one();
-    } else if (job.call.method == AccountsMethod::recover) {
-        lane.queue.push_front(std::move(job));
-    } else if (lane.queue.size() < lane.queue_max) {
-        lane.queue.push_back(std::move(job));
-    } else {
-        AccountsAnswer answer = failure(job.call, msg("%1 calls are already waiting for a database connection", lane.queue_max));
-        if (&lane == &m_prepares) answer.failed = false, answer.refusal = Refusal::too_many_waiters;
-        deliver(m_settings.answered, std::move(answer), lock);
+        job = lane.queue.erase(job);
     }
 }
 
-Pool::Worker* Pool::free_worker(Lane& lane, const base::Xid& xid) {
-    if (m_engine != databases::Engine::postgresql && &lane == &m_decisions && !xid.empty())
-        for (Worker& worker : m_workers)
-            if (worker.attached == xid && !worker.job) return &worker;
+Pool::Worker* Pool::free_worker(Lane& lane) {
     if (!lane.idle.empty()) {
         Worker* const worker = lane.idle.back();
         lane.idle.pop_back();
@@ -168,26 +198,26 @@ void Pool::work(Worker& worker, Lock& lock) {
 
 void Pool::await_job(Worker& worker, Lock& lock) {
     Lane& lane = *worker.lane;
-    if (!lane.queue.empty()) {
-        worker.job = std::move(lane.queue.front());
-        return lane.queue.pop_front();
-    }
     lane.idle.insert(worker.session ? lane.idle.end() : lane.idle.begin(), &worker);
+    dispatch(lane);
     while (!worker.wake.wait_for(lock, idle_time_max, [&] { return m_stopping || worker.job; })) disconnect(worker, lock);
 }
 
 void Pool::await_decision(Worker& worker, Lock& lock) {
+    Lane& lane = *worker.lane;
+    dispatch(lane);
     const auto until = Clock::now() + attached_time_max;
+    const auto is_needed = [&] { return !lane.queue.empty() && lane.idle.empty() && lane.workers == lane.workers_max; };
     while (!worker.wake.wait_for(lock, 100ms, [&] { return m_stopping || worker.job; }))
-        if (!worker.lane->queue.empty() || Clock::now() >= until) return disconnect(worker, lock);
+        if (is_needed() || Clock::now() >= until) return disconnect(worker, lock);
 }
 
 // While MariaDB closes a connection, it offers the branch to others before InnoDB has released it. Ending it in that moment does nothing
 // and hides it until the server restarts. The session would detect that, and this delay avoids it.
 void Pool::await_detachment(Worker& worker, Lock& lock) {
     const AccountsMethod method = worker.job->call.method;
-    if (!worker.session->keeps_branches() || !worker.attached.empty() || method == AccountsMethod::prepare ||
-        method == AccountsMethod::recover)
+    if (!worker.session->keeps_branches() || !worker.attached.empty() ||
+        (method != AccountsMethod::commit && method != AccountsMethod::abort))
         return;
     const auto closed = m_detaching.find(worker.job->call.xid);
     pause(worker, (closed == m_detaching.end() ? m_started : closed->second) + detach_time - Clock::now(), lock);
@@ -197,13 +227,19 @@ Result<> Pool::connect(Worker& worker, Lock& lock) {
     if (worker.session && !is_closed(worker.socket)) return base::Ok{};
     disconnect(worker, lock);
     // Objects are created only at first contact. Later, a missing procedure may be one that an administrator is replacing.
-    const bool install = !m_installed;
+    const bool install = m_installs;
+    if (worker.lane && m_connections + m_abandoned.sessions >= m_prepares.workers_max + m_decisions.workers_max)
+        return base::unavailable(abandoned_text());
+    const std::size_t counted = worker.lane ? 1 : 0;
+    m_connections += counted;
     auto session =
         unlocked(lock, [&] { return (m_engine == databases::Engine::postgresql ? connect_postgres : connect_mysql)(m_settings, install); });
+    m_connections -= counted;
     if (!session) return session.error();
-    m_installed = true;
+    m_installs = false;
     worker.socket = ::fcntl((*session)->socket(), F_DUPFD_CLOEXEC, 0);
     if (worker.socket < 0) return base::unavailable(msg("cannot connect to the database: too many open files"));
+    m_connections += counted;
     worker.session = std::move(*session);
     worker.session_number = worker.session->number();
     return base::Ok{};
@@ -214,6 +250,7 @@ void Pool::disconnect(Worker& worker, Lock& lock) {
     if (!worker.attached.empty()) m_detaching[std::exchange(worker.attached, {})] = Clock::now();
     ::close(std::exchange(worker.socket, -1));
     worker.session_number = 0;
+    if (worker.lane) --m_connections;
     auto session = std::move(worker.session);
     lock.unlock();
     session.reset();
@@ -222,7 +259,7 @@ void Pool::disconnect(Worker& worker, Lock& lock) {
 
 // A server that accepts no more connections can still serve the call on an existing one.
 bool Pool::hand_over(Worker& worker, Lock& lock) {
-    Lane& lane = worker.job->call.method == AccountsMethod::prepare ? m_prepares : m_decisions;
+    Lane& lane = lane_of(worker.job->call.method);
     const auto usable = [&](const Worker& other) {
         return other.lane == &lane && other.session && (other.job || !is_closed(other.socket));
     };
@@ -243,6 +280,7 @@ bool Pool::hand_over(Worker& worker, Lock& lock) {
 // that at most one attempt of a Prepare commits.
 Result<AccountsAnswer> Pool::execute(Worker& worker, Lock& lock) {
     const Job& job = *worker.job;
+    if (job.call.method == AccountsMethod::recover && m_abandoned.awaits_standby) return failure(job.call, abandoned_text());
     const auto attempt = [&]() -> Result<AccountsAnswer> {
         await_detachment(worker, lock);
         if (job.expired || m_stopping) return base::failed_precondition({});
@@ -250,7 +288,17 @@ Result<AccountsAnswer> Pool::execute(Worker& worker, Lock& lock) {
         if (!result) m_detaching[job.call.xid] = Clock::now();
         return result;
     };
-    auto first = attempt();
+    const auto attempt_in_line = [&] {
+        for (;;) {
+            const auto began = Clock::now();
+            const std::uint64_t prepared_before = m_prepared_count;
+            auto result = attempt();
+            if (!result || result->refusal != Refusal::lock_timeout || !waits_for_own_payment(worker, prepared_before, began))
+                return result;
+            pause(worker, 2ms, lock);
+        }
+    };
+    auto first = attempt_in_line();
     if (first || first.error().code != base::ErrorCode::unavailable || job.expired || m_stopping) return first;
     disconnect(worker, lock);
     if (!connect(worker, lock)) return first;
@@ -259,51 +307,50 @@ Result<AccountsAnswer> Pool::execute(Worker& worker, Lock& lock) {
     return second;
 }
 
+// The server's lock timeout is meant for other applications. Behind our own payments a branch tries again, until its call would time out.
+bool Pool::waits_for_own_payment(const Worker& worker, std::uint64_t prepared_before, Clock::time_point began) const {
+    const Job& job = *worker.job;
+    const auto now = Clock::now();
+    const std::chrono::milliseconds lock_timeout(m_settings.lock_timeout_ms), call_timeout(m_settings.call_timeout_ms);
+    if (job.wait.foreign || now + lock_timeout + 2 * deadline_interval > job.submitted + call_timeout) return false;
+    if (!job.wait.blocker.empty() || !m_prepared.empty() || m_prepared_count != prepared_before) return true;
+    const auto prepares = [&](const Worker& other) { return &other != &worker && other.job && other.job->call.payment; };
+    return now - began < lock_timeout / 2 && std::ranges::any_of(m_workers, prepares);  // The server has ended a deadlock.
+}
+
 void Pool::finish(Worker& worker, Result<AccountsAnswer> result, Lock& lock) {
     const Job job = *std::exchange(worker.job, std::nullopt);
     AccountsAnswer answer = result ? std::move(*result) : failure(job.call, result.error().message);
+    answer.mismatch = !result && result.error().code == base::ErrorCode::data_loss;
+    if (worker.session && m_harm.empty()) m_harm = worker.session->harm();
+    if (answer.method == AccountsMethod::recover && !answer.failed && answer.branches.empty() && !m_harm.empty())
+        answer = failure(job.call, m_harm);
     // After a database error, a new session picks up corrected settings, privileges and procedures.
     if (job.expired || answer.failed || answer.refusal == Refusal::accounts_error) disconnect(worker, lock);
     if (job.expired) return;
     worker.attached = {};
     if (answer.method == AccountsMethod::prepare && !answer.failed && answer.refusal == Refusal::none) {
         m_prepared[answer.xid] = job.call.payment;
+        ++m_prepared_count;
         if (worker.session->keeps_branches()) worker.attached = answer.xid;
     } else {
         m_prepared.erase(answer.xid);
     }
     for (const ports::AccountsBranch& branch : answer.branches)
         if (branch.outcome != events::Outcome::none) m_prepared.erase(branch.xid);
-    if (answer.refusal == Refusal::lock_timeout && !job.wait.empty()) answer.text = msg("%1 (%2)", answer.text, job.wait);
-    answer_in_batch(std::move(answer), job, lock);
-}
-
-// Answers that reach the node together share one forced write and one network message. Under load, an answer therefore waits briefly for
-// the other running calls. The delay is proportional to the duration of its own call, so it stays short on a fast server.
-void Pool::answer_in_batch(AccountsAnswer answer, const Job& job, Lock& lock) {
-    constexpr int running_min = 3, delay_factor = 8;
-    const auto running = std::ranges::count_if(m_workers, [&](const Worker& worker) {
-        if (!worker.job || !worker.job->wait.empty()) return false;
-        const auto& other = worker.job->call.payment;  // If it needs the same account, it is waiting for this answer.
-        return !other || !job.call.payment || shared_account(*other, *job.call.payment).empty();
-    });
-    if (m_batch.empty() && running < running_min) return deliver(m_settings.answered, std::move(answer), lock);
-    m_batch.push_back(std::move(answer));
-    if (m_batch.size() > 1 && running > 0) return;
-    const auto now = Clock::now();
-    m_batch_due = running == 0 ? now : now + std::min<Clock::duration>(delay_factor * (now - job.submitted), batch_delay_max);
-    m_batcher->wake.notify_one();
-}
-
-void Pool::deliver_batches(Worker& self, Lock& lock) {
-    while (!m_stopping) {
-        if (m_batch.empty())
-            self.wake.wait(lock);
-        else if (const auto due = m_batch_due; Clock::now() < due)
-            self.wake.wait_until(lock, due);
-        else
-            for (AccountsAnswer& answer : std::exchange(m_batch, {})) deliver(m_settings.answered, std::move(answer), lock);
-    }
+    if (answer.refusal == Refusal::lock_timeout && !job.wait.text.empty()) answer.text = msg("%1 (%2)", answer.text, job.wait.text);
+    std::vector<AccountsAnswer> answers{answer};
+    // The jobs behind it have waited for the same lock, and a harmful procedure must not run again.
+    const auto refused_too = [&](const Job& other) {
+        const bool same_wait = answer.refusal == Refusal::lock_timeout && !other.wait.text.empty() && other.wait.text == job.wait.text &&
+                               Clock::now() - other.submitted >= std::chrono::milliseconds(m_settings.lock_timeout_ms) / 2;
+        if (!same_wait && m_harm.empty()) return false;
+        answers.push_back(same_wait ? refusal(other.call, answer.refusal, answer.text)
+                                    : refusal(other.call, Refusal::accounts_error, m_harm));
+        return true;
+    };
+    if (answer.refusal != Refusal::none) std::erase_if(m_prepares.queue, refused_too);
+    for (AccountsAnswer& one : answers) deliver(m_settings.answered, std::move(one), lock);
 }
 
 void Pool::watch_deadlines(Worker& self, Lock& lock) {
@@ -315,7 +362,7 @@ void Pool::watch_deadlines(Worker& self, Lock& lock) {
         std::vector<AccountsAnswer> answers;
         const auto expire = [&](Job& job) {
             if (job.expired || now + interval < job.submitted + timeout) return false;
-            answers.push_back(failure(job.call, job.wait.empty() ? late : msg("%1 (%2)", late, job.wait)));
+            answers.push_back(failure(job.call, job.wait.text.empty() ? late : msg("%1 (%2)", late, job.wait.text)));
             m_prepared.erase(job.call.xid);
             return job.expired = true;
         };
@@ -327,37 +374,77 @@ void Pool::watch_deadlines(Worker& self, Lock& lock) {
             if (!worker.job || !expire(*worker.job) || worker.socket < 0) continue;
             ::shutdown(worker.socket, SHUT_RDWR);
             m_detaching[worker.job->call.xid] = now;
+            m_abandoned.numbers.insert(worker.session_number);
+            ++m_abandoned.sessions;
         }
         std::erase_if(m_detaching, [&](const auto& entry) { return entry.second + detach_time < now; });
         for (AccountsAnswer& answer : answers) deliver(m_settings.answered, std::move(answer), lock);
     }
 }
 
-void Pool::watch_locks(Worker& self, Lock& lock) {
+void Pool::watch_server(Worker& self, Lock& lock) {
     for (auto used = Clock::now(); pause(self, lock_interval, lock);) {
         const auto now = Clock::now();
-        OwnBranches own{{}, m_prepared};
-        std::vector<std::pair<Worker*, base::Xid>> slow;
-        for (Worker& worker : m_workers) {
-            if (!worker.attached.empty()) own.by_session[worker.session_number] = worker.attached;
-            if (!worker.session || !worker.job || worker.job->call.method != AccountsMethod::prepare) continue;
-            own.by_session[worker.session_number] = worker.job->call.xid;
-            if (now - worker.job->submitted > lock_interval / 2) slow.emplace_back(&worker, worker.job->call.xid);
-        }
+        const bool slow = std::ranges::any_of(m_workers, [now](const Worker& worker) {
+            return worker.session && worker.job && worker.job->call.payment && now - worker.job->submitted > lock_interval / 2;
+        });
         if (now - used > idle_time_max) disconnect(self, lock);
-        if (slow.empty() || !connect(self, lock) || m_stopping) continue;
+        if ((!slow && m_abandoned.sessions == 0) || !connect(self, lock) || m_stopping) continue;
         used = now;
-        const auto waits = unlocked(lock, [&] { return self.session->lock_waits(); });
-        if (!waits) disconnect(self, lock);
-        for (const auto& [worker, xid] : slow) {
-            auto& job = worker->job;
-            if (!job || job->expired || job->call.xid != xid || job->call.method != AccountsMethod::prepare) continue;
-            if (waits && !waits->contains(worker->session_number)) continue;
-            auto wait = waits ? explain_wait(job->call, worker->session_number, *waits, own, m_settings.ids)
-                              : ports::AccountsWait{xid, msg("the database's locks cannot be read: %1", waits.error().message)};
-            if (std::exchange(job->wait, wait.text) != wait.text) deliver(m_settings.waiting, std::move(wait), lock);
-        }
+        if (m_abandoned.sessions > 0) count_abandoned(self, lock);
+        if (slow && self.session) explain_waits(self, lock);
     }
+}
+
+void Pool::count_abandoned(Worker& self, Lock& lock) {
+    const Abandoned before = m_abandoned;
+    auto busy = unlocked(lock, [&] { return self.session->busy_sessions(m_settings.ids); });
+    if (!busy) return disconnect(self, lock);
+    std::erase_if(*busy, [&](const BusySession& session) {
+        const bool in_use = std::ranges::count(m_workers, session.number, &Worker::session_number) > 0;
+        return !before.numbers.contains(session.number) && (in_use || !session.names_branch);
+    });
+    for (const std::int64_t number : before.numbers)
+        if (std::ranges::count(*busy, number, &BusySession::number) == 0) m_abandoned.numbers.erase(number);
+    m_abandoned.sessions += busy->size() - before.sessions;
+    m_abandoned.awaits_standby = std::ranges::any_of(*busy, &BusySession::awaits_standby);
+}
+
+Text Pool::abandoned_text() const {
+    return m_abandoned.awaits_standby
+               ? msg("the database is waiting for its synchronous standby")
+               : msg("the database has not finished %1 earlier calls, so no further connection is opened", m_abandoned.sessions);
+}
+
+void Pool::explain_waits(Worker& self, Lock& lock) {
+    OwnBranches own{{}, m_prepared};
+    std::vector<std::pair<Worker*, base::Xid>> running;
+    for (Worker& worker : m_workers) {
+        if (!worker.attached.empty()) own.by_session[worker.session_number] = worker.attached;
+        if (!worker.session || !worker.job || !worker.job->call.payment) continue;
+        own.by_session[worker.session_number] = worker.job->call.xid;
+        if (Clock::now() - worker.job->submitted > lock_interval / 2) running.emplace_back(&worker, worker.job->call.xid);
+    }
+    const auto waits = unlocked(lock, [&] { return self.session->lock_waits(); });
+    std::vector<ports::AccountsWait> changed;
+    const auto report = [&changed](Job& job, ports::AccountsWait wait) {
+        wait.xid = job.call.xid;
+        // A queue that moves has another holder each time, which is not worth an event.
+        const bool is_new = wait.text != job.wait.text && (wait.blocker.empty() || job.wait.blocker.empty());
+        job.wait = wait;
+        if (is_new) changed.push_back(std::move(wait));
+    };
+    for (const auto& [worker, xid] : running) {
+        auto& job = worker->job;
+        if (!job || job->expired || job->call.xid != xid || !job->call.payment) continue;
+        if (waits && !waits->contains(worker->session_number)) continue;
+        report(*job, waits ? explain_wait(job->call, worker->session_number, *waits, own, m_settings.ids)
+                           : ports::AccountsWait{xid, msg("the database's locks cannot be read: %1", waits.error().message)});
+        for (Job& queued : m_prepares.queue)
+            if (queued.call.payment && !shared_account(*queued.call.payment, *job->call.payment).empty()) report(queued, job->wait);
+    }
+    if (!waits) disconnect(self, lock);
+    for (ports::AccountsWait& wait : changed) deliver(m_settings.waiting, std::move(wait), lock);
 }
 
 }  // namespace indoubt::sql

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs calls on a bounded number of sessions, each with its own thread, and answers every call by its deadline. Prepares have their own
 // sessions, so the calls that release locks never queue behind those that wait for them.
+//
+// Two Prepares with a common account never take their locks at the same time. The procedures may lock a further row between two accounts,
+// such as a nostro account, which would let them deadlock. It also serves a busy account in order, and with one waiting connection.
 #pragma once
 #include <chrono>
 #include <condition_variable>
 #include <deque>
 #include <list>
 #include <mutex>
+#include <set>
 #include <thread>
 
 #include "accounts/sql/session.h"
@@ -29,8 +33,8 @@ class Pool : public std::enable_shared_from_this<Pool> {
     struct Job {
         ports::AccountsCall call;
         Clock::time_point submitted;
-        bool expired = false;  // It has been answered, although its worker is still busy.
-        Text wait = {};        // the last reported reason
+        bool expired = false;           // It has been answered, although its worker is still busy.
+        ports::AccountsWait wait = {};  // as last reported
     };
     struct Worker;
     struct Lane {
@@ -53,7 +57,9 @@ class Pool : public std::enable_shared_from_this<Pool> {
 
     // These are called with the mutex held. Those that take the lock release it while they block.
     Worker& spawn(Lane* lane, void (Pool::*loop)(Worker&, Lock&));
-    Worker* free_worker(Lane& lane, const base::Xid& xid);
+    Lane& lane_of(ports::AccountsMethod method);
+    Worker* free_worker(Lane& lane);
+    void dispatch(Lane& lane);
     void work(Worker& worker, Lock& lock);
     void await_job(Worker& worker, Lock& lock);
     void await_decision(Worker& worker, Lock& lock);
@@ -62,11 +68,13 @@ class Pool : public std::enable_shared_from_this<Pool> {
     void disconnect(Worker& worker, Lock& lock);
     bool hand_over(Worker& worker, Lock& lock);
     Result<ports::AccountsAnswer> execute(Worker& worker, Lock& lock);
+    bool waits_for_own_payment(const Worker& worker, std::uint64_t prepared_before, Clock::time_point began) const;
     void finish(Worker& worker, Result<ports::AccountsAnswer> result, Lock& lock);
-    void answer_in_batch(ports::AccountsAnswer answer, const Job& job, Lock& lock);
-    void deliver_batches(Worker& self, Lock& lock);
     void watch_deadlines(Worker& self, Lock& lock);
-    void watch_locks(Worker& self, Lock& lock);
+    void watch_server(Worker& self, Lock& lock);
+    void count_abandoned(Worker& self, Lock& lock);
+    void explain_waits(Worker& self, Lock& lock);
+    Text abandoned_text() const;
     bool pause(Worker& worker, Clock::duration time, Lock& lock);  // false: the pool is stopping
     template <class Report>
     void deliver(const std::function<void(Report)>& callback, Report report, Lock& lock);
@@ -82,10 +90,16 @@ class Pool : public std::enable_shared_from_this<Pool> {
     std::list<Worker> m_workers;
     std::map<base::Xid, events::PaymentPtr> m_prepared;
     std::map<base::Xid, Clock::time_point> m_detaching;  // when the connection of a branch was closed
-    std::vector<ports::AccountsAnswer> m_batch;
-    Clock::time_point m_batch_due;
-    Worker* m_batcher = nullptr;
-    bool m_installed = false, m_stopping = false;
+    std::uint64_t m_prepared_count = 0;
+    // A server may keep a session after its client has given up, for example while it waits for a standby. These count as connections.
+    struct Abandoned {
+        std::set<std::int64_t> numbers;
+        std::size_t sessions = 0;
+        bool awaits_standby = false;
+    } m_abandoned;
+    std::size_t m_connections = 0;  // of the lanes, including those that are being opened
+    Text m_harm;                    // Session::harm()
+    bool m_installs = m_settings.install, m_stopping = false;
     int m_callbacks = 0;                 // how many are running
     std::condition_variable m_progress;  // for stop()
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Branches as prepared transactions of PostgreSQL. Prepare, Commit and Abort take one round trip each.
 #include <algorithm>
+#include <array>
 
 #include "accounts/sql/schema.h"
 #include "accounts/sql/session.h"
@@ -13,17 +14,37 @@ namespace {
 using databases::PostgresConnection;
 using events::Outcome;
 
+constexpr const char* begin_statement = "BEGIN ISOLATION LEVEL READ COMMITTED";
+enum class Named : std::uint8_t { begin, journal, debit, credit };
+constexpr std::array<std::pair<const char*, const char*>, 4> named_statements{{
+    {"begin", begin_statement},
+    // It violates the primary key's NOT NULL unless all required ids are there.
+    {"journal",
+     "INSERT INTO indoubt_journal (branch, prepared_at) SELECT CASE count(*) WHEN cardinality($2::text[]) THEN $1 END, "
+     "coalesce(nullif($3, '')::timestamptz, now()) FROM indoubt_journal WHERE branch = ANY ($2::text[])"},
+    {"debit", "CALL indoubt_debit($1, $2, $3, $4, $5, $6)"},
+    {"credit", "CALL indoubt_credit($1, $2, $3, $4, $5, $6)"},
+}};
+constexpr std::string_view not_null_violation = "23502", unique_violation = "23505", undefined_table = "42P01", undefined_object = "42704",
+                           out_of_memory = "53200";
+
 class PostgresSession final : public Session {
   public:
     explicit PostgresSession(PostgresConnection connection) : m_connection(std::move(connection)) {}
 
     Result<> set_up(const adapter::Settings& settings, bool install) {
-        const auto set = m_connection.pipeline(
-            {{"SELECT set_config('lock_timeout', $1, false), set_config('statement_timeout', $2, false), "
-              "set_config('client_encoding', 'UTF8', false), set_config('default_transaction_isolation', 'read committed', false), "
-              "CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', false) END",
-              {std::to_string(std::max<std::int64_t>(1, settings.lock_timeout_ms)), std::to_string(settings.call_timeout_ms)}}});
-        if (!set) return set.error();
+        // A pooler reports a process id of its own. It tracks the encoding for each client.
+        const auto server = m_connection.pipeline({{"SELECT pg_backend_pid(), set_config('client_encoding', 'UTF8', false)"}});
+        if (!server) return server.error();
+        m_pooled = server->empty() || databases::number<std::int64_t>(server->front(), 0) != m_connection.session();
+        // Behind a pooler, the next transaction may belong to another client, so nothing may stay in the session.
+        const std::string scope = m_pooled ? ", true)" : ", false)";
+        m_settings = "SELECT set_config('lock_timeout', '" + std::to_string(std::max<std::int64_t>(1, settings.lock_timeout_ms)) + "'" +
+                     scope + ", set_config('statement_timeout', '" + std::to_string(settings.call_timeout_ms) + "'" + scope +
+                     ", set_config('client_min_messages', 'warning'" + scope +
+                     ", CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on'" + scope + " END";
+        if (!m_pooled)
+            if (const auto set = m_connection.pipeline({{m_settings}}); !set) return set.error();
         if (auto checked = check_server(); !checked || !install) return checked;
         return create_missing();
     }
@@ -49,11 +70,27 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
         return waits;
     }
 
+    Result<std::vector<BusySession>> busy_sessions(const adapter::BranchIds& ids) override {
+        const auto rows =
+            m_connection.pipeline({{"SELECT pid, strpos(query, $1) > 0, wait_event = 'SyncRep' FROM pg_stat_activity "
+                                    "WHERE usename = session_user AND state = 'active'",
+                                    {ids.first()}}});
+        if (!rows) return rows.error();
+        std::vector<BusySession> sessions;
+        for (const databases::Row& row : *rows)
+            sessions.push_back({databases::number<std::int64_t>(row, 0), databases::text(row, 1) == "t", databases::text(row, 2) == "t"});
+        return sessions;
+    }
+
   private:
+    using Statements = std::vector<PostgresConnection::Statement>;
+
     Result<> check_server() override {
         const auto rows =
             m_connection.pipeline({{"SELECT pg_is_in_recovery(), current_setting('max_prepared_transactions'), "
-                                    "current_setting('fsync'), current_setting('default_transaction_read_only')"}});
+                                    "current_setting('fsync'), current_setting('default_transaction_read_only'), "
+                                    "current_setting('synchronous_standby_names') <> '', current_setting('synchronous_commit') = 'off', "
+                                    "current_setting('client_min_messages') = 'error'"}});
         if (!rows) return rows.error();
         const databases::Row row = rows->empty() ? databases::Row() : rows->front();
         if (databases::text(row, 0) != "f")
@@ -65,52 +102,94 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
             unsuitable = msg("the database could lose payments in a crash; set %1", "fsync = on");
         else if (databases::text(row, 3) != "off")
             unsuitable = msg("the database is read-only; connect to the primary or turn off %1", "default_transaction_read_only");
+        else if (databases::text(row, 4) == "t" && databases::text(row, 5) == "t")  // COMMIT PREPARED cannot have settings of its own.
+            unsuitable =
+                msg("behind a pooler, a commit might not reach the synchronous standby; set %1 for this user", "synchronous_commit = on");
+        else if (databases::text(row, 4) == "t" && databases::text(row, 6) == "t")
+            unsuitable = msg("behind a pooler, a commit might not reach the synchronous standby; set %1 for this user",
+                             "client_min_messages = warning");
         return base::Ok{};
     }
 
     Result<> create_missing() {
         constexpr auto engine = databases::Engine::postgresql;
-        // Other connections may be doing the same. A new transaction after the lock sees what they have created.
-        const auto locked = m_connection.command("SET LOCAL lock_timeout = 0; SELECT pg_advisory_lock(hashtext('indoubt schema'))");
-        if (!locked) return locked.error();
-        const auto existing = m_connection.pipeline({{"BEGIN"}, {existing_objects_query(engine)}});
+        // Other connections may be doing the same. The query after the lock sees what they have created.
+        const auto existing = m_connection.pipeline({{begin_statement},
+                                                     {"SET LOCAL lock_timeout = 0"},
+                                                     {"SELECT pg_advisory_xact_lock(hashtext('indoubt schema'))"},
+                                                     {existing_objects_query(engine)}});
         if (!existing) return existing.error();
         for (const SchemaObject& object : missing_objects(engine, *existing))
             if (const auto created = m_connection.command(object.definition); !created) return object.creation_failed(created.error());
-        const auto committed = m_connection.command("COMMIT; SELECT pg_advisory_unlock_all()");
+        const auto committed = m_connection.command("COMMIT");
         return committed ? Result<>(base::Ok{}) : committed.error();
     }
 
-    Result<> define_statements() {
-        static constexpr std::pair<const char*, const char*> statements[] = {
-            {"begin", "BEGIN"},
-            {"journal", "INSERT INTO indoubt_journal (branch) VALUES ($1)"},
-            {"debit", "CALL indoubt_debit($1, $2, $3, $4, $5, $6)"},
-            {"credit", "CALL indoubt_credit($1, $2, $3, $4, $5, $6)"},
-        };
-        for (; m_defined < std::size(statements); ++m_defined)
-            if (auto defined = m_connection.define(statements[m_defined].first, statements[m_defined].second); !defined) return defined;
+    Result<> define_statements(bool with_procedures) {
+        const std::size_t needed = m_pooled ? 0 : with_procedures ? named_statements.size() : static_cast<std::size_t>(Named::debit);
+        for (; m_defined < needed; ++m_defined)
+            if (auto defined = m_connection.define(named_statements.at(m_defined).first, named_statements.at(m_defined).second); !defined)
+                return defined;
         return base::Ok{};
     }
 
-    Result<Vote> prepare(const std::string& branch, const std::vector<Posting>& postings) override {
-        if (const auto defined = define_statements(); !defined) return refuse(defined.error(), nullptr);
-        std::vector<PostgresConnection::Statement> statements{{"begin", {}, true}, {"journal", {branch}, true}};
+    PostgresConnection::Statement named(Named which, std::vector<std::string> values = {}) const {
+        const auto& [name, text] = named_statements.at(static_cast<std::size_t>(which));
+        return {m_pooled ? text : name, std::move(values), !m_pooled};
+    }
+
+    Statements begin() const {
+        Statements statements{named(Named::begin)};
+        if (m_pooled) statements.push_back({m_settings});
+        return statements;
+    }
+
+    // A change that has not reached the synchronous standby is visible, but a failover would lose it.
+    Result<> replicated() {
+        if (!m_connection.skipped_replication()) return base::Ok{};
+        return base::failed_precondition(msg("the wait for the synchronous standby was cancelled"));
+    }
+
+    // An earlier wait for the standby may have been cancelled. A transaction that writes and commits waits for everything before it.
+    Result<> await_standby(const std::string& branch) {
+        const auto standbys = m_connection.pipeline({{"SELECT 1 WHERE current_setting('synchronous_standby_names') <> ''"}});
+        if (!standbys || standbys->empty()) return standbys ? Result<>(base::Ok{}) : standbys.error();
+        const auto done = m_connection.pipeline({{begin_statement},
+                                                 {"SAVEPOINT indoubt_wait"},
+                                                 {"INSERT INTO indoubt_journal (branch) VALUES ($1 || '-' || pg_backend_pid())", {branch}},
+                                                 {"ROLLBACK TO indoubt_wait"},
+                                                 {"COMMIT /* " + branch + " */"}});
+        return done ? replicated() : done.error();
+    }
+
+    Result<Vote> post(const Work& work) override {
+        if (const auto defined = define_statements(!work.postings.empty()); !defined) return refuse(defined.error(), nullptr);
+        std::string required;
+        for (const std::string& id : work.required) required += (required.empty() ? "" : ",") + id;
+        Statements statements = begin();
+        const std::size_t journal = statements.size();
+        statements.push_back(named(Named::journal, {work.id, "{" + required + "}", work.postings.empty() ? never_pruned : ""}));
         std::vector<const Posting*> origins(statements.size());
-        for (const Posting& posting : postings) {
+        for (const Posting& posting : work.postings) {
             if (posting.check) statements.push_back({"SAVEPOINT indoubt_check"});
-            statements.push_back({posting.credit ? "credit" : "debit", posting.arguments, true});
+            statements.push_back(named(posting.credit ? Named::credit : Named::debit, posting.arguments));
             if (posting.check) statements.push_back({"ROLLBACK TO indoubt_check"});
             origins.resize(statements.size(), &posting);
         }
         // After an error the pipeline skips this statement, which would otherwise report success for a rollback.
-        statements.push_back({"PREPARE TRANSACTION '" + branch + "'"});
+        statements.push_back({work.prepares ? "PREPARE TRANSACTION '" + work.id + "'" : "COMMIT /* " + work.id + " */"});
         const auto done = m_connection.pipeline(statements);
-        if (done) return Vote{};
-        if (m_connection.completed() < origins.size()) return refuse(done.error(), origins[m_connection.completed()]);
-        if (m_connection.state() != "53200") return refuse(done.error(), nullptr);
+        if (done) return vote_yes(replicated());
+        const std::size_t failed = m_connection.completed();
+        if (failed == journal && m_connection.state() == not_null_violation) return mismatch();
+        if (failed == journal && m_connection.state() == unique_violation && !work.prepares)
+            return m_connection.command("ROLLBACK") ? vote_yes(await_standby(work.id)) : done.error();
+        if (failed < origins.size()) return refuse(done.error(), origins[failed]);
+        if (m_connection.state() != out_of_memory) return refuse(done.error(), nullptr);
         return refuse({done.error().code, msg("%1; increase max_prepared_transactions", done.error().message)}, nullptr);
     }
+
+    static Result<Vote> vote_yes(const Result<>& durable) { return durable ? Result<Vote>(Vote{}) : durable.error(); }
 
     Result<Vote> refuse(const base::Error& error, const Posting* posting) {
         if (error.code == base::ErrorCode::unavailable) return error;
@@ -121,30 +200,46 @@ WHERE NOT w.granted AND b.pid IS NOT NULL)"}});
 
     Result<Outcome> end(const std::string& branch, Outcome outcome) override {
         const auto done = m_connection.command((outcome == Outcome::commit ? "COMMIT PREPARED '" : "ROLLBACK PREPARED '") + branch + "'");
+        if (const auto durable = replicated(); !durable) return durable.error();
         if (done) return outcome;
         // A branch that another session is ending is reported as busy. It becomes unknown only after its changes are visible.
-        if (m_connection.state() != "42704") return done.error();
-        return journal_outcome(branch);
+        return m_connection.state() == undefined_object ? Result<Outcome>(Outcome::none) : done.error();
     }
 
-    Result<std::vector<std::string>> prepared_branches() override {
-        const auto rows = m_connection.pipeline({{"SELECT gid FROM pg_prepared_xacts WHERE gid LIKE 'indoubt-%'"}});
+    static Result<Ids> first_column(const Result<databases::Rows>& rows) {
         if (!rows) return rows.error();
-        std::vector<std::string> branches;
-        for (const databases::Row& row : *rows) branches.push_back(databases::text(row, 0));
-        return branches;
+        Ids ids;
+        for (const databases::Row& row : *rows) ids.push_back(databases::text(row, 0));
+        return ids;
+    }
+
+    Result<Ids> prepared_branches() override {
+        return first_column(
+            m_connection.pipeline({{"SELECT gid FROM pg_prepared_xacts WHERE gid LIKE 'indoubt-%' AND database = current_database()"}}));
+    }
+    Result<bool> is_in_this_database(const std::string&) override { return true; }
+
+    Result<Ids> journal_ids(const std::string& condition) override {
+        // With row_security off, a policy that could hide a row causes an error.
+        auto ids = first_column(m_connection.pipeline({{"SELECT set_config('row_security', 'off', true)"},
+                                                       {"SELECT branch FROM indoubt_journal WHERE " + condition +
+                                                        " ORDER BY branch LIMIT " + std::to_string(adapter::listed_ids_max)}}));
+        if (!ids && m_connection.state() == undefined_table) return base::data_loss(ids.error().message);
+        return ids;
     }
 
     Result<Outcome> journal_outcome(const std::string& branch) override {
-        // With row_security off, a policy that could hide the row causes an error.
-        const auto rows = m_connection.pipeline(
-            {{"SELECT set_config('row_security', 'off', true)"}, {"SELECT 1 FROM indoubt_journal WHERE branch = $1", {branch}}});
-        if (!rows) return rows.error();
-        return rows->empty() ? Outcome::abort : Outcome::commit;
+        const auto found = journal_ids(one_of({branch}));
+        if (!found) return found.error();
+        if (found->empty()) return Outcome::abort;
+        const auto durable = await_standby(branch);
+        return durable ? Result<Outcome>(Outcome::commit) : durable.error();
     }
 
     PostgresConnection m_connection;
     std::size_t m_defined = 0;
+    bool m_pooled = false;
+    std::string m_settings;  // a statement
 };
 
 }  // namespace

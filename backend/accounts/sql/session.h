@@ -17,31 +17,61 @@ namespace indoubt::sql {
 
 using base::Result;
 
+// A session of the same database user that is running a statement.
+struct BusySession {
+    std::int64_t number = 0;
+    bool names_branch = false;  // the statement names a branch of this participant
+    bool awaits_standby = false;
+};
+
 class Session {
   public:
     virtual ~Session() = default;
 
-    // After an error, the outcome is unknown and the session must be closed. UNAVAILABLE means that the connection was lost.
+    // After an error, the outcome is unknown and the session must be closed. UNAVAILABLE means that the connection was lost, and
+    // DATA_LOSS that the journal lacks a required id or does not exist.
     Result<ports::AccountsAnswer> run(const ports::AccountsCall& call, const adapter::BranchIds& ids);
     virtual Result<LockWaits> lock_waits() = 0;
+    virtual Result<std::vector<BusySession>> busy_sessions(const adapter::BranchIds& ids) = 0;
     virtual std::int64_t number() const = 0;  // as the server lists it
     virtual int socket() const = 0;
     // Whether a prepared branch stays attached. Only this session can then end it, and it can do nothing else, until it is closed.
     virtual bool keeps_branches() const = 0;
+    // Not empty: a procedure has made a change that no rollback undoes, so the procedures must not be called again.
+    const Text& harm() const { return m_harm; }
 
   protected:
-    virtual Result<Vote> prepare(const std::string& branch, const std::vector<Posting>& postings) = 0;
+    using Ids = std::vector<std::string>;
+    struct Work {
+        const std::string& id;
+        std::vector<Posting> postings;
+        const Ids& required;
+        bool prepares = true;  // false: it commits at once, unless the id is in the journal already
+    };
+    virtual Result<Vote> post(const Work& work) = 0;
+    // Returns Outcome::none if the server does not list the branch as prepared, or its answer cannot be trusted.
     virtual Result<events::Outcome> end(const std::string& branch, events::Outcome outcome) = 0;
-    virtual Result<std::vector<std::string>> prepared_branches() = 0;
+    // Those that may belong to this database.
+    virtual Result<Ids> prepared_branches() = 0;
+    virtual Result<bool> is_in_this_database(const std::string& prepared_branch) = 0;
+    // The first ids of the journal that fit this condition, in ascending order.
+    virtual Result<Ids> journal_ids(const std::string& condition) = 0;
     // Looks up a branch that the server no longer lists as prepared. Returns Outcome::none if it has not ended after all.
     virtual Result<events::Outcome> journal_outcome(const std::string& branch) = 0;
     // Fails on a server that cannot report how a branch ended, such as a replica. Otherwise it updates `unsuitable`.
     virtual Result<> check_server() = 0;
 
     std::optional<Text> unsuitable;  // why the server's settings rule out new branches; existing ones can still be ended
+    Text m_harm;
+
+    static std::string one_of(const Ids& ids);  // a condition on the journal
+    static base::Error mismatch();
+    static constexpr const char* never_pruned = "9999-01-01";  // the time of a row without postings
 
   private:
-    Result<std::vector<ports::AccountsBranch>> recover(const std::vector<base::Xid>& expected, const adapter::BranchIds& ids);
+    Result<> require(const Ids& ids);
+    Result<events::Outcome> finish(const ports::AccountsCall& call, const std::string& branch);
+    Result<std::vector<ports::AccountsBranch>> recover(const ports::AccountsCall& call, const adapter::BranchIds& ids);
 };
 
 // With `install`, they create the tables and procedures that are missing.

@@ -73,7 +73,6 @@ NextStep next_step(const view::View& view, const view::Cause& cause, const Prosp
     if (view::is_external(view, cause.node)) {
         const view::Branch* branch = first ? first->branch(cause.node) : nullptr;
         if (cause.kind == CauseKind::lock_wait && branch && branch->waits_for.empty()) return {msg("release the lock in the database")};
-        if (cause.kind == CauseKind::damage) return {msg("correct the external accounts, then forget")};
     }
     if (repaired) return {wait_after_repair(view, cause), true};
     if (!cause.late && view::lacks_votes(view, cause))

@@ -39,14 +39,15 @@ struct MinorRange {
 };
 
 struct ForecastAccount {
-    enum class Use : std::uint8_t { none, debited, credited, not_paid };
+    enum class Use : std::uint8_t { none, debited, credited, not_paid, alone };
 
     std::string name;                         // as the participant calls it
     std::optional<events::AccountLine> line;  // nothing: it does not exist
     std::int64_t held_minor = 0;
     MinorRange balance, spent;             // spent: today, towards the daily limit
     std::int64_t debits = 0, credits = 0;  // of all rows together
-    Use use = Use::none;                   // by the rows of `group`
+    std::size_t legs = 0;
+    Use use = Use::none;  // by the rows of `group`
     std::size_t group = 0;
 
     bool may_reach_daily_limit() const { return debits > 0 && line->day_limit_minor != 0 && debits > line->day_limit_minor - spent.high; }
@@ -77,7 +78,9 @@ class Forecaster {
         add_expected_credits();
         for (auto& [key, account] : m_accounts) {
             if (account.line && account.line->day_limit_minor != 0 && account.debits > 0) find_spent(key.first, account);
-            if (account.depends_on_order()) m_contended.insert(&account);
+            // The funds of an external account are unknown, so they may run short.
+            if (account.depends_on_order() || (m_plan.mapping.is_external(key.first) && account.debits > 0 && account.legs > 1))
+                m_contended.insert(&account);
         }
         bool as_assumed = true;  // The forecast of the risk rules assumes that exactly the new rows that they accept are paid.
         for (std::size_t i = 0; i < m_rows.size(); ++i) {
@@ -128,6 +131,7 @@ class Forecaster {
         }
         std::int64_t& total = events::takes(leg.kind) ? account.debits : account.credits;
         total = saturated_sum(total, leg.amount.minor);
+        ++account.legs;
         leg.account = account.name;
         leg.bank.clear();
         return {std::move(leg), &account};
@@ -315,15 +319,19 @@ class Forecaster {
     }
 
     // Rows that use a contended account in the same way can run together: they all fit, or none does. Any other use begins a new group.
+    // A row with external accounts runs alone: its result is unknown, and its branches are asked in turn, so a later row could overtake it.
     void keep_order(const Legs& legs, Forecast& row) {
         using Use = ForecastAccount::Use;
-        const auto use_of = [&row](const events::Leg& leg) {
+        const bool external =
+            std::ranges::any_of(legs, [this](const ForecastLeg& one) { return m_plan.mapping.is_external(one.leg.node); });
+        const auto use_of = [&](const events::Leg& leg) {
+            if (external) return Use::alone;
             return row.result != Forecast::Result::paid ? Use::not_paid : events::takes(leg.kind) ? Use::debited : Use::credited;
         };
         for (const auto& [leg, account] : legs) {
             if (!m_contended.contains(account)) continue;
             row.ordered = true;
-            row.waits = row.waits || (account->group == m_group && account->use != use_of(leg));
+            row.waits = row.waits || (account->group == m_group && (external || account->use != use_of(leg)));
         }
         if (row.waits) ++m_group;
         for (const auto& [leg, account] : legs) {

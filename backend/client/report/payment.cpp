@@ -81,8 +81,7 @@ void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t
     }
     facts.push_back({msg("needed to resolve"), advice::settled_by(advised)});
     facts.push_back({msg("retried automatically"), view::booking_text(view, t)});
-    for (const base::NodeId node : view::damage_repair(view.shape(), t).correct)
-        facts.push_back({msg("repair"), view::correction_text(node)});
+    for (const base::NodeId node : view::correctable(view.shape(), t)) facts.push_back({msg("repair"), view::correction_text(node)});
     facts.push_back({msg("safe next step"), advice::next_command(view, t, advised)});
 }
 

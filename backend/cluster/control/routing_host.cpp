@@ -140,6 +140,12 @@ base::Result<> RoutingHost::open_accounts(base::NodeId id, std::vector<events::A
                             std::move(answer));
 }
 
+base::Result<> RoutingHost::review_store(base::NodeId id, events::StoreRequest request, operators::AnswerCallback answer) {
+    auto life = m_roster.reach(id);
+    if (!life) return life.error();
+    return (*life)->request(std::move(request), std::move(answer));
+}
+
 base::Result<> RoutingHost::set_account(base::NodeId id, const std::string& account, const events::AccountSettings& settings,
                                         const events::OperatorNote& note, operators::AnswerCallback answer) {
     auto life = m_roster.reach(id);

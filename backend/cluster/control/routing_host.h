@@ -24,6 +24,7 @@ class RoutingHost : public ServiceHost {
     base::Result<> order(base::NodeId node, runtime::OperatorOrder order, operators::AnswerCallback answer) override;
     base::Result<> open_accounts(base::NodeId node, std::vector<events::AccountLine> lines, const events::OperatorNote& note,
                                  operators::AnswerCallback answer) override;
+    base::Result<> review_store(base::NodeId node, events::StoreRequest request, operators::AnswerCallback answer) override;
     base::Result<> set_account(base::NodeId node, const std::string& account, const events::AccountSettings& settings,
                                const events::OperatorNote& note, operators::AnswerCallback answer) override;
     base::Result<> remark(base::NodeId node, const base::Xid& xid, std::shared_ptr<const events::OperatorNote> note,

@@ -154,6 +154,8 @@ base::Result<> Life::connect_accounts() {
     if (!core.shape->has_external_accounts(core.self)) return base::Ok{};
     const auto original = Attachment(m_settings.database).check(!identity());
     if (!original) return original.error();
+    if (*original && !identity() && !core.lost)
+        if (auto noted = StoreCheck::expect_new_store(m_settings.database); !noted) return noted;
     adapter::Settings settings;
     settings.address = std::ranges::find(core.shape->members, core.self, &events::ClusterShape::Member::node)->accounts;
     settings.ids = {core.shape->tag(), core.self};
@@ -369,9 +371,24 @@ bool Life::post(runtime::DriverInput input) { return m_mailbox.push_unbounded(In
 
 bool Life::after(std::function<void()> done) { return m_mailbox.push_unbounded(Input(Wake{std::move(done)})); }
 
+// It passes through the loop, which ends before m_accounts does.
+bool Life::review_store(events::StoreRequest request) {
+    return after([this, request = std::move(request)] {
+        const auto done = [this, number = request.request](base::Result<events::StoreReport> report) {
+            runtime::OutAnswer answer;
+            answer.request = number;
+            report ? void(answer.store = std::make_shared<const events::StoreReport>(std::move(*report))) : answer.reject(report.error());
+            after([this, answer] { m_requests.answer(answer); });
+        };
+        if (!m_accounts || !m_accounts->serve(request, done)) done(base::failed_precondition(msg("node %1 has no external accounts", m_name)));
+    });
+}
+
 base::Result<> Life::request(NodeRequest input, operators::AnswerCallback answer) {
     const std::uint64_t number = m_requests.add(std::move(answer));
-    if (std::visit([&](auto& one) { return one.request = number, post(std::move(one)); }, input)) return base::Ok{};
+    const base::Overloaded send{[&](events::StoreRequest& one) { return one.request = number, review_store(std::move(one)); },
+                                [&](auto& one) { return one.request = number, post(std::move(one)); }};
+    if (std::visit(send, input)) return base::Ok{};
     m_requests.remove(number);
     return gone();
 }

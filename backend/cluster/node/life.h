@@ -33,6 +33,8 @@
 
 namespace indoubt::cluster {
 
+class GuardedAccounts;
+
 // What a node needs in a cluster on several hosts.
 struct RemotePeers {
     security::TlsFiles tls;
@@ -130,6 +132,7 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
 
     base::Result<> avoid_xids_of_original();
     base::Result<> connect_accounts();
+    bool review_store(events::StoreRequest request);
     base::Result<> connect_hosts(const RemotePeers& remote);
     void flush_messages();
     void run();
@@ -154,7 +157,7 @@ class Life final : public Endpoint, public RecoveredLog, public std::enable_shar
     LocalNetwork::Outbox m_outbox{m_settings.local};
     std::unique_ptr<transport::PeerNetwork> m_network;  // to other hosts; null without them
     std::unique_ptr<ports::Network> m_store;
-    std::unique_ptr<ports::Accounts> m_accounts;
+    std::unique_ptr<GuardedAccounts> m_accounts;
     std::unique_ptr<runtime::Driver> m_driver;
 
     std::atomic<bool> m_ending{false};

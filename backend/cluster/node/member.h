@@ -13,7 +13,7 @@
 namespace indoubt::cluster {
 
 using NodeRequest = std::variant<runtime::OperatorOrder, runtime::OpenAccounts, runtime::SetAccount, runtime::AuditOrder,
-                                 runtime::RepairRecords, runtime::WithdrawParked>;
+                                 runtime::RepairRecords, runtime::WithdrawParked, events::StoreRequest>;
 
 // A running node. Calls do not block, and after an error no callback follows.
 class Endpoint {

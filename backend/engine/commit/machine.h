@@ -44,6 +44,8 @@ struct Begin {                   // coordinator only
     PaymentPtr payment;          // all legs
     std::vector<Enrolled> enrolled;
     std::uint64_t term = 0;      // of the Raft group that this node leads; 0: no such group
+    std::size_t ordered = 0;     // this many branches at the front of `enrolled` are asked one after another (lock_order.h)
+    bool queued = false;         // no branch is asked before ToldKind::admitted
 };
 struct Timeout { TimerKind kind;  friend bool operator==(const Timeout&, const Timeout&) = default; };
 struct LocalVote { Vote vote; Refusal refusal = Refusal::none; Text text = {};  friend bool operator==(const LocalVote&, const LocalVote&) = default; };  // the ledger's answer to AskVote
@@ -71,6 +73,7 @@ enum class ToldKind : std::uint8_t {
     undecided = 9,  // to the group (etcd-2pc): `entry.xid` has begun, or was recovered without a decision
     ended = 10,     // to the group (etcd-2pc): `entry.xid` has finished, and its records have been appended
     fenced = 11,    // from the group (etcd-2pc): the incarnation was closed without this COMMIT, so it can never be stored
+    admitted = 12,  // from the node itself: a payment that was queued at its Begin may ask its branches
 };
 struct Told { ToldKind kind; events::LogEntry entry; std::uint64_t term = 0; std::uint64_t index = 0;  friend bool operator==(const Told&, const Told&) = default; };
 // Participant with external accounts: they have ended the branch with this outcome, in answer to Book or because it was ended by hand.

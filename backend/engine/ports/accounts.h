@@ -10,16 +10,30 @@
 
 namespace indoubt::ports {
 
-enum class AccountsMethod : std::uint8_t { prepare, commit, abort, recover };
+enum class AccountsMethod : std::uint8_t {
+    prepare,
+    commit,
+    abort,
+    recover,
+    // A service may lack these two.
+    book,     // Books legs at once, unless their id is committed already. Without legs it only records the id, permanently.
+    look_up,  // Tells which ids are committed.
+};
 
 struct AccountsCall {
     AccountsMethod method = AccountsMethod::recover;
     base::Xid xid = {};                    // empty for recover
-    events::PaymentPtr payment = nullptr;  // prepare: `legs` are those of this participant
+    events::PaymentPtr payment = nullptr;  // prepare and book: `legs` are those of this participant
     std::vector<base::Xid> expected = {};  // recover: the node believes that these branches are prepared
     // abort: the node no longer remembers this branch, or never logged it. If the log on disk shows that it committed, the accounts have
     // lost a commit, and the shell sends Commit instead.
     bool orphan = false;
+    events::Outcome compensates = events::Outcome::none;  // book: the decision that the damaged branch `xid` is brought into line with
+
+    // The shell fills in the rest (cluster/node/guarded_accounts.h).
+    std::vector<std::string> required = {};  // Unless all these ids are committed, the call fails with `mismatch` and does nothing.
+    std::string id = {};                     // book: its id. look_up without `ids`: asks for the first own ids that sort after this one.
+    std::vector<std::string> ids = {};       // look_up
 };
 
 struct AccountsBranch {
@@ -33,11 +47,16 @@ struct AccountsAnswer {
     base::Xid xid = {};
     // An error, a timeout or an invalid reply, described by `text`. The call may have taken effect, or may still take effect later.
     bool failed = false;
-    events::Refusal refusal = events::Refusal::none;  // prepare: none is a YES. After a NO, nothing is prepared.
+    events::Refusal refusal = events::Refusal::none;  // prepare and book: none is a YES. After a NO, nothing has changed.
     events::Outcome outcome = events::Outcome::none;  // commit and abort: how the branch really ended
     Text text = {};
     // recover: every prepared branch of this participant, and optionally those expected branches that have ended
     std::vector<AccountsBranch> branches = {};
+    std::vector<std::string> committed = {};  // look_up
+    // These three explain a failure.
+    bool mismatch = false;     // The store lacks a required id, or has no journal.
+    bool unsupported = false;  // The service does not implement the method.
+    bool behind = false;       // recover: the store has lost commits, so no branch may begin, but `branches` is valid.
 };
 
 // Says why a Prepare has not been answered yet.
@@ -46,6 +65,7 @@ struct AccountsWait {
     Text text;
     std::string account = {};  // if known
     base::Xid blocker = {};    // if the lock belongs to another payment of this cluster
+    bool foreign = false;      // the lock is known to belong to something else
 };
 
 class Accounts {

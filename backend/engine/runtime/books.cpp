@@ -136,6 +136,7 @@ void Books::hold_known_part(const Xid& xid, const events::PaymentPtr& branch) {
 }
 
 void Books::post(const Xid& xid, const events::PaymentPtr& legs, Granted& granted) {
+    if (external()) return;
     m_ledger.restore(xid, legs);
     m_ledger.apply(xid, granted);
 }

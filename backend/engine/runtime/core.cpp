@@ -64,6 +64,7 @@ void Core::on_timer(const TimerFired& timer, std::uint64_t token, Outputs& outpu
         return begin_scheduled(token, outputs);
     }
     if (timer.kind != TimerKind::lock) return disarmed(key, timer.kind) ? void() : run(key, commit::Timeout{timer.kind}, token, outputs);
+    if (timer.coordinator) return recheck_queued(timer.xid, token, outputs);
     std::vector<ledger::Granted> list;
     const ledger::Verdict verdict = m_books.give_up(timer.xid, m_config.lock_timeout_ms, list);
     run({timer.xid, false}, commit::LocalVote{verdict.vote, verdict.refusal, verdict.text}, token, outputs);
@@ -211,6 +212,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         }
         at->updater = at->updater || leg.moves_money();
     }
+    order_locks(xid, begin, token, outputs);
     events::Note note;
     note.payment = payment;
     note.protocol = choice;
@@ -237,7 +239,10 @@ void Core::on_message(const events::Message& message, std::uint64_t token, Outpu
     if (m_instances.contains(key)) {
         // A branch of before the loss only waits for the outcome: nobody knows any more whether it had said YES, or NO since.
         if (message.kind == MessageKind::prepare && m_losses.cover(message.xid, m_config.self)) return;
-        return run(key, message, token, outputs);
+        const bool votes = message.kind == MessageKind::vote_yes || message.kind == MessageKind::vote_no || message.kind == MessageKind::vote_read_only;
+        if (votes) m_vote_queue.voted(message, queue_time());
+        run(key, message, token, outputs);
+        return votes ? admit_queued(token, outputs) : void();
     }
     if (!message.xid.coordinator.empty() && may_have_known(message, key, token, outputs)) return;
     if (open_manager(key, message)) return run(key, message, token, outputs);
@@ -374,7 +379,10 @@ void Core::on_order(const OperatorOrder& order, std::uint64_t token, Outputs& ou
         return turn_away(allowed.error());
     }
     if (auto can = can_book(*this, asked, order.xid); !can) return turn_away(can.error());
-    if (order.kind == OrderKind::compensate)
+    if (!at_coordinator && m_forced_answers.contains(order.xid))
+        return turn_away(base::unavailable(msg("the external accounts of %1 are still booking an earlier action; try again shortly", m_config.self.name())));
+    const bool compensates_externally = order.kind == OrderKind::compensate && m_books.external();
+    if (order.kind == OrderKind::compensate && !compensates_externally)
         if (auto held = m_books.hold_compensation(order.xid, found->second.records, m_config.self); !held) return turn_away(held.error());
 
     // The order itself is on disk before anything it causes leaves. It is chained to the one before as it is appended, for only
@@ -392,11 +400,12 @@ void Core::on_order(const OperatorOrder& order, std::uint64_t token, Outputs& ou
     Instance& instance = found->second;
     instance.held.emplace_back(commit::Append{std::move(record), {}}, token);
     commit::Effects effects;
-    instance.machine->step(commit::Order{asked.kind, note, asked.proof_lsn, asked.proof_node, asked.enrolled}, effects);
+    if (compensates_externally) effects.emplace_back(commit::Book{});  // The machine hears of it once it is booked.
+    else instance.machine->step(commit::Order{asked.kind, note, asked.proof_lsn, asked.proof_node, asked.enrolled}, effects);
     for (auto& effect : effects) instance.held.emplace_back(std::move(effect), token);
     answer.text = msg("%1 carried out at %2", base::term(events::word(order.kind)), m_config.self.name());
-    if (m_books.external() && (order.kind == OrderKind::force_commit || order.kind == OrderKind::force_rollback))
-        m_forced_answers[order.xid] = {order.kind == OrderKind::force_commit ? events::Outcome::commit : events::Outcome::abort, std::move(answer)};
+    if (m_books.external() && (order.kind == OrderKind::force_commit || order.kind == OrderKind::force_rollback || compensates_externally))
+        m_forced_answers[order.xid] = {order.kind == OrderKind::force_commit ? events::Outcome::commit : events::Outcome::abort, std::move(answer), note, token};
     else instance.held.emplace_back(std::move(answer), token);
     release(key, outputs);
 }

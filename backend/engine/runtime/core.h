@@ -19,6 +19,7 @@
 #include "engine/commit/machine.h"
 #include "events/account_settings.h"
 #include "events/losses.h"
+#include "events/store_report.h"
 #include "engine/ports/ports.h"
 #include "engine/runtime/books.h"
 #include "engine/runtime/due_payments.h"
@@ -26,6 +27,7 @@
 #include "engine/runtime/key_use.h"
 #include "engine/runtime/keys.h"
 #include "engine/runtime/scheduled.h"
+#include "engine/runtime/vote_queue.h"
 
 namespace indoubt::runtime {
 
@@ -116,6 +118,7 @@ struct OutAnswer {  // to a client or operator
     bool applied = false;    // false: decided and durable; true: the last ACK is in
     std::string parked_until = {};  // it is kept, and begins on this day
     bool held = false;              // with parked_until: it begins only if a reviewer releases it
+    std::shared_ptr<const events::StoreReport> store = nullptr;  // answers a StoreRequest, which the shell serves
     void reject(const base::Error& error) {
         code = error.code;
         text = error.message;
@@ -259,6 +262,12 @@ class Core {
     base::Digest128 digest_of(const Instance& instance) const;
     static events::LogEntry holder_entry(const ports::Paid& paid);
     // ---- external accounts: core_accounts.cpp ----
+    void order_locks(const Xid& xid, commit::Begin& begin, std::uint64_t token, Outputs& outputs);
+    void admit_queued(std::uint64_t token, Outputs& outputs);
+    void recheck_queued(const Xid& xid, std::uint64_t token, Outputs& outputs);
+    VoteQueue::Time queue_time() const { return {m_host_ns, m_config.lock_timeout_ms}; }
+    void book_externally(const Xid& xid, const Instance& instance, events::Outcome outcome, std::uint64_t token, Outputs& outputs);
+    void on_compensated(const ports::AccountsAnswer& answer, Outputs& outputs);
     void prepare_externally(const Xid& xid, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs);
     void settle_externally(const Xid& xid, const Instance& instance, events::Outcome outcome, std::uint64_t token, Outputs& outputs);
     void observe_legs(const Xid& xid, events::EventKind kind, const events::Payment& payment, std::uint64_t token, Outputs& outputs);
@@ -366,8 +375,10 @@ class Core {
     std::map<base::Digest128, Xid> m_guarded;         // by open branches here; follows from the instances
     std::uint64_t m_order_hash = 0;
     Books m_books;
-    struct ForcedAnswer { events::Outcome outcome; OutAnswer answer; };
-    std::map<Xid, ForcedAnswer> m_forced_answers;     // for operators whose forced outcome the external accounts have yet to confirm
+    struct ForcedAnswer { events::Outcome outcome; OutAnswer answer; std::shared_ptr<const events::OperatorNote> note; std::uint64_t token; };
+    std::map<Xid, ForcedAnswer> m_forced_answers;     // for operators whose forced outcome or compensation the external accounts have yet to confirm
+    VoteQueue m_vote_queue;
+    bool m_admitting = false;                         // admit_queued() is running
     ScheduledPayments m_scheduled;
     events::Day m_today = 0;                          // 0: nobody has told. No part of the value, as all that follows
     int m_scheduled_tries = 0;

@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "base/check.h"
+#include "engine/commit/lock_order.h"
 #include "engine/runtime/core.h"
+#include "events/compensation.h"
 
 namespace indoubt::runtime {
 
@@ -28,7 +30,35 @@ events::Note accounts_note(NoteTopic topic, Text text, Outcome outcome = Outcome
     return note;
 }
 
+// When no vote arrives, only this timer lets a queued payment go on.
+OutTimer queue_timer(const Xid& xid, const CoreConfig& config) {
+    return {xid, true, commit::TimerKind::lock, config.lock_timeout_ms / 2 + 1, false};
+}
+
 }  // namespace
+
+void Core::order_locks(const Xid& xid, commit::Begin& begin, std::uint64_t token, Outputs& outputs) {
+    begin.ordered = commit::sort_by_lock_order(*m_config.shape, *begin.payment, begin.enrolled);
+    if (begin.ordered == 0) return;
+    std::vector<NodeId> nodes(begin.ordered);
+    for (std::size_t i = 0; i < nodes.size(); ++i) nodes[i] = begin.enrolled[i].node;
+    begin.queued = !m_vote_queue.enter(xid, std::move(nodes), queue_time());
+    if (begin.queued) outputs.push_back({queue_timer(xid, m_config), 0, token});
+}
+
+void Core::admit_queued(std::uint64_t token, Outputs& outputs) {
+    if (m_vote_queue.empty() || std::exchange(m_admitting, true)) return;  // A branch at this node can vote before run() returns.
+    while (const auto xid = m_vote_queue.admit_next(queue_time())) {
+        outputs.push_back({OutCancelTimer{*xid, true, commit::TimerKind::lock}, 0, token});
+        run({*xid, true}, commit::Told{commit::ToldKind::admitted, {}}, token, outputs);
+    }
+    m_admitting = false;
+}
+
+void Core::recheck_queued(const Xid& xid, std::uint64_t token, Outputs& outputs) {
+    admit_queued(token, outputs);
+    if (m_vote_queue.is_queued(xid)) outputs.push_back({queue_timer(xid, m_config), 0, token});
+}
 
 void Core::prepare_externally(const Xid& xid, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs) {
     ExternalAccounts& accounts = *m_books.external();
@@ -43,6 +73,8 @@ void Core::prepare_externally(const Xid& xid, const events::PaymentPtr& payment,
 
 // Handles Apply and Undo. A branch that has voted YES is booked by now, so only its events remain.
 void Core::settle_externally(const Xid& xid, const Instance& instance, Outcome outcome, std::uint64_t token, Outputs& outputs) {
+    if (!instance.records.empty() && events::compensates(*instance.records.back()))
+        return observe_legs(xid, EventKind::apply, *instance.records.back()->payment, token, outputs);
     for (const auto& record : instance.records) {
         if (record->kind != events::RecordKind::prepared) continue;
         observe_legs(xid, outcome == Outcome::commit ? EventKind::apply : EventKind::undo, *record->payment, token, outputs);
@@ -50,6 +82,40 @@ void Core::settle_externally(const Xid& xid, const Instance& instance, Outcome o
     }
     if (auto* branch = m_books.external()->find(xid); branch && branch->step == AccountsStep::preparing)
         branch->step = AccountsStep::abandoned;
+}
+
+// Without an outcome, it compensates the branch.
+void Core::book_externally(const Xid& xid, const Instance& instance, Outcome outcome, std::uint64_t token, Outputs& outputs) {
+    if (outcome != Outcome::none) {
+        if (instance.machine->phase() != commit::Phase::prepared) return;  // Recover has meanwhile reported its end.
+        return outputs.push_back({m_books.external()->end(xid, outcome, AccountsStep::booking, token), instance.released_by, token});
+    }
+    ports::AccountsCall call{AccountsMethod::book, xid};
+    for (const auto& record : instance.records) {
+        if (record->payment) call.payment = record->payment;
+        if (record->kind == events::RecordKind::damage) call.compensates = record->outcome;
+    }
+    call.payment = std::make_shared<const events::Payment>(events::compensation_of(*call.payment, m_config.self, call.compensates));
+    outputs.push_back({std::move(call), instance.released_by, token});
+}
+
+// A crash before the record leaves the damage open. The accounts book an id only once, so the operator can repeat the action.
+void Core::on_compensated(const ports::AccountsAnswer& answer, Outputs& outputs) {
+    const Key key{answer.xid, false};
+    ForcedAnswer asked = std::move(m_forced_answers.extract(answer.xid).mapped());
+    const std::string here = m_config.self.name();
+    if (answer.unsupported)
+        asked.answer.reject(base::failed_precondition(
+            msg("the service of %1 does not implement Book; correct the balances there, and then forget the branch", here)));
+    else if (answer.failed)
+        asked.answer.reject(base::unavailable(
+            msg("the external accounts of %1 have not confirmed the compensation: %2. Compensate again; it is booked at most once", here,
+                answer.text)));
+    else if (answer.refusal != Refusal::none)
+        asked.answer.reject(base::failed_precondition(msg("nothing was posted at %1: %2", here, answer.text)));
+    if (asked.answer.code != base::ErrorCode::ok) return outputs.push_back({std::move(asked.answer), 0, asked.token});
+    run(key, commit::Order{commit::OrderKind::compensate, asked.note, 0, {}}, asked.token, outputs);
+    m_instances.at(key).held.emplace_back(std::move(asked.answer), asked.token);  // behind the forced record
 }
 
 void Core::observe_legs(const Xid& xid, EventKind kind, const events::Payment& payment, std::uint64_t token, Outputs& outputs) {
@@ -81,6 +147,7 @@ void Core::on_accounts_answer(const ports::AccountsAnswer& answer, Outputs& outp
     ExternalAccounts& accounts = *m_books.external();
     if (answer.failed) accounts.call_failed();
     if (answer.method == AccountsMethod::recover) return on_recovered(answer, outputs);
+    if (answer.method == AccountsMethod::book) return on_compensated(answer, outputs);
     auto* branch = accounts.find(answer.xid);
     INDOUBT_CHECK(branch, "the accounts port answers each call once");
     if (answer.method == AccountsMethod::prepare) return on_prepared(answer, outputs);
@@ -146,7 +213,9 @@ void Core::on_booked(const Xid& xid, Outcome outcome, Outputs& outputs) {
 
 void Core::on_recovered(const ports::AccountsAnswer& answer, Outputs& outputs) {
     ExternalAccounts& accounts = *m_books.external();
-    if (answer.failed != accounts.outage().has_value())
+    // An error text may change with every retry, but the end of a comparison with the log must be published.
+    const bool compared = answer.mismatch && accounts.outage() != answer.text;
+    if (answer.failed != accounts.outage().has_value() || compared)
         observe({}, EventKind::note,
                 answer.failed ? accounts_note(NoteTopic::accounts_unavailable, answer.text)
                               : accounts_note(NoteTopic::accounts_available, msg("the external accounts are available again")),

@@ -203,14 +203,13 @@ void Core::perform(const Key& key, Instance& instance, Held&& held, Outputs& out
             note.refusal = decide.refusal;
             note.text = std::move(decide.text);
             core.observe(key.xid, events::EventKind::decide, std::move(note), after, token, outputs, std::move(decide.quorum));
+            if (key.coordinator) core.m_vote_queue.leave(key.xid);
+            core.admit_queued(token, outputs);
         }
         void operator()(commit::Answer& answer) { core.send_answer(key, instance, answer, token, outputs); }
         void operator()(commit::Observe& observe) { core.observe(key.xid, observe.kind, std::move(observe.note), after, token, outputs); }
         void operator()(commit::Tell& tell) { core.tell(tell, token, outputs); }
-        void operator()(commit::Book& book) {
-            if (instance.machine->phase() != commit::Phase::prepared) return;  // Recover has meanwhile reported its end.
-            outputs.push_back({core.m_books.external()->end(key.xid, book.outcome, ExternalAccounts::Step::booking, token), after, token});
-        }
+        void operator()(commit::Book& book) { core.book_externally(key.xid, instance, book.outcome, token, outputs); }
         void operator()(commit::Finish& finish) {
             instance.finishing = true;
             instance.remember = finish.remember;
@@ -335,6 +334,7 @@ void Core::finish(const Key& key, Instance& instance, std::uint64_t token, Outpu
             m_foreign.erase(key.xid);
         }
         over(key.xid, instance.outcome);
+        m_vote_queue.leave(key.xid);
         if (instance.key) m_open_keys.erase(*instance.key);
         if (instance.outcome == events::Outcome::commit) remember_key(key, instance, m_now_ns);
         if (!m_due.empty()) update_due(instance, token, outputs);

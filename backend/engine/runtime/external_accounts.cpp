@@ -67,14 +67,15 @@ std::vector<ports::AccountsCall> ExternalAccounts::recover() {
 std::vector<ports::AccountsBranch> ExternalAccounts::recovered(const ports::AccountsAnswer& answer) {
     m_recovering = false;
     m_outage = answer.failed ? std::optional(answer.text) : std::nullopt;
+    const bool valid = !answer.failed || answer.behind;
     std::vector<ports::AccountsBranch> current;
     std::set<base::Xid> reported;
     for (const ports::AccountsBranch& listed : answer.branches) {
         if (m_reported.contains(listed.xid)) reported.insert(listed.xid);
         const Branch* branch = find(listed.xid);
-        if (!answer.failed && !m_overlapped.contains(listed.xid) && (!branch || branch->step == Step::prepared)) current.push_back(listed);
+        if (valid && !m_overlapped.contains(listed.xid) && (!branch || branch->step == Step::prepared)) current.push_back(listed);
     }
-    if (!answer.failed) m_reported = std::move(reported);
+    if (valid) m_reported = std::move(reported);
     m_overlapped.clear();
     return current;
 }

@@ -84,20 +84,30 @@ events::Outcome outcome_of(const view::Transaction& payment) {
     }
 }
 
-bool is_misbooked(const view::Transaction& payment) {
-    return std::ranges::any_of(payment.branches, [&](const view::Branch& branch) { return view::contradicts(payment, branch); });
+bool is_misbooked(const events::ClusterShape& shape, const view::Transaction& payment) {
+    return std::ranges::any_of(payment.branches, [&](const view::Branch& branch) {
+        return view::contradicts(payment, branch) && (view::forced_open(payment, branch) || !shape.has_external_accounts(branch.node));
+    });
 }
 
-Result<> may_continue(const types::Type& type, const view::Transaction& before, std::int64_t now_ns) {
+Result<> may_continue(const events::ClusterShape& shape, const types::Type& type, const view::Transaction& before, std::int64_t now_ns) {
     const events::Payment& continued = *before.payment;
     if (!types::continues(type, continued))
         return base::failed_precondition(msg("%1 is not a valid follow-up of a payment of type %2", type.name, types::type_of(continued)));
     if (outcome_of(before) != events::Outcome::commit)
         return base::failed_precondition(outcome_of(before) == events::Outcome::abort ? msg("the original payment was not committed")
                                                                                       : msg("the original payment is not decided yet"));
-    if (is_misbooked(before))
+    const auto compensable = [&](const view::Branch& branch) {
+        return view::contradicts(before, branch) && view::forced_open(before, branch);
+    };
+    if (std::ranges::any_of(before.branches, compensable))
         return base::failed_precondition(msg(
             "a branch of payment %1 was forced to roll back, so it was not paid in full; compensate it first", before.xid.short_text()));
+    if (is_misbooked(shape, before))
+        return base::failed_precondition(
+            msg("a branch of payment %1 was rolled back and then forgotten without compensation, so it was not paid in full; make a "
+                "separate payment instead",
+                before.xid.short_text()));
     if (continued.expires_at_ns != 0 && continued.expires_at_ns <= now_ns && !type.releases())
         return base::failed_precondition(msg("the authorisation has expired and can only be released"));
     return base::Ok{};
@@ -133,11 +143,11 @@ Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::
     return found;
 }
 
-ChainLink with_rest(view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups) {
+ChainLink with_rest(const events::ClusterShape& shape, view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups) {
     std::vector<types::FollowUp> all;
     // A partly booked follow-up counts as undecided: it uses up its amount, but gives nothing back yet.
     for (const auto& one : follow_ups)
-        all.push_back({one->xid, one->payment, is_misbooked(*one) ? events::Outcome::none : outcome_of(*one)});
+        all.push_back({one->xid, one->payment, is_misbooked(shape, *one) ? events::Outcome::none : outcome_of(*one)});
     auto left = types::remainder_of(payment->payment, all);
     return {std::move(payment), std::move(left)};
 }
@@ -157,7 +167,7 @@ Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::Transact
         if (!follow_ups) return follow_ups.error();
         std::erase_if(*follow_ups, [](const auto& next) { return outcome_of(*next) != events::Outcome::commit; });
         for (const auto& one : some)
-            if (ChainLink link = with_rest(one, *follow_ups); link.left.left_minor > 0) open.push_back(std::move(link));
+            if (ChainLink link = with_rest(host.facts().shape, one, *follow_ups); link.left.left_minor > 0) open.push_back(std::move(link));
     }
     return open;
 }
@@ -201,7 +211,7 @@ Result<std::vector<ChainLink>> chain_of(Host& host, const Xid& xid, std::int64_t
         next.pop_back();
         auto follow_ups = follow_ups_of(host, *payment, from_ns);
         if (!follow_ups) return follow_ups.error();
-        chain.push_back(with_rest(payment, *follow_ups));
+        chain.push_back(with_rest(host.facts().shape, payment, *follow_ups));
         std::erase_if(*follow_ups, [&](const auto& one) { return one->payment->follows != payment->payment->idempotency_key; });
         if (!aborted(*payment)) next.insert(next.end(), follow_ups->rbegin(), follow_ups->rend());
     }

@@ -21,9 +21,10 @@ struct ChainLink {
 events::Outcome outcome_of(const view::Transaction& payment);  // none: not decided yet
 
 // A branch was forced against the decision and has not been compensated, so the accounts do not show what was decided.
-bool is_misbooked(const view::Transaction& payment);
+// In external accounts, forgetting the branch declares that it was corrected by hand.
+bool is_misbooked(const events::ClusterShape& shape, const view::Transaction& payment);
 // Fails with FAILED_PRECONDITION if the payment cannot have a follow-up of this type now, regardless of its remaining amount.
-Result<> may_continue(const types::Type& type, const view::Transaction& before, std::int64_t now_ns);
+Result<> may_continue(const events::ClusterShape& shape, const types::Type& type, const view::Transaction& before, std::int64_t now_ns);
 
 // Selects at least the payments that move reserved money.
 view::Filter reserving_filter();
@@ -34,7 +35,7 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
 
 // The payment's direct follow-ups, and the returns of its refunds. `from_ns` is the start time of this process.
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::Transaction& payment, std::int64_t from_ns);
-ChainLink with_rest(view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups);
+ChainLink with_rest(const events::ClusterShape& shape, view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups);
 
 // The authorisations for which a bank has reserved money, or may soon. `left` counts only committed follow-ups. `from_ns` is as above.
 Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::TransactionPtr> authorisations, std::int64_t from_ns);

@@ -8,6 +8,7 @@
 #include "service/grpc/reactors.h"
 #include "service/grpc/risk_calls.h"
 #include "service/grpc/statement_calls.h"
+#include "service/grpc/store_calls.h"
 #include "service/grpc/subscription_calls.h"
 #include "service/grpc/unary_calls.h"
 
@@ -126,6 +127,12 @@ void add_account_routes(UnaryCalls& calls, Components& c) {
     calls.add_change<v1::SetAccountRequest, v1::SetAccountReply>(c.orders, [&c](const auto& request, auto& reply, const Call&) {
         return set_account(c.host, request, reply, c.admission->types().started_ns());
     });
+    calls.add<v1::CompareStoreRequest, v1::StoreReply>(c.differences, [&c](const auto& request, auto& reply, const Call&) {
+        const auto compared = compare_store(c.host, request, reply);
+        return compared ? grpc::Status::OK : to_status(compared.error());
+    });
+    calls.add_change<v1::RepairStoreRequest, v1::StoreReply>(
+        c.differences, [&c](const auto& request, auto& reply, const Call&) { return repair_store(c.host, request, reply); });
     calls.add<v1::GetStatementRequest, v1::GetStatementReply>(
         c.reports, [&c](const auto& request, auto& reply, const Call&) { return get_statement(c.host, request, reply); });
     calls.add<v1::ListDifferencesRequest, v1::ListDifferencesReply>(

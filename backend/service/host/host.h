@@ -92,6 +92,11 @@ class Host {
     virtual Result<> open_accounts(NodeId node, std::vector<events::AccountLine> lines, const events::OperatorNote& note, AnswerCallback answer) = 0;
     virtual Result<> set_account(NodeId node, const std::string& account, const events::AccountSettings& settings, const events::OperatorNote& note, AnswerCallback answer) = 0;
 
+    // Compares the store of a participant's external accounts with its log, or repairs it. The answer has `store`.
+    virtual Result<> review_store(NodeId node, events::StoreRequest /*request*/, AnswerCallback /*answer*/) {
+        return base::failed_precondition(msg("node %1 has no external accounts", node.name()));
+    }
+
     // True: no payment is committed, undecided or scheduled under this idempotency key. False: one may be. It does not use the read model.
     virtual bool key_is_unused(const std::string& /*key*/) { return false; }
 

@@ -82,10 +82,10 @@ bool has_same_expiry(const events::Payment& asked, const view::Transaction& made
 }
 
 // The amount that remained before that follow-up began.
-types::Remainder left_before(const view::TransactionPtr& continued, std::vector<view::TransactionPtr> follow_ups,
-                             const view::Transaction& follow_up) {
+types::Remainder left_before(const events::ClusterShape& shape, const view::TransactionPtr& continued,
+                             std::vector<view::TransactionPtr> follow_ups, const view::Transaction& follow_up) {
     std::erase_if(follow_ups, [&](const auto& one) { return one->begun_hlc >= follow_up.begun_hlc; });
-    return with_rest(continued, follow_ups).left;
+    return with_rest(shape, continued, follow_ups).left;
 }
 
 base::Error key_was_used(const std::string& key, const Xid& other) {
@@ -332,7 +332,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     const std::string follows = payment.follows;
     for (const auto& one : *follow_ups) {
         if (one->payment->idempotency_key != payment.idempotency_key || outcome_of(*one) == events::Outcome::abort) continue;
-        if (!is_repeated(*type, payment, *one, left_before(*before, *follow_ups, *one)))
+        if (!is_repeated(*type, payment, *one, left_before(m_host.facts().shape, *before, *follow_ups, *one)))
             return number ? base::failed_precondition(msg(
                                 "another follow-up of this payment was submitted concurrently; check the remaining amount, then try again"))
                           : key_was_used(payment.idempotency_key, one->xid);
@@ -343,7 +343,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
         return start_follow_up(follows, as_duplicate,
                                [&](const ProgressCallback& on_progress) { return m_next(one->payment, protocol, on_progress); });
     }
-    const ChainLink link = with_rest(*before, *follow_ups);
+    const ChainLink link = with_rest(m_host.facts().shape, *before, *follow_ups);
     if (types::is_numbered_key(payment.idempotency_key) && (!number || *number > link.left.next))
         return base::invalid_argument(
             msg("payment.idempotency_key: the next follow-up of this payment must use the key \"%1\"", link.left.next_key()));
@@ -352,7 +352,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
         if (!other) return other.error();
         if (*other && outcome_of(**other) != events::Outcome::abort) return key_was_used(payment.idempotency_key, (*other)->xid);
     }
-    if (auto may = may_continue(*type, **before, m_host.now_ns()); !may) return may;
+    if (auto may = may_continue(m_host.facts().shape, *type, **before, m_host.now_ns()); !may) return may;
     const events::Payment& continued = *(*before)->payment;
     const bool back = type->goes_back();
     for (const auto& [given, known] : {std::pair(&payment.debtor, back ? &continued.creditor : &continued.debtor),

@@ -56,12 +56,14 @@ void CrossCheck::enrol(Open& open, const events::Record& record) const {
     }
 }
 
-// The first outcome of a branch is the one that its accounts have booked.
+// The accounts have booked the first outcome of a branch, and its compensation.
 void CrossCheck::count_external(NodeId node, const events::Record& record) {
     if (record.shape && record.shape->has_external_accounts(node)) m_external.try_emplace(node);
     const auto prepared = m_external.find(node);
     if (prepared == m_external.end() || record.coordinator) return;
     if (record.kind == RecordKind::prepared && record.payment) prepared->second[record.xid] = sums_of(*record.payment);
+    if (events::compensates(record))
+        for (const auto& [currency, minor] : sums_of(*record.payment)) m_money[currency].external += minor;
     if (record.kind != RecordKind::decision && record.kind != RecordKind::heuristic) return;
     if (const auto ended = prepared->second.extract(record.xid); ended && record.outcome == Outcome::commit)
         for (const auto& [currency, minor] : ended.mapped()) m_money[currency].external += minor;

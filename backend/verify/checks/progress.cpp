@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // That good things happen: commits without need to abort, blocked branches named, every transaction decided after healing.
 #include <algorithm>
+#include <set>
 
 #include "base/text.h"
 #include "verify/checks/checkers.h"
@@ -28,6 +29,18 @@ bool undisturbed(const Trace& trace, const Story& story, Index first_trouble_aft
     return sent == received;  // nothing lost, nothing doubled
 }
 
+// With external accounts, each further branch that may wait for a lock is asked after the vote of the one before.
+std::uint32_t delays_of(const Trace& trace, const Story& story, const events::ClusterShape* shape) {
+    std::set<NodeId> in_turn;
+    for (Index i : story.events)
+        if (on_external_account(trace[i]) || (shape && story.payment && trace[i].kind == EventKind::vote && shape->has_external_accounts(trace[i].node)))
+            in_turn.insert(trace[i].node);
+    if (in_turn.empty() || !story.payment) return rules_of(story.protocol).delays;
+    for (const events::Leg& leg : story.payment->legs)
+        if (!events::gives(leg.kind)) in_turn.insert(leg.node);
+    return rules_of(story.protocol).delays + 2 * static_cast<std::uint32_t>(in_turn.size() - 1);
+}
+
 bool trouble(EventKind kind) {
     return kind == EventKind::crash || kind == EventKind::restart || kind == EventKind::fault_on || kind == EventKind::fault_off || kind == EventKind::suspend ||
            kind == EventKind::resume || kind == EventKind::drop || kind == EventKind::hold || kind == EventKind::release;
@@ -40,6 +53,8 @@ void check_non_triviality(const Trace& trace, const CheckContext&, Finding& find
     const RaftStory raft(trace);
     std::vector<Index> next_trouble(trace.size() + std::size_t{1}, never);
     for (Index i = trace.size(); i-- > 0;) next_trouble[i] = trouble(trace[i].kind) ? i : next_trouble[i + std::size_t{1}];
+    const events::ClusterShape* shape = nullptr;
+    for (Index i = 0; i < trace.size() && !shape; ++i) shape = trace[i].record() ? trace[i].record()->shape.get() : nullptr;
     for (const Story& story : trace.stories()) {
         if (!finding.can_judge(story, !story.decisions.empty())) continue;
         if (story.submit == never || !undisturbed(trace, story, next_trouble[story.submit])) continue;
@@ -51,8 +66,8 @@ void check_non_triviality(const Trace& trace, const CheckContext&, Finding& find
                 finding.broken(i, msg("%1 aborts although all branches voted YES and no fault occurred", story.xid.short_text()));
             } else if ((rules_of(story.protocol).replicates || rules_of(story.protocol).uses_store) && !trace.whole()) {
                 continue;  // its decision came through the group, whose messages are not here
-            } else if (const Cost cost = cost_of(trace, story); cost.delays > rules_of(story.protocol).delays && raft.told_at_once(trace, story.xid)) {
-                finding.broken(i, msg("the last participant of %1 learns the outcome after %2 message delays instead of %3", story.xid.short_text(), cost.delays, rules_of(story.protocol).delays));
+            } else if (const Cost cost = cost_of(trace, story); cost.delays > delays_of(trace, story, shape) && raft.told_at_once(trace, story.xid)) {
+                finding.broken(i, msg("the last participant of %1 learns the outcome after %2 message delays instead of %3", story.xid.short_text(), cost.delays, delays_of(trace, story, shape)));
             }
         }
     }

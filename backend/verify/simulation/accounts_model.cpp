@@ -26,6 +26,11 @@ ports::AccountsAnswer AccountsModel::execute(const ports::AccountsCall& call, bo
             for (const base::Xid& xid : call.expected)
                 if (!prepared.contains(xid)) answer.branches.push_back({xid, outcome(xid)});
             break;
+        case book:
+            call.compensates == events::Outcome::commit ? void(committed.insert(call.xid)) : void(committed.erase(call.xid));
+            break;
+        case look_up:  // Only the shell calls it.
+            break;
     }
     return answer;
 }

@@ -20,7 +20,11 @@ std::string compare_accounts_of(World& world, NodeId node) {
     // After a lost disk, the node restores records from other logs, and leaves the branches in doubt that it cannot decide.
     const auto lost = [&](const Xid& xid) { return core.losses().cover(xid, node); };
 
-    std::set<Xid> logged_commits, forced, decided_commits;
+    std::set<Xid> logged_commits, forced, decided_commits, compensated;
+    for (const Event& event : world.trace())
+        if (event.node == node && event.kind == events::EventKind::order &&
+            event.note()->order->action == events::word(events::OrderKind::compensate))
+            compensated.insert(event.xid);
     for (const Event& event : world.trace()) {
         const events::Record* record = event.kind == events::EventKind::append ? event.record() : nullptr;
         if (record && record->kind == RecordKind::decision && record->outcome == Outcome::commit && !record->coordinator)
@@ -39,7 +43,10 @@ std::string compare_accounts_of(World& world, NodeId node) {
         // A branch that was restored from other logs may never have been prepared, or its Prepare may still be on its way.
         const bool restored_abort = lost(event.xid) && record->outcome == Outcome::abort;
         if (restored_abort && model.outcome(event.xid) != Outcome::commit) continue;
-        if (!done(branch.ended_ns) || model.outcome(event.xid) != record->outcome)
+        // A compensation may be booked without its record, if the node crashes in between.
+        const bool superseded = compensated.contains(event.xid) && record->kind == RecordKind::heuristic;
+        if (superseded) logged_commits.insert(event.xid);
+        if (!done(branch.ended_ns) || (model.outcome(event.xid) != record->outcome && !superseded))
             return problem(event.xid, " is logged with an outcome that the accounts have not booked");
         if (events::ended_externally(*record) && !branch.by_hand && !forced.contains(event.xid))
             return problem(event.xid, " has a heuristic outcome although nobody interfered");

@@ -20,9 +20,26 @@ void SimulatedAccounts::call(ports::AccountsCall call) {
     if (times_out) m_scheduler.after(timeout_ns, [reply = answered, call] { reply(timeout_of(call)); });
     if (lost) return;
     m_scheduler.after(there_ns, [=, this, reply = answered, call = std::move(call)] {
+        if (row_lock_timeout_ns != 0 && call.method == ports::AccountsMethod::prepare) return lock_row(call, reply);
         const ports::AccountsAnswer answer = execute(call, votes_yes);
+        pass_row_on();
         if (!times_out) m_scheduler.after(back_ns, [reply, answer] { reply(answer); });
     });
+}
+
+void SimulatedAccounts::lock_row(const ports::AccountsCall& call, const std::function<void(ports::AccountsAnswer)>& reply) {
+    m_row_waiters.emplace_back(call.xid, [=, this] { m_scheduler.after(ms, [reply, answer = execute(call, true)] { reply(answer); }); });
+    pass_row_on();
+    m_scheduler.after(row_lock_timeout_ns, [=, this] {
+        if (std::erase_if(m_row_waiters, [&](const auto& waiter) { return waiter.first == call.xid; }) > 0)
+            reply({.method = call.method, .xid = call.xid, .refusal = events::Refusal::lock_timeout});
+    });
+}
+
+void SimulatedAccounts::pass_row_on() {
+    if (m_row_waiters.empty() || !m_model.prepared.empty()) return;
+    m_row_waiters.front().second();
+    m_row_waiters.pop_front();
 }
 
 void SimulatedAccounts::end_by_hand(const base::Xid& xid, events::Outcome outcome) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // External accounts in virtual time. They outlive the crashes of their node, and so do the calls that are on their way to them.
 #pragma once
+#include <deque>
 #include <functional>
 #include <map>
 
@@ -22,6 +23,8 @@ class SimulatedAccounts final : public ports::Accounts {
     std::function<void(ports::AccountsAnswer)> answered;
     bool down = false;                     // Every call fails without an effect.
     std::int64_t unreliable_until_ns = 0;  // Until then, some calls are declined, slow or lost, or take effect after their timeout.
+    // If this is not 0, every branch locks the same row until it ends, like a nostro account. A Prepare waits for it for this long.
+    std::int64_t row_lock_timeout_ns = 0;
 
     struct History {
         int prepares = 0;
@@ -35,6 +38,10 @@ class SimulatedAccounts final : public ports::Accounts {
   private:
     ports::AccountsAnswer execute(const ports::AccountsCall& call, bool votes_yes);
 
+    void lock_row(const ports::AccountsCall& call, const std::function<void(ports::AccountsAnswer)>& reply);
+    void pass_row_on();
+
+    std::deque<std::pair<base::Xid, std::function<void()>>> m_row_waiters;
     Scheduler& m_scheduler;
     base::Prng& m_prng;
     AccountsModel m_model;

@@ -171,10 +171,8 @@ base::NodeId start_first(const view::View& view, const commit::Advice& advice) {
 
 std::string next_command(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice) {
     const std::string payment = transaction.xid.text();  // short XIDs may be ambiguous
-    const auto [compensate, correct] = view::damage_repair(view.shape(), transaction);
-    if (!compensate.empty())
-        return "indoubtctl tx compensate " + payment + (correct.empty() ? "" : " --branch " + compensate.front().name()) + " --reason TEXT";
-    if (!correct.empty()) return {};  // Forgetting the branch is safe only after the user has corrected the balances.
+    if (std::ranges::any_of(transaction.branches, [&](const view::Branch& branch) { return view::damage_open(transaction, branch); }))
+        return "indoubtctl tx compensate " + payment + " --reason TEXT";
     if (!forced_at_risk(transaction, advice).empty()) return {};
     if (const auto node = start_first(view, advice); !node.empty())
         return (view.node(node)->state == view::NodeState::suspended ? "indoubtctl node resume " : "indoubtctl node restart ") +

@@ -98,6 +98,12 @@ Keeping keeping(const Maker& maker) {
                     msg("a missing record proves nothing"),
                     msg("the participant resolves it as soon as it learns the decision, and records a manual resolution as a heuristic "
                         "outcome")};
+        case Manager::dtm:
+            return {msg("in dtm's store, as the status of the global transaction %1: submitted and succeed mean commit, aborting and "
+                        "failed mean rollback",
+                        maker.global),
+                    msg("a missing record proves nothing, because dtm deletes old ones"),
+                    msg("dtm calls the application until it has ended the branch")};
         case Manager::flink:
         case Manager::seatunnel:
             return {msg("in the latest completed checkpoint or savepoint of job %1", maker.instance),
@@ -136,6 +142,8 @@ Judgement judge(const Maker& maker, std::int64_t prepared_by_ms, const std::vect
             {},
             msg("only the job's checkpoint holds the decision, so restore the job if you can. A rollback loses rows that the checkpoint "
                 "covers, and a commit duplicates rows that it does not cover")};
+    if (maker.manager == Manager::indoubt)
+        return {Sure::unknown, {}, msg("its cluster cannot be asked; start it, or name it with --connect")};
     std::map<Decided, std::string> found;
     std::map<Decided, Decisions::Finding> first;
     for (const Decisions& log : decisions) {

@@ -2,6 +2,8 @@
 // Recommends how to resolve a global transaction with prepared branches, and says how certain that is. Pure functions; any thread.
 #pragma once
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -40,6 +42,9 @@ struct Judgement {
     }
 };
 std::string_view word(Judgement::Sure sure);
+
+// Asks Indoubt's own clusters about their payments. It takes and returns Maker::global, and omits those whose cluster cannot be asked.
+using AskClusters = std::function<std::map<std::string, Judgement>(const std::vector<std::string>&)>;
 
 // `prepared_by_ms`: a time at which all known branches had been prepared, so the latest of their times or bounds; 0: unknown.
 // It shows whether a copy of a log is recent enough for a missing record to mean anything.

@@ -35,6 +35,7 @@ constexpr std::array managers{
     ManagerRow{Manager::flink, "flink", "Apache Flink"},
     ManagerRow{Manager::seatunnel, "seatunnel", "Apache SeaTunnel", "seatunl"},
     ManagerRow{Manager::indoubt, "indoubt", "Indoubt", "idt-node"},  // A cluster may well have a coordinator named "indoubt".
+    ManagerRow{Manager::dtm, "dtm", "dtm"},
 };
 
 const ManagerRow& row(Manager manager) { return managers.at(static_cast<std::size_t>(manager)); }
@@ -200,6 +201,10 @@ const std::vector<Pattern>& patterns() {
         {Manager::pgdog, std::regex("(__pgdog_2pc_(?:(.+)_)?\\d+)_\\d+")},
         // The participant and the payment's XID (adapter::BranchIds).
         {Manager::indoubt, std::regex("indoubt-[A-Za-z0-9-]{1,8}-((?:[0-9a-f]{8})?[0-9a-f]{32})")},
+        // The global id, and two digits for each level of branches. Applications may choose the id, but only one that looks generated
+        // is safe to group by: dtm's own 22 characters, a UUID, or at least 16 hexadecimal digits.
+        {Manager::dtm, std::regex("((?=[a-z0-9]*[A-Z])(?=[A-Z0-9]*[a-z])[2-9A-HJ-NP-Za-km-z]{22}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{"
+                                  "12}|[0-9a-f]{16,})-(?:0[1-9]|[1-9][0-9]){1,11}")},
     };
     return all;
 }
@@ -271,8 +276,8 @@ Manager manager_of_node(std::string_view name) {
 }
 
 Maker maker_of(const XaId& id) {
-    if (id.format == 1 && id.branch.empty() && id.global.starts_with("indoubt-"))
-        if (Maker own = maker_of_gid(id.global); own.manager == Manager::indoubt) return own;
+    if (id.format == 1 && id.branch.empty() && id.global.find('-') != std::string::npos)
+        if (Maker named = maker_of_gid(id.global); named.manager == Manager::indoubt || named.manager == Manager::dtm) return named;
     Maker maker{.manager = by_format(id.format)};
     if (maker.manager == Manager::narayana)
         narayana(id, maker);

@@ -27,7 +27,8 @@ enum class Manager : std::uint8_t {
     pgdog,
     flink,
     seatunnel,
-    indoubt
+    indoubt,
+    dtm
 };
 std::string_view name(Manager manager);  // "Narayana (WildFly, Quarkus)"; unknown: empty
 std::string_view word(Manager manager);  // "narayana", for filters and JSON

@@ -195,6 +195,8 @@ Result<std::uint64_t> MariadbConnection::execute(const std::string& statement, s
     }
 }
 
+unsigned MariadbConnection::warnings() const { return mysql_warning_count(m_connection.get()); }
+
 bool MariadbConnection::reset() { return mysql_reset_connection(m_connection.get()) == 0; }
 
 std::string MariadbConnection::tls() const {

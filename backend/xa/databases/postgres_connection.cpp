@@ -74,8 +74,14 @@ PostgresConnection PostgresConnection::connect(const Opening& opening, const std
     if (!password.empty()) names.push_back("password"), values.push_back(password.c_str());
     names.push_back(nullptr), values.push_back(nullptr);
     PostgresConnection connection(PQconnectdbParams(names.data(), values.data(), 1), opening.timeout_ms);
-    const auto ignore = [](void*, const char*) {};  // else libpq writes notices to standard error
-    PQsetNoticeProcessor(connection.m_connection.get(), ignore, nullptr);
+    // By default, libpq writes notices to standard error. Their text depends on the server's language, but the function's name does not.
+    const auto receive = [](void* skipped, const PGresult* notice) {
+        const char* const function = PQresultErrorField(notice, PG_DIAG_SOURCE_FUNCTION);
+        const char* const state = PQresultErrorField(notice, PG_DIAG_SQLSTATE);
+        if (function && state && std::string_view(function) == "SyncRepWaitForLSN" && std::string_view(state) != "00000")
+            *static_cast<bool*>(skipped) = true;
+    };
+    PQsetNoticeReceiver(connection.m_connection.get(), receive, connection.m_skipped_replication.get());
     return connection;
 }
 

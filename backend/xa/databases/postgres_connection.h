@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "xa/databases/rows.h"
 #include "xa/databases/server.h"
@@ -35,6 +36,8 @@ class PostgresConnection {
     // Runs the statements in one round trip and returns the rows of the last one. It stops at the first error.
     Result<Rows> pipeline(const std::vector<Statement>& statements);
     std::size_t completed() const { return m_completed; }  // how many statements of the last pipeline succeeded
+    // Whether the server has warned, since the last call, that it cancelled a wait for a synchronous standby. It then reports success.
+    bool skipped_replication() { return std::exchange(*m_skipped_replication, false); }
     int socket() const;
 
     std::string quoted(const std::string& text) const;  // as a literal
@@ -58,6 +61,7 @@ class PostgresConnection {
     Result<Answer> collect();                      // the same for what has been sent already
     base::Error lost() const;
 
+    std::unique_ptr<bool> m_skipped_replication = std::make_unique<bool>(false);  // libpq keeps its address
     std::unique_ptr<pg_conn, End> m_connection;
     int m_timeout_ms;
     std::string m_state;

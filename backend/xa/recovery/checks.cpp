@@ -45,6 +45,9 @@ class Checks {
                     "manually"));
         if (advice.sure == Sure::leave_alone) return reject(msg("do not resolve this branch: %1", advice.why));
         if (!m_plan.resolution) return reject(msg("its outcome is not certain: %1", advice.why));
+        const bool bulk = m_request.by_filter || m_request.transactions.size() > 1;
+        if (bulk && m_tracked.maker().manager == databases::Manager::indoubt && m_tracked.open() && m_evidence.logged.sure != Sure::certain)
+            return reject(msg("it is a payment of Indoubt, and %1", m_evidence.logged.why));
         m_plan.decides = !m_tracked.decision || m_tracked.decision->resolution != m_plan.resolution || m_tracked.disputed;
         m_plan.by_log = m_evidence.logged.sure == Sure::certain && m_evidence.logged.resolution == m_plan.resolution;
         if (advice.conflict) m_plan.warnings.push_back(advice.why);

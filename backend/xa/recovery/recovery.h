@@ -27,6 +27,7 @@ struct Options {
     std::int64_t logs_copied_ms = 0;            // when `logs` were copied from their manager's machine; 0: not given
     // Called before the servers are queried. Each error names data of an earlier version that cannot be read, and prevents new decisions.
     std::function<std::vector<base::Error>(Recovery&)> take_over = {};
+    databases::AskClusters ask_clusters = {};
 };
 
 struct Request {
@@ -40,6 +41,7 @@ struct Request {
     Author by = {};
     bool despite_namesakes = false;  // proceed even if a same-named transaction has, or is about to get, the opposite outcome
     bool previewed = false;          // the operator has seen the preview's warnings, so a vanished branch needs no second request
+    bool by_filter = false;          // a bulk action, even if it selects only one transaction
 };
 
 // What happens, or would happen, to one transaction of a request.

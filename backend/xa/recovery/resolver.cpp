@@ -143,8 +143,7 @@ void Resolver::locate(Job& job, Record& record) {
 void Resolver::plan(Job& job, Record& record) const {
     Tracked& tracked = *job.tracked;
     m_survey.catch_up(tracked, record);
-    job.plan = plan_for(tracked, m_request,
-                        {m_survey.listings, logged_for(tracked, m_survey.logs->read.logs), m_survey.namesakes(tracked, record), m_unread});
+    job.plan = plan_for(tracked, m_request, {m_survey.listings, m_survey.logged(tracked), m_survey.namesakes(tracked, record), m_unread});
     if (m_mode == Mode::resolve && !job.plan.error && m_survey.frozen.contains(tracked.id))
         job.plan.object(base::unavailable(msg("another process has just changed this transaction. Try again")));
     job.deliveries.clear();
@@ -187,7 +186,7 @@ void Resolver::decide(Job& job, Record& record) {
         return record.save(tracked);
     }
     if (planned.decides && !planned.send.empty()) {
-        const std::string log = planned.by_log ? logged_for(tracked, m_survey.logs->read.logs).place : std::string();
+        const std::string log = planned.by_log ? m_survey.logged(tracked).place : std::string();
         tracked.decide(
             {*planned.resolution, planned.by_log ? Decision::Source::manager_log : Decision::Source::person, m_request.by, now_ms, log});
     }

@@ -35,9 +35,15 @@ std::vector<Namesake> Survey::namesakes(const Tracked& tracked, Record& record) 
     return found;
 }
 
+databases::Judgement Survey::logged(const Tracked& tracked) const {
+    const auto asked =
+        tracked.maker().manager == databases::Manager::indoubt ? by_clusters.find(tracked.maker().global) : by_clusters.end();
+    return asked != by_clusters.end() ? asked->second : logged_for(tracked, logs->read.logs);
+}
+
 Transaction Survey::describe(const Tracked& tracked, Record& record) const {
     Transaction transaction = published(tracked);
-    transaction.advice = advice_for(tracked, logged_for(tracked, logs->read.logs));
+    transaction.advice = advice_for(tracked, logged(tracked));
     transaction.namesakes = namesakes(tracked, record);
     return transaction;
 }
@@ -92,6 +98,10 @@ base::Result<Survey> Surveyor::survey(const Purpose& purpose) {
     if (const auto saved = write([&](Record& record) { apply(result, record, revision, purpose, fresh_logs); }); !saved)
         result.unsaved = saved.error();
     result.index_names();
+    std::vector<std::string> own;
+    for (const auto& [key, tracked] : result.transactions)
+        if (tracked.maker().manager == databases::Manager::indoubt && tracked.open()) own.push_back(tracked.maker().global);
+    if (!own.empty() && m_options.ask_clusters) result.by_clusters = m_options.ask_clusters(own);
     m_first = false;
     return result;
 }

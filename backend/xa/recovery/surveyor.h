@@ -33,6 +33,9 @@ struct Survey {
     std::set<std::string> frozen = {};        // ids to which the listings were not applied
     std::optional<base::Error> unsaved = {};  // why the record could not be read or written
 
+    std::map<std::string, databases::Judgement> by_clusters = {};  // Options::ask_clusters
+    databases::Judgement logged(const Tracked& tracked) const;     // what its manager has decided
+
     // Finds the namesakes among `transactions`; built by index_names().
     std::multimap<std::string, TransactionKey> by_name = {};
     void index_names();

@@ -70,8 +70,8 @@ def ended_by_hand(site):
     site.stores["B"].sql(*(f"ROLLBACK PREPARED '{branch}'" for branch in site.stores["B"].prepared()))
     site.do("node", "restart", "T")
     for command in (["tx", "show"], ["tx", "advise"], ["tx", "compensate"], ["report", "payment"]):
-        shows(site, "Correct the balances in the external accounts of B", *command, key)
-        assert "tx compensate" not in site.do(*command, key).output
+        shows(site, "external accounts of B are corrected by hand", *command, key)
+        shows(site, "tx compensate", *command, key)
     site.do("tx", "forget", key, "--branch", "B", "--reason", "corrected")
     site.stop()
     site.start()

@@ -76,9 +76,10 @@ def branch_finished_by_hand_is_heuristic(site):
         eventually(lambda: branch(site, transfer, node).damage)
         equal(branch(site, transfer, node).heuristic, events.HEURISTIC_ROLLBACK)
     eventually(lambda: equal(site.verify()["forced_minor"], min(transfer.legs.values())))
-    matches("needs the built-in ledger", site.rejects("tx", "compensate", transfer.key, "--branch", "B", "--reason", "test"))
-    for node in "BCD":
-        site.do("tx", "forget", transfer.key, "--branch", node, "--reason", "corrected in the database")
+    for node in "BD":
+        site.do("tx", "compensate", transfer.key, "--branch", node, "--reason", "test")
+    eventually(lambda: equal(site.verify()["forced_minor"], -max(transfer.legs.values())))
+    site.do("tx", "forget", transfer.key, "--branch", "C", "--reason", "corrected in the database")
     eventually(site.idle)
 
 
@@ -154,6 +155,9 @@ def copies_leave_the_accounts_alone(site):
     site.stop()
     site.data = site.directory / "copied"
     site.start("--attach-accounts")
+    for node in "BCD":
+        logged(site.process, f"node {node}: .* that this copy of the cluster does not know")
+        site.do("participant", "accept", node, "--yes", "--reason", "reconciled")
     used = {answer.xid.rpartition(".")[0] for transfer in site.transfers[known:] for answer in transfer.answers}
     incarnation = site.pay().answers[-1].xid.rpartition(".")[0]
     assert incarnation not in used and int(incarnation[2:]) > 1000, incarnation

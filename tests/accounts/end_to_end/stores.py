@@ -59,7 +59,7 @@ class ServiceProxy(Proxy):
         self.service = service
         self.server = grpc.server(ThreadPoolExecutor(64))
         handlers = {name: grpc.unary_unary_rpc_method_handler(lambda request, context, name=name: self._call(name, request, context))
-                    for name in ("Prepare", "Commit", "Abort", "Recover")}
+                    for name in ("Prepare", "Commit", "Abort", "Recover", "Book", "ListCommitted")}
         self.server.add_generic_rpc_handlers([grpc.method_handlers_generic_handler("indoubt.v1.Accounts", handlers)])
         self.port = self.server.add_insecure_port("127.0.0.1:0")
         self.server.start()
@@ -73,8 +73,9 @@ class ServiceProxy(Proxy):
                 reply = self.service.call(name, request)
                 if not point or not point.after or point.action():
                     return reply
-        except grpc.RpcError:
-            pass
+        except grpc.RpcError as error:
+            if error.code() == grpc.StatusCode.DATA_LOSS:
+                context.abort(error.code(), error.details())
         return context.abort(grpc.StatusCode.UNAVAILABLE, "the connection broke")
 
 

@@ -18,7 +18,7 @@ COMMAND = {"python": PYTHON, "node": NODE}[sys.argv.pop(1)]
 
 class ExampleTest(unittest.TestCase):
     def test_it_is_short(self):
-        self.assertLess(len(COMMAND[-1].read_text().splitlines()), 150)
+        self.assertLess(len(COMMAND[-1].read_text().splitlines()), 170)
 
     def test_it_passes_every_rule(self):
         service = Service(self, *COMMAND)

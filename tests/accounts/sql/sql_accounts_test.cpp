@@ -300,7 +300,8 @@ class SqlAccountsTest : public QObject {
             QCOMPARE(patient.recover(), "");
             relay.frozen = true;
             patient.send({});
-            for (int count = 0; count < 16 + 1024; ++count) QVERIFY(patient.is_open(patient.prepare({debit("alice", 1)})));
+            for (int count = 0; count < 16 + 1024; ++count)
+                QVERIFY(patient.is_open(patient.prepare({debit("a" + std::to_string(count), 1)})));
             VERIFY_MATCH(patient.pay({debit("alice", 1)}), "^too many waiters");
             std::vector<Xid> calls{caller.send({}), caller.send({Caller::Method::abort, new_xid()})};
             for (int count = 0; count < 20; ++count) calls.push_back(caller.prepare({debit("alice", 1)}));
@@ -318,7 +319,7 @@ class SqlAccountsTest : public QObject {
         std::vector<Xid> waiters;  // They would deadlock if the legs were booked in the given order.
         for (int count = 0; count < 40; ++count)
             waiters.push_back(caller.prepare({debit(count % 2 ? "alice" : "bob", 5), credit(count % 2 ? "bob" : "alice", 5)}));
-        EVENTUALLY(std::ranges::count(waiters, holder, [&](const Xid& xid) { return caller.wait_of(xid).blocker; }) == 16);
+        EVENTUALLY(std::ranges::count(waiters, holder, [&](const Xid& xid) { return caller.wait_of(xid).blocker; }) == 40);
         QCOMPARE(caller.wait_of(waiters[0]).account, std::string("alice"));
         QCOMPARE(caller.recover(), Caller::listed(holder, "prepared"));
         QCOMPARE(caller.commit(holder), "committed");

@@ -43,11 +43,11 @@ class ExternalAccountsConsoleTest : public QObject {
         QVERIFY(adviceFor(s).reason.html().contains("&lt;b&gt;disk"));
     }
 
-    void damage_is_forgotten_instead_of_compensated() {
+    void damage_is_compensated_or_forgotten() {
         ExternalScript s;
         s.roll_back_by_hand();
         s.commit_with_damage();
-        QCOMPARE(actions(s), {"Forget the branch at A"});
+        QCOMPARE(actions(s), QStringList({"Compensate at A...", "Forget the branch at A"}));
     }
 
     void the_preview_shows_changes_instead_of_balances() {

@@ -16,12 +16,12 @@ from support.checks import PATIENCE_S, equal, eventually, matches
 METHODS = {
     "look": """GetInfo Watch GetClock ListTypes GetRiskRules TryRiskRules GetFollowUps ListParked ListTransactions ExportTransactions
         ResolveReference GetPayment GetTransaction GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults
-        ListRules TryRule ListAccounts GetAccountHistory GetStatement ListDifferences KeepTrace ListPeople GetPositions ReadFeed ListSubscriptions""",
+        ListRules TryRule ListAccounts GetAccountHistory GetStatement ListDifferences KeepTrace ListPeople GetPositions CompareStore ReadFeed ListSubscriptions""",
     "act|resolve": "Order ResolvePayment AcknowledgeAlert",
     "act|submit": "Submit Pay Enqueue WithdrawParked",
     "act|accounts": "OpenAccounts SetAccount",
     "act": """MarkPayment ControlNode AddFault ClearFaults SetRule RemoveRule TestWay AddSilence RemoveSilence RecordReconciliation
-        ResolveDifferences Settle AckFeed SetSubscription""",
+        ResolveDifferences RepairStore Settle AckFeed SetSubscription""",
     "approve": "DecideReview",
     "administer": "LoadTypes LoadRiskRules DownloadBackup ChangePeople",
 }

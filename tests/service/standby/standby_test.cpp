@@ -100,7 +100,8 @@ class StandbyTest : public QObject {
                                .split(' ');
         const auto forwarded =
             QString(
-                "Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked DecideReview OpenAccounts SetAccount DownloadBackup "
+                "CompareStore RepairStore Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked DecideReview OpenAccounts "
+                "SetAccount DownloadBackup "
                 "ReadFeed AckFeed ListSubscriptions SetSubscription "
                 "GetRiskRules LoadRiskRules MarkPayment "
                 "RecordReconciliation ResolveDifferences AddSilence RemoveSilence AcknowledgeAlert "

@@ -130,8 +130,13 @@ class ExternalBranchTest : public QObject {
         world.start(world.coordinator());
         world.pass(10'000);
         QVERIFY(world.logged(RecordKind::damage));
+        world.service().down = true;
+        QCOMPARE(world.act(OrderKind::compensate), base::ErrorCode::unavailable);
+        QCOMPARE(world.service().model().outcome(world.xid), Outcome::commit);
+        world.service().down = false;
+        QCOMPARE(world.act(OrderKind::compensate), base::ErrorCode::ok);
+        QCOMPARE(world.service().model().outcome(world.xid), Outcome::abort);
         QCOMPARE(world.act(OrderKind::compensate), base::ErrorCode::failed_precondition);
-        QCOMPARE(world.act(OrderKind::forget), base::ErrorCode::ok);
     }
 
     // An empty database says that the branch has aborted. The right one, which is connected later, still has it prepared.

@@ -134,15 +134,13 @@ void fillExternal(CauseDraft& words, const view::View& view, const view::Cause& 
     if (cause.kind == Kind::external_accounts) {
         const Text& outage = view.node(cause.node)->accounts_problem;
         words.detail = localized(outage.empty() ? reported : outage);
-        words.steps.clear();
+        words.steps = {{Causes::tr("Check the store..."), QStringLiteral("node.store.") + id}};
         if (cause.repaired_hlc) words.title = Causes::tr("%1 retrying since %2").arg(id, since);
         if (!outage.empty() && cause.payments.empty()) words.size = words.allSize = Causes::tr("new payments with %1 abort").arg(id);
     } else if (cause.kind == Kind::lock_wait && branch && branch->waits_for.empty()) {
         words.detail = localized(reported);
     } else if (cause.kind == Kind::heuristic && view::ended_externally(view, cause)) {
         words.title = Causes::tr("Ended outside Indoubt at %1").arg(id);
-    } else if (cause.kind == Kind::damage) {
-        words.steps = {{Causes::tr("Resolve"), QString::fromLatin1(settle_at_desk)}};
     }
 }
 

@@ -170,8 +170,6 @@ Markup damageAhead(const view::View& view, const view::Transaction& t, const adv
                      "there.").arg(forced, titlesOf(view, against.branches).join(tr(" and ")));
     if (view::ended_externally(t)) text = tr("The heuristic outcome contradicts the decision. The damage is recorded when the decision is delivered.");
     text += atStake(against.stake);
-    if (std::ranges::any_of(against.branches, [&](base::NodeId node) { return view::is_external(view, node); }))
-        return text.add(tr("Balances in external accounts must be corrected there."));
     return text.add(tr("It cannot be undone, but it can then be compensated."));
 }
 
@@ -193,11 +191,10 @@ QString damageOnRecord(AdviceWords& words, const view::View& view, const view::T
                                               : tr("A forced outcome contradicts the decision. %1 at risk.")).arg(feed::amountsText(t.damages())) + u' ';
     if (!t.damage_open()) return text + tr("The branch was forgotten and can no longer be compensated here. Whether it was compensated "
                                            "elsewhere is unknown.") + orderedText(t, events::OrderKind::forget);
-    const view::DamageRepair repair = view::damage_repair(view.shape(), t);
     text += wrongAccounts(view, view::owed(t));
-    for (const auto node : repair.correct) text += u' ' + feed::localized(view::correction_text(node));
-    for (const auto node : repair.compensate) words.actions << AdviceAction{Act::Compensate, tr("Compensate at %1...").arg(qs(node.name())), node};
-    if (repair.compensate.empty()) return text;
+    for (const auto node : view::correctable(view.shape(), t)) text += u' ' + feed::localized(view::correction_text(node));
+    for (const auto& branch : t.branches)
+        if (view::damage_open(t, branch)) words.actions << AdviceAction{Act::Compensate, tr("Compensate at %1...").arg(qs(branch.node.name())), branch.node};
     return text + u' ' + tr("It cannot be undone. Compensate it to post the correcting entries.") + u' ' +
            tr("If the money has already been spent, first raise the account's overdraft limit or deposit funds.");
 }

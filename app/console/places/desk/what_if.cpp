@@ -227,7 +227,6 @@ QStringList forceEffects(const view::View& view, const view::Transaction& t, con
         effects << tr("%1 stays in doubt and waits for %2's decision.").arg(waiting.first(), T);
     else if (!waiting.isEmpty())
         effects << tr("%1 stay in doubt and wait for %2's decision.").arg(waiting.join(tr(" and ")), T);
-    if (view::is_external(view, force.branch)) effects << tr("Heuristic damage in external accounts cannot be compensated from Indoubt.");
     if (!forced.isEmpty()) effects << tr("Already forced: %1.").arg(feed::listed(forced));
     return effects;
 }

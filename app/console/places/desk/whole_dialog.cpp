@@ -15,7 +15,6 @@
 #include "ui/theme/metrics.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
-#include "view/fold/accounts/external.h"
 
 namespace indoubt::console::desk {
 
@@ -53,8 +52,6 @@ void WholeDialog::addRisk() {
                    tr("every bank agrees with it"));
     addConsequence(theme::Glyph::Damage, commits ? tr("If the decision is ABORT") : tr("If the decision is COMMIT"),
                    tr("heuristic damage of %1 is recorded under your name").arg(feed::amountsText(wrong.stake)));
-    if (std::ranges::any_of(forcing.at, [this](base::NodeId bank) { return view::is_external(m_context.feed->view(), bank); }))
-        addWords(tr("Heuristic damage in external accounts cannot be compensated from Indoubt."));
 }
 
 void WholeDialog::addFields() {

@@ -34,6 +34,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/list_page.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/wrapping_row.h"
 #include "view/fold/accounts/external.h"
 
 namespace indoubt::console::money {
@@ -167,6 +168,12 @@ QWidget* MoneyPlace::makeAccounts() {
     m_external->setContentsMargins(12, 6, 12, 6);
     m_external->hide();
     list->addAbove(m_external);
+    m_stores = new QWidget(this);
+    m_stores->setLayout(new widgets::WrappingRow);
+    m_stores->layout()->setSpacing(6);
+    m_stores->setContentsMargins(12, 0, 12, 6);
+    m_stores->hide();
+    list->addAbove(m_stores);
     return column({m_accountsHead, list}, this);
 }
 
@@ -359,6 +366,22 @@ void MoneyPlace::showHolds() {
     m_holdsModel->setLines(std::move(lines), m_holdsTable);
 }
 
+void MoneyPlace::showStores() {
+    std::vector<base::NodeId> nodes;
+    for (const auto& row : feed().view().nodes())
+        if (view::is_external(feed().view(), row.node)) nodes.push_back(row.node);
+    if (std::exchange(m_storeNodes, nodes) == nodes) return;
+    qDeleteAll(m_stores->findChildren<QPushButton*>());
+    for (const base::NodeId node : nodes)
+        for (const auto& [command, text] : {std::pair("node.postings.", tr("Postings at %1...")), std::pair("node.store.", tr("Check the store of %1..."))}) {
+            auto* button = new QPushButton(text.arg(qs(node.name())), m_stores);
+            button->setObjectName(command + qs(node.name()));
+            connect(button, &QPushButton::clicked, this, [this, button] { context().navigator->run(button->objectName()); });
+            m_stores->layout()->addWidget(button);
+        }
+    m_stores->setVisible(!nodes.empty());
+}
+
 void MoneyPlace::showSums() {
     showSettingsColumn();
     const Sums& sums = m_accounts->sums();
@@ -372,6 +395,7 @@ void MoneyPlace::showSums() {
     const bool external = !locations.isEmpty();
     m_external->setText(locations.join(u'\n'));
     m_external->setVisible(external);
+    showStores();
     std::vector<Line> lines;
     bool agree = true;
     for (const auto& [currency, posted] : sums.posted) {

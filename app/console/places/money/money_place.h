@@ -54,6 +54,7 @@ class MoneyPlace : public feed::Place {
     void lookOn();
     void nameZone();
     void showSettingsColumn();
+    void showStores();
     void showSums();
     void setUnmasked(bool on);
     widgets::SegmentedControl *m_pages = nullptr, *m_locks = nullptr;
@@ -77,6 +78,8 @@ class MoneyPlace : public feed::Place {
     std::size_t m_bookingsShown = 0;  // so far somebody has scrolled
     bool m_dirty = true;
     widgets::TextLabel* m_external = nullptr;  // says where external accounts are kept
+    QWidget* m_stores = nullptr;               // the buttons for each of m_storeNodes
+    std::vector<base::NodeId> m_storeNodes;
 };
 
 }  // namespace indoubt::console::money

@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/report/own_decisions.h"
 #include "cluster/xa/xid.h"
 #include "feed/text/wording.h"
 #include "places/xa/attach_dialog.h"
@@ -95,7 +96,7 @@ void DatabasesWindow::showEnvironment(const QString& environment) {
     if (connects || m_options.role == QLatin1String("viewer")) setReadOnly();  // a daemon has yet to confirm the token's permissions
 
     const auto open = [name = environment.toStdString(), directory = std::filesystem::path(dataDirectory().toStdString())] {
-        return recovery::open_with_takeover({.environment = name}, {directory});
+        return recovery::open_with_takeover({.environment = name, .ask_clusters = report::own_decisions()}, {directory});
     };
     m_monitor = std::make_unique<xa::Monitor>(m_session, open);
     m_service = std::make_unique<ClusterHost>();

@@ -152,6 +152,7 @@ void visit_fields(V& v, In<V, runtime::OutAnswer>& x) {
     v.flag(8, "applied", x.applied);
     v.bytes(9, "parked_until", x.parked_until);
     v.flag(10, "held", x.held);
+    v.shared(11, "store", x.store);
 }
 
 template <class V>

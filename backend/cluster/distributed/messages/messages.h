@@ -7,7 +7,7 @@
 
 namespace indoubt::cluster {
 
-inline constexpr std::uint32_t host_protocol_version = 4;
+inline constexpr std::uint32_t host_protocol_version = 5;
 
 // The primary gateway and its term. The greater value wins.
 struct Primacy {

@@ -8,7 +8,8 @@ namespace indoubt::commit::etcd {
 // NOLINTBEGIN(bugprone-parent-virtual-call): the overrides of raft::Coordinator that are skipped here deal with terms.
 
 void Coordinator::step(const Input& input, Effects& effects) {
-    if (const auto* notice = std::get_if<commit::Told>(&input)) return on_notice(*notice, effects);
+    if (const auto* notice = std::get_if<commit::Told>(&input); notice && notice->kind != commit::ToldKind::admitted)
+        return on_notice(*notice, effects);
     const auto* begin = m_phase == Phase::none ? std::get_if<Begin>(&input) : nullptr;
     if (begin) notify(commit::ToldKind::undecided, effects);
     Base::step(input, effects);

@@ -15,8 +15,8 @@ void Manager::take_over(Effects& effects) {
     if (quorum() == 1) {  // the only acceptor: what it has not accepted nobody has, and a restart would presume abort
         if (all_ready(m_acceptor.votes)) return;  // accepted, and on its way to the disk
         std::vector<Text> missing;
-        for (const InstanceVote& v : m_acceptor.votes)
-            if (v.vote == Vote::none) missing.push_back(base::verbatim(v.node.name()));
+        for (std::size_t i = 0; i < m_enrolled.size(); ++i)
+            if (m_acceptor.votes[i].vote == Vote::none && was_asked(i)) missing.push_back(base::verbatim(m_enrolled[i].node.name()));
         return decide(Outcome::abort, m_acceptor.votes, Refusal::timeout, two_phase::no_vote_from(missing, m_id.context), effects);
     }
     const auto place = static_cast<std::uint64_t>(std::find(m_managers.begin(), m_managers.end(), m_id.context.self) - m_managers.begin());

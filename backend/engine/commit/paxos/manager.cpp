@@ -3,6 +3,7 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "engine/commit/lock_order.h"
 #include "engine/commit/two_phase/policy.h"
 
 namespace indoubt::commit::paxos {
@@ -22,7 +23,7 @@ void Manager::step(const Input& input, Effects& effects) {
                    [&](const Restart& restart) { on_restart(restart, effects); },
                    [](const Booked&) {},  // for participants
                    [&](const Suspect& suspect) { on_suspect(suspect.node, effects); },
-                   [](const Told&) {},       // only raft-2pc has a group to hear from
+                   [&](const Told& told) { told.kind == ToldKind::admitted ? admit(effects) : void(); },
                    [](const LocalVote&) {},  // for participants
                },
                input);
@@ -41,8 +42,19 @@ void Manager::on_begin(const Begin& begin, Effects& effects) {
     begun.enrolled = m_enrolled;
     begun.idempotency_key = m_payment->idempotency_key;
     effects.push_back(Append{std::move(begun), {}});
+    m_ordered = begin.ordered;
+    if (!begin.queued) admit(effects);
+}
+
+void Manager::admit(Effects& effects) {
+    if (m_phase != Phase::preparing || m_leading != Leading::ballot_zero) return;
     effects.push_back(SetTimer{TimerKind::prepare, m_id.context.prepare_timeout_ms});
-    for (const Enrolled& branch : m_enrolled) send_prepare(branch, false, effects);
+    ask_in_turn(effects);
+}
+
+void Manager::ask_in_turn(Effects& effects) {
+    for (; m_began && m_asked < m_enrolled.size() && has_its_turn(m_acceptor.votes, m_ordered, m_asked); ++m_asked)
+        send_prepare(m_enrolled[m_asked], false, effects);
 }
 
 void Manager::on_message(const Message& message, Effects& effects) {
@@ -106,7 +118,7 @@ void Manager::on_order(const Order& order, Effects& effects) {
             if (waits_for(node) && order.means(node)) send_outcome(node, true, effects);
     } else if (order.kind == OrderKind::retry) {
         for (std::size_t i = 0; i < m_enrolled.size(); ++i)
-            if (origin() && m_acceptor.votes[i].vote == Vote::none && order.means(m_enrolled[i].node)) send_prepare(m_enrolled[i], true, effects);
+            if (origin() && was_asked(i) && m_acceptor.votes[i].vote == Vote::none && order.means(m_enrolled[i].node)) send_prepare(m_enrolled[i], true, effects);
         // Back is one whose promise it may have waited for.
         if (!origin() && std::any_of(m_managers.begin(), m_managers.end(), [&](NodeId manager) { return order.means(manager); })) take_over(effects);
     } else {

@@ -64,6 +64,9 @@ class Manager final : public Machine {
     std::size_t quorum() const { return m_managers.size() / 2 + 1; }
     bool waits_for(NodeId node) const;
     Message with(NodeId to, events::MessageKind kind, std::uint64_t ballot, const Votes& votes) const;
+    void admit(Effects& effects);
+    void ask_in_turn(Effects& effects);
+    bool was_asked(std::size_t branch) const { return !m_began || branch < m_asked; }
     void send_prepare(const Enrolled& branch, bool repeat, Effects& effects) const;
     void send_outcome(NodeId to, bool repeat, Effects& effects) const;
 
@@ -71,6 +74,7 @@ class Manager final : public Machine {
     std::vector<NodeId> m_managers;  // of the shape; never changes
     bool m_faster;
     bool m_began = false;            // the payment was submitted here, in this life
+    std::size_t m_ordered = 0, m_asked = 0;  // Begin::ordered, and how many branches it has asked; these follow from the payment and the votes
     Phase m_phase = Phase::none;
     PaymentPtr m_payment;            // where it was submitted; never changes, so no part of the value
     std::vector<Enrolled> m_enrolled;

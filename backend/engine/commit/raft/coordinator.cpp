@@ -22,7 +22,7 @@ void Coordinator::step(const Input& input, Effects& effects) {
             case ToldKind::chosen: return chosen(*told, effects);
             case ToldKind::adopt: return adopt(*told, effects);
             case ToldKind::deposed: return drop(effects);
-            default: return;
+            default: break;
         }
     }
     Base::step(input, effects);

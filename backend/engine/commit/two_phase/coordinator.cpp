@@ -2,9 +2,11 @@
 #include "engine/commit/two_phase/coordinator.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "engine/commit/lock_order.h"
 
 namespace indoubt::commit::two_phase {
 
@@ -22,7 +24,7 @@ void Coordinator::step(const Input& input, Effects& effects) {
                    [&](const Restart& restart) { on_restart(restart, effects); },
                    [](const Booked&) {},     // for participants
                    [](const Suspect&) {},    // nothing here rests on reports of failures
-                   [](const Told&) {},       // only raft-2pc has a group to hear from
+                   [&](const Told& told) { told.kind == ToldKind::admitted ? admit(effects) : void(); },
                    [](const LocalVote&) {},  // for participants
                },
                input);
@@ -31,15 +33,26 @@ void Coordinator::step(const Input& input, Effects& effects) {
 void Coordinator::on_begin(const Begin& begin, Effects& effects) {
     if (m_phase != Phase::none) return;
     m_payment = begin.payment;
-    for (const Enrolled& enrolled : begin.enrolled) m_branches.push_back({enrolled, Vote::none, false, Heuristic::none, Refusal::none, {}});
+    for (const Enrolled& enrolled : begin.enrolled) m_branches.push_back({enrolled, Vote::none, false, Heuristic::none, Refusal::none, {}, false});
+    m_ordered = begin.ordered;
     m_phase = Phase::preparing;
     Record begun = m_id.record(RecordKind::begin, m_policy->collecting);
     begun.payment = m_payment;
     begun.enrolled = begin.enrolled;
     begun.idempotency_key = m_payment->idempotency_key;
     effects.push_back(Append{std::move(begun), {}});
+    if (!begin.queued) admit(effects);
+}
+
+void Coordinator::admit(Effects& effects) {
+    if (m_phase != Phase::preparing) return;
     effects.push_back(SetTimer{TimerKind::prepare, m_id.context.prepare_timeout_ms});
-    for (const Branch& branch : m_branches) send_prepare(branch, false, effects);
+    ask_in_turn(effects);
+}
+
+void Coordinator::ask_in_turn(Effects& effects) {
+    for (std::size_t i = 0; i < m_branches.size() && has_its_turn(m_branches, m_ordered, i); ++i)
+        if (!std::exchange(m_branches[i].asked, true)) send_prepare(m_branches[i], false, effects);
 }
 
 void Coordinator::on_message(const Message& message, Effects& effects) {
@@ -89,7 +102,8 @@ void Coordinator::weigh_votes(Effects& effects) {
         const std::string name = branch.enrolled.node.name();
         return abort(branch.refusal, voted ? msg("%1 voted NO: %2", name, branch.text) : msg("%1 rejected PREPARE: %2", name, branch.text), effects);
     }
-    if (said(Vote::none) == 0) agreed(effects);
+    if (said(Vote::none) == 0) return agreed(effects);
+    ask_in_turn(effects);
 }
 
 void Coordinator::commit(const Text& text, std::vector<NodeId> quorum, Effects& effects) {
@@ -129,7 +143,7 @@ void Coordinator::abort(Refusal refusal, const Text& text, Effects& effects) {
     effects.push_back(Append{std::move(decision), voters()});
     effects.push_back(Answer{Outcome::abort, refusal, text});
     for (const Branch& branch : m_branches)
-        if (branch.vote == Vote::yes || (branch.vote == Vote::none && !m_tells_late)) send_decision(branch, false, effects);
+        if (branch.vote == Vote::yes || (branch.vote == Vote::none && branch.asked && !m_tells_late)) send_decision(branch, false, effects);
     m_refusal = refusal;
     m_text = text;
     if (std::none_of(m_branches.begin(), m_branches.end(), [&](const Branch& b) { return waits_for(b); })) return finish(effects);
@@ -138,7 +152,7 @@ void Coordinator::abort(Refusal refusal, const Text& text, Effects& effects) {
 
 // Whether this branch's ACK is still wanted. One that has not voted may be prepared, and its YES under way.
 bool Coordinator::waits_for(const Branch& branch) const {
-    if (branch.acked) return false;
+    if (branch.acked || !branch.asked) return false;
     if (m_phase == Phase::committing) return m_policy->ack_commit && branch.vote == Vote::yes;
     return m_phase == Phase::aborting && m_policy->ack_abort && (branch.vote == Vote::yes || branch.vote == Vote::none);
 }
@@ -173,7 +187,7 @@ void Coordinator::on_timeout(TimerKind kind, Effects& effects) {
     if (kind == TimerKind::prepare && m_phase == Phase::preparing) {
         std::vector<Text> missing;
         for (const Branch& branch : m_branches)
-            if (branch.vote == Vote::none) missing.push_back(base::verbatim(branch.enrolled.node.name()));
+            if (branch.vote == Vote::none && branch.asked) missing.push_back(base::verbatim(branch.enrolled.node.name()));
         abort(Refusal::timeout, no_vote_from(missing, m_id.context), effects);
     } else if (kind == TimerKind::retry && (m_phase == Phase::committing || m_phase == Phase::aborting)) {
         for (const Branch& branch : m_branches)
@@ -205,7 +219,7 @@ void Coordinator::on_order(const Order& order, Effects& effects) {
     for (const Branch& branch : m_branches) {
         if (!order.means(branch.enrolled.node)) continue;
         if (waits_for(branch)) send_decision(branch, true, effects);
-        if (m_phase == Phase::preparing && branch.vote == Vote::none) send_prepare(branch, true, effects);
+        if (m_phase == Phase::preparing && branch.vote == Vote::none && branch.asked) send_prepare(branch, true, effects);
     }
 }
 

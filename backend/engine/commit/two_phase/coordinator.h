@@ -34,6 +34,7 @@ class Coordinator : public Machine {
         Heuristic heuristic = Heuristic::none;
         Refusal refusal = Refusal::none;
         Text text;
+        bool asked = true;  // false: it waits for its turn (lock_order.h), and holds nothing
         friend bool operator==(const Branch&, const Branch&) = default;
     };
 
@@ -47,6 +48,8 @@ class Coordinator : public Machine {
     virtual void agreed(Effects& effects) { commit(all_votes_in(), voters(), effects); }  // no NO among the votes
 
     void on_begin(const Begin& begin, Effects& effects);
+    void admit(Effects& effects);
+    void ask_in_turn(Effects& effects);
     void on_vote(const Message& message, Effects& effects);
     void on_ack(const Message& message, Effects& effects);
     void weigh_votes(Effects& effects);
@@ -63,6 +66,7 @@ class Coordinator : public Machine {
     Phase m_phase = Phase::none;
     PaymentPtr m_payment;  // not part of the state's value: it never changes after Begin
     std::vector<Branch> m_branches;
+    std::size_t m_ordered = 0;  // Begin::ordered; follows from the payment
     Refusal m_refusal = Refusal::none;  // of an abort; for those who are told, so no part of the value
     Text m_text;
     bool m_tells_late = false;  // this abort is on a NO. Says only what is sent a second time, so no part of the value

@@ -328,9 +328,7 @@ base::Result<> Participant::permits(const Order& order) const {
                                                                                "whether there is heuristic damage", here));
             if ((m_known == Outcome::commit) == (m_heuristic == Heuristic::commit))
                 return base::failed_precondition(msg("nothing to compensate: the forced outcome at %1 matches the decision", here));
-            if (!m_id.context.external_accounts) return base::Ok{};
-            return base::failed_precondition(msg("compensation needs the built-in ledger; correct the balances in the external accounts of %1, "
-                                                 "and then forget the branch", here));
+            return base::Ok{};
         case OrderKind::refuse:
             if (m_phase != Phase::none && m_phase != Phase::active) return base::failed_precondition(msg("the branch at %1 has already voted and can no longer vote NO", here));
             if (may_refuse(m_phase == Phase::none ? order.enrolled : m_enrolled)) return base::Ok{};
@@ -395,7 +393,7 @@ void Participant::on_order(const Order& order, Effects& effects) {
     }
 }
 
-// The accounts hold what that needs already (Books::hold_compensation).
+// The ledger already holds what that needs (Books::hold_compensation), or the external accounts have booked it.
 void Participant::compensate(const Order& order, Effects& effects) {
     m_phase = m_known == Outcome::commit ? Phase::committed : Phase::aborted;
     Record decision = m_id.record(RecordKind::decision, true);

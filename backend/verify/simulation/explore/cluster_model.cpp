@@ -425,6 +425,7 @@ std::string ClusterModel::broken_by(const std::uint32_t* all_deeds) const {
         managers |= deeds & (led_commit | led_abort | told_commit | told_abort);
         if (!m_configs[i].participates()) continue;
         branches |= deeds & (did_commit | (only_reads(i) ? 0u : std::uint32_t{did_abort}) | said_yes | said_read_only);
+        if (m_setup.external_accounts && !ready && (deeds & (said_yes | said_read_only)) != 0) return translatable("lock order");
         if ((deeds & (said_yes | said_read_only)) == 0) ready = false;
     }
     // Where every branch read only, nothing rests on the outcome and none is kept: a coordinator may say commit, crash, and presume abort.

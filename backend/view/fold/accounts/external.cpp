@@ -74,16 +74,31 @@ Text ended_externally_text(Heuristic heuristic) {
     return heuristic == Heuristic::commit ? msg("committed outside Indoubt") : msg("rolled back outside Indoubt");
 }
 
-DamageRepair damage_repair(const events::ClusterShape* shape, const Transaction& tx) {
-    DamageRepair repair;
+std::vector<ExternalPosting> postings_to(const Transaction& tx, NodeId node, const std::string& account) {
+    std::vector<ExternalPosting> postings;
+    const Branch* branch = tx.branch(node);
+    if (!branch || !tx.payment) return postings;
+    const bool is_compensated = compensated(tx, *branch), stands = posted(*branch);
+    for (const events::Leg& leg : tx.payment->legs) {
+        if (leg.node != node || leg.name() != account || !leg.moves_money()) continue;
+        const auto add = [&](std::int64_t hlc, std::int64_t minor, bool compensates) {
+            postings.push_back({hlc, tx.xid, events::best_reference(*tx.payment), {minor, leg.amount.currency}, compensates});
+        };
+        if (is_compensated && !stands) add(branch->prepared_hlc, leg.signed_minor(), false);
+        if (is_compensated || stands) add(branch->decided_hlc, stands ? leg.signed_minor() : -leg.signed_minor(), is_compensated);
+    }
+    return postings;
+}
+
+std::vector<NodeId> correctable(const events::ClusterShape* shape, const Transaction& tx) {
+    std::vector<NodeId> nodes;
     for (const Branch& branch : tx.branches)
-        if (damage_open(tx, branch))
-            (shape && shape->has_external_accounts(branch.node) ? repair.correct : repair.compensate).push_back(branch.node);
-    return repair;
+        if (damage_open(tx, branch) && shape && shape->has_external_accounts(branch.node)) nodes.push_back(branch.node);
+    return nodes;
 }
 
 Text correction_text(NodeId node) {
-    return msg("Correct the balances in the external accounts of %1, and then forget the branch. Compensation needs the built-in ledger.",
+    return msg("If the balances in the external accounts of %1 are corrected by hand, forget the branch and do not compensate it.",
                node.name());
 }
 

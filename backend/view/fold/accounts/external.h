@@ -29,12 +29,18 @@ bool ended_externally(const Transaction& tx);
 bool ended_externally(const View& view, const Cause& cause);
 Text ended_externally_text(Heuristic heuristic);  // "committed outside Indoubt"
 
-// The branches with open heuristic damage, by how it is repaired.
-struct DamageRepair {
-    std::vector<NodeId> compensate;  // in the built-in ledger
-    std::vector<NodeId> correct;     // in the user's system; the branch is then forgotten
+struct ExternalPosting {
+    std::int64_t hlc = 0;
+    Xid xid;
+    std::string reference;
+    base::Amount amount;  // negative for a debit
+    bool compensates = false;
 };
-DamageRepair damage_repair(const events::ClusterShape* shape, const Transaction& tx);
+// What the payment has posted to one account. A forced commit that was compensated appears at the time of its vote.
+std::vector<ExternalPosting> postings_to(const Transaction& tx, NodeId node, const std::string& account);
+
+// The branches with open heuristic damage that can also be corrected by hand, in their external accounts.
+std::vector<NodeId> correctable(const events::ClusterShape* shape, const Transaction& tx);
 Text correction_text(NodeId node);
 
 }  // namespace indoubt::view

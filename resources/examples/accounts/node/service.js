@@ -78,20 +78,45 @@ function recover({ expected }) {
   return { prepared: [...prepared], ended };
 }
 
+// Book and ListCommitted are optional.
+function book(request) {
+  const [known] = query("SELECT state FROM branches WHERE id = ?", request.branchId);
+  if (known?.state === "committed") return { vote: "VOTE_YES" };
+  if (known?.state === "prepared") return { vote: "VOTE_NO", reason: "REASON_DECLINED", text: "the branch is still prepared" };
+  run("DELETE FROM branches WHERE id = ?", request.branchId);
+  run("DELETE FROM legs WHERE branch = ?", request.branchId);
+  const reply = prepare(request);
+  if (reply.vote === "VOTE_YES") commit(request);
+  return reply;
+}
+
+function listCommitted({ ids, after, before, limit }) {
+  if (ids.length > 0) return { committed: ids.filter(isCommitted) };
+  const rows = query("SELECT id FROM branches WHERE id > ? AND id < ? AND +state = 'committed' ORDER BY id LIMIT ?", after, before, BigInt(limit));
+  return { committed: rows.map((row) => row.id) };
+}
+
 function end(id, state) {
   run("UPDATE branches SET state = ? WHERE id = ? AND state = 'prepared'", state, id);
   return { outcome: outcome(id) };
 }
 
 function outcome(id) {
-  const [committed] = query("SELECT 1 FROM branches WHERE id = ? AND state = 'committed'", id);
-  return committed ? "BRANCH_OUTCOME_COMMITTED" : "BRANCH_OUTCOME_ABORTED";
+  return isCommitted(id) ? "BRANCH_OUTCOME_COMMITTED" : "BRANCH_OUTCOME_ABORTED";
+}
+
+function isCommitted(id) {
+  return query("SELECT 1 FROM branches WHERE id = ? AND state = 'committed'", id).length > 0;
 }
 
 // Each call runs in one SQLite transaction, which is committed before the reply is sent. A NO vote rolls it back.
 const handler = (method) => (call, respond) => {
   try {
     db.exec("BEGIN IMMEDIATE");
+    if (!(call.request.required ?? []).every(isCommitted)) {
+      db.exec("ROLLBACK");
+      return respond({ code: grpc.status.DATA_LOSS, details: "this database lacks a branch that the participant has committed" });
+    }
     const reply = method(call.request);
     db.exec(reply.vote === "VOTE_NO" ? "ROLLBACK" : "COMMIT");
     respond(null, reply);
@@ -127,6 +152,8 @@ server.addService(contract["indoubt.v1.Accounts"], {
   Commit: handler(commit),
   Abort: handler(abort),
   Recover: handler(recover),
+  Book: handler(book),
+  ListCommitted: handler(listCommitted),
 });
 const host = options.listen.replace(/:\d+$/, "");
 server.bindAsync(options.listen, credentials(host), (error, port) => {

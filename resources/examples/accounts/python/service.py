@@ -3,6 +3,7 @@
 # Install: apt install python3-grpcio python3-protobuf protobuf-compiler, or: pip install grpcio-tools
 import argparse
 import importlib.util
+import re
 import sqlite3
 import subprocess
 import sys
@@ -74,13 +75,36 @@ class Accounts:
         ended = [{"branch_id": branch, "outcome": self.outcome(branch)} for branch in request.expected if branch not in prepared]
         return {"prepared": list(prepared), "ended": ended}
 
+    def book(self, request: Any) -> Reply:
+        """Book and ListCommitted are optional."""
+        (state,) = self.db.execute("SELECT max(state) FROM branches WHERE id = ?", (request.branch_id,)).fetchone()
+        if state == "committed":
+            return {"vote": "VOTE_YES"}
+        if state == "prepared":
+            return {"vote": "VOTE_NO", "reason": "REASON_DECLINED", "text": "the branch is still prepared"}
+        self.db.execute("DELETE FROM branches WHERE id = ?", (request.branch_id,))
+        self.db.execute("DELETE FROM legs WHERE branch = ?", (request.branch_id,))
+        reply = self.prepare(request)
+        if reply["vote"] == "VOTE_YES":
+            self.commit(request)
+        return reply
+
+    def list_committed(self, request: Any) -> Reply:
+        if request.ids:
+            return {"committed": [branch for branch in request.ids if self.is_committed(branch)]}
+        rows = self.db.execute("SELECT id FROM branches WHERE id > ? AND id < ? AND +state = 'committed' ORDER BY id LIMIT ?",
+                               (request.after, request.before, request.limit))
+        return {"committed": [branch for (branch,) in rows]}
+
     def end(self, branch: str, state: str) -> Reply:
         self.db.execute("UPDATE branches SET state = ? WHERE id = ? AND state = 'prepared'", (state, branch))
         return {"outcome": self.outcome(branch)}
 
     def outcome(self, branch: str) -> str:
-        committed = self.db.execute("SELECT 1 FROM branches WHERE id = ? AND state = 'committed'", (branch,)).fetchone()
-        return "BRANCH_OUTCOME_COMMITTED" if committed else "BRANCH_OUTCOME_ABORTED"
+        return "BRANCH_OUTCOME_COMMITTED" if self.is_committed(branch) else "BRANCH_OUTCOME_ABORTED"
+
+    def is_committed(self, branch: str) -> bool:
+        return bool(self.db.execute("SELECT 1 FROM branches WHERE id = ? AND state = 'committed'", (branch,)).fetchone())
 
 
 def load_messages() -> Any:
@@ -98,10 +122,12 @@ def load_messages() -> Any:
 
 
 def handler(accounts: Accounts, messages: Any, method: Any) -> Any:
-    def handle(request: Any, _context: Any) -> Any:
+    def handle(request: Any, context: Any) -> Any:
         with accounts.db:
             accounts.db.execute("BEGIN IMMEDIATE")
-            reply = getattr(accounts, method.name.lower())(request)
+            if not all(map(accounts.is_committed, getattr(request, "required", []))):
+                context.abort(grpc.StatusCode.DATA_LOSS, "this database lacks a branch that the participant has committed")
+            reply = getattr(accounts, re.sub("(?<=.)([A-Z])", r"_\1", method.name).lower())(request)
         return getattr(messages, method.output_type.name)(**reply).SerializeToString()
 
     return grpc.unary_unary_rpc_method_handler(handle, getattr(messages, method.input_type.name).FromString)

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/participant/store_commands.h"
+
+#include <array>
+#include <limits>
+
+#include "cli/common/confirm.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "client/api/store_calls.h"
+
+namespace indoubt::cli {
+namespace {
+
+using events::StoreState;
+
+struct StoreOptions {
+    std::string node, reason;
+    std::vector<std::string> skip;
+    std::size_t limit = 100;
+    bool yes = false, dry_run = false;
+};
+
+std::string_view state_word(StoreState state) {
+    constexpr std::array words{"unknown", "in-step", "unchecked", "foreign", "behind", "ahead"};
+    return words.at(static_cast<std::size_t>(state));
+}
+
+bool is_usable(StoreState state) { return state == StoreState::in_step || state == StoreState::unchecked; }
+
+Json store_json(const client::StoreRepair& repair, const events::StoreReport& report) {
+    Json entries = Json::array();
+    for (const events::StoreEntry& entry : report.entries) {
+        Json legs = Json::array();
+        for (const events::Leg& leg : entry.payment ? entry.payment->legs : std::vector<events::Leg>())
+            legs.push_back({{"account", leg.name()}, {"amount_minor", leg.signed_minor()}, {"currency", leg.amount.currency.code()}});
+        entries.push_back({{"id", entry.id},
+                           {"xid", entry.xid.text()},
+                           {"at", entry.payment ? Json(entry.hlc) : Json()},
+                           {"reference", entry.payment ? Json(events::best_reference(*entry.payment)) : Json()},
+                           {"legs", legs},
+                           {"skipped", repair.skipped.contains(entry.id)}});
+    }
+    return {{"node", repair.node.name()},
+            {"state", state_word(report.state)},
+            {"text", report.text},
+            {"total", report.total},
+            {"entries", entries}};
+}
+
+void print_store(const client::StoreRepair& repair, bool with_actions) {
+    const events::StoreReport& report = repair.preview;
+    say("{}: {}.\n", repair.node.name(), events::display_text(report.text));
+    Table table(
+        {{"BOOKED"}, {"PAYMENT"}, {"REFERENCE", Align::left, 35}, {"ACCOUNT"}, {"AMOUNT", Align::right}, {with_actions ? "ACTION" : ""}});
+    for (const events::StoreEntry& entry : report.entries) {
+        if (!entry.payment) say("{}\n", entry.id);
+        const char* const action = !with_actions ? "" : repair.skipped.contains(entry.id) ? "skip" : "book";
+        for (const events::Leg& leg : entry.payment ? entry.payment->legs : std::vector<events::Leg>())
+            table.row({local_time(entry.hlc), entry.xid.short_text(), events::best_reference(*entry.payment), leg.name(),
+                       money(leg.signed_minor(), leg.amount.currency), action});
+    }
+    if (report.state == StoreState::behind) table.print();
+    if (report.total > report.entries.size())
+        say("{} of {}; --limit shows more\n", count_text(report.entries.size()), count_text(report.total));
+}
+
+std::optional<client::StoreRepair> read_store(Context& context, client::OperatorClient& client, const StoreOptions& options,
+                                              std::size_t limit) {
+    const auto node = base::NodeId::parse(options.node);
+    if (!context.take(node)) return std::nullopt;
+    auto report = client::compare_store(client, *node, limit);
+    if (!context.take(report)) return std::nullopt;
+    return client::StoreRepair{*node, std::move(*report), {}, context.actor, options.reason};
+}
+
+void compare_with_store(Context& context, client::OperatorClient& client, const StoreOptions& options) {
+    const auto repair = read_store(context, client, options, options.limit);
+    if (!repair) return;
+    const StoreState state = repair->preview.state;
+    if (!is_usable(state)) context.fail_expectation();
+    if (context.json) return context.print(store_json(*repair, repair->preview));
+    print_store(*repair, false);
+    if (state == StoreState::behind)
+        say("To book them again: indoubtctl participant rebook {} --reason TEXT [--skip PAYMENT]\n", options.node);
+    if (state == StoreState::foreign)
+        say("Only if it is the right store after all: indoubtctl participant accept {} --reason TEXT\n", options.node);
+    if (state == StoreState::ahead) say("After you have reconciled them: indoubtctl participant accept {} --reason TEXT\n", options.node);
+}
+
+// A name that fits nothing, or several payments, could let a corrected payment be booked again.
+base::Result<> mark_skipped(client::StoreRepair& repair, const std::string& name) {
+    std::set<base::Xid> named;
+    for (const events::StoreEntry& entry : repair.preview.entries) {
+        const events::Payment& payment = *entry.payment;
+        if (name != entry.id && name != entry.xid.text() && name != entry.xid.short_text() && name != payment.idempotency_key &&
+            name != events::best_reference(payment))
+            continue;
+        named.insert(entry.xid);
+        repair.skipped.insert(entry.id);
+    }
+    if (named.size() == 1) return base::Ok{};
+    return base::invalid_argument(named.empty() ? "--skip: no missing payment is named " + name
+                                                : "--skip: several missing payments are named " + name + "; give their XIDs");
+}
+
+void report_repair(Context& context, const client::StoreRepair& repair, const base::Result<events::StoreReport>& after) {
+    if (!context.take(after)) return;
+    if (!is_usable(after->state)) context.fail_expectation();
+    if (context.json) return context.print({{"preview", store_json(repair, repair.preview)}, {"after", store_json(repair, *after)}});
+    say("{}: {}.\n", repair.node.name(), events::display_text(after->text));
+}
+
+void rebook_payments(Context& context, client::OperatorClient& client, const StoreOptions& options) {
+    if (options.reason.empty() && !options.dry_run)
+        return context.fail(base::invalid_argument("--reason is required, unless you pass --dry-run"));
+    auto repair = read_store(context, client, options, std::numeric_limits<std::size_t>::max());
+    if (!repair) return;
+    if (repair->preview.state != StoreState::behind) return report_repair(context, *repair, repair->preview);
+    for (const std::string& name : options.skip)
+        if (!context.take(mark_skipped(*repair, name))) return;
+    if (!context.json) print_store(*repair, true);
+    const std::size_t skipped = repair->skipped.size();
+    const std::string intention =
+        fmt::format("Book {} again at {}, and skip {}", counted(repair->preview.entries.size() - skipped, "payment"), options.node,
+                    count_text(skipped));
+    if (!options.dry_run && confirmed(context, options.yes, intention))
+        return report_repair(context, *repair, client::rebook(client, *repair));
+    if (context.json) context.print({{"preview", store_json(*repair, repair->preview)}, {"after", nullptr}});
+}
+
+void accept_as_it_is(Context& context, client::OperatorClient& client, const StoreOptions& options) {
+    const auto repair = read_store(context, client, options, options.limit);
+    if (!repair) return;
+    const StoreState state = repair->preview.state;
+    if (is_usable(state) || state == StoreState::unknown) return report_repair(context, *repair, repair->preview);
+    if (!context.json) print_store(*repair, false);
+    const std::string intention = state == StoreState::behind ? "Use the store of " + options.node + " without booking these payments"
+                                  : state == StoreState::ahead
+                                      ? "Use the store of " + options.node + ", although a retry of these payments would pay again"
+                                      : "Make this the store of " + options.node + "; a branch that it lacks will count as rolled back";
+    if (confirmed(context, options.yes, intention)) return report_repair(context, *repair, client::accept_store(client, *repair));
+    if (context.json) context.print({{"preview", store_json(*repair, repair->preview)}, {"after", nullptr}});
+}
+
+}  // namespace
+
+void add_store_commands(CLI::App& participant, Context& context) {
+    const auto options = std::make_shared<StoreOptions>();
+    auto* compare = participant.add_subcommand("compare", "compare a participant's store with its log; exits with 1 if they differ");
+    auto* rebook = participant.add_subcommand("rebook", "preview the payments that a store has lost, and book each of them again once");
+    auto* accept = participant.add_subcommand("accept", "use a store as it is, although it differs from the log");
+    for (auto* command : {compare, rebook, accept})
+        command->add_option("node", options->node, "a participant with external accounts")->required();
+    compare->add_option("--limit", options->limit, "the maximum number of payments")->capture_default_str();
+    rebook->add_option("--skip", options->skip, "a payment that was corrected by hand: its XID, reference or idempotency key; repeatable")
+        ->type_name("PAYMENT")
+        ->allow_extra_args(false);
+    rebook->add_flag("--dry-run", options->dry_run, "show the preview and change nothing");
+    for (auto* command : {rebook, accept}) {
+        command->add_option("--reason", options->reason, "the reason to record in the audit log")
+            ->type_name("TEXT")
+            ->required(command == accept);
+        command->add_flag("--yes", options->yes, "do not ask for confirmation");
+    }
+    compare->callback([&context, options] { context.connected(compare_with_store, *options); });
+    rebook->callback([&context, options] { context.connected(rebook_payments, *options); });
+    accept->callback([&context, options] { context.connected(accept_as_it_is, *options); });
+}
+
+}  // namespace indoubt::cli

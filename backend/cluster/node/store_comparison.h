@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Compares a participant's log with the ids that its store has committed. The functions block.
+//
+// A restore or a failover takes the newest commits away, and pruning takes the oldest. A missing commit was therefore pruned if the store
+// has a branch that was prepared after it, or a *mark*: a permanent id that says that the store had everything up to a commit.
+#pragma once
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "accounts/adapter/adapter.h"
+#include "events/store_report.h"
+#include "storage/log/sqlite_log.h"
+
+namespace indoubt::cluster {
+
+using StoreIds = std::vector<std::string>;
+// Carries out a look_up call, and returns the committed ids.
+using LookUp = std::function<base::Result<StoreIds>(ports::AccountsCall)>;
+
+// A record by which the log says that the store has booked something.
+struct LoggedBooking {
+    base::Xid xid;
+    std::uint64_t lsn = 0, prepared_lsn = 0;  // prepared_lsn 0: unknown
+    bool reversal = false;
+    bool present = false;
+};
+// A compensation that commits a branch uses the branch's own id, so that the two can never both be booked.
+std::string booking_id(const adapter::BranchIds& ids, const base::Xid& xid, bool reversal);
+std::string mark_of(const std::string& booking_id);
+bool is_mark(const std::string& id);
+
+struct LostCommits {
+    std::vector<LoggedBooking> lost;  // oldest first
+    StoreIds newest;                  // As long as the store has these, it has lost no other. Empty: it has no commit of this log.
+    std::string last_id;              // of the log's last booking
+    bool in_doubt = false;            // the part of the log that was read has a branch without an outcome
+};
+// It reads the log backwards, as far as necessary. The `prepared` branches are not lost, because they can be committed again.
+base::Result<LostCommits> find_lost_commits(const storage::SqliteLog& log, const adapter::BranchIds& ids, const LookUp& look_up,
+                                            const std::vector<ports::AccountsBranch>& prepared);
+// The committed branches of which the log has no record. It reads all ids of this participant.
+base::Result<std::vector<base::Xid>> find_unknown_commits(const storage::SqliteLog& log, const adapter::BranchIds& ids,
+                                                          const LookUp& look_up);
+
+base::Result<events::StoreEntry> entry_of(const storage::SqliteLog& log, const adapter::BranchIds& ids, const LoggedBooking& booking);
+
+}  // namespace indoubt::cluster

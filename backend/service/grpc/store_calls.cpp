@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/grpc/store_calls.h"
+
+#include "service/grpc/coverage.h"
+#include "service/host/act_parts.h"
+#include "service/host/operator_notes.h"
+#include "wire/by_fields.h"
+
+namespace indoubt::operators {
+namespace {
+
+Result<NodeId> external_node(Host& host, const std::string& name) {
+    auto node = node_named(name, "node");
+    if (!node || host.facts().shape.has_external_accounts(*node)) return node;
+    return base::failed_precondition(msg("node %1 has no external accounts", name));
+}
+
+Result<> review_store(Host& host, NodeId node, events::StoreRequest request, v1::StoreReply& reply) {
+    auto first = first_answer();
+    if (auto sent = host.review_store(node, std::move(request), std::move(first.callback)); !sent) return sent;
+    if (first.future.wait_for(std::chrono::minutes(1)) != std::future_status::ready)
+        return base::Error{base::ErrorCode::deadline_exceeded, msg("node %1 is still comparing its store; try again later", node.name())};
+    const runtime::OutAnswer answer = first.future.get();
+    if (!answer.store) return base::Error{answer.code, answer.text};
+    wire::to_generated(*answer.store, reply);
+    cover(host, node, *reply.mutable_coverage());
+    return base::Ok{};
+}
+
+Text repair_action(NodeId node, const events::StoreRequest& repair) {
+    if (repair.accept != events::StoreState::unknown) return msg("accept store %1 as it is", node.name());
+    return msg("repair store %1: book %2, skip %3", node.name(), repair.book.size(), repair.skip.size());
+}
+
+}  // namespace
+
+Result<> compare_store(Host& host, const v1::CompareStoreRequest& request, v1::StoreReply& reply) {
+    const auto node = external_node(host, request.node());
+    return node ? review_store(host, *node, {.offset = request.offset()}, reply) : node.error();
+}
+
+Result<> repair_store(Host& host, const v1::RepairStoreRequest& request, v1::StoreReply& reply) {
+    const auto node = external_node(host, request.node());
+    if (!node) return node.error();
+    events::StoreRequest repair{.book = {request.book().begin(), request.book().end()},
+                                .skip = {request.skip().begin(), request.skip().end()},
+                                .accept_total = request.accept_total()};
+    const std::size_t entries = repair.book.size() + repair.skip.size();
+    const bool accepts = request.accept() >= v1::STORE_STATE_FOREIGN && request.accept() <= v1::STORE_STATE_AHEAD;
+    if (accepts == (entries > 0) || accepts != (request.accept() != v1::STORE_STATE_UNSPECIFIED) || entries > events::store_page_entries)
+        return base::invalid_argument(
+            msg("book, skip, accept: give either 1 to %1 ids, or a state in which the store differs", events::store_page_entries));
+    repair.accept = static_cast<events::StoreState>(request.accept());
+    if (request.reason().empty()) return base::invalid_argument(msg("reason: required to repair a store"));
+    auto note = signed_note_of({request.actor(), request.reason(), {}, request.idempotency_key()}, repair_action(*node, repair));
+    if (!note) return note.error();
+    if (const auto logged = write_down(host, {}, nullptr, std::move(*note)); !logged) return logged.error();
+    return review_store(host, *node, std::move(repair), reply);
+}
+
+}  // namespace indoubt::operators
