@@ -131,6 +131,7 @@ class ScheduledCommandsTest : public QObject {
         wake_up_tomorrow(daemon);
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QTRY_COMPARE_WITH_TIMEOUT(rows(daemon, {"--filter", "state:started"}).size(), 2, 30'000);
+        QVERIFY(daemon.ctl({"scheduled", "list", "--filter", "not state:paid"}).err.contains("does not know how a payment ended"));
         QCOMPARE(paid(), (QStringList{"key-2", "LATER", "NOW"}));
     }
 

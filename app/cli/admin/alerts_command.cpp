@@ -60,7 +60,7 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
         case Kind::node_unreachable:
             return step + ": indoubtctl cluster check" + besides(view, cause);
         case Kind::external_accounts:
-            return step + "; " + cause.node.name() + " retries automatically";
+            return step + "; " + cause.node.name() + " retries automatically, unless `indoubtctl participant compare " + cause.node.name() + "` shows a difference";
         case Kind::cut_link:
             if (prospects.deliver_first())
                 return "indoubtctl tx deliver --filter cause:" + cause.place() + ", then indoubtctl fault clear" + besides(view, cause);

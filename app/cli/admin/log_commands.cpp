@@ -74,7 +74,7 @@ Json verdict_json(const backup::Verdict& verdict) {
 
 std::string sum_line(const backup::SumVerdict& sum) {
     const auto text = [&sum](base::WideSum minor) { return base::wide_sum_text(minor, sum.currency); };
-    std::string line = text(sum.posted) + (sum.money.external == 0 ? " in all accounts" : " in the built-in ledger");
+    std::string line = text(sum.posted) + " in the built-in ledger";
     if (sum.money.external > 0) line += ", " + text(sum.money.external) + " paid to external accounts";
     if (sum.money.external < 0) line += ", " + text(-sum.money.external) + " received from external accounts";
     if (sum.money.on_its_way != 0) line += ", " + text(sum.money.on_its_way) + " in transit";

@@ -23,6 +23,6 @@ bool print_corrections(client::OperatorClient& client, const view::Transaction& 
 std::string damage_word(const view::Transaction& tx);  // " DAMAGE", " damage compensated"; empty: none
 
 inline const std::string overdraft_hint =
-    "If an account has already spent that money, first grant it an overdraft (indoubtctl account set ACCOUNT --overdraft AMOUNT) or pay money in.";
+    "If an account has already spent that money, first pay money in or grant it an overdraft (in the built-in ledger: indoubtctl account set ACCOUNT --overdraft AMOUNT).";
 
 }  // namespace indoubt::cli

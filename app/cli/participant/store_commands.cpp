@@ -82,7 +82,9 @@ void compare_with_store(Context& context, client::OperatorClient& client, const 
     if (context.json) return context.print(store_json(*repair, repair->preview));
     print_store(*repair, false);
     if (state == StoreState::behind)
-        say("To book them again: indoubtctl participant rebook {} --reason TEXT [--skip PAYMENT]\n", options.node);
+        say("Check a balance first, because a journal that was pruned too early looks the same.\n"
+            "If the payments are missing: indoubtctl participant rebook {0} --reason TEXT [--skip PAYMENT]\n"
+            "If the balances include them: indoubtctl participant accept {0} --reason TEXT\n", options.node);
     if (state == StoreState::foreign)
         say("Only if it is the right store after all: indoubtctl participant accept {} --reason TEXT\n", options.node);
     if (state == StoreState::ahead) say("After you have reconciled them: indoubtctl participant accept {} --reason TEXT\n", options.node);
@@ -100,7 +102,7 @@ base::Result<> mark_skipped(client::StoreRepair& repair, const std::string& name
         repair.skipped.insert(entry.id);
     }
     if (named.size() == 1) return base::Ok{};
-    return base::invalid_argument(named.empty() ? "--skip: no missing payment is named " + name
+    return base::invalid_argument(named.empty() ? "--skip: no missing payment is named " + name + "; if an earlier run has skipped it, leave out only this --skip"
                                                 : "--skip: several missing payments are named " + name + "; give their XIDs");
 }
 
@@ -109,6 +111,25 @@ void report_repair(Context& context, const client::StoreRepair& repair, const ba
     if (!is_usable(after->state)) context.fail_expectation();
     if (context.json) return context.print({{"preview", store_json(repair, repair.preview)}, {"after", store_json(repair, *after)}});
     say("{}: {}.\n", repair.node.name(), events::display_text(after->text));
+}
+
+void rebook_confirmed(Context& context, client::OperatorClient& client, const client::StoreRepair& repair) {
+    const auto after = client::rebook(client, repair);
+    report_repair(context, repair, after);
+    const auto left = client::compare_store(client, repair.node, std::numeric_limits<std::size_t>::max());
+    if (context.json || !left || (left->state != StoreState::behind && !is_usable(left->state))) return;
+    std::set<std::string> missing;
+    for (const events::StoreEntry& entry : left->entries) missing.insert(entry.id);
+    std::size_t booked = 0, skipped = 0;
+    std::string skips;
+    for (const events::StoreEntry& entry : repair.preview.entries) {
+        if (!missing.contains(entry.id)) ++(repair.skipped.contains(entry.id) ? skipped : booked);
+        else if (repair.skipped.contains(entry.id)) skips += " --skip " + entry.id;
+    }
+    say("Booked {}, and skipped {}.\n", counted(booked, "payment"), count_text(skipped));
+    if (!missing.empty())
+        say("Still missing: {}, beginning with {}. To continue: indoubtctl participant rebook {} --reason TEXT{}\n", count_text(missing.size()),
+            events::best_reference(*left->entries.front().payment), repair.node.name(), skips);
 }
 
 void rebook_payments(Context& context, client::OperatorClient& client, const StoreOptions& options) {
@@ -125,7 +146,7 @@ void rebook_payments(Context& context, client::OperatorClient& client, const Sto
         fmt::format("Book {} again at {}, and skip {}", counted(repair->preview.entries.size() - skipped, "payment"), options.node,
                     count_text(skipped));
     if (!options.dry_run && confirmed(context, options.yes, intention))
-        return report_repair(context, *repair, client::rebook(client, *repair));
+        return rebook_confirmed(context, client, *repair);
     if (context.json) context.print({{"preview", store_json(*repair, repair->preview)}, {"after", nullptr}});
 }
 
@@ -139,7 +160,11 @@ void accept_as_it_is(Context& context, client::OperatorClient& client, const Sto
                                   : state == StoreState::ahead
                                       ? "Use the store of " + options.node + ", although a retry of these payments would pay again"
                                       : "Make this the store of " + options.node + "; a branch that it lacks will count as rolled back";
-    if (confirmed(context, options.yes, intention)) return report_repair(context, *repair, client::accept_store(client, *repair));
+    if (confirmed(context, options.yes, intention)) {
+        const auto after = client::accept_store(client, *repair);
+        if (after && !context.json) say("Accepted the store.\n");
+        return report_repair(context, *repair, after);
+    }
     if (context.json) context.print({{"preview", store_json(*repair, repair->preview)}, {"after", nullptr}});
 }
 

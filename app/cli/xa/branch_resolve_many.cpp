@@ -190,8 +190,8 @@ void resolve_matching_branches(Context& context, const BranchOptions& options) {
     for (const auto* transaction : *matches) request->transactions.push_back({transaction->id, transaction->use});
     wait_for_managers(context, *matches);
     request->by.actor = context.actor;
-    // Repeating an interrupted command then confirms the branches that it had already sent. Advice is no such confirmation.
     request->by_filter = true;
+    // Repeating an interrupted command then confirms the branches that it had already sent. Advice is no such confirmation.
     request->previewed = request->resolution.has_value();
     const auto preview = preview_matching(*inspection->recovery, *request);
     if (!context.take(preview)) return;

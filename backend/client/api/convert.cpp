@@ -148,6 +148,7 @@ Result<ClusterInfo> from_message(const v1::ClusterInfo& message) {
     info.repeats_payments = message.repeats_payments();
     if (message.has_history_lag_ns()) info.history_lag_ns = message.history_lag_ns();
     info.reminds = message.reminds();
+    info.restored = message.restored();
     return info;
 }
 

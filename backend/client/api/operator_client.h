@@ -57,6 +57,7 @@ struct ClusterInfo : view::ClusterFacts {
     bool repeats_payments = false;      // it supports standing orders and loans
     bool reminds = false;               // a note may say when to look at a payment again; to older services order() sends no such time
     std::vector<view::HostFacts> hosts = {};  // empty if the cluster runs in one process
+    bool restored = false;              // its data directory was restored from a backup
     std::optional<std::int64_t> history_lag_ns = {};  // age of the oldest record that the payment history lacks
 };
 

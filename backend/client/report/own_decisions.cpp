@@ -10,7 +10,14 @@ namespace {
 
 using databases::Judgement;
 
-Judgement judgement_of(const view::Transaction& payment, const std::string& cluster) {
+// A copy of a cluster presumes that a payment has aborted, although the original may have committed it since. A copy that was not made by
+// a restore shows only by its detached accounts.
+bool may_be_a_copy(const client::ClusterInfo& info, const view::Transaction& payment) {
+    return info.restored || std::ranges::any_of(info.nodes, [&](const auto& node) { return payment.branch(node.node) && !node.accounts_problem.empty(); });
+}
+
+Judgement judgement_of(const view::Transaction& payment, const client::ClusterInfo& info) {
+    const std::string& cluster = info.shape.name;
     const Text advise = msg("see indoubtctl tx advise %1", payment.xid.text());
     if (payment.heuristic != events::Heuristic::none || payment.damage)
         return {Judgement::Sure::unknown, {}, msg("its cluster has recorded a heuristic outcome; %1", advise), true};
@@ -19,6 +26,8 @@ Judgement judgement_of(const view::Transaction& payment, const std::string& clus
         payment.state == view::PaymentState::aborted || (payment.decision == events::Outcome::abort && payment.decision_durable);
     if (commits)
         return {Judgement::Sure::certain, databases::Resolution::commit, msg("its cluster decided to commit: %1", cluster), false, cluster};
+    if (aborts && may_be_a_copy(info, payment))
+        return {Judgement::Sure::unknown, {}, msg("its cluster has aborted it, but may be a copy that does not know what the original decided")};
     if (aborts)
         return {Judgement::Sure::certain, databases::Resolution::rollback, msg("its cluster decided to roll back: %1", cluster), false,
                 cluster};
@@ -35,7 +44,7 @@ void ask_cluster(const std::vector<client::Connection>& targets, const std::vect
         if (!xid || xid->cluster != info->shape.tag()) continue;
         const auto payment = (*client)->show(*xid);
         if (!payment && payment.error().code != base::ErrorCode::not_found) return;
-        const Judgement judgement = payment ? judgement_of(**payment, info->shape.name)
+        const Judgement judgement = payment ? judgement_of(**payment, *info)
                                             : Judgement{Judgement::Sure::unknown, {}, msg("its cluster has no record of it")};
         // A restored copy has the identity of its original, and may have aborted what that has committed since.
         const auto [known, added] = found.emplace(global, judgement);

@@ -2,6 +2,7 @@
 #include "cluster/node/guarded_accounts.h"
 
 #include <algorithm>
+#include <future>
 #include <thread>
 #include <utility>
 
@@ -36,6 +37,14 @@ base::Result<std::unique_ptr<GuardedAccounts>> GuardedAccounts::open(adapter::Se
 }
 
 GuardedAccounts::~GuardedAccounts() {
+    // The journal may be pruned completely before the next start. A server that hangs must not delay the stop for long.
+    const auto marked = std::make_shared<std::promise<void>>();
+    auto done = marked->get_future();
+    const auto mark = [this, marked] {
+        if (!m_outage) mark_if_idle(true);
+        marked->set_value();
+    };
+    if (m_worker.run(mark)) done.wait_for(std::chrono::milliseconds(300));
     std::unique_lock lock(m_mutex);
     m_closing = true;
     lock.unlock();
@@ -86,6 +95,16 @@ void GuardedAccounts::note_commit(const std::string& id, const StoreIds& superse
     if (m_newest.size() > newest_max) m_newest.erase(m_newest.begin());
 }
 
+// A store that differs from the log is not believed when it says that a branch was rolled back.
+void GuardedAccounts::note_ended(std::vector<ports::AccountsBranch>& branches) {
+    if (!m_trusted) std::erase_if(branches, [](const ports::AccountsBranch& branch) { return branch.outcome == events::Outcome::abort; });
+    for (const ports::AccountsBranch& branch : branches) {
+        if (branch.outcome == events::Outcome::none) continue;
+        const auto checked = m_checked.extract(branch.xid);
+        if (m_trusted && branch.outcome == events::Outcome::commit) note_commit(m_settings.ids.id(branch.xid), checked ? checked.mapped() : StoreIds());
+    }
+}
+
 // The answer is posted under the mutex, so that the commits reach the log in the order of m_newest.
 void GuardedAccounts::answered(ports::AccountsAnswer answer) {
     const std::lock_guard lock(m_mutex);
@@ -94,6 +113,9 @@ void GuardedAccounts::answered(ports::AccountsAnswer answer) {
         return m_answered.notify_all();
     }
     if (answer.mismatch && std::exchange(m_trusted, false)) m_newest.clear();
+    // The address may lead to an old copy of the store, while the real one still has the branch prepared.
+    if (!m_trusted && !answer.failed && answer.method == AccountsMethod::commit && answer.outcome == events::Outcome::abort)
+        answer = {.method = answer.method, .xid = answer.xid, .failed = true, .text = msg("the store differs from the log, and lacks this branch")};
     const bool accepted = !answer.failed && answer.refusal == events::Refusal::none;
     if (answer.method != AccountsMethod::prepare || !accepted) {
         const auto checked = m_checked.extract(answer.xid);
@@ -152,17 +174,22 @@ void GuardedAccounts::recover(ports::AccountsCall call) {
     if (m_access != Access::none) {
         std::unique_lock lock(m_mutex);
         if (!m_trusted) lock.unlock(), check(false), lock.lock();
-        const bool trusted = m_trusted;
+        bool trusted = m_trusted;
         call.required = required(trusted);
         lock.unlock();
-        const StoreState state = m_check.state();
+        StoreState state = m_check.state();
         const bool usable = state != StoreState::unknown && state != StoreState::foreign;
         answer = usable ? ask(std::move(call)) : ports::AccountsAnswer{.failed = true, .text = m_check.text()};
         lock.lock();
         if (answer.mismatch && std::exchange(m_trusted, false)) m_newest.clear();
-        for (const ports::AccountsBranch& branch : answer.branches)
-            if (branch.outcome != events::Outcome::none) m_checked.erase(branch.xid);
+        note_ended(answer.branches);
         lock.unlock();
+        // A branch that the operator has just committed by hand may be unknown to this copy.
+        if (trusted && !answer.failed && m_access == Access::attaching && answer.branches.empty()) {
+            check(true);
+            state = m_check.state();
+            trusted = state == StoreState::in_step || state == StoreState::unchecked;
+        }
         // While attaching, the text names the branch that the operator has to finish next.
         if (!answer.failed && m_access == Access::attaching && (trusted || !answer.branches.empty()))
             if (const auto attached = attach(answer.branches); !attached)
@@ -180,17 +207,17 @@ void GuardedAccounts::recover(ports::AccountsCall call) {
     if (!answer.failed && m_outage) report("the external accounts are available again");
     m_outage = answer.failed ? std::optional(answer.text) : std::nullopt;
     m_settings.answered(std::move(answer));
-    if (!m_outage) mark_if_idle();
+    if (!m_outage) mark_if_idle(false);
 }
 
-// Pruning may remove every row of an idle journal. Marks are permanent, so there is about one an hour at most.
-void GuardedAccounts::mark_if_idle() {
+// Pruning may remove every row of an idle journal. Marks are permanent, so there is about one an hour at most, and one at a stop.
+void GuardedAccounts::mark_if_idle(bool stopping) {
     constexpr std::int64_t spare_marks = 10;
     constexpr std::chrono::seconds idle_after{5};
     std::unique_lock lock(m_mutex);
-    if (m_identity.empty() || m_newest.empty() || is_mark(m_newest.back()) || Clock::now() - m_last_commit < idle_after ||
-        m_marks >= spare_marks + (Clock::now() - m_started) / std::chrono::hours(1))
-        return;
+    const bool due = stopping ? m_checked.empty()
+                              : Clock::now() - m_last_commit >= idle_after && m_marks < spare_marks + (Clock::now() - m_started) / std::chrono::hours(1);
+    if (!due || m_identity.empty() || m_newest.empty() || is_mark(m_newest.back())) return;
     const StoreIds covered = m_newest, all = required(true);
     lock.unlock();
     const std::string mark = mark_of(covered.back());

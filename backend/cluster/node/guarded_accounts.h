@@ -46,6 +46,7 @@ class GuardedAccounts final : public ports::Accounts {
     void fail(const ports::AccountsCall& call, Text why);
     void answered(ports::AccountsAnswer answer);
     void note_commit(const std::string& id, const StoreIds& superseded);  // with m_mutex
+    void note_ended(std::vector<ports::AccountsBranch>& branches);  // with m_mutex
     StoreIds required(bool with_newest) const;                            // with m_mutex
 
     // These run on the worker.
@@ -53,7 +54,7 @@ class GuardedAccounts final : public ports::Accounts {
     void check(bool now);
     void pass_on(ports::AccountsCall call);
     void recover(ports::AccountsCall call);
-    void mark_if_idle();
+    void mark_if_idle(bool stopping);
     base::Result<events::StoreReport> review(const events::StoreRequest& request);
     base::Result<> attach(const std::vector<ports::AccountsBranch>& prepared);
     void end_orphan(ports::AccountsCall call);

@@ -50,7 +50,8 @@ base::Result<StoreState> StoreCheck::judge(bool is_copy) {
     m_unknown.clear();
     const auto own = m_ask({.method = AccountsMethod::look_up, .ids = {m_ids.store()}});
     if (own.mismatch || (own.unsupported && before == claimed_store)) return StoreState::foreign;
-    if (own.unsupported) {
+    // A service from before the upgrade may permit only the methods that existed then.
+    if (own.unsupported || (own.denied && (before.empty() || before == unchecked_store))) {
         const auto noted = set_claim(m_log.path(), unchecked_store);
         return noted ? base::Result<StoreState>(StoreState::unchecked) : noted.error();
     }
@@ -105,6 +106,8 @@ Text StoreCheck::describe() const {
         case StoreState::foreign:
             return msg("this is not the store that the participant has used, so nothing is changed in it; check the address");
         case StoreState::behind:
+            if (m_found.newest.empty())
+                return msg("the journal has none of the commits of the log (%1), so the store has either lost them or was pruned completely", total());
             return total() == 1 ? msg("the store has lost 1 committed payment") : msg("the store has lost %1 committed payments", total());
         case StoreState::ahead:
             return total() == 1 ? msg("the store has 1 payment that this copy of the cluster does not know")

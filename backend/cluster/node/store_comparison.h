@@ -23,6 +23,7 @@ struct LoggedBooking {
     base::Xid xid;
     std::uint64_t lsn = 0, prepared_lsn = 0;  // prepared_lsn 0: unknown
     bool reversal = false;
+    bool forced = false;  // by an operator; the node does not commit such a branch again
     bool present = false;
 };
 // A compensation that commits a branch uses the branch's own id, so that the two can never both be booked.

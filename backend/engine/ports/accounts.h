@@ -53,9 +53,10 @@ struct AccountsAnswer {
     // recover: every prepared branch of this participant, and optionally those expected branches that have ended
     std::vector<AccountsBranch> branches = {};
     std::vector<std::string> committed = {};  // look_up
-    // These three explain a failure.
+    // These explain a failure.
     bool mismatch = false;     // The store lacks a required id, or has no journal.
     bool unsupported = false;  // The service does not implement the method.
+    bool denied = false;       // The service, or a proxy before it, does not permit the method.
     bool behind = false;       // recover: the store has lost commits, so no branch may begin, but `branches` is valid.
 };
 

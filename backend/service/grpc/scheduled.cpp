@@ -9,6 +9,7 @@
 #include "service/history/past.h"
 #include "service/host/page_token.h"
 #include "view/filter/filter.h"
+#include "view/filter/filter_node.h"
 #include "view/queries/request_rows.h"
 
 namespace indoubt::operators {
@@ -24,11 +25,23 @@ void tell(const view::ScheduledRow& row, v1::ParkedPayment& out) {
         out);
 }
 
+// The list knows that a payment has started, but not how its attempt ended.
+bool asks_for_outcome(const view::FilterNode& node) {
+    const auto first = static_cast<std::size_t>(view::PaymentStatus::in_progress) - 1;
+    const std::size_t end = view::payment_statuses + view::filter_choices(view::FilterField::state).size();
+    const std::uint64_t outcomes = (std::uint64_t{1} << end) - (std::uint64_t{1} << first);
+    const auto names_outcome = [&](const view::FilterValue& value) { return (value.bits & outcomes) != 0; };
+    return (node.field == view::FilterField::status && std::ranges::any_of(node.values, names_outcome)) ||
+           std::ranges::any_of(node.children, [](const view::FilterNodePtr& child) { return asks_for_outcome(*child); });
+}
+
 }  // namespace
 
 Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::ListParkedReply& reply) {
     const auto filter = view::Filter::parse(request.filter(), view::Scope::payments);
     if (!filter) return to_status(filter.error());
+    if (!filter->empty() && asks_for_outcome(*filter->root()))
+        return to_status(base::invalid_argument(msg("state: this list does not know how a payment ended; use state:started, or `indoubtctl payment list`")));
     const view::View view = host.hub().snapshot();
     const view::FilterContext context = filter_context(&view, host.now_ns());
     const std::size_t limit = page_rows(request.limit());

@@ -5,6 +5,8 @@
 #include "service/host/act_parts.h"
 #include "service/host/operator_notes.h"
 #include "wire/by_fields.h"
+#include <algorithm>
+#include <span>
 
 namespace indoubt::operators {
 namespace {
@@ -29,7 +31,14 @@ Result<> review_store(Host& host, NodeId node, events::StoreRequest request, v1:
 
 Text repair_action(NodeId node, const events::StoreRequest& repair) {
     if (repair.accept != events::StoreState::unknown) return msg("accept store %1 as it is", node.name());
-    return msg("repair store %1: book %2, skip %3", node.name(), repair.book.size(), repair.skip.size());
+    // This is logged before the repair, which may stop early.
+    constexpr std::size_t named_max = 20;
+    std::string skipped;
+    for (const std::string& id : std::span(repair.skip).first(std::min(repair.skip.size(), named_max))) {
+        const std::size_t begin = id.find('-', id.find('-') + 1) + 1;  // "indoubt-NODE-XID", with a suffix for a compensation
+        if (const auto xid = base::Xid::parse(id.substr(begin, id.find('-', begin) - begin))) skipped += " " + xid->short_text();
+    }
+    return msg("begin the repair of store %1: %2 to book, %3 to skip%4", node.name(), repair.book.size(), repair.skip.size(), skipped);
 }
 
 }  // namespace

@@ -133,7 +133,9 @@ def a_restored_dump_is_noticed_and_repaired_once(site):
 
     site.b.adjust("anna", -300)
     site.b.adjust("alice", -1)  # The application has spent a cent meanwhile, so the last payment does not fit.
-    matches("cannot book .* again", site.rejects("participant", "rebook", "B", "--skip", "by-hand", "--yes", *REASON))
+    stopped = site.rejects("participant", "rebook", "B", "--skip", "by-hand", "--yes", *REASON)
+    for words in "cannot book .* again", "Booked 2 payments, and skipped 1", "Still missing: 1, beginning with rest":
+        matches(words, stopped)
     site.restart()
     equal([entry["reference"] for entry in site.wait_for_state("behind")["entries"]], ["rest"])
     site.b.adjust("alice", 1)
@@ -141,7 +143,39 @@ def a_restored_dump_is_noticed_and_repaired_once(site):
         list(operators.map(lambda _: site.do("participant", "rebook", "B", "--yes", *REASON), range(2)))
     site.pay("later", 1, "bob", "alice")
     site.has(alice=1 - OPENING, bob=OPENING - 1, anna=-300, bert=1)
-    matches("repair store B: book 3, skip 1", site.do("audit"))
+    matches("repair of store B: 3 to book, 1 to skip " + site.json("tx", "show", "by-hand")["xid"][:4], site.do("audit", "--csv"))
+
+
+def an_old_copy_of_the_store_ends_no_branch(site):
+    site.open("--prepare-timeout-ms", "600000")
+    site.pay("kept", 1000)
+    stale = site.new_store()
+    site.b.dump(into=stale)()
+    site.pay("newer", 100)
+    site.hold("open", 900)
+    site.kill()
+    site.start(f"--accounts=B={stale.address()}")
+    site.wait_for_state("behind")
+    threading.Event().wait(2)  # The participant tries to commit every second.
+    equal(site.json("tx", "show", "open")["heuristic"], "none")
+    site.kill()
+    site.start(f"--accounts=B={site.b.address()}")
+    site.has(alice=-2000, bob=2000)
+
+
+def a_commit_by_hand_can_be_lost_too(site):
+    site.open("--prepare-timeout-ms", "600000")
+    site.pay("kept", 1000)
+    restore = site.b.dump()
+    site.hold("by-hand", 900)
+    branch = next(one for one in site.b.prepared() if "-B-" in one)
+    site.b.sql(f"COMMIT PREPARED '{branch}'")
+    eventually(lambda: site.json("tx", "show", "by-hand")["heuristic"] != "none", 60)
+    restore()
+    equal([entry["reference"] for entry in site.wait_for_state("behind")["entries"]], ["by-hand"])
+    site.do("fault", "clear")
+    site.do("participant", "rebook", "B", "--yes", *REASON)
+    site.has(alice=-1900, bob=1900)
 
 
 def a_failover_loses_commits(site):
@@ -184,6 +218,11 @@ def pruning_is_no_loss(site):
     equal(site.compare()["state"], "in-step")
     site.restart()
     site.wait_for_state("in-step")
+    site.pay("just-before-the-stop", 100)
+    site.stop()
+    site.b.prune()
+    site.start()
+    site.wait_for_state("in-step")
     restore = site.b.dump()
     site.pay("lost", 100)
     restore()
@@ -191,7 +230,7 @@ def pruning_is_no_loss(site):
     site.do("participant", "accept", "B", "--yes", *REASON)
     site.restart()
     site.pay("last", 1)
-    site.has(alice=-301, bob=401)
+    site.has(alice=-401, bob=501)
 
 
 def a_store_can_be_ahead_of_a_restored_cluster(site):
@@ -415,7 +454,8 @@ EVERYWHERE = [imports_keep_the_file_order, a_wrong_store_is_refused_and_left_alo
 DATABASES = [own_payments_never_deadlock, waiting_behind_a_slow_payment_is_no_lock_timeout, a_failover_loses_commits,
              a_missing_standby_costs_no_more_connections, a_commit_counts_only_when_it_is_replicated, branches_of_other_databases_are_left_alone,
              xa_recovery_asks_the_cluster, branches_of_dtm_are_one_transaction]
-POSTGRES, MYSQL = [pgbouncer_in_transaction_mode], [tables_without_transactions_are_refused]
+POSTGRES = [pgbouncer_in_transaction_mode, an_old_copy_of_the_store_ends_no_branch, a_commit_by_hand_can_be_lost_too]
+MYSQL = [tables_without_transactions_are_refused]
 
 
 def main():

@@ -124,11 +124,11 @@ class Database:
     def prepared(self):
         return [decoded(branch) for branch in self.server.prepared()]
 
-    def dump(self):
-        """Returns a function that restores the dump while Indoubt's connections stay open."""
+    def dump(self, into=None):
+        """Returns a function that restores the dump while Indoubt's connections stay open. PostgreSQL can restore it into another database."""
         if self.is_postgres:
-            text = subprocess.check_output([self.server.program.with_name("pg_dump"), "--clean", self.address()])
-            return lambda: subprocess.run([self.server.program.with_name("psql"), "-q1", "-v", "ON_ERROR_STOP=1", self.address()], input=text,
+            text = subprocess.check_output([self.server.program.with_name("pg_dump"), "--clean", "--if-exists", self.address()])
+            return lambda: subprocess.run([self.server.program.with_name("psql"), "-q1", "-v", "ON_ERROR_STOP=1", (into or self).address()], input=text,
                                           check=True, stdout=subprocess.DEVNULL)
         copy = f"dump_{next(NUMBERS)}"
         self.sql(f"CREATE DATABASE {copy}", *(f"CREATE TABLE {copy}.{table} AS SELECT * FROM {table}" for table in (self.accounts, self.journal)))

@@ -25,10 +25,11 @@ namespace indoubt::console::xa {
 using feed::countText;
 using recovery::Resolution;
 
-ResolveDialog::ResolveDialog(Monitor& monitor, const std::vector<const recovery::Transaction*>& transactions, QWidget* parent)
+ResolveDialog::ResolveDialog(Monitor& monitor, const std::vector<const recovery::Transaction*>& transactions, QWidget* parent, bool byFilter)
     : DialogFrame(monitor.session().environment(), monitor.session().cluster(),
                   feed::counted(transactions.size(), tr("Resolve 1 transaction"), tr("Resolve %1 transactions")), parent),
       m_monitor(monitor),
+      m_byFilter(byFilter),
       m_choice(makeChoice(transactions)),
       m_summary(new FactList("resolve.summary", this)),
       m_rows(new widgets::CellsModel(
@@ -140,7 +141,8 @@ recovery::Request ResolveDialog::request() const {
             .by = {m_monitor.session().actor(), base::verbatim(m_reason->text().trimmed().toStdString()),
                    m_ticket->text().trimmed().toStdString()},
             .despite_namesakes = m_namesakes->isChecked(),
-            .previewed = choice != 0};
+            .previewed = choice != 0,
+            .by_filter = m_byFilter};
 }
 
 void ResolveDialog::preview() {

@@ -25,7 +25,7 @@ class FactList;
 class ResolveDialog : public widgets::DialogFrame {
     Q_OBJECT
   public:
-    ResolveDialog(Monitor& monitor, const std::vector<const recovery::Transaction*>& transactions, QWidget* parent);  // deletes itself
+    ResolveDialog(Monitor& monitor, const std::vector<const recovery::Transaction*>& transactions, QWidget* parent, bool byFilter = false);  // deletes itself
     ~ResolveDialog() override;
     void reject() override;  // while it is resolving, this only stops it
 
@@ -46,6 +46,7 @@ class ResolveDialog : public widgets::DialogFrame {
     void fitHeight();
 
     Monitor& m_monitor;
+    const bool m_byFilter;  // This makes even one transaction a bulk action.
     std::vector<recovery::Request::Target> m_targets;
     Stage m_stage = Stage::Previewing;
     bool m_previewRunning = false, m_previewAgain = false;

@@ -263,7 +263,7 @@ void TransactionsPage::resolve(bool all) {
         transactions = m_model->listing().rows;
     else
         for (const int row : selectedRows()) transactions.push_back(&m_model->at(row));
-    (new ResolveDialog(m_monitor, transactions, this))->open();
+    (new ResolveDialog(m_monitor, transactions, this, all))->open();
 }
 
 }  // namespace indoubt::console::xa

@@ -28,7 +28,8 @@ StoreDialog::StoreDialog(const feed::Context& context, base::NodeId node, QWidge
                                         this)),
       m_table(new widgets::DataTable("storeEntries", tr("Payments that only one side has"), m_entries, this)),
       m_words(addWords(QString())),
-      m_skip(new QPushButton(tr("Skip or book the selected payment"), this)) {
+      m_skip(new QPushButton(tr("Skip or book the selected payment"), this)),
+      m_skipAll(new QPushButton(tr("Skip all"), this)) {
     setObjectName("storeDialog");
     setAttribute(Qt::WA_DeleteOnClose);
     setMinimumWidth(820);
@@ -37,7 +38,17 @@ StoreDialog::StoreDialog(const feed::Context& context, base::NodeId node, QWidge
     body()->addWidget(m_table);
     m_skip->setObjectName("storeSkip");
     m_skip->setAutoDefault(false);
-    body()->addWidget(m_skip, 0, Qt::AlignLeft);
+    m_skipAll->setObjectName("storeSkipAll");
+    m_skipAll->setAutoDefault(false);
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(m_skip);
+    buttons->addWidget(m_skipAll);
+    buttons->addStretch();
+    body()->addLayout(buttons);
+    connect(m_skipAll, &QPushButton::clicked, this, [this] {
+        for (const events::StoreEntry& entry : m_repair.preview.entries) m_repair.skipped.insert(entry.id);
+        showReport();
+    });
     m_reason = addField(tr("Reason"));
     m_reason->setObjectName("storeReason");
     setSafeButton(tr("Close"));
@@ -67,7 +78,7 @@ QString StoreDialog::adviceText() const {
         report.total > report.entries.size() ? u' ' + tr("The first %1 are listed.").arg(report.entries.size()) : QString();
     switch (report.state) {
         case StoreState::behind:
-            return tr("Payments with this bank abort until they are booked again. Skip those that were corrected by hand.") + part;
+            return tr("Payments with this bank abort until the store is repaired. Check the balances first, and skip the payments that they include.") + part;
         case StoreState::ahead:
             return tr("Reconcile them before you accept the store, because a retry of one of them would pay again.") + part;
         case StoreState::foreign:
@@ -107,6 +118,7 @@ void StoreDialog::showReport() {
     m_entries->setRows(rows);
     m_table->setVisible(!rows.isEmpty());
     m_skip->setVisible(behind);
+    m_skipAll->setVisible(behind);
     m_reason->setEnabled(differs);
     setActButton(behind ? tr("Book %1, skip %2").arg(booked).arg(rows.size() - booked) : tr("Accept the store"));
     actButton()->setVisible(differs);

@@ -26,7 +26,7 @@ class StoreDialog : public widgets::DialogFrame {
     widgets::CellsModel* m_entries;
     widgets::DataTable* m_table;
     widgets::TextLabel* m_words;
-    QPushButton* m_skip;
+    QPushButton *m_skip, *m_skipAll;
     QLineEdit* m_reason;
     QString m_problem;  // why the last repair has stopped
 };
