@@ -258,9 +258,10 @@ Result<std::uint64_t> Snapshot::count(const view::Filter& filter, const view::Fi
             return "(SELECT count(*)" + m_parts->matching(state, *condition, index, first) + ")";
         };
         // SQLite counts a whole table without reading its rows. Testing the flags of each row would double the time for a range.
+        // It cannot use a partial index for a condition that is always false.
         const std::string all = filter.empty() ? "(SELECT count(*) FROM payment) - (SELECT count(*) FROM temp.excluded)" : count("", "1");
         const std::string sql =
-            "SELECT " + (condition->few || condition->must != condition->may
+            "SELECT " + (condition->few || condition->may == "0" || condition->must != condition->may
                              ? count("", "NOT " + m_parts->is_hidden())
                              : all + " - " + count("INDEXED BY payment_hidden", "flags & 48 AND " + m_parts->is_hidden()));
         std::uint64_t total = 0;
