@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # One static library per entry, named after the last part of its folder. ARROWS are the libraries that it may include. LAYERS are its
 # sub-folders from the lowest to the highest: each may include only those before it. tests/architecture checks every include against this file.
-indoubt_library(base   RUN_FAST LIBRARIES ${UTF8PROC_LINK_LIBRARIES} Threads::Threads)
+indoubt_library(base   RUN_FAST LIBRARIES ${UTF8PROC_LINK_LIBRARIES} Threads::Threads PRIVATE_LIBRARIES absl::time)
 indoubt_library(events RUN_FAST ARROWS base)
 indoubt_library(wire   RUN_FAST ARROWS messages events base)
 
@@ -67,12 +67,15 @@ indoubt_library(service LAYERS hub host history accounts access payments actions
                 ARROWS rpcs outbox subscriptions clearing risk statements types rules channels summary advice view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
                 PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(cluster LAYERS config node repair history control xa COLD config repair history xa
-                ARROWS factory recovery databases service transport storage runtime)
+                ARROWS hosts factory recovery databases service transport storage runtime)
 indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster hosts etcd)
 
 # What the console and the command line share.
-indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS rpcs outbox types risk statements rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport)
+indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS rpcs outbox types risk statements rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport
+                nlohmann_json::nlohmann_json)
 indoubt_library(client/batch  COMPILE_SOON ARROWS client advice view events base)
+indoubt_library(client/books  COMPILE_SOON ARROWS client camt statements view)
+indoubt_library(client/maintenance COMPILE_SOON ARROWS client backup factory hosts)
 indoubt_library(client/import COMPILE_SOON ARROWS client files)
 indoubt_library(client/load   COMPILE_SOON ARROWS client files)
 indoubt_library(client/report COMPILE_SOON ARROWS client batch advice statements summary databases view events base)

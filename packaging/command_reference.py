@@ -24,7 +24,7 @@ def help_of(program: Path, command: list[str]) -> str:
 
 
 def subcommands(text: str) -> list[str]:
-    section = text.partition("\nSubcommands:\n")[2].partition("\n\n")[0]
+    section = "".join(re.findall(r"^(?:Subcommands|Commands .*):\n((?:  .*\n?)+)", text, re.MULTILINE))
     return re.findall(r"^  ([a-z-]+)", section, re.MULTILINE)
 
 

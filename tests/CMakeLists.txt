@@ -12,7 +12,7 @@ if(INDOUBT_CONSOLE)
   set_target_properties(test_console PROPERTIES UNITY_BUILD_BATCH_SIZE 18)
   target_link_libraries(test_console PRIVATE indoubt_allocator)  # The benchmarks need the allocator of the real console.
   # Events by hand, as the view's own tests write them; a webhook's other end; and the load of `bench commit`.
-  target_sources(test_console PRIVATE view/script.cpp view/script_outcomes.cpp alerts/channels/alert_server.cpp ${PROJECT_SOURCE_DIR}/app/cli/lab/closed_loop.cpp)
+  target_sources(test_console PRIVATE bench/postgres_servers.cpp view/script.cpp view/script_outcomes.cpp alerts/channels/alert_server.cpp ${PROJECT_SOURCE_DIR}/app/cli/lab/closed_loop.cpp)
   target_include_directories(test_console PRIVATE ${PROJECT_SOURCE_DIR}/app)
   indoubt_tests(xa_window GUI LINK console_shell)
 endif()

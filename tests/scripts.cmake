@@ -101,6 +101,7 @@ foreach(suite "subscriptions;service/subscriptions/end_to_end_test.py;alert" "no
 endforeach()
 
 indoubt_script(cli.output_files_test cli/output_files_test.py ${bin})
+indoubt_script(cli.configuration_test cli/configuration_test.py ${bin})
 indoubt_script(cli.decimal_options_test cli/decimal_options_test.py ${PROJECT_BINARY_DIR}/bin LABELS nightly)
 indoubt_script(lessons.html_export_test lessons/html_export_test.py $<TARGET_FILE:indoubtctl>)
 

@@ -51,7 +51,7 @@ int main(int argc, char** argv) {
     Context context;
     CLI::App app{
         "Operate an Indoubt cluster: submit and inspect payments, resolve stuck ones, inject faults, and run simulations.\n"
-        "Without --connect or --cluster, indoubtctl uses the cluster in INDOUBT_CONNECT, or else the only cluster running on this machine.",
+        "Unless an option or a variable names a cluster, indoubtctl uses the current context, or else the only cluster running on this machine.",
         "indoubtctl"};
     app.fallthrough();
     app.require_subcommand(1);
@@ -60,8 +60,8 @@ int main(int argc, char** argv) {
         ->allow_extra_args(false);
     app.add_option("--cluster", context.cluster_file, "the cluster.json of a cluster on several hosts; connects with TLS to its gateways, "
                                                       "or to the --connect addresses")
-        ->type_name("FILE")
-        ->envname(indoubt::client::cluster_variable);
+        ->type_name("FILE");
+    app.add_option("--context", context.saved_name, "a saved connection; see `indoubtctl context`")->type_name("NAME")->excludes("--connect", "--cluster")->check([](const std::string& name) { return std::string(name.empty() ? "the value is empty" : ""); });
     app.add_option("--token-file", context.token_file, "a file with your user token, or with the owner token of an unregistered cluster; other users must not be "
                                                        "able to read it")->type_name("FILE");
     app.add_flag("--json", context.json, "print one JSON document on stdout, and messages on stderr");
@@ -77,45 +77,31 @@ int main(int argc, char** argv) {
         "  INDOUBT_TOKEN_FILE  the default for --token-file\n"
         "  INDOUBT_ACTOR       the default for --as\n"
         "Exit codes: 0 success, 1 rejected by the cluster or a check failed, 2 invalid input or cluster unreachable.\n"
-        "Each command has its own --help, for example: indoubtctl tx resolve --help");
+        "Each command has its own help, for example: indoubtctl help tx resolve");
     context.actor = user_name();
+    app.parse_complete_callback([&] {
+        // A context is saved from options alone, and takes precedence over the variable.
+        const char* file = std::getenv(indoubt::client::cluster_variable);
+        if (file && app.count("--cluster") == 0 && context.saved_name.empty() && !app.got_subcommand("context")) context.cluster_file = file;
+    });
 
-    add_payment_commands(app, context);
-    add_type_commands(app, context);
-    add_story_commands(app, context);
-    add_scheduled_commands(app, context);
-    add_review_commands(app, context);
-    add_loan_commands(app, context);
-    add_transaction_commands(app, context);
-    add_risk_commands(app, context);
-    add_node_commands(app, context);
-    add_cluster_commands(app, context);
-    add_participant_commands(app, context);
-    add_alerts_command(app, context);
-    add_rule_commands(app, context);
-    add_silence_commands(app, context);
-    add_audit_command(app, context);
-    add_person_commands(app, context);
-    add_report_commands(app, context);
-    add_event_commands(app, context);
-    add_subscription_commands(app, context);
-    add_publish_command(app, context);
-    add_log_commands(app, context);
-    add_backup_commands(app, context);
-    add_consume_command(app, context);
-    add_account_commands(app, context);
-    add_reconcile_command(app, context);
-    add_difference_commands(app, context);
-    add_settle_commands(app, context);
-    add_simulate_command(app, context);
-    add_lesson_commands(app, context);
-    add_cost_command(app, context);
-    add_ready_command(app, context);
-    add_database_commands(app, context);
-    add_branch_commands(app, context);
-    add_explore_command(app, context);
-    add_bench_commands(app, context);
-    add_manual_commands(app, context);
+    using Add = void (*)(CLI::App&, Context&);
+    const auto add_job = [&](const char* heading, std::initializer_list<Add> commands) {
+        const std::size_t before = app.get_subcommands({}).size();
+        for (const Add add : commands) add(app, context);
+        const std::vector<CLI::App*> all = app.get_subcommands({});
+        for (std::size_t i = before; i < all.size(); ++i) all[i]->group(heading);
+    };
+    add_job("Commands to make payments", {add_payment_commands, add_scheduled_commands, add_loan_commands, add_type_commands});
+    add_job("Commands to find and resolve payments", {add_story_commands, add_transaction_commands, add_review_commands, add_risk_commands});
+    add_job("Commands to keep the books", {add_account_commands, add_reconcile_command, add_difference_commands, add_settle_commands});
+    add_job("Commands to monitor", {add_alerts_command, add_rule_commands, add_silence_commands, add_report_commands, add_audit_command, add_event_commands});
+    add_job("Commands to connect brokers", {add_subscription_commands, add_publish_command, add_consume_command});
+    add_job("Commands to recover XA transactions", {add_database_commands, add_branch_commands});
+    add_job("Commands to administer a cluster", {add_context_commands, add_cluster_commands, add_participant_commands, add_person_commands, add_backup_commands, add_log_commands, add_node_commands});
+    add_job("Commands to teach and test", {add_traffic, add_lesson_commands, add_simulate_command, add_explore_command, add_cost_command, add_ready_command, add_bench_commands});
+    app.get_subcommand("fault")->group("Commands to teach and test");
+    add_job("Commands for help", {add_manual_commands});
     add_examples(app);
     indoubt::arguments::read_integers_as_decimal(app);
 

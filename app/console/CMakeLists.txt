@@ -11,10 +11,23 @@ indoubt_console_library(feed LAYERS session text stream queries filter invariant
                         ARROWS widgets theme BACKEND client batch report view commit advice checks)
 
 # Ninja starts targets in this order. The shell takes longest to compile, so it stands before the places that it uses.
-indoubt_console_library(shell LAYERS startup frame dialogs notifications reports tour xa
+indoubt_console_library(shell LAYERS startup frame dialogs clusters books help notifications reports tour xa
                         ARROWS imports watch desk timeline log money lab xa feed widgets theme
-                        BACKEND types databases drill recovery takeover client report import load cluster commit)
+                        BACKEND books maintenance types databases drill recovery takeover client report import load cluster commit)
 indoubt_translations(console_shell)
+# The manual is one generated file, so that editing a page compiles nothing else.
+set(resources ${PROJECT_SOURCE_DIR}/resources)
+file(GLOB_RECURSE manual CONFIGURE_DEPENDS ${resources}/docs/* ${resources}/screenshots/*)
+foreach(file ${manual})
+  file(RELATIVE_PATH alias ${resources} ${file})
+  string(APPEND manual_files "<file alias=\"${alias}\">${file}</file>")
+endforeach()
+file(CONFIGURE OUTPUT manual.qrc CONTENT "<RCC><qresource prefix=\"/manual\">${manual_files}</qresource></RCC>\n")
+add_custom_command(OUTPUT manual.cpp COMMAND Qt6::rcc --name manual manual.qrc -o manual.cpp DEPENDS ${manual} ${CMAKE_CURRENT_BINARY_DIR}/manual.qrc VERBATIM)
+add_library(console_manual STATIC ${CMAKE_CURRENT_BINARY_DIR}/manual.cpp)
+set_target_properties(console_manual PROPERTIES AUTOMOC OFF AUTOUIC OFF UNITY_BUILD OFF)
+target_link_libraries(console_manual PRIVATE Qt6::Core)
+target_link_libraries(console_shell PRIVATE console_manual indoubt_version)
 
 indoubt_console_library(places/log      ARROWS feed widgets theme BACKEND view wire)
 indoubt_console_library(places/timeline ARROWS log feed widgets theme BACKEND types client view commit)

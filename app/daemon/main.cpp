@@ -19,6 +19,7 @@
 #include "base/version.h"
 #include "cluster/cluster.h"
 #include "daemon/huge_pages.h"
+#include "daemon/option_file.h"
 #include "daemon/ready_line.h"
 #include "daemon/run_host.h"
 #include "daemon/xa_start.h"
@@ -60,13 +61,18 @@ int main(int argc, char** argv) {
     cluster::ClusterOptions options;
     std::string data = default_directory(), protocol, trace = "sampled", log_level = "info";
     int participants = 0, faults = 0;
-    std::vector<std::string> accept_loss, accounts;
+    std::vector<std::string> accept_loss, accounts, banks;
+    std::string option_file;
     bool cooperative = false, json = false, no_story = false, hidden = false;
     CLI::App app{"Run an Indoubt cluster as a daemon: a coordinator and its participants, operated through indoubtctl or the console.", "indoubtd"};
     app.set_version_flag("--version", indoubt::base::version_text());
+    app.add_option("--config", option_file, "Read options from this file, one `name = value` a line; the command line overrides them")->type_name("FILE");
+    const auto not_empty = [](const std::string& value) { return std::string(value.empty() ? "the value is empty" : ""); };
+    const auto positive = [](const std::string& value) { return std::string(value == "0" ? "must be at least 1 ms" : ""); };
     auto* place = app.add_option("--data", data, "The data directory")->capture_default_str();
     auto* given = app.add_option("--participants", participants, "The number of participants, 1 to 16 (default: as stored in the data "
-                                                                 "directory, or 3)");
+                                                                 "directory, or 3, or up to the last --bank)");
+    app.add_option("--bank", banks, "A participant's BIC and name; repeat it for each participant (default: as stored in the data directory, or a demo bank)")->type_name("NODE=BIC:NAME");
     auto* spare = app.add_option("--faults", faults, "The number of failures F to tolerate, 0 to 2, with 2F+1 acceptors or replicas if "
                                                      "the protocol uses them (default: as stored in the data directory, or 0)");
     app.add_flag("--colocated", options.colocated, "Run the additional acceptors or replicas on participant nodes (default: as stored "
@@ -79,7 +85,7 @@ int main(int argc, char** argv) {
     app.add_option("--metrics", options.metrics, "Serve Prometheus metrics, protected by a user's token, on a loopback HOST:PORT (port 0 "
                                                  "picks a free port; default: off)")->type_name("HOST:PORT");
     app.add_option("--trace", trace, "The trace level: off, sampled or all")->capture_default_str();
-    auto* environment = app.add_option("--environment", options.environment, "The environment: sandbox, drill, test or production")->capture_default_str();
+    auto* environment = app.add_option("--environment", options.environment, "The environment: sandbox, drill, test or production (default: as stored in the data directory, or sandbox)")->check(not_empty);
     bool databases = false;
     app.add_flag("--databases", databases, "Monitor the PostgreSQL, MySQL and MariaDB servers in `indoubtctl database list` that belong to "
                                            "--environment, instead of running participants");
@@ -87,10 +93,13 @@ int main(int argc, char** argv) {
                                            "or mysql://; repeat it for each participant (default: as stored in the data directory)")
         ->type_name("NODE=URI")
         ->excludes("--databases");
+    app.get_option("--bank")->excludes("--databases");
     app.add_flag("--attach-accounts", options.attach_accounts, "Let a restored or copied data directory use the external accounts, because "
                                                                "it replaces the original");
-    auto* called = app.add_option("--name", options.name, "The cluster name, shown in the console's title")->capture_default_str();
-    app.add_option("--prepare-timeout-ms", options.prepare_timeout_ms, "How long the coordinator waits for votes")->capture_default_str();
+    app.add_option("--name", options.name, "The cluster name, shown in the console's title (default: as stored in the data directory)")->check(not_empty);
+    app.add_option("--time-zone", options.time_zone, "The time zone of business dates, such as Europe/Berlin (default: as stored in the data directory, or this machine's)")->type_name("NAME")->check(not_empty);
+    app.add_option("--prepare-timeout-ms", options.prepare_timeout_ms, "How long the coordinator waits for votes (default: as stored in the data directory, or 10000)")->check(positive);
+    app.add_option("--lock-timeout-ms", options.lock_timeout_ms, "How long a branch waits for a lock (default: as stored in the data directory, or 1000)")->check(positive);
     app.add_option("--memory", options.memory_mb, "The approximate memory limit; older payments and events are read from disk")
         ->type_name("MB")
         ->capture_default_str();
@@ -112,9 +121,16 @@ int main(int argc, char** argv) {
                                                                    "data directory is then `data` beside the file")->type_name("FILE");
     app.add_flag("--take-over", host.take_over, "Make this host's gateway the primary, when etcd cannot elect one")->needs(several);
     indoubt::arguments::read_integers_as_decimal(app);
-    app.failure_message([&](const CLI::App*, const CLI::Error& error) { return "indoubtd: " + factory::hide_addresses(error.what(), {argv + 1, argv + argc}) + "\nRun `indoubtd --help` for usage.\n"; });
+    std::vector<std::string> words(argv + 1, argv + argc);
+    app.failure_message([&](const CLI::App*, const CLI::Error& error) { return "indoubtd: " + factory::hide_addresses(error.what(), words) + "\nRun `indoubtd --help` for usage.\n"; });
     try {
         app.parse(argc, argv);
+        if (app.count("--config") > 0) {
+            const auto stored = read_option_file(option_file, app);
+            if (!stored) throw CLI::ValidationError(base::shown(stored.error().message.english()));
+            words.insert(words.begin(), stored->begin(), stored->end());
+            app.parse(std::vector<std::string>(words.rbegin(), words.rend()));  // CLI11 takes them in reverse
+        }
     } catch (const CLI::Success& success) {
         return app.exit(success);
     } catch (const CLI::ParseError& error) {
@@ -142,9 +158,11 @@ int main(int argc, char** argv) {
     const auto addresses = factory::parse_options(accounts);
     if (!addresses) return refuse(addresses.error().message);
     options.accounts = *addresses;
+    const auto named = hosts::parse_banks(banks);
+    if (!named) return refuse(named.error().message);
+    options.banks = *named;
     if (databases) {
         if (environment->count() == 0) options.environment = "production";
-        if (called->count() == 0) options.name = "Databases";
         if (place->count() == 0) data = default_directory() + "-databases-" + options.environment;
     }
     options.data_directory = data;
@@ -156,7 +174,7 @@ int main(int argc, char** argv) {
     if (spare->count() > 0) options.faults = faults;
     options.log_line = [logger](cluster::Remark remark, const std::string& line) { logger->log(remark == cluster::Remark::trouble ? spdlog::level::warn : spdlog::level::info, base::shown(line)); };  // one line, whatever names it holds
     if (several->count() > 0) {
-        for (const char* name : {"--participants", "--faults", "--colocated", "--protocol", "--cooperative", "--listen", "--environment", "--databases", "--accounts", "--name", "--prepare-timeout-ms"})
+        for (const char* name : {"--participants", "--faults", "--colocated", "--protocol", "--cooperative", "--listen", "--environment", "--databases", "--accounts", "--name", "--prepare-timeout-ms", "--lock-timeout-ms", "--bank", "--time-zone"})
             if (app.count(name) > 0) return refuse(base::verbatim(std::string(name) + " cannot be combined with --cluster, because the cluster file describes the cluster"));
         if (place->count() == 0) options.data_directory.clear();
         const auto ran = run_host(host, std::move(options), json, signals);

@@ -3,8 +3,11 @@
 
 #include <malloc.h>
 
+#include "base/time_zone.h"
+#include "base/utf8.h"
 #include "cluster/config/copies.h"
 #include "cluster/payment_host.h"
+#include "cluster/plan.h"
 #include "cluster/xa/xa_host.h"
 #include "engine/commit/declared.h"
 
@@ -22,14 +25,35 @@ static void keep_memory() {
     ::mallopt(M_TOP_PAD, 4 << 20);
 }
 
+static base::Result<> check_runs_in_one_process(const ClusterOptions& options) {
+    if (!options.protocol || !commit::declared_of(options.protocol->name).uses_store) return base::Ok{};
+    return base::invalid_argument(msg("protocol: '%1' needs etcd; create a cluster with `indoubtctl cluster init --etcd`, or try `indoubtctl cluster demo`", options.protocol->name));
+}
+
+base::Result<std::string> name_as_restored(const std::filesystem::path& data_directory) {
+    const auto directory = DataDirectory::lock(data_directory);
+    if (!directory) return directory.error();
+    ClusterOptions options;
+    if (auto completed = complete(options, *directory); !completed) return completed.error();
+    if (!check_runs_in_one_process(options))
+        return base::failed_precondition(msg("this backup needs etcd; restore it on each host with `indoubtctl restore`"));
+    constexpr std::string_view suffix = " (restored)";
+    options.name = std::string(base::beginning(options.name, base::limits::text_bytes_max - suffix.size())).append(suffix);
+    if (auto stored = directory->store(overridden({}, options)); !stored) return stored.error();
+    return options.name;
+}
+
 base::Result<std::unique_ptr<Cluster>> Cluster::start(ClusterOptions options) {
     keep_memory();
     if (auto valid = validate(options); !valid) return valid.error();
-    if (options.protocol && commit::declared_of(options.protocol->name).uses_store)
-        return base::invalid_argument(msg("protocol: '%1' needs etcd; create a cluster with `indoubtctl cluster init --etcd`, or try `indoubtctl cluster demo`", options.protocol->name));
+    if (auto local = check_runs_in_one_process(options); !local) return local.error();
     if (auto data = check_no_backup(options.data_directory); !data) return data.error();
+    if (auto data = check_no_host(options.data_directory); !data) return data.error();
     auto directory = DataDirectory::lock(options.data_directory);
     if (!directory) return directory.error();
+    if (auto completed = complete(options, *directory); !completed) return completed.error();
+    if (auto local = check_runs_in_one_process(options); !local) return local.error();
+    if (auto zone = base::set_business_zone(options.time_zone); !zone) return zone.error();
     auto impl = std::make_unique<Impl>();
     if (options.xa) impl->host = std::make_unique<XaHost>(std::move(options), std::move(directory).value());
     else impl->host = std::make_unique<PaymentHost>(std::move(options), std::move(directory).value());

@@ -36,4 +36,7 @@ class Cluster {
     std::unique_ptr<Impl> m_impl;
 };
 
+// Renames a restored cluster, so that nobody mistakes it for the original. Returns the new name.
+base::Result<std::string> name_as_restored(const std::filesystem::path& data_directory);
+
 }  // namespace indoubt::cluster

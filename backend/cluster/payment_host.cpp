@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cluster/config/copies.h"
 #include "cluster/config/memory.h"
+#include "view/queries/demo_accounts.h"
 
 extern "C" __attribute__((weak)) void MallocExtension_ReleaseFreeMemory();  // of the programs' allocator; sanitizers have none
 
@@ -45,22 +46,34 @@ base::Result<> PaymentHost::start() {
     m_repairer = std::make_unique<LogRepairer>(m_members, m_log);
     m_journal.flush();
     m_directory.remove_obsolete_files(m_facts.shape);
-    m_directory.remember(m_started);  // what was refused is no preference
+    if (auto done = store_configuration(); !done) return done;
+    warn_of_settings();
     m_tidied = std::async(std::launch::async, give_memory_back);  // nobody waits for it
     return base::Ok{};
 }
 
 base::Result<> PaymentHost::prepare() {
-    auto plan = plan_of(m_options, m_directory);
-    if (!plan) return plan.error();
-    m_members.take_shape(std::make_shared<const events::ClusterShape>(std::move(plan->shape)));
-    m_started = std::move(plan->started);
+    m_members.take_shape(std::make_shared<const events::ClusterShape>(make_shape(m_options, *m_options.participants, *m_options.faults)));
     m_facts.shape = m_members.shape();
     m_facts.faults_allowed = allows_faults(m_options);
     const MemoryShares shares = share_out(m_options.memory_mb, m_members.shape().members.size());
     if (const auto prepared = prepare_service(shares); !prepared) return prepared.error();
     for (const auto& member : m_members.shape().members) add_node(member, shares.trace_events);
     return base::Ok{};
+}
+
+// This is the last step of a start, so that options which were refused are not stored.
+base::Result<> PaymentHost::store_configuration() const {
+    hosts::Configuration configuration = overridden({}, m_options);
+    for (const auto& member : m_facts.shape.members)
+        if (!member.accounts.empty()) configuration.accounts[member.node] = member.accounts;
+    return m_directory.store(configuration);
+}
+
+void PaymentHost::warn_of_settings() {
+    if (m_options.environment == "production" && m_hub.with_view(view::has_demo_accounts)) m_log(Remark::trouble, demo_accounts_warning().english());
+    if (m_options.time_zone.empty())
+        m_log(Remark::trouble, "this machine's time zone has no name, so each client uses its own for business dates; set one with --time-zone");
 }
 
 void PaymentHost::add_node(const events::ClusterShape::Member& member, std::size_t trace_events) {

@@ -7,7 +7,6 @@
 #include "cluster/config/memory.h"
 #include "cluster/repair/log_repairer.h"
 #include "cluster/control/opening.h"
-#include "cluster/plan.h"
 #include "cluster/control/routing_host.h"
 
 namespace indoubt::cluster {
@@ -39,8 +38,9 @@ class PaymentHost final : public RoutingHost {
     base::Result<> prepare();  // shape, token, nodes; nothing runs yet
     void add_node(const events::ClusterShape::Member& member, std::size_t trace_events);
     base::Result<> open_first_accounts();
+    base::Result<> store_configuration() const;
+    void warn_of_settings();
 
-    Started m_started;  // to be remembered once it runs
     runtime::FaultBox m_faults;
     LocalNetwork m_network;
     Members m_members;

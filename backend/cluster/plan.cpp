@@ -1,52 +1,74 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/plan.h"
 
-#include <algorithm>
-
 #include "accounts/factory/factory.h"
 #include "base/text.h"
+#include "base/time_zone.h"
 
 namespace indoubt::cluster {
+namespace {
 
-base::Result<Plan> plan_of(const ClusterOptions& options, const DataDirectory& directory) {
+// What the files of the nodes show. A new directory has no participants.
+hosts::Configuration found_in(const DataDirectory& directory) {
     const auto made = directory.made_as();
-    const int found = made ? made->participants : directory.participants_found();
-    const int participants = options.participants.value_or(found > 0 ? found : 3);
-    if (found > 0 && participants != found)
+    hosts::Configuration found = made.value_or(hosts::Configuration{
+        .environment = "sandbox", .participants = directory.participants_found(), .faults = directory.managers_found() / 2});
+    directory.read_released_settings(found);
+    if (made) {
+        found.faults = made->faults;
+        found.colocated = made->colocated;
+    }
+    return found;
+}
+
+base::Result<> check_same_nodes(const hosts::Configuration& wanted, const hosts::Configuration& found, const DataDirectory& directory) {
+    const std::string path = directory.path().string();
+    if (found.participants > 0 && wanted.participants != found.participants)
         return base::failed_precondition(
             msg("the directory %1 contains a cluster of %2 participants; start it with --participants %3, or choose another directory",
-                directory.path().string(), found, found));
-    Started before = directory.started();
-    if (made) before.colocated_faults = made->colocated ? made->faults : 0;
-    const int managers = made ? made->colocated ? 1 : 2 * made->faults + 1 : directory.managers_found();
-    const int faults_found = std::max(managers / 2, before.colocated_faults);
-    const int faults = options.faults.value_or(faults_found);
-    if (options.colocated && managers > 1)
+                path, found.participants, found.participants));
+    if (wanted.colocated && found.faults > 0 && !found.colocated)
         return base::failed_precondition(
             msg("the directory %1 contains a cluster with dedicated coordinator nodes; start it without --colocated, or choose another "
                 "directory",
-                directory.path().string()));
-    const bool reminded = options.colocated && faults > 0;  // the nodes' logs verify this later
-    if (managers > 0 && faults != faults_found && !reminded)
-        return base::failed_precondition(
-            faults_found > 0
-                ? msg("the directory %1 contains a cluster of %2 coordinator nodes; start it with --faults %3, or choose another directory",
-                      directory.path().string(), 2 * faults_found + 1, faults_found)
-                : msg("the directory %1 contains a cluster of 1 coordinator node; start it with --faults 0, or choose another directory",
-                      directory.path().string()));
-    ClusterOptions wanted = options;
-    if (!wanted.protocol) wanted.protocol = before.protocol.value_or(events::ProtocolChoice{});
-    wanted.protocol->cooperative = wanted.protocol->cooperative || wanted.cooperative;
-    wanted.colocated = wanted.colocated || before.colocated_faults > 0;
-    if (wanted.colocated && participants < 2 * faults)
-        return base::invalid_argument(
-            msg("colocated: each of the %1 additional acceptors or replicas needs a participant node", 2 * faults));
-    if (made) wanted.accounts.insert(made->accounts.begin(), made->accounts.end());  // Opening replaces these with the latest addresses.
-    if (const auto usable = factory::check_cluster(wanted.accounts, participants, wanted.protocol->name); !usable) return usable.error();
-    Plan plan;
-    plan.shape = make_shape(wanted, participants, faults);
-    plan.started = {plan.shape.protocol, wanted.colocated ? faults : 0};
-    return plan;
+                path));
+    // The nodes' logs verify the coordinators of a colocated cluster when they are opened.
+    if (wanted.faults == found.faults || (wanted.colocated && !found.colocated) || directory.managers_found() == 0) return base::Ok{};
+    return base::failed_precondition(
+        found.faults > 0
+            ? msg("the directory %1 contains a cluster of %2 coordinator nodes; start it with --faults %3, or choose another directory",
+                  path, 2 * found.faults + 1, found.faults)
+            : msg("the directory %1 contains a cluster of 1 coordinator node; start it with --faults 0, or choose another directory",
+                  path));
+}
+
+}  // namespace
+
+base::Result<> complete(ClusterOptions& options, const DataDirectory& directory) {
+    if (options.xa) {
+        configure(options, overridden({.name = "Databases", .environment = "sandbox"}, options));
+        return base::Ok{};
+    }
+    const auto stored = directory.configuration();
+    if (!stored) return stored.error();
+    const hosts::Configuration found = found_in(directory);
+    hosts::Configuration defaults = stored->value_or(found);
+    if (!*stored) {
+        if (defaults.participants == 0) defaults.participants = hosts::participants_for(options.banks);
+        const std::string environment = overridden(defaults, options).environment;
+        if (defaults.name.empty() || defaults.name == "Local sandbox") defaults.name = "Local " + environment;
+        defaults.time_zone = base::machine_time_zone();
+        defaults.accounts.clear();
+    }
+    options.logged_accounts = found.accounts;  // Opening replaces these with the latest addresses.
+    const hosts::Configuration wanted = overridden(defaults, options);
+    if (auto same = check_same_nodes(wanted, found, directory); !same) return same;
+    if (auto valid = wanted.validate(); !valid) return valid;
+    factory::Addresses addresses = wanted.accounts;
+    addresses.insert(found.accounts.begin(), found.accounts.end());
+    if (auto usable = factory::check_cluster(addresses, wanted.participants, wanted.protocol); !usable) return usable;
+    configure(options, wanted);
+    return base::Ok{};
 }
 
 }  // namespace indoubt::cluster

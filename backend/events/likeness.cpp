@@ -5,10 +5,10 @@
 #include <charconv>
 #include <chrono>
 #include <cstdio>
-#include <ctime>
 
 #include "base/account_number.h"
 #include "base/limits.h"
+#include "base/time_zone.h"
 #include "base/utf8.h"
 
 namespace indoubt::events {
@@ -88,10 +88,8 @@ std::optional<Day> day_of(std::string_view date) {
 
 Day day_of_ns(std::int64_t utc_ns) {
     using namespace std::chrono;
-    const std::time_t at = floor<seconds>(nanoseconds(utc_ns)).count();
-    std::tm local{};
-    ::localtime_r(&at, &local);
-    return static_cast<Day>(floor<days>(seconds(at + local.tm_gmtoff)).count());
+    const std::int64_t at = floor<seconds>(nanoseconds(utc_ns)).count();
+    return static_cast<Day>(floor<days>(seconds(at + base::business_offset(at))).count());
 }
 
 std::string date_text(Day day) {

@@ -14,7 +14,7 @@ namespace indoubt::events {
 
 using Day = std::int32_t;                          // since 1970-01-01
 std::optional<Day> day_of(std::string_view date);  // parses "2026-12-18"; empty for an invalid date
-Day day_of_ns(std::int64_t utc_ns);                // in the local time zone of the process
+Day day_of_ns(std::int64_t utc_ns);                // in the cluster's time zone (base/time_zone.h)
 std::string date_text(Day day);                    // "2026-12-18"
 
 struct Likeness {

@@ -68,6 +68,7 @@ indoubtd is the cluster. indoubtctl pays, shows what is stuck and why, breaks
 things on purpose, settles them and checks every invariant. Neither needs a
 display. The interface for other clients is in /usr/share/indoubt/proto, and
 the manual is in /usr/share/doc/indoubt-server/manual.")
+set(CPACK_DEBIAN_SERVER_PACKAGE_DEPENDS tzdata)
 set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS "default-mta | mail-transport-agent, etcd-server")  # for alerts by mail, and for several hosts
 # Up to 0.1.0 one package held it all.
 set(CPACK_DEBIAN_SERVER_PACKAGE_BREAKS "indoubt (<< ${PROJECT_VERSION}-${indoubt_revision})")

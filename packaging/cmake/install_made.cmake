@@ -37,6 +37,13 @@ if(component STREQUAL "server")
   set(INDOUBTD ${CMAKE_INSTALL_PREFIX}/${bindir}/indoubtd)
   configure_file(${source}/packaging/indoubtd.service.in ${made}/indoubtd.service @ONLY)
   file(INSTALL ${made}/indoubtd.service DESTINATION ${CMAKE_INSTALL_PREFIX}/lib/systemd/user)
+  set(INDOUBTCTL ${CMAKE_INSTALL_PREFIX}/${bindir}/indoubtctl)
+  foreach(unit indoubtd indoubt-publish@ indoubt-consume@)
+    configure_file(${source}/packaging/system/${unit}.service.in ${made}/system/${unit}.service @ONLY)
+    file(INSTALL ${made}/system/${unit}.service DESTINATION ${CMAKE_INSTALL_PREFIX}/lib/systemd/system)
+  endforeach()
+  file(INSTALL ${source}/packaging/system/indoubt.sysusers DESTINATION ${CMAKE_INSTALL_PREFIX}/lib/sysusers.d RENAME indoubt.conf)
+  file(INSTALL ${source}/packaging/system/indoubtd.conf DESTINATION ${share}/indoubt)
 endif()
 
 # Debian wants a changelog; what changed is told by the commits.

@@ -1741,10 +1741,6 @@
         <translation>语言：en、zh_CN（简体中文）或 system。</translation>
     </message>
     <message>
-        <source>Environment of the bundled cluster: sandbox, test, drill or production.</source>
-        <translation>内置集群的环境：sandbox、test、drill 或 production。</translation>
-    </message>
-    <message>
         <source>Start with the guided tour.</source>
         <translation>启动时打开导览。</translation>
     </message>
@@ -1811,6 +1807,10 @@
     <message>
         <source>a cluster file cannot be used with --data or --databases</source>
         <translation>集群文件不能与 --data 或 --databases 同时使用</translation>
+    </message>
+    <message>
+        <source>Environment of the bundled cluster: sandbox, test, drill or production (default: the data directory&apos;s setting, or sandbox).</source>
+        <translation>内置集群的环境：sandbox、test、drill 或 production（默认：数据目录的设置，否则为 sandbox）。</translation>
     </message>
 </context>
 <context>
@@ -6652,6 +6652,33 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::feed::JobDialog</name>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>%1 %2 records</source>
+        <translation>%1 %2 条记录</translation>
+    </message>
+    <message>
+        <source>Cancelling...</source>
+        <translation>正在取消...</translation>
+    </message>
+    <message>
+        <source>Browse...</source>
+        <translation>浏览…</translation>
+    </message>
+    <message>
+        <source>Browse: %1</source>
+        <translation>浏览：%1</translation>
+    </message>
+    <message>
+        <source>Cancelled.</source>
+        <translation>已取消。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::feed::ManyOrders</name>
     <message>
         <source>%1 (%2)</source>
@@ -7353,20 +7380,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>对单笔支付进行模型检查</translation>
     </message>
     <message>
-        <source>&amp;Protocol</source>
-        <translation>协议(&amp;P)</translation>
-    </message>
-    <message>
         <source>Pa&amp;rticipants</source>
         <translation>参与者(&amp;R)</translation>
     </message>
     <message>
         <source>Participants</source>
         <translation>参与者</translation>
-    </message>
-    <message>
-        <source>&amp;Faults tolerated, F</source>
-        <translation>可容忍故障数 F(&amp;F)</translation>
     </message>
     <message>
         <source>Faults tolerated, with 2F+1 acceptors or replicas</source>
@@ -7379,10 +7398,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Total restarts across all nodes</source>
         <translation>所有节点的重启总次数</translation>
-    </message>
-    <message>
-        <source>Max. &amp;ballot or term</source>
-        <translation>轮次或任期上限(&amp;B)</translation>
     </message>
     <message>
         <source>Maximum ballot or term</source>
@@ -7419,10 +7434,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Last branch is read-&amp;only</source>
         <translation>最后一个分支只读(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Find the s&amp;hortest trace</source>
-        <translation>查找最短轨迹(&amp;H)</translation>
     </message>
     <message>
         <source>Skips the guided search for violations. This can take minutes.</source>
@@ -7556,14 +7567,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>may not be the shortest</source>
         <translation>不一定最短</translation>
-    </message>
-    <message>
-        <source>&amp;Crashes</source>
-        <translation>崩溃次数(&amp;C)</translation>
-    </message>
-    <message>
-        <source>R&amp;estarts</source>
-        <translation>重启次数(&amp;E)</translation>
     </message>
     <message>
         <source>Failure detector</source>
@@ -7728,6 +7731,30 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 states</source>
         <translation>%1 个状态</translation>
+    </message>
+    <message>
+        <source>Pro&amp;tocol</source>
+        <translation>协议(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Fa&amp;ults tolerated, F</source>
+        <translation>可容忍故障数 F(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Crashes</source>
+        <translation>崩溃次数</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>重启次数</translation>
+    </message>
+    <message>
+        <source>Ma&amp;x. ballot or term</source>
+        <translation>轮次或任期上限(&amp;X)</translation>
+    </message>
+    <message>
+        <source>F&amp;ind the shortest trace</source>
+        <translation>查找最短轨迹(&amp;I)</translation>
     </message>
 </context>
 <context>
@@ -10779,6 +10806,13 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::AccountField</name>
+    <message>
+        <source>type its number or its holder</source>
+        <translation>输入账号或户名</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::ApprovalNotifier</name>
     <message>
         <source>%1 requests your approval to %2 for %3. Reason: %4</source>
@@ -10799,6 +10833,53 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Your request to %1 for %2 has expired because the evidence changed: %3</source>
         <translation>您的请求已过期：%1（%2）。证据已变化：%3</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::BackupDialog</name>
+    <message>
+        <source>It has %1 records, as of %2.</source>
+        <translation>其中有 %1 条记录，截至 %2。</translation>
+    </message>
+    <message>
+        <source>The log of %1 is incomplete, because it was damaged.</source>
+        <translation>%1 的日志已损坏，因此不完整。</translation>
+    </message>
+    <message>
+        <source>The journal of outages is missing, because it was damaged.</source>
+        <translation>停机记录已损坏，因此缺失。</translation>
+    </message>
+    <message>
+        <source>Back up the cluster</source>
+        <translation>备份集群</translation>
+    </message>
+    <message>
+        <source>Payments continue meanwhile. The directory must be new or empty. External accounts are not included.</source>
+        <translation>备份期间支付照常进行。目录必须是新目录或空目录。备份不包含外部账户。</translation>
+    </message>
+    <message>
+        <source>Directory</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Back up</source>
+        <translation>备份</translation>
+    </message>
+    <message>
+        <source>Enter a directory.</source>
+        <translation>请输入目录。</translation>
+    </message>
+    <message>
+        <source>Copying and verifying the logs...</source>
+        <translation>正在复制并校验日志...</translation>
+    </message>
+    <message>
+        <source>The backup is in %1.</source>
+        <translation>备份位于 %1。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -10856,16 +10937,20 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>停止集群</translation>
     </message>
     <message>
-        <source>Closing this window stops the cluster and disconnects its other clients. %1 until the cluster starts again. Holds and locks stay in place.</source>
-        <translation>关闭此窗口会停止集群，并断开其他客户端。在集群再次启动之前，%1，冻结金额和锁不会释放。</translation>
-    </message>
-    <message>
         <source>1 payment stays in doubt</source>
         <translation>1 笔支付将保持存疑</translation>
     </message>
     <message>
         <source>%1 payments stay in doubt</source>
         <translation>%1 笔支付将保持存疑</translation>
+    </message>
+    <message>
+        <source>This stops the cluster and disconnects its other clients. It makes no scheduled payments until it starts again.</source>
+        <translation>此操作将停止集群，并断开其他客户端。在再次启动之前，集群不会执行计划支付。</translation>
+    </message>
+    <message>
+        <source>%1 until then. Holds and locks stay in place.</source>
+        <translation>在此之前，%1。冻结和锁保持不变。</translation>
     </message>
 </context>
 <context>
@@ -11058,10 +11143,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>本地沙箱</translation>
     </message>
     <message>
-        <source>Select the cluster&apos;s data directory</source>
-        <translation>选择集群数据目录</translation>
-    </message>
-    <message>
         <source>The nodes are shutting down. All acknowledged data is on disk.</source>
         <translation>各节点正在关闭，所有已确认的数据均已落盘。</translation>
     </message>
@@ -11103,10 +11184,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>not connected to %1</source>
         <translation>未连接到 %1</translation>
-    </message>
-    <message>
-        <source>no cluster selected</source>
-        <translation>未选择集群</translation>
     </message>
     <message>
         <source>presumed abort</source>
@@ -11230,6 +11307,124 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1 unreachable</source>
         <translation>%1 不可达</translation>
     </message>
+    <message>
+        <source>no cluster is open</source>
+        <translation>未打开集群</translation>
+    </message>
+    <message>
+        <source>dates in %1</source>
+        <translation>日期按 %1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::ClusterSwitcher</name>
+    <message>
+        <source>not connected</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>New cluster...</source>
+        <translation>新建集群...</translation>
+    </message>
+    <message>
+        <source>Connect to a cluster...</source>
+        <translation>连接到集群...</translation>
+    </message>
+    <message>
+        <source>Open a data directory...</source>
+        <translation>打开数据目录...</translation>
+    </message>
+    <message>
+        <source>Close the cluster</source>
+        <translation>关闭集群</translation>
+    </message>
+    <message>
+        <source>no cluster is open</source>
+        <translation>未打开集群</translation>
+    </message>
+    <message>
+        <source>Back up the cluster...</source>
+        <translation>备份集群...</translation>
+    </message>
+    <message>
+        <source>Restore a backup as a new cluster...</source>
+        <translation>将备份恢复为新集群...</translation>
+    </message>
+    <message>
+        <source>Verify the logs</source>
+        <translation>校验日志</translation>
+    </message>
+    <message>
+        <source>a cluster is starting or stopping</source>
+        <translation>集群正在启动或停止</translation>
+    </message>
+    <message>
+        <source>This cluster is already open in this window.</source>
+        <translation>此集群已在本窗口中打开。</translation>
+    </message>
+    <message>
+        <source>Switch to %1</source>
+        <translation>切换到 %1</translation>
+    </message>
+    <message>
+        <source>Select the cluster&apos;s data directory</source>
+        <translation>选择集群数据目录</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::ConnectDialog</name>
+    <message>
+        <source>Connect to a cluster</source>
+        <translation>连接到集群</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Token file</source>
+        <translation>令牌文件</translation>
+    </message>
+    <message>
+        <source>Or token</source>
+        <translation>或令牌</translation>
+    </message>
+    <message>
+        <source>it is stored in a file that only you can read</source>
+        <translation>令牌将保存在只有你能读取的文件中</translation>
+    </message>
+    <message>
+        <source>Save as</source>
+        <translation>保存为</translation>
+    </message>
+    <message>
+        <source>the cluster&apos;s name</source>
+        <translation>集群的名称</translation>
+    </message>
+    <message>
+        <source>cluster.json, unix:PATH or 127.0.0.1:PORT</source>
+        <translation>cluster.json、unix:PATH 或 127.0.0.1:PORT</translation>
+    </message>
+    <message>
+        <source>not needed for your own cluster on this machine</source>
+        <translation>连接本机上你自己的集群时无需填写</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Enter the cluster&apos;s file or address.</source>
+        <translation>请输入集群的文件或地址。</translation>
+    </message>
+    <message>
+        <source>Enter either a token file or a token.</source>
+        <translation>令牌文件和令牌只能填写一项。</translation>
+    </message>
+    <message>
+        <source>Connecting...</source>
+        <translation>正在连接……</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::DatabaseReports</name>
@@ -11320,6 +11515,22 @@ All views will show that point in time. The history starts at %1.</source>
         <source>The daemon at %1 keeps its own decision record, so this window is read-only and shows only the servers that you have attached. To resolve a transaction through that daemon, use indoubtctl tx resolve.</source>
         <translation>位于 %1 的守护进程使用自己的决定记录，因此本窗口为只读，且只显示你已连接的服务器。要通过该守护进程处理事务，请使用 indoubtctl tx resolve。</translation>
     </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>帮助(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>About Indoubt</source>
+        <translation>关于 Indoubt</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::DayField</name>
@@ -11359,16 +11570,16 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::shell::FileDrop</name>
     <message>
-        <source>Drop the file to preview it. Nothing is paid yet.</source>
-        <translation>松开即可预览文件，此时不会发起支付。</translation>
-    </message>
-    <message>
         <source>Not available: %1.</source>
         <translation>不可用：%1。</translation>
     </message>
+    <message>
+        <source>Drop the file to open it. Nothing is paid yet.</source>
+        <translation>松开即可打开文件。此时不会支付。</translation>
+    </message>
 </context>
 <context>
-    <name>indoubt::console::shell::FileImport</name>
+    <name>indoubt::console::shell::FileOpener</name>
     <message>
         <source>not connected</source>
         <translation>未连接</translation>
@@ -11386,16 +11597,28 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>查看</translation>
     </message>
     <message>
-        <source>Open a payment file</source>
-        <translation>打开支付文件</translation>
+        <source>Open a file</source>
+        <translation>打开文件</translation>
     </message>
     <message>
-        <source>Payment files, pain.001, CSV and Excel (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv)</source>
-        <translation>支付文件，pain.001、CSV 和 Excel (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv)</translation>
+        <source>Payment files, statements, lessons and clusters (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv *.053 *.textproto *.json backup)</source>
+        <translation>支付文件、对账单、课程和集群 (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv *.053 *.textproto *.json backup)</translation>
     </message>
     <message>
         <source>All files (*)</source>
         <translation>所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Open these files one at a time. Only payment files, or only statements, can be opened together.</source>
+        <translation>请逐个打开这些文件。只有全是支付文件或全是对账单时才能一起打开。</translation>
+    </message>
+    <message>
+        <source>Open a cluster first.</source>
+        <translation>请先打开集群。</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
     </message>
 </context>
 <context>
@@ -11562,10 +11785,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>筛选当前视图</translation>
     </message>
     <message>
-        <source>Import a payment file</source>
-        <translation>导入支付文件</translation>
-    </message>
-    <message>
         <source>Copy the selected rows</source>
         <translation>复制所选行</translation>
     </message>
@@ -11686,10 +11905,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>移除所有故障</translation>
     </message>
     <message>
-        <source>Enable single-letter shortcuts in the timeline and lists</source>
-        <translation>在时间线和列表中启用单字母快捷键</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
     </message>
@@ -11733,6 +11948,101 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Previous or next view and payment</source>
         <translation>上一个或下一个视图和支付</translation>
     </message>
+    <message>
+        <source>Open a file</source>
+        <translation>打开文件</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>F10</source>
+        <translation>F10</translation>
+    </message>
+    <message>
+        <source>Menu bar</source>
+        <translation>菜单栏</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::LoansDialog</name>
+    <message>
+        <source>Loans</source>
+        <translation>贷款</translation>
+    </message>
+    <message>
+        <source>loan</source>
+        <translation>贷款</translation>
+    </message>
+    <message>
+        <source>borrower</source>
+        <translation>借款人</translation>
+    </message>
+    <message>
+        <source>principal</source>
+        <translation>本金</translation>
+    </message>
+    <message>
+        <source>interest rate</source>
+        <translation>利率</translation>
+    </message>
+    <message>
+        <source>outstanding</source>
+        <translation>未还本金</translation>
+    </message>
+    <message>
+        <source>arrears</source>
+        <translation>逾期金额</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>#</source>
+        <translation>#</translation>
+    </message>
+    <message>
+        <source>date</source>
+        <translation>日期</translation>
+    </message>
+    <message>
+        <source>instalment</source>
+        <translation>每期还款额</translation>
+    </message>
+    <message>
+        <source>interest</source>
+        <translation>利息</translation>
+    </message>
+    <message>
+        <source>remaining</source>
+        <translation>剩余本金</translation>
+    </message>
+    <message>
+        <source>Schedule of the selected loan</source>
+        <translation>所选贷款的还款计划</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Reading the loans...</source>
+        <translation>正在读取贷款...</translation>
+    </message>
+    <message>
+        <source>The list may be incomplete, because a node is unreachable or the history is behind.</source>
+        <translation>有节点不可达或历史记录滞后，因此列表可能不完整。</translation>
+    </message>
+    <message>
+        <source>There are no loans. To pay one out, run %1.</source>
+        <translation>没有贷款。要发放贷款，请运行 %1。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::MainWindow</name>
@@ -11743,6 +12053,179 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The sandbox runs %1.</source>
         <translation>沙箱正在使用 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::ManualWindow</name>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>Search the manual</source>
+        <translation>搜索手册</translation>
+    </message>
+    <message>
+        <source>Search the manual (in English)</source>
+        <translation>搜索手册（英文）</translation>
+    </message>
+    <message>
+        <source>Contents and results</source>
+        <translation>目录和搜索结果</translation>
+    </message>
+    <message>
+        <source>Page of the manual</source>
+        <translation>手册页面</translation>
+    </message>
+    <message>
+        <source>Previous page</source>
+        <translation>上一页</translation>
+    </message>
+    <message>
+        <source>No results</source>
+        <translation>无结果</translation>
+    </message>
+    <message>
+        <source>%1 more results; add a word</source>
+        <translation>还有 %1 条结果；请增加关键词</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::MenuBar</name>
+    <message>
+        <source>Menu bar</source>
+        <translation>菜单栏</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>编辑(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>视图(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Payments</source>
+        <translation>支付(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Books</source>
+        <translation>账务(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Cluster</source>
+        <translation>集群(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>帮助(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Recent clusters</source>
+        <translation>最近的集群</translation>
+    </message>
+    <message>
+        <source>Not available: %1.</source>
+        <translation>不可用：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::NewClusterDialog</name>
+    <message>
+        <source>New cluster</source>
+        <translation>新建集群</translation>
+    </message>
+    <message>
+        <source>Open demo accounts with invented balances</source>
+        <translation>开立余额为虚构的演示账户</translation>
+    </message>
+    <message>
+        <source>Data directory</source>
+        <translation>数据目录</translation>
+    </message>
+    <message>
+        <source>Create and open</source>
+        <translation>创建并打开</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>环境</translation>
+    </message>
+    <message>
+        <source>Time zone</source>
+        <translation>时区</translation>
+    </message>
+    <message>
+        <source>Execution dates, daily limits and statements follow this time zone</source>
+        <translation>执行日期、日限额和对账单均以此时区为准</translation>
+    </message>
+    <message>
+        <source>Commit protocol</source>
+        <translation>提交协议</translation>
+    </message>
+    <message>
+        <source>Number of banks</source>
+        <translation>银行数量</translation>
+    </message>
+    <message>
+        <source>For your own accounts, enter a postgresql://, mysql://, mariadb:// or grpc:// address.</source>
+        <translation>如使用自己的账户，请输入 postgresql://、mysql://、mariadb:// 或 grpc:// 地址。</translation>
+    </message>
+    <message>
+        <source>Banks</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>Name of bank %1</source>
+        <translation>银行 %1 的名称</translation>
+    </message>
+    <message>
+        <source>name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>BIC of bank %1</source>
+        <translation>银行 %1 的 BIC</translation>
+    </message>
+    <message>
+        <source>Accounts of bank %1</source>
+        <translation>银行 %1 的账户</translation>
+    </message>
+    <message>
+        <source>built-in ledger</source>
+        <translation>内置账本</translation>
+    </message>
+    <message>
+        <source>Test the connections</source>
+        <translation>测试连接</translation>
+    </message>
+    <message>
+        <source>All banks use the built-in ledger, so there is nothing to test.</source>
+        <translation>所有银行都使用内置账本，无需测试。</translation>
+    </message>
+    <message>
+        <source>Connecting...</source>
+        <translation>正在连接……</translation>
+    </message>
+    <message>
+        <source>All connections work. Nothing was changed.</source>
+        <translation>所有连接均正常。未作任何更改。</translation>
+    </message>
+    <message>
+        <source>Creating the cluster...</source>
+        <translation>正在创建集群...</translation>
     </message>
 </context>
 <context>
@@ -11959,6 +12442,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1: select an account.</source>
         <translation>%1：请选择账户。</translation>
     </message>
+    <message>
+        <source>Repeat</source>
+        <translation>重复</translation>
+    </message>
+    <message>
+        <source>Create the standing order</source>
+        <translation>创建定期支付</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::NotificationList</name>
@@ -12125,6 +12616,227 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Indoubt has made no postings to this account.</source>
         <translation>Indoubt 未向此账户记过分录。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::PreferencesDialog</name>
+    <message>
+        <source>Preferences</source>
+        <translation>首选项</translation>
+    </message>
+    <message>
+        <source>Theme</source>
+        <translation>主题</translation>
+    </message>
+    <message>
+        <source>as the system</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>light</source>
+        <translation>浅色</translation>
+    </message>
+    <message>
+        <source>dark</source>
+        <translation>深色</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>语言</translation>
+    </message>
+    <message>
+        <source>Show times in</source>
+        <translation>时间显示为</translation>
+    </message>
+    <message>
+        <source>local time</source>
+        <translation>本地时间</translation>
+    </message>
+    <message>
+        <source>Enable single-letter shortcuts in the timeline and lists</source>
+        <translation>在时间线和列表中启用单字母快捷键</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>About Indoubt</source>
+        <translation>关于 Indoubt</translation>
+    </message>
+    <message>
+        <source>An operations console for distributed payment transactions.</source>
+        <translation>分布式支付事务的运维控制台。</translation>
+    </message>
+    <message>
+        <source>It is free software under the GNU General Public License, version 3 or later, and comes with no warranty. It uses Qt %1.</source>
+        <translation>本程序是自由软件，依据 GNU 通用公共许可证第 3 版或更高版本发布，不提供任何担保。使用 Qt %1。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::ReconcileDialog</name>
+    <message>
+        <source>Reconcile a statement</source>
+        <translation>核对对账单</translation>
+    </message>
+    <message>
+        <source>Statement</source>
+        <translation>对账单</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>Number at the bank</source>
+        <translation>银行方账号</translation>
+    </message>
+    <message>
+        <source>only if the statement uses another number</source>
+        <translation>仅在对账单使用其他账号时填写</translation>
+    </message>
+    <message>
+        <source>difference</source>
+        <translation>差异类型</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>日期</translation>
+    </message>
+    <message>
+        <source>entry</source>
+        <translation>条目</translation>
+    </message>
+    <message>
+        <source>in the statement</source>
+        <translation>对账单金额</translation>
+    </message>
+    <message>
+        <source>in the ledger</source>
+        <translation>账本金额</translation>
+    </message>
+    <message>
+        <source>Differences</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>a camt.053 file</source>
+        <translation>camt.053 文件</translation>
+    </message>
+    <message>
+        <source>Reading the statement...</source>
+        <translation>正在读取对账单...</translation>
+    </message>
+    <message>
+        <source>The statement has %1 accounts. Enter the one to reconcile.</source>
+        <translation>对账单包含 %1 个账户。请输入要核对的账户。</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>对比</translation>
+    </message>
+    <message>
+        <source>Enter the file of the statement.</source>
+        <translation>请输入对账单文件。</translation>
+    </message>
+    <message>
+        <source>Recording the result...</source>
+        <translation>正在记录结果...</translation>
+    </message>
+    <message>
+        <source>Comparing the statement with the ledger...</source>
+        <translation>正在比对对账单与账本...</translation>
+    </message>
+    <message>
+        <source>probable match</source>
+        <translation>可能匹配</translation>
+    </message>
+    <message>
+        <source>%1 of %2 entries match. Closing balance: %3 in the statement, %4 in the ledger.</source>
+        <translation>%2 个条目中有 %1 个匹配。期末余额：对账单为 %3，账本为 %4。</translation>
+    </message>
+    <message>
+        <source>Entries that are not booked yet: %1.</source>
+        <translation>尚未入账的条目：%1。</translation>
+    </message>
+    <message>
+        <source>The account mirrors that of the statement, so the signs are reversed.</source>
+        <translation>此账户是对账单账户的镜像，因此正负号相反。</translation>
+    </message>
+    <message>
+        <source>Differences: %1 new, %2 closed, %3 open.</source>
+        <translation>差异：新增 %1，关闭 %2，未处理 %3。</translation>
+    </message>
+    <message>
+        <source>Differences: %1. Nothing is recorded yet.</source>
+        <translation>差异：%1。尚未记录。</translation>
+    </message>
+    <message>
+        <source>A statement may be missing after %1.</source>
+        <translation>%1 之后可能缺少对账单。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Show the differences on the Desk</source>
+        <translation>在处置台查看差异</translation>
+    </message>
+    <message>
+        <source>Record the result</source>
+        <translation>记录结果</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::RepeatField</name>
+    <message>
+        <source>Repeat</source>
+        <translation>重复</translation>
+    </message>
+    <message>
+        <source>only once</source>
+        <translation>仅一次</translation>
+    </message>
+    <message>
+        <source>every day</source>
+        <translation>每天</translation>
+    </message>
+    <message>
+        <source>every week</source>
+        <translation>每周</translation>
+    </message>
+    <message>
+        <source>every month</source>
+        <translation>每月</translation>
+    </message>
+    <message>
+        <source>every quarter</source>
+        <translation>每季度</translation>
+    </message>
+    <message>
+        <source>every year</source>
+        <translation>每年</translation>
+    </message>
+    <message>
+        <source>Number of payments</source>
+        <translation>支付笔数</translation>
+    </message>
+    <message>
+        <source>until it is cancelled</source>
+        <translation>直到取消</translation>
+    </message>
+    <message>
+        <source>payments in all:</source>
+        <translation>总笔数：</translation>
     </message>
 </context>
 <context>
@@ -12296,6 +13008,49 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::RestoreDialog</name>
+    <message>
+        <source>Restore a backup as a new cluster</source>
+        <translation>将备份恢复为新集群</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>备份</translation>
+    </message>
+    <message>
+        <source>Data directory</source>
+        <translation>数据目录</translation>
+    </message>
+    <message>
+        <source>The original cluster is not changed. In the copy, notifications are off, subscriptions are paused, and external accounts are not attached.</source>
+        <translation>原集群不会改变。在副本中，通知已关闭，订阅已暂停，外部账户未连接。</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Enter the directory of the backup.</source>
+        <translation>请输入备份所在的目录。</translation>
+    </message>
+    <message>
+        <source>Restoring the logs...</source>
+        <translation>正在恢复日志...</translation>
+    </message>
+    <message>
+        <source>The cluster %1 is in %2.</source>
+        <translation>集群 %1 位于 %2。</translation>
+    </message>
+    <message>
+        <source>Open the new cluster</source>
+        <translation>打开新集群</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::SandboxRestart</name>
     <message>
         <source>Restart the sandbox with another protocol</source>
@@ -12449,36 +13204,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>重试</translation>
     </message>
     <message>
-        <source>Start another cluster</source>
-        <translation>启动另一个集群</translation>
-    </message>
-    <message>
-        <source>A cluster is already running</source>
-        <translation>已有一个集群正在运行</translation>
-    </message>
-    <message>
-        <source>%1 clusters are already running</source>
-        <translation>已有 %1 个集群正在运行</translation>
-    </message>
-    <message>
-        <source>Connect to it, or start another one.</source>
-        <translation>可连接到该集群，或启动另一个集群。</translation>
-    </message>
-    <message>
-        <source>Connect to one of them, or start another one.</source>
-        <translation>可连接到其中一个，或启动另一个集群。</translation>
-    </message>
-    <message>
-        <source>Each cluster has its own accounts and payments. With several clusters running, indoubtctl needs --connect to select one.</source>
-        <translation>每个集群都有独立的账户和支付。多个集群同时运行时，indoubtctl 需要用 --connect 指定集群。</translation>
-    </message>
-    <message>
         <source>Connect</source>
         <translation>连接</translation>
-    </message>
-    <message>
-        <source>Connect to %1, data in %2</source>
-        <translation>连接到 %1，数据位于 %2</translation>
     </message>
     <message>
         <source>data in %1</source>
@@ -12487,6 +13214,97 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>You need the cluster file, its ca.pem and your token (--token-file). To test the hosts, run indoubtctl cluster check.</source>
         <translation>需要集群文件、其 ca.pem 和您的令牌（--token-file）。如需检查主机，请运行 indoubtctl cluster check。</translation>
+    </message>
+    <message>
+        <source>Start the sandbox</source>
+        <translation>启动沙箱</translation>
+    </message>
+    <message>
+        <source>New cluster...</source>
+        <translation>新建集群...</translation>
+    </message>
+    <message>
+        <source>Connect...</source>
+        <translation>连接...</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>所有集群</translation>
+    </message>
+    <message>
+        <source>Open a data directory</source>
+        <translation>打开数据目录</translation>
+    </message>
+    <message>
+        <source>Restore a backup</source>
+        <translation>恢复备份</translation>
+    </message>
+    <message>
+        <source>XA servers</source>
+        <translation>XA 服务器</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>运行中</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>Remove %1 from this list; its data stays</source>
+        <translation>从列表中移除 %1；其数据会保留</translation>
+    </message>
+    <message>
+        <source>Open a cluster</source>
+        <translation>打开集群</translation>
+    </message>
+    <message>
+        <source>Each cluster has its own banks, accounts and payments.</source>
+        <translation>每个集群都有自己的银行、账户和支付。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::StatementDialog</name>
+    <message>
+        <source>Export a statement</source>
+        <translation>导出对账单</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>日报</translation>
+    </message>
+    <message>
+        <source>Save as...</source>
+        <translation>另存为...</translation>
+    </message>
+    <message>
+        <source>Enter an account.</source>
+        <translation>请输入账户。</translation>
+    </message>
+    <message>
+        <source>Reading the postings...</source>
+        <translation>正在读取入账记录...</translation>
+    </message>
+    <message>
+        <source>Saved %1. Entries: %2. Opening balance: %3. Closing balance: %4.</source>
+        <translation>已保存 %1。条目：%2。期初余额：%3。期末余额：%4。</translation>
+    </message>
+    <message>
+        <source>The day has not ended, so the statement is provisional.</source>
+        <translation>当天尚未结束，因此对账单是临时的。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
     </message>
 </context>
 <context>
@@ -12536,10 +13354,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>仅列出前 %1 笔。</translation>
     </message>
     <message>
-        <source>Payments with this bank abort until they are booked again. Skip those that were corrected by hand.</source>
-        <translation>重新入账之前，涉及该银行的付款都会中止。请跳过已手工更正的付款。</translation>
-    </message>
-    <message>
         <source>Reconcile them before you accept the store, because a retry of one of them would pay again.</source>
         <translation>接受该存储前请先对账，因为重试其中任何一笔都会再次付款。</translation>
     </message>
@@ -12578,6 +13392,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Changing the store...</source>
         <translation>正在更改存储...</translation>
+    </message>
+    <message>
+        <source>Skip all</source>
+        <translation>全部跳过</translation>
+    </message>
+    <message>
+        <source>Payments with this bank abort until the store is repaired. Check the balances first, and skip the payments that they include.</source>
+        <translation>存储修复之前，涉及此银行的支付都会中止。请先核对余额，并跳过余额中已包含的支付。</translation>
     </message>
 </context>
 <context>
@@ -12980,6 +13802,113 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::UserDialog</name>
+    <message>
+        <source>Add a user</source>
+        <translation>添加用户</translation>
+    </message>
+    <message>
+        <source>Permissions of %1</source>
+        <translation>%1 的权限</translation>
+    </message>
+    <message>
+        <source>Create a new token for %1</source>
+        <translation>为 %1 创建新令牌</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>移除 %1</translation>
+    </message>
+    <message>
+        <source>The user&apos;s current token stops working at once.</source>
+        <translation>该用户当前的令牌会立即失效。</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>as the audit log will show it</source>
+        <translation>将以此名称显示在审计日志中</translation>
+    </message>
+    <message>
+        <source>Token file</source>
+        <translation>令牌文件</translation>
+    </message>
+    <message>
+        <source>a new file; give it only to this user</source>
+        <translation>新文件；只交给该用户</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>Add the user</source>
+        <translation>添加用户</translation>
+    </message>
+    <message>
+        <source>Save the permissions</source>
+        <translation>保存权限</translation>
+    </message>
+    <message>
+        <source>Replace the token</source>
+        <translation>更换令牌</translation>
+    </message>
+    <message>
+        <source>Remove the user</source>
+        <translation>移除用户</translation>
+    </message>
+    <message>
+        <source>resolve: handle stuck payments and force outcomes</source>
+        <translation>处置：处理滞留支付并强制结果</translation>
+    </message>
+    <message>
+        <source>submit: make and import payments</source>
+        <translation>发起：发起和导入支付</translation>
+    </message>
+    <message>
+        <source>accounts: open, change and close accounts</source>
+        <translation>账户：开立、更改和关闭账户</translation>
+    </message>
+    <message>
+        <source>act: all of the above, and control nodes, alerts and settlement</source>
+        <translation>操作：以上全部，并可控制节点、告警和结算</translation>
+    </message>
+    <message>
+        <source>approve: approve forced outcomes, and review held payments</source>
+        <translation>审批：批准强制结果，审核待审核的支付</translation>
+    </message>
+    <message>
+        <source>administer: manage users, payment types and risk rules</source>
+        <translation>管理：管理用户、支付类型和风险规则</translation>
+    </message>
+    <message>
+        <source>Permissions</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>Enter the user&apos;s name.</source>
+        <translation>请输入用户名。</translation>
+    </message>
+    <message>
+        <source>Enter a file for the token, which cannot be retrieved later.</source>
+        <translation>请输入用于保存令牌的文件；令牌之后无法找回。</translation>
+    </message>
+    <message>
+        <source>Saving...</source>
+        <translation>正在保存……</translation>
+    </message>
+    <message>
+        <source>The token of %1 is in %2.</source>
+        <translation>%1 的令牌位于 %2。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::UserMenu</name>
     <message>
         <source>available only to the owner of a sandbox</source>
@@ -13073,10 +14002,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>用户及其权限</translation>
     </message>
     <message>
-        <source>All users have read access. To create a user with a token and permissions, run &lt;b&gt;%1&lt;/b&gt; in a terminal.</source>
-        <translation>所有用户均可查看。要创建用户并分配令牌和权限，请在终端中运行 &lt;b&gt;%1&lt;/b&gt;。</translation>
-    </message>
-    <message>
         <source>Approval above</source>
         <translation>审批阈值</translation>
     </message>
@@ -13131,6 +14056,73 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Add a user...</source>
+        <translation>添加用户...</translation>
+    </message>
+    <message>
+        <source>Change permissions...</source>
+        <translation>更改权限...</translation>
+    </message>
+    <message>
+        <source>Replace the token...</source>
+        <translation>更换令牌...</translation>
+    </message>
+    <message>
+        <source>Remove the user...</source>
+        <translation>移除用户...</translation>
+    </message>
+    <message>
+        <source>Select a user first</source>
+        <translation>请先选择用户</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::VerifyDialog</name>
+    <message>
+        <source>Verify the logs</source>
+        <translation>校验日志</translation>
+    </message>
+    <message>
+        <source>This reads every record, compares the nodes&apos; logs and checks the totals. It changes nothing.</source>
+        <translation>此操作读取每条记录，比对各节点的日志并检查总额，不作任何更改。</translation>
+    </message>
+    <message>
+        <source>Verifying the logs...</source>
+        <translation>正在校验日志...</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>All logs are intact: %1 records.</source>
+        <translation>所有日志完好：共 %1 条记录。</translation>
+    </message>
+    <message>
+        <source>The logs are damaged:</source>
+        <translation>日志已损坏：</translation>
+    </message>
+    <message>
+        <source>A loss of records was accepted at %1.</source>
+        <translation>%1 曾接受记录丢失。</translation>
+    </message>
+    <message>
+        <source>For all problems, run indoubtctl log verify.</source>
+        <translation>要查看全部问题，请运行 indoubtctl log verify。</translation>
+    </message>
+    <message>
+        <source>The built-in ledger is NOT balanced in %1.</source>
+        <translation>内置账本的 %1 借贷不平衡。</translation>
+    </message>
+    <message>
+        <source>The total in %1 cannot be checked, because records were lost.</source>
+        <translation>有记录丢失，因此无法检查 %1 的总额。</translation>
+    </message>
+    <message>
+        <source>The built-in ledger is balanced in %1.</source>
+        <translation>内置账本的 %1 借贷平衡。</translation>
     </message>
 </context>
 <context>
@@ -13302,6 +14294,46 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>stuck transactions in PostgreSQL, MySQL and MariaDB, in a separate window</source>
         <translation>在单独的窗口中查看 PostgreSQL、MySQL 和 MariaDB 中滞留的事务</translation>
+    </message>
+    <message>
+        <source>Open a file...</source>
+        <translation>打开文件...</translation>
+    </message>
+    <message>
+        <source>Lessons in a separate window</source>
+        <translation>在单独窗口中打开课程</translation>
+    </message>
+    <message>
+        <source>Find a payment or run a command</source>
+        <translation>查找支付或执行命令</translation>
+    </message>
+    <message>
+        <source>Filter this view</source>
+        <translation>筛选当前视图</translation>
+    </message>
+    <message>
+        <source>Export a statement...</source>
+        <translation>导出对账单...</translation>
+    </message>
+    <message>
+        <source>Reconcile a statement...</source>
+        <translation>核对对账单...</translation>
+    </message>
+    <message>
+        <source>Loans and their schedules</source>
+        <translation>贷款及还款计划</translation>
+    </message>
+    <message>
+        <source>Preferences...</source>
+        <translation>首选项...</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>About Indoubt</source>
+        <translation>关于 Indoubt</translation>
     </message>
 </context>
 <context>
@@ -15790,6 +16822,97 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::watch::SubscriptionDialog</name>
+    <message>
+        <source>Add a subscription</source>
+        <translation>添加订阅</translation>
+    </message>
+    <message>
+        <source>Move the position</source>
+        <translation>移动位置</translation>
+    </message>
+    <message>
+        <source>Pause publishing</source>
+        <translation>暂停发布</translation>
+    </message>
+    <message>
+        <source>Resume publishing</source>
+        <translation>恢复发布</translation>
+    </message>
+    <message>
+        <source>Remove the subscription</source>
+        <translation>移除订阅</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Event types</source>
+        <translation>事件类型</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>Include names and full account numbers</source>
+        <translation>包含姓名和完整账号</translation>
+    </message>
+    <message>
+        <source>Subscription</source>
+        <translation>订阅</translation>
+    </message>
+    <message>
+        <source>An earlier position publishes events again, and a later one skips events.</source>
+        <translation>向前移动会再次发布事件，向后移动会跳过事件。</translation>
+    </message>
+    <message>
+        <source>Its position is lost, and its publisher stops.</source>
+        <translation>其位置将丢失，发布程序会停止。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>optional</source>
+        <translation>可选</translation>
+    </message>
+    <message>
+        <source>Position</source>
+        <translation>位置</translation>
+    </message>
+    <message>
+        <source>at a time</source>
+        <translation>指定时间</translation>
+    </message>
+    <message>
+        <source>at the first event</source>
+        <translation>第一个事件</translation>
+    </message>
+    <message>
+        <source>after the newest event</source>
+        <translation>最新事件之后</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Enter a date and time in the past, such as 2026-11-20 09:15.</source>
+        <translation>请输入过去的日期和时间，如 2026-11-20 09:15。</translation>
+    </message>
+    <message>
+        <source>Saving...</source>
+        <translation>正在保存……</translation>
+    </message>
+    <message>
+        <source>optional, e.g. payment.committed, payment.aborted</source>
+        <translation>可选，例如 payment.committed, payment.aborted</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::watch::SubscriptionsPage</name>
     <message>
         <source>Subscriptions</source>
@@ -15844,16 +16967,20 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有订阅。</translation>
     </message>
     <message>
-        <source>To publish events to other systems, add one with %1.</source>
-        <translation>如需向其他系统发布事件，请用 %1 添加订阅。</translation>
-    </message>
-    <message>
         <source>last known state; cannot refresh</source>
         <translation>最后已知状态，无法刷新</translation>
     </message>
     <message>
         <source>Cannot list the subscriptions.</source>
         <translation>无法列出订阅。</translation>
+    </message>
+    <message>
+        <source>Select a subscription first</source>
+        <translation>请先选择订阅</translation>
+    </message>
+    <message>
+        <source>A subscription stores how far %1 has sent the events to another system.</source>
+        <translation>订阅记录了 %1 已将事件发送到其他系统的进度。</translation>
     </message>
 </context>
 <context>

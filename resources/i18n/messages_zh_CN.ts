@@ -116,6 +116,26 @@
         <translation>中断与延迟</translation>
     </message>
     <message>
+        <source>cannot write %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>no token is known for %1; check the address, or enter a token or its file</source>
+        <translation>没有 %1 的令牌；请检查地址，或输入令牌或令牌文件</translation>
+    </message>
+    <message>
+        <source>the request was cancelled</source>
+        <translation>请求已取消</translation>
+    </message>
+    <message>
+        <source>enter a name for the cluster</source>
+        <translation>请输入集群名称</translation>
+    </message>
+    <message>
+        <source>enter the name and the BIC of bank %1</source>
+        <translation>请输入银行 %1 的名称和 BIC</translation>
+    </message>
+    <message>
         <source>select both accounts</source>
         <translation>请选择付款账户和收款账户</translation>
     </message>
@@ -146,6 +166,18 @@
     <message>
         <source>the fee account must have the same currency</source>
         <translation>手续费账户的币种必须相同</translation>
+    </message>
+    <message>
+        <source>the user was saved, but not the token: %1; create a new token</source>
+        <translation>用户已保存，但令牌未保存：%1；请创建新令牌</translation>
+    </message>
+    <message>
+        <source>the data directory %1 no longer exists</source>
+        <translation>数据目录 %1 已不存在</translation>
+    </message>
+    <message>
+        <source>the directory %1 holds no cluster</source>
+        <translation>目录 %1 中没有集群</translation>
     </message>
     <message>
         <source>the tour needs three participants and the demo accounts: start the sandbox with --participants 3 and an empty data directory</source>
@@ -848,6 +880,10 @@
         <translation>%1 和 %2</translation>
     </message>
     <message>
+        <source>time zone: '%1' is unknown; use a name such as Europe/Berlin or UTC, and check that the package tzdata is installed</source>
+        <translation>时区：未知的 '%1'；请使用 Europe/Berlin 或 UTC 这样的名称，并确认已安装 tzdata 软件包</translation>
+    </message>
+    <message>
         <source>%1; if thousands are meant, write %2</source>
         <translation>%1；若指千位，请写 %2</translation>
     </message>
@@ -866,10 +902,6 @@
     <message>
         <source>the program is shutting down</source>
         <translation>程序正在退出</translation>
-    </message>
-    <message>
-        <source>the request was cancelled</source>
-        <translation>请求已取消</translation>
     </message>
     <message>
         <source>the program shut down before the response arrived</source>
@@ -942,6 +974,42 @@
     <message>
         <source>In progress: %1</source>
         <translation>进行中：%1</translation>
+    </message>
+    <message>
+        <source>cannot open the directory %1</source>
+        <translation>无法打开目录 %1</translation>
+    </message>
+    <message>
+        <source>name: must be 1 to %1 bytes of UTF-8</source>
+        <translation>name：必须为 1 到 %1 字节的 UTF-8 文本</translation>
+    </message>
+    <message>
+        <source>the path is not valid UTF-8</source>
+        <translation>路径不是有效的 UTF-8</translation>
+    </message>
+    <message>
+        <source>a context is already named %1</source>
+        <translation>已有名为 %1 的连接</translation>
+    </message>
+    <message>
+        <source>at most %1 connections can be saved; remove one first</source>
+        <translation>最多可保存 %1 个连接；请先移除一个</translation>
+    </message>
+    <message>
+        <source>%1 was written by a newer version of Indoubt</source>
+        <translation>%1 由更新版本的 Indoubt 写入</translation>
+    </message>
+    <message>
+        <source>the saved connections in %1 cannot be read; correct or delete the file</source>
+        <translation>无法读取 %1 中保存的连接；请更正或删除该文件</translation>
+    </message>
+    <message>
+        <source>no context is named %1; `indoubtctl context list` shows them</source>
+        <translation>没有名为 %1 的连接；`indoubtctl context list` 可列出所有连接</translation>
+    </message>
+    <message>
+        <source>the cluster %1 is not running; open it in the console, or run indoubtd --data %2</source>
+        <translation>集群 %1 未运行；请在控制台中打开它，或运行 indoubtd --data %2</translation>
     </message>
     <message>
         <source>cannot decode the response from the service: %1</source>
@@ -1122,6 +1190,10 @@
     <message>
         <source>this cluster does not support users</source>
         <translation>此集群不支持用户管理</translation>
+    </message>
+    <message>
+        <source>this cluster does not support standing orders or loans; upgrade it</source>
+        <translation>此集群不支持定期支付或贷款；请升级</translation>
     </message>
     <message>
         <source>the search index is not up to date</source>
@@ -1416,6 +1488,58 @@
         <translation>无法统计已结束的支付</translation>
     </message>
     <message>
+        <source>the state of the loan is unknown, because %1 is unreachable</source>
+        <translation>%1 不可达，因此贷款状态未知</translation>
+    </message>
+    <message>
+        <source>the balance of the account %1 is unknown</source>
+        <translation>账户 %1 的余额未知</translation>
+    </message>
+    <message>
+        <source>there is no loan "%1"; `indoubtctl loan list` shows all loans</source>
+        <translation>没有贷款“%1”；`indoubtctl loan list` 可列出所有贷款</translation>
+    </message>
+    <message>
+        <source>paid</source>
+        <translation>已支付</translation>
+    </message>
+    <message>
+        <source>cancelled</source>
+        <translation>已取消</translation>
+    </message>
+    <message>
+        <source>overdue</source>
+        <translation>已逾期</translation>
+    </message>
+    <message>
+        <source>planned</source>
+        <translation>待还</translation>
+    </message>
+    <message>
+        <source>the files together exceed the limit of %1 MiB</source>
+        <translation>这些文件的总大小超过 %1 MiB 的上限</translation>
+    </message>
+    <message>
+        <source>%1, not for %2 (%3); if the bank uses another number, specify it (--bank-account)</source>
+        <translation>%1，而不是 %2（%3）；如果银行使用其他账号，请指定该账号（--bank-account）</translation>
+    </message>
+    <message>
+        <source>the statement has %1 differences, and the limit is %2; nothing was recorded. Check the account, or list them with --dry-run</source>
+        <translation>对账单有 %1 处差异，上限为 %2；未记录任何内容。请检查账户，或用 --dry-run 列出差异</translation>
+    </message>
+    <message>
+        <source>day: "%1" is not today, yesterday or a date such as 2026-11-20</source>
+        <translation>日期：“%1”不是 today、yesterday 或 2026-11-20 这样的日期</translation>
+    </message>
+    <message>
+        <source>day: %1 is in the future</source>
+        <translation>日期：%1 尚未到来</translation>
+    </message>
+    <message>
+        <source>day: the account was not opened until %1</source>
+        <translation>日期：该账户直到 %1 才开立</translation>
+    </message>
+    <message>
         <source>it is a full card number, which is never stored; give the account number or an alias such as card:4471</source>
         <translation>这是完整卡号，不会被保存；请提供账号或别名，例如 card:4471</translation>
     </message>
@@ -1626,6 +1750,14 @@
     <message>
         <source>generated traffic needs the built-in ledger, but every participant has external accounts</source>
         <translation>生成流量需要内置账本，但所有参与者都使用外部账户</translation>
+    </message>
+    <message>
+        <source>the cluster's data directory %1 is not on this machine; run this command on the cluster's machine</source>
+        <translation>集群的数据目录 %1 不在本机上；请在集群所在的机器上运行此命令</translation>
+    </message>
+    <message>
+        <source>cannot create a temporary directory for the logs; check TMPDIR: %1</source>
+        <translation>无法为日志创建临时目录；请检查 TMPDIR：%1</translation>
     </message>
     <message>
         <source>"%1" is not a day; use today, yesterday or a date such as %2</source>
@@ -2420,6 +2552,10 @@
         <translation>其集群已决定提交：%1</translation>
     </message>
     <message>
+        <source>its cluster has aborted it, but may be a copy that does not know what the original decided</source>
+        <translation>其集群已中止该事务，但该集群可能是不知道原集群决定的副本</translation>
+    </message>
+    <message>
         <source>its cluster decided to roll back: %1</source>
         <translation>其集群已决定回滚：%1</translation>
     </message>
@@ -2836,6 +2972,10 @@
         <translation>协议：“%1”需要 etcd；请用 `indoubtctl cluster init --etcd` 创建集群，或试用 `indoubtctl cluster demo`</translation>
     </message>
     <message>
+        <source>this backup needs etcd; restore it on each host with `indoubtctl restore`</source>
+        <translation>此备份需要 etcd；请在每台主机上用 `indoubtctl restore` 恢复</translation>
+    </message>
+    <message>
         <source>cannot write to %1: %2</source>
         <translation>无法写入 %1：%2</translation>
     </message>
@@ -2846,6 +2986,10 @@
     <message>
         <source>the restore into %1 did not finish; empty the directory and restore again</source>
         <translation>还原到 %1 的过程未完成；请清空该目录并重新还原</translation>
+    </message>
+    <message>
+        <source>%1 belongs to one host of a cluster on several hosts; start that host with `indoubtd --cluster FILE`, and connect with its cluster file</source>
+        <translation>%1 属于多主机集群中的一台主机；请用 `indoubtd --cluster FILE` 启动该主机，并通过其集群文件连接</translation>
     </message>
     <message>
         <source>the path of the data directory contains a line break or is not valid UTF-8; rename the directory, or choose another with --data</source>
@@ -2870,6 +3014,10 @@
     <message>
         <source>another running cluster (process %1) uses %2; stop it, or choose another directory with --data</source>
         <translation>%2 正被另一个运行中的集群（进程 %1）使用；请停止该集群，或用 --data 选择其他目录</translation>
+    </message>
+    <message>
+        <source>%1. Correct the file, or delete it and specify the cluster's options again</source>
+        <translation>%1。请更正该文件，或将其删除并重新指定集群的选项</translation>
     </message>
     <message>
         <source>the database %1 belongs to a different cluster than the other databases in its directory; restore the original file</source>
@@ -2912,34 +3060,6 @@
         <translation>data：必须指定数据目录</translation>
     </message>
     <message>
-        <source>participants: must be from 1 to %1</source>
-        <translation>participants：必须在 1 到 %1 之间</translation>
-    </message>
-    <message>
-        <source>name: must be 1 to %1 bytes of UTF-8</source>
-        <translation>name：必须为 1 到 %1 字节的 UTF-8 文本</translation>
-    </message>
-    <message>
-        <source>environment: '%1' is not sandbox, drill, test or production</source>
-        <translation>environment：“%1”不是 sandbox、drill、test 或 production</translation>
-    </message>
-    <message>
-        <source>protocol: %1</source>
-        <translation>protocol：%1</translation>
-    </message>
-    <message>
-        <source>protocol: '%1' is a deliberately incorrect protocol for teaching and cannot process payments</source>
-        <translation>protocol：“%1”是教学用的错误协议，不能处理支付</translation>
-    </message>
-    <message>
-        <source>faults: must be from 0 to %1</source>
-        <translation>faults：必须在 0 到 %1 之间</translation>
-    </message>
-    <message>
-        <source>colocated: requires a fault-tolerant cluster; set faults to 1 or 2</source>
-        <translation>colocated：仅适用于容错集群；请将 faults 设为 1 或 2</translation>
-    </message>
-    <message>
         <source>reason: required, because %1 cannot recover the lost records afterwards</source>
         <translation>reason：必填，因为 %1 丢失的记录此后无法恢复</translation>
     </message>
@@ -2948,12 +3068,12 @@
         <translation>memory：至少为 %1 MB</translation>
     </message>
     <message>
-        <source>prepare timeout: must be at least 1 ms</source>
-        <translation>prepare timeout：至少为 1 ms</translation>
-    </message>
-    <message>
         <source>bench accounts: at most 10,000,000 per participant</source>
         <translation>bench accounts：每个参与者最多 10,000,000 个</translation>
+    </message>
+    <message>
+        <source>this production cluster has demo accounts with invented balances; close them with `indoubtctl account close`, or create the cluster with --no-demo-accounts</source>
+        <translation>此生产集群含有余额为虚构的演示账户；请用 `indoubtctl account close` 关闭它们，或在创建集群时使用 --no-demo-accounts</translation>
     </message>
     <message>
         <source>the limit of %1 fault rules is reached; remove some, then try again</source>
@@ -3360,6 +3480,10 @@
         <translation>此数据目录是副本，尚未挂接到外部账户</translation>
     </message>
     <message>
+        <source>the store differs from the log, and lacks this branch</source>
+        <translation>存储与日志不一致，且没有此分支</translation>
+    </message>
+    <message>
         <source>the node is stopping</source>
         <translation>节点正在停止</translation>
     </message>
@@ -3448,6 +3572,10 @@
         <translation>这不是该参与者使用过的存储，因此不会更改其中的任何内容；请检查地址</translation>
     </message>
     <message>
+        <source>the journal has none of the commits of the log (%1), so the store has either lost them or was pruned completely</source>
+        <translation>流水表中没有日志里的任何提交（%1），因此存储要么丢失了这些提交，要么已被完全清理</translation>
+    </message>
+    <message>
         <source>the store has lost 1 committed payment</source>
         <translation>存储丢失了 1 笔已提交的付款</translation>
     </message>
@@ -3514,10 +3642,6 @@
     <message>
         <source>the directory %1 contains a cluster of 1 coordinator node; start it with --faults 0, or choose another directory</source>
         <translation>目录 %1 中的集群只有 1 个协调者节点；请以 --faults 0 启动，或选择其他目录</translation>
-    </message>
-    <message>
-        <source>colocated: each of the %1 additional acceptors or replicas needs a participant node</source>
-        <translation>colocated：另外 %1 个接受者或副本各需要一个参与者节点</translation>
     </message>
     <message>
         <source>its records were lost; the coordinator's prove it</source>
@@ -4674,10 +4798,6 @@
     <message>
         <source>withdraw parked</source>
         <translation>取消预约支付</translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation>已取消</translation>
     </message>
     <message>
         <source>%1 is no longer the leader, so it is unknown whether the request was logged; retry with the same idempotency key</source>
@@ -7424,6 +7544,70 @@
         <translation>当前的 Indoubt 只能读取版本 %1</translation>
     </message>
     <message>
+        <source>environment: '%1' is not sandbox, drill, test or production</source>
+        <translation>environment：“%1”不是 sandbox、drill、test 或 production</translation>
+    </message>
+    <message>
+        <source>participants: must be from 1 to %1</source>
+        <translation>participants：必须在 1 到 %1 之间</translation>
+    </message>
+    <message>
+        <source>faults: must be from 0 to %1</source>
+        <translation>faults：必须在 0 到 %1 之间</translation>
+    </message>
+    <message>
+        <source>colocated: requires a fault-tolerant cluster; set faults to 1 or 2</source>
+        <translation>colocated：仅适用于容错集群；请将 faults 设为 1 或 2</translation>
+    </message>
+    <message>
+        <source>colocated: each of the %1 additional acceptors or replicas needs a participant node</source>
+        <translation>colocated：另外 %1 个接受者或副本各需要一个参与者节点</translation>
+    </message>
+    <message>
+        <source>prepare timeout: must be at least 1 ms</source>
+        <translation>prepare timeout：至少为 1 ms</translation>
+    </message>
+    <message>
+        <source>lock timeout: must be at least 1 ms</source>
+        <translation>锁超时：至少为 1 ms</translation>
+    </message>
+    <message>
+        <source>lock timeout: must be at most %1 ms with external accounts</source>
+        <translation>锁超时：使用外部账户时最多为 %1 ms</translation>
+    </message>
+    <message>
+        <source>protocol: %1</source>
+        <translation>protocol：%1</translation>
+    </message>
+    <message>
+        <source>protocol: '%1' is a deliberately incorrect protocol for teaching and cannot process payments</source>
+        <translation>protocol：“%1”是教学用的错误协议，不能处理支付</translation>
+    </message>
+    <message>
+        <source>bank %1: there is no such participant; the participants are A to %2</source>
+        <translation>银行 %1：没有这个参与者；参与者为 A 至 %2</translation>
+    </message>
+    <message>
+        <source>bank %1: the name must be 1 to %2 bytes of UTF-8</source>
+        <translation>银行 %1：名称必须是 1 至 %2 字节的 UTF-8</translation>
+    </message>
+    <message>
+        <source>bank %1: '%2' is not a BIC, which has 8 or 11 characters, such as COBADEFFXXX</source>
+        <translation>银行 %1：'%2' 不是 BIC；BIC 有 8 或 11 个字符，如 COBADEFFXXX</translation>
+    </message>
+    <message>
+        <source>banks %1 and %2 have the same BIC, %3</source>
+        <translation>银行 %1 和 %2 的 BIC 相同：%3</translation>
+    </message>
+    <message>
+        <source>bank: expected NODE=BIC:NAME, such as B=COBADEFFXXX:Commerzbank</source>
+        <translation>银行：格式应为 NODE=BIC:NAME，如 B=COBADEFFXXX:Commerzbank</translation>
+    </message>
+    <message>
+        <source>bank: node %1 is given twice</source>
+        <translation>银行：节点 %1 指定了两次</translation>
+    </message>
+    <message>
         <source>gateways: must be from 1 to the number of hosts, which is %1</source>
         <translation>gateways：必须在 1 到主机数（%1）之间</translation>
     </message>
@@ -7454,6 +7638,10 @@
     <message>
         <source>the CA key %1 is missing; use the directory that `indoubtctl cluster init` created</source>
         <translation>缺少 CA 私钥 %1；请使用 `indoubtctl cluster init` 创建的目录</translation>
+    </message>
+    <message>
+        <source>cooperative and colocated are not available on several hosts</source>
+        <translation>多主机集群不支持 cooperative 和 colocated</translation>
     </message>
     <message>
         <source>owner_token_hash: must be 64 hexadecimal digits in lower case</source>
@@ -8652,10 +8840,6 @@
         <translation>转账</translation>
     </message>
     <message>
-        <source>paid</source>
-        <translation>已支付</translation>
-    </message>
-    <message>
         <source>Top up</source>
         <translation>充值</translation>
     </message>
@@ -9104,8 +9288,8 @@
         <translation>account：%1，例如 %2</translation>
     </message>
     <message>
-        <source>account '%1' not found in the built-in ledger; Indoubt cannot show or change external accounts</source>
-        <translation>内置账本中没有账户“%1”；Indoubt 无法查看或更改外部账户</translation>
+        <source>account '%1' not found in the built-in ledger; Indoubt cannot show or change external accounts, but `account history NAME@BIC` lists its own postings to one</source>
+        <translation>内置账本中没有账户 '%1'；Indoubt 无法显示或更改外部账户，但 `account history NAME@BIC` 可列出它向该账户的入账</translation>
     </message>
     <message>
         <source>node: '%1' exists at %2 and %3; specify one</source>
@@ -10392,6 +10576,10 @@
         <translation>rule：请指定规则或通知渠道</translation>
     </message>
     <message>
+        <source>state: this list does not know how a payment ended; use state:started, or `indoubtctl payment list`</source>
+        <translation>state：此列表不知道支付的结果；请使用 state:started 或 `indoubtctl payment list`</translation>
+    </message>
+    <message>
         <source>%1 has lost records: scheduled payments that it accepted since %2 may be missing; resubmit those that were not executed</source>
         <translation>%1 丢失了记录：它自 %2 起受理的预约支付可能缺失；请重新提交其中尚未执行的支付</translation>
     </message>
@@ -10424,8 +10612,8 @@
         <translation>按现状接受存储 %1</translation>
     </message>
     <message>
-        <source>repair store %1: book %2, skip %3</source>
-        <translation>修复存储 %1：入账 %2 笔，跳过 %3 笔</translation>
+        <source>begin the repair of store %1: %2 to book, %3 to skip%4</source>
+        <translation>开始修复存储 %1：补记 %2 笔，跳过 %3 笔%4</translation>
     </message>
     <message>
         <source>book, skip, accept: give either 1 to %1 ids, or a state in which the store differs</source>
@@ -11112,6 +11300,22 @@
         <translation>%1。其余部分未受影响：请查看头寸</translation>
     </message>
     <message>
+        <source>%1 is a file; specify a new or empty directory</source>
+        <translation>%1 是文件；请指定新目录或空目录</translation>
+    </message>
+    <message>
+        <source>the directory %1 is not empty and will not be overwritten; specify a new or empty directory</source>
+        <translation>目录 %1 不是空目录，不会被覆盖；请指定新目录或空目录</translation>
+    </message>
+    <message>
+        <source>there is no backup in %1: the file %2 is missing; the backup did not finish, or this is the wrong directory</source>
+        <translation>%1 中没有备份：缺少文件 %2；备份未完成，或目录不对</translation>
+    </message>
+    <message>
+        <source>the backup is damaged: %1 has changed since it was written; use another backup</source>
+        <translation>备份已损坏：%1 在写入后被更改；请使用其他备份</translation>
+    </message>
+    <message>
         <source>cannot write %1: %2; the node needs a writable directory</source>
         <translation>无法写入 %1：%2；节点需要可写的目录</translation>
     </message>
@@ -11122,10 +11326,6 @@
     <message>
         <source>cannot write %1: its directory does not exist</source>
         <translation>无法写入 %1：其目录不存在</translation>
-    </message>
-    <message>
-        <source>cannot write %1: %2</source>
-        <translation>无法写入 %1：%2</translation>
     </message>
     <message>
         <source>the database %1 is in use; stop that process first, or choose another data directory</source>
@@ -14500,6 +14700,22 @@
         <translation>此结果仅在 %1 之前是完整的：%2。</translation>
     </message>
     <message>
+        <source>quoted</source>
+        <translation>试算</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>repaid</source>
+        <translation>已还清</translation>
+    </message>
+    <message>
         <source>stuck</source>
         <translation>滞留</translation>
     </message>
@@ -14510,10 +14726,6 @@
     <message>
         <source>damaged</source>
         <translation>不一致</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>失败</translation>
     </message>
     <message>
         <source>authorisation released</source>

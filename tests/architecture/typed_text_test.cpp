@@ -26,7 +26,8 @@ const QList<TextRule>& text_rules() {
          "setTextFormat|Qt::(Rich|Auto|Markdown)Text",
          "TextLabel::setMarkup"},
         {"app/",
-         {widgets + "typed_text.cpp", widgets + "paper.h", widgets + "paper.cpp", widgets + "sheets.h", widgets + "sheets.cpp"},
+         {widgets + "typed_text.cpp", widgets + "paper.h", widgets + "paper.cpp", widgets + "sheets.h", widgets + "sheets.cpp",
+          "app/console/shell/help/manual_window.h", "app/console/shell/help/manual_window.cpp"},  // It shows only the built-in manual.
          "toHtmlEscaped|[sS]etHtml|insertHtml|appendHtml|QText(Browser|Edit|Document)\\b|QStaticText",
          "widgets::Markup"},
         {"app/", {}, "Markup::of\\((?!(\\w+ \\? )?(tr|QStringLiteral)\\()", "marks of our own, and the person's words in the gaps"},

@@ -18,7 +18,7 @@ def octal_options(command, seen):
             seen.add((option, kind))
             if run(*command, option, "08", "--help").returncode != 0 and run(*command, option, "8", "--help").returncode == 0:
                 yield " ".join([*command[1:], option, kind])
-    for name in re.findall(r"^  ([a-z][\w-]*)  ", text.partition("Subcommands:")[2], re.MULTILINE):
+    for name in re.findall(r"^  ([a-z][\w-]*)  ", re.split(r"^(?:Subcommands|Commands .*):$", text + "\nSubcommands:", maxsplit=1, flags=re.MULTILINE)[1], re.MULTILINE):
         yield from octal_options([*command, name], seen)
 
 

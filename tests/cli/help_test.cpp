@@ -12,12 +12,12 @@ using namespace indoubt::tests;
 class HelpTest : public QObject {
     Q_OBJECT
 
-    // The words that stand under "Subcommands:".
+    // The words that stand under "Subcommands:", or under the heading of a job.
     static QStringList commands_in(const QString& help) {
         QStringList names;
         bool listed = false;
         for (const QString& line : help.split('\n')) {
-            if (line.startsWith("Subcommands:")) listed = true;
+            if (line.startsWith("Subcommands:") || line.startsWith("Commands ")) listed = true;
             else if (listed && !line.startsWith("  ")) listed = false;
             else if (listed && line.size() > 2 && line[2] != ' ') names << line.trimmed().section(' ', 0, 0);
         }
@@ -46,7 +46,7 @@ class HelpTest : public QObject {
             QVERIFY2(words.mid(0, path.size()) == path, qPrintable(found.captured(1)));
             // With nobody there it gets as far as looking for a cluster, if its words are right. Those that need none are not run.
             static const QStringList alone{"bench", "branches", "cluster", "completion", "cost",    "database", "explore",
-                                           "import", "lesson",   "manual",     "ready",   "restore",  "simulate", "participant"};
+                                           "import", "lesson",   "manual",     "commit-probability", "context", "help", "version",   "restore",  "simulate", "participant"};
             if (!alone.contains(path[0]) && path != QStringList{"type", "load"}) {  // reads its file before it connects
                 QStringList arguments = words;
                 for (const char* name : {"rules.txt", "mq.password"}) arguments.replaceInStrings(name, nobody.file(name));
@@ -66,7 +66,7 @@ class HelpTest : public QObject {
         QStringList seen;
         walk(nobody, {}, seen);
         for (const char* name : {"submit", "import", "traffic", "scheduled list", "scheduled show", "scheduled cancel", "tx list", "tx show", "tx timeline", "tx abort", "tx resolve", "tx compensate", "tx forget", "tx retry", "tx refuse", "tx deliver", "node list", "node crash",
-                                 "node restart", "node pause", "node resume", "fault add", "fault list", "fault clear", "alerts", "alert-rule list", "alert-rule add", "alert-rule remove", "alert-rule try", "channel list", "channel set", "channel test", "user add", "audit", "report payment", "report incident", "report shift", "events", "account list", "account locks", "account show", "account history", "log verify", "backup", "restore", "simulate", "bench commit", "bench log", "cost", "ready", "explore"})
+                                 "node restart", "node pause", "node resume", "fault add", "fault list", "fault clear", "alerts", "alert-rule list", "alert-rule add", "alert-rule remove", "alert-rule try", "channel list", "channel set", "channel test", "user add", "audit", "report payment", "report incident", "report shift", "events", "account list", "account locks", "account show", "account history", "log verify", "backup", "restore", "simulate", "bench commit", "bench log", "cost", "commit-probability", "explore", "context use"})
             QVERIFY2(seen.contains(name), name);
     }
     // People plan a machine's memory by this.

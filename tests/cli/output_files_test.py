@@ -96,10 +96,10 @@ def inherited_descriptors(output):
 
 def all_options(bank):
     (bank.directory / "list.csv").write_text("Account,Amount\nPAYEE,5.00 EUR\n")
-    report, statement = Output(bank, (*IMPORT, "--report"), "pain.002", ".xml"), Output(bank, STATEMENT, "camt.053", ".XML")
+    report, statement = Output(bank, (*IMPORT, "--output"), "pain.002", ".xml"), Output(bank, STATEMENT, "camt.053", ".XML")
     for name, target in [("loop", "loop"), ("lost", "missing/file"), ("folder", "."), ("input", "../list.csv")]:
         (report.folder / name).symlink_to(target)
-        matches("--report", report.write(name, code=2))
+        matches("--output", report.write(name, code=2))
     equal(bank(*IMPORT)["duplicates"], 0)
     a_failure_keeps_the_old_file(statement)
     inherited_descriptors(statement)
@@ -109,8 +109,8 @@ def all_options(bank):
     for output in [report, statement, Output(bank, (*IMPORT, "--check", "--save-map"), "units", ".map"),
                    Output(bank, ("report", "day", "--output"), "EUR", ".csv"), Output(bank, ("report", "shift", "--output"), "Shift", ".html"),
                    Output(bank, ("lesson", "export", bank("lesson", "list")["lessons"][0]["name"], "--output"), "</html>", ".htm"),
-                   Output(bank, ("simulate", "--seed", "17", "--trace"), "(?i)prepare", ".json"),
-                   Output(bank, ("explore", "--mutant", "x-premature-end", "--out"), "protocol", ".textproto", code=1),
+                   Output(bank, ("simulate", "--seed", "17", "--output"), "(?i)prepare", ".json"),
+                   Output(bank, ("explore", "--mutant", "x-premature-end", "--output"), "protocol", ".textproto", code=1),
                    Output(bank, TOKEN, "^[0-9a-f]{64}\n$", "")]:
         print(*output.command, flush=True)
         a_pipe_stays(output)

@@ -210,7 +210,9 @@ class NodesTest : public QObject {
         QVERIFY2(ending().starts_with("stopped by Ana"), ending().c_str());
         live.stop();
         for (int i = 0; i < 2; ++i) {  // the refused start has left nothing behind that the next one could take for its own
-            auto sandbox = cluster::Cluster::start(live.options());
+            auto wanted = live.options();
+            wanted.environment = "sandbox";
+            auto sandbox = cluster::Cluster::start(wanted);
             QVERIFY(!sandbox.ok());
             QCOMPARE(sandbox.error().code, ErrorCode::failed_precondition);
         }

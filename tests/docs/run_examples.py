@@ -148,7 +148,8 @@ class Terminal:
             process = self.start(("exec " if ready else "") + command, output)
             code = self.wait_until_ready(process, command, Path(output.name), ready) if ready else process.wait()
             text = Path(output.name).read_text(encoding="utf-8")
-        return code, [line.rstrip() for line in text.replace(str(self.home), "~").rstrip().splitlines()]
+        return code, [line.rstrip() for line in text.replace(str(self.home), "~").rstrip().splitlines()
+                      if "time zone has no name" not in line]  # The zone of these runs is a bare offset.
 
     def start(self, command: str, output) -> subprocess.Popen:
         return subprocess.Popen(["bash", "-o", "pipefail", "-c", command], cwd=self.checkout, env=self.environment,

@@ -81,6 +81,20 @@ class PackageTest : public QObject {
         QVERIFY2(unit.contains("StartLimitBurst="), unit.toUtf8());
     }
 
+    void the_system_units_name_what_was_installed() {
+        const QString folder = at("opt/lib/systemd/system/");
+        QVERIFY(text_of(folder + "indoubtd.service")
+                    .contains("ExecStart=" + at("opt/bin/indoubtd") + " --config /etc/indoubt/indoubtd.conf\n"));
+        for (const QString command : {"publish", "consume"})
+            QVERIFY(text_of(folder + "indoubt-" + command + "@.service")
+                        .contains("ExecStart=" + at("opt/bin/indoubtctl") + " " + command + " "));
+        QVERIFY(text_of(at("opt/lib/sysusers.d/indoubt.conf")).contains("\nu indoubt "));
+        // The daemon reads the whole sample file before it rejects the number.
+        const ToolResult read =
+            run_tool(at("opt/bin/indoubtd"), {"--config", at("opt/share/indoubt/indoubtd.conf"), "--participants", "99"});
+        QVERIFY2(read.text().contains("participants: must be from 1 to 16"), read.text());
+    }
+
     void other_projects_can_compile_the_installed_protos() {
         QStringList files;
         for (QDirIterator all(at("opt/share/indoubt/proto"), {"*.proto"}, QDir::Files, QDirIterator::Subdirectories); all.hasNext();)

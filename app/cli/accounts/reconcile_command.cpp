@@ -3,106 +3,15 @@
 #include <algorithm>
 #include <memory>
 
-#include "base/account_number.h"
-#include "base/bounded_read.h"
 #include "cli/accounts/statement_commands.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
-#include "client/api/statement_calls.h"
-#include "events/clearing_leg.h"
-#include "payments/camt/statement_reader.h"
-#include "payments/camt/statement_writer.h"
-#include "payments/statements/compare.h"
-#include "payments/statements/difference_book.h"
+#include "client/books/statements.h"
 
 namespace indoubt::cli {
 namespace {
 
-struct ReconcileOptions {
-    std::vector<std::string> files;
-    std::string account, node, bank_account;
-    bool dry_run = false;
-};
-
-struct Reconciled {
-    camt::BankStatement bank;
-    statements::LedgerStatement ledger = {};
-    bool inverted = false;
-    std::size_t matched = 0;
-    std::vector<statements::ProbableMatch> probable = {};
-    statements::Recorded recorded = {};
-    statements::DifferenceList open = {};
-};
-
-// Whether `number` is the account at the settlement agent that this one mirrors: D/for-A for A/at-D.
-bool is_held_at_agent(const statements::LedgerStatement& account, const std::string& number) {
-    const auto agent = base::NodeId::parse(number.substr(0, number.find('/')));
-    return agent && number == events::money_account(*agent, account.node, account.currency) &&
-           account.account == events::mirror_account(*agent, account.node, account.currency);
-}
-
-base::Result<std::vector<camt::StatementFile>> read_statement_files(const std::vector<std::string>& paths) {
-    std::vector<camt::StatementFile> files;
-    std::size_t size = 0;
-    for (const std::string& path : paths) {
-        auto bytes = base::read_file(path, statements::file_bytes_max);
-        if (!bytes) return bytes.error();
-        size += bytes->size();
-        if (size > statements::file_bytes_max)
-            return base::invalid_argument(fmt::format("the files together exceed the limit of {} MiB", statements::file_bytes_max >> 20));
-        files.push_back({path, std::move(*bytes)});
-    }
-    return files;
-}
-
-base::Result<Reconciled> read_both_statements(client::OperatorClient& client, const ReconcileOptions& options) {
-    const auto account = statement_account(client, options.account, options.node);
-    if (!account) return account.error();
-    const auto files = read_statement_files(options.files);
-    if (!files) return files.error();
-    const std::string own = base::account_number(camt::written_account(account->account)),
-                      named = base::account_number(options.bank_account);
-    auto bank = camt::read_statement(*files, account->currency, [&](const std::string& number) {
-        return named.empty() ? number == own || is_held_at_agent(*account, number) : number == named;
-    });
-    if (!bank && bank.error().code == base::ErrorCode::not_found)
-        return base::invalid_argument(fmt::format("{}, not for {} ({}); if the bank uses another number, pass --bank-account",
-                                                  bank.error().message, named.empty() ? own : named, account->currency.code()));
-    if (!bank) return bank.error();
-    auto ledger =
-        client.statement_calls().statement({account->account, account->node.name(), bank->statement.first_day, bank->statement.last_day});
-    if (!ledger) return ledger.error();
-    const bool inverted = ledger->mirror && bank->statement.account != own;
-    if (inverted) statements::invert(bank->statement);
-    return Reconciled{std::move(*bank), std::move(*ledger), inverted};
-}
-
-base::Result<> find_differences(client::OperatorClient& client, const std::string& actor, bool dry_run, Reconciled& run) {
-    const auto calls = client.statement_calls();
-    const statements::DifferenceQuery query{run.ledger.account, run.ledger.node.name()};
-    const auto stored = calls.differences({.account = query.account, .node = query.node, .closed = true});
-    if (!stored) return stored.error();
-    auto [findings, matched, probable] = statements::compare(run.bank.statement, run.ledger, stored->rows);
-    run.matched = matched;
-    run.probable = std::move(probable);
-    if (dry_run) {
-        statements::DifferenceBook book;
-        book.add(findings, run.ledger.mirror);
-        run.open.rows = book.rows();
-        return base::Ok{};
-    }
-    if (findings.result.opened.size() > statements::differences_max)
-        return base::invalid_argument(fmt::format(
-            "the statement has {} differences, and the limit is {}; nothing was recorded. Check the account, or list them with --dry-run",
-            count_text(findings.result.opened.size()), count_text(statements::differences_max)));
-    const auto recorded = calls.record(findings, actor);
-    if (!recorded) return recorded.error();
-    run.recorded = *recorded;
-    auto open = calls.differences(query);
-    if (!open) return open.error();
-    run.open = std::move(*open);
-    return base::Ok{};
-}
+using books::Reconciled;
 
 Json statement_entry_json(const statements::Entry& entry) {
     return {{"day", entry.day},
@@ -162,9 +71,10 @@ void print_reconciled(const Reconciled& run, bool dry_run) {
     if (!run.probable.empty()) print_probable_matches(run, dry_run ? run.probable.size() : std::min(run.probable.size(), rows_shown_max));
 }
 
-void reconcile_statement(Context& context, client::OperatorClient& client, const ReconcileOptions& options) {
-    auto run = read_both_statements(client, options);
-    if (!context.take(run) || !context.take(find_differences(client, context.actor, options.dry_run, *run))) return;
+void reconcile_statement(Context& context, client::OperatorClient& client, books::ReconcileRequest options) {
+    options.actor = context.actor;
+    const auto run = books::reconcile(client, options);
+    if (!context.take(run)) return;
     if (!run->recorded.gap_after.empty())
         context.message("a statement may be missing: this one does not open with the closing balance of " + run->recorded.gap_after);
     warn_of_missing_differences(context, run->open);
@@ -195,16 +105,16 @@ void reconcile_statement(Context& context, client::OperatorClient& client, const
 }  // namespace
 
 void add_reconcile_command(CLI::App& app, Context& context) {
-    auto options = std::make_shared<ReconcileOptions>();
+    auto options = std::make_shared<books::ReconcileRequest>();
     auto* command =
         app.add_subcommand("reconcile", "match a bank's statement against an account; exit code 1 if the account has open differences");
     command->add_option("file", options->files, "the statement, in camt.053 format; several days or pages are joined")
         ->required()
         ->type_name("FILE");
-    command->add_option("--account", options->account, "the account in the ledger")->required()->type_name("NUMBER");
+    command->add_option("--account", options->ledger.account, "the account in the ledger")->required()->type_name("NUMBER");
     command->add_option("--bank-account", options->bank_account, "the account in the statement, if the bank uses another number")
         ->type_name("NUMBER");
-    command->add_option("--node", options->node, "the participant, if several have this account")->type_name("NODE");
+    command->add_option("--node", options->ledger.node, "the participant, if several have this account")->type_name("NODE");
     command->add_flag("--dry-run", options->dry_run, "list the differences of this statement alone, and record nothing");
     command->callback([&context, options] { context.connected(reconcile_statement, *options); });
 }

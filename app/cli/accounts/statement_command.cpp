@@ -6,8 +6,7 @@
 #include "cli/accounts/statement_commands.h"
 #include "cli/common/render.h"
 #include "cli/common/report_file.h"
-#include "client/api/statement_calls.h"
-#include "events/likeness.h"
+#include "client/books/statements.h"
 #include "payments/camt/statement_writer.h"
 
 namespace indoubt::cli {
@@ -17,26 +16,11 @@ struct StatementOptions {
     std::string account, node, day = "today", output, format;
 };
 
-base::Result<statements::LedgerStatement> statement_of_day(client::OperatorClient& client, const StatementOptions& options) {
-    auto account = statement_account(client, options.account, options.node);
-    if (!account) return account;
-    const events::Day today = events::day_of(account->today).value_or(0);
-    const std::string word = base::spelled(options.day);
-    const auto day = word == "today" ? today : word == "yesterday" ? today - 1 : events::day_of(word);
-    if (!day) return base::invalid_argument("--day: \"" + options.day + "\" is not today, yesterday or a date such as 2026-11-20");
-    const std::string date = events::date_text(*day);
-    if (*day > today) return base::invalid_argument("--day: " + date + " is in the future");
-    auto statement = client.statement_calls().statement({account->account, account->node.name(), date, date});
-    if (statement && statement->opened_on > date)
-        return base::invalid_argument("--day: the account was not opened until " + statement->opened_on);
-    return statement;
-}
-
 void export_statement(Context& context, client::OperatorClient& client, const StatementOptions& options) {
     const bool csv = options.format.empty() ? base::spelled(options.output).ends_with(".csv") : options.format == "csv";
     auto file = ReportFile::open(options.output == "-" ? "" : options.output, "--output", csv ? OutputFormat::csv : OutputFormat::xml);
-    if (!context.take(file)) return;
-    const auto statement = statement_of_day(client, options);
+    if (!context.take(file) || !context.use_cluster_time_zone()) return;
+    const auto statement = books::statement_of_day(client, {options.account, options.node}, options.day);
     if (!context.take(statement)) return;
     const int version = options.format.empty() ? 8 : options.format.back() - '0';
     const auto content = csv ? camt::statement_csv(*statement) : camt::statement_xml(*statement, version, now_ns());
@@ -60,12 +44,6 @@ void export_statement(Context& context, client::OperatorClient& client, const St
 }
 
 }  // namespace
-
-base::Result<statements::LedgerStatement> statement_account(client::OperatorClient& client, const std::string& account,
-                                                            const std::string& node) {
-    constexpr const char* distant_day = "2200-01-01";
-    return client.statement_calls().statement({account, node, distant_day, distant_day});
-}
 
 void add_account_statement(CLI::App& account, Context& context) {
     auto options = std::make_shared<StatementOptions>();

@@ -12,10 +12,6 @@ void add_account_statement(CLI::App& account, Context& context);
 void add_reconcile_command(CLI::App& app, Context& context);
 void add_difference_commands(CLI::App& app, Context& context);
 
-// The account's details and the cluster's current day, without its postings.
-base::Result<statements::LedgerStatement> statement_account(client::OperatorClient& client, const std::string& account,
-                                                            const std::string& node);
-
 Json difference_json(const statements::DifferenceRow& row);
 void print_differences(std::span<const statements::DifferenceRow> rows);
 void warn_of_missing_differences(Context& context, const statements::DifferenceList& list);

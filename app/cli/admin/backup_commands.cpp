@@ -48,37 +48,25 @@ void print_damaged(const backup::Manifest& manifest) {
     if (!manifest.journal_damage.empty()) say("The journal of outages, faults and rejections IS MISSING: {}\n", manifest.journal_damage);
 }
 
-base::Result<backup::Manifest> copy_running(const Context& context, const std::string& directory) {
-    auto running = cut_running(context, std::nullopt);
-    if (!running) return running.error();
-    const auto& cut = running->cut;
-    const backup::Source source{cut.data_directory, running->files, cut.hlc, cut.shape.identity, cut.shape.name};
-    return backup::back_up(source, directory, tell_progress(context, "copied"));
-}
-
 void make_backup(Context& context, const std::string& directory) {
-    auto manifest = context.cluster_file.empty() ? copy_running(context, directory) : download_backup(context, directory);
-    if (!context.take(manifest)) return;
-
-    // Read the files back and verify them like any other log.
-    backup::VerifyOptions options;
-    options.progress = tell_progress(context, "verified");
-    const backup::Verdict verdict = backup::verify(backup::logs_of(*manifest, directory), options);
+    const auto targets = context.targets();
+    if (!context.take(targets)) return;
+    const auto made = maintenance::back_up(*targets, directory, tell_progress(context, "copied"), tell_progress(context, "verified"));
+    if (!context.take(made)) return;
+    const auto& [manifest, verdict] = *made;
     if (!verdict.whole()) context.fail_expectation();
-    std::vector<std::string> problems = verdict.problems;
-    for (const auto& node : verdict.nodes)
-        for (const auto& problem : node.problems) problems.push_back(node.node.name() + ": " + problem);
+    const std::vector<std::string> problems = maintenance::problems_of(verdict);
     if (context.json) {
         Json document{{"directory", directory}};
-        document.update(manifest_json(*manifest));
+        document.update(manifest_json(manifest));
         document["whole"] = verdict.whole();
         document["problems"] = problems;
         return context.print(document);
     }
-    say("Backed up {} as of {} to {}\n", size_text(*manifest), local_time(manifest->hlc), directory);
-    print_damaged(*manifest);
+    say("Backed up {} as of {} to {}\n", size_text(manifest), local_time(manifest.hlc), directory);
+    print_damaged(manifest);
     for (const auto& problem : problems) say("DAMAGED, in the cluster as well as in the backup: {}\n", problem);
-    if (context.cluster_file.empty())
+    if (targets->empty() || targets->front().cluster_file.empty())
         say("To restore it: indoubtctl restore {} --data NEW\n", directory);
     else
         say("To restore it, run on each host: indoubtctl --cluster HOST/cluster.json restore {} --data HOST/data\n", directory);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// events [--filter EXPR] [--from SEQ|TIME --node N] [--csv] [--follow].
+// events [--filter EXPR] [--since SEQ|TIME --node N] [--csv] [--follow].
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -66,7 +66,7 @@ void tell_left(Context& context, const EventOptions& options, const char* which,
 void tell_older(Context& context, client::OperatorClient& client) {
     const auto span = client.history_span();
     if (span && span->delivered_from_hlc != 0 && span->first_hlc != 0 && span->first_hlc < span->delivered_from_hlc)
-        context.message("Events before " + local_time(span->delivered_from_hlc) + " were not searched. Use --from TIME to start "
+        context.message("Events before " + local_time(span->delivered_from_hlc) + " were not searched. Use --since TIME to start "
                                                                                          "earlier, or --csv to export all events.");
 }
 
@@ -208,14 +208,14 @@ void add_event_commands(CLI::App& app, Context& context) {
     auto* command = app.add_subcommand("events", "show the event log: the messages, log writes and decisions of all nodes");
     auto options = std::make_shared<EventOptions>();
     command->add_option("--filter", options->filter, "a filter such as 'node:A kind:vote'")->type_name("EXPR");
-    auto* from = command->add_option("--from", options->from, "read the logs on disk, starting at this log sequence number or time")
+    auto* from = command->add_option("--since", options->from, "read the logs on disk, starting at this log sequence number or time")
                      ->type_name("SEQ|TIME");
-    command->add_option("--node", options->node, "with --from, read only this node's log")->type_name("NODE")->needs(from);
-    auto* limit = command->add_option("--limit", options->limit, "the maximum number of events: the newest, or with --from the first "
-                                                                 "(per node if --from is a number)")
+    command->add_option("--node", options->node, "with --since, read only this node's log")->type_name("NODE")->needs(from);
+    auto* limit = command->add_option("--limit", options->limit, "the maximum number of events: the newest, or with --since the first "
+                                                                 "(per node if --since is a number)")
         ->capture_default_str()
         ->check(CLI::Range(1, 10'000'000));
-    auto* csv = command->add_flag("--csv", options->csv, "print CSV; without --limit and --from, exports all matches in the whole "
+    auto* csv = command->add_flag("--csv", options->csv, "print CSV; without --limit and --since, exports all matches in the whole "
                                                          "history");
     command->add_flag("--follow", options->follow, "print new events as they happen, one line or JSON document each, until Ctrl+C")
         ->excludes(from)
@@ -234,7 +234,7 @@ void add_event_commands(CLI::App& app, Context& context) {
         if (const auto read = std::from_chars(options->from.data(), end, lsn);
             read.ec == std::errc() && read.ptr == end && options->from.size() < time_digits)
             return context.connected(from_log, *options, *filter, lsn);
-        auto at = time_given("--from", options->from, Meant::begin);
+        auto at = time_given("--since", options->from, Meant::begin);
         if (context.take(at)) context.connected(from_time, *options, *filter, *at);
     });
 }

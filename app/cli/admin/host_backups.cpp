@@ -5,12 +5,10 @@
 
 #include <set>
 
-#include "client/api/cut.h"
 #include "net/etcd/seed.h"
 #include "net/hosts/cluster_file.h"
 #include "net/security/certificates.h"
 #include "storage/backup/backup.h"
-#include "storage/backup/download.h"
 #include "storage/backup/open_decisions.h"
 
 namespace indoubt::cli {
@@ -40,11 +38,6 @@ base::Result<> seed_etcd(const hosts::ClusterFile& cluster, const std::vector<ba
 }
 
 }  // namespace
-
-base::Result<backup::Manifest> download_backup(const Context& context, const std::string& directory) {
-    return backup::download(directory,
-                            [&](const backup::TakePart& take) { return client::download_backup(context.targets().front(), take); });
-}
 
 base::Result<backup::Manifest> restore_host(const std::string& cluster_file, const std::string& directory, const std::string& data) {
     const auto cluster = hosts::ClusterFile::read(cluster_file);

@@ -2,47 +2,29 @@
 // log verify [--data DIR].
 #include <fmt/format.h>
 
-#include <cerrno>
 #include <chrono>
-#include <cstdlib>
-#include <cstring>
 #include <filesystem>
 
 #include "base/wide_sum.h"
-#include "cli/admin/host_backups.h"
 #include "cli/admin/logs.h"
 #include "cli/common/context.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
-#include "client/api/cut.h"
 #include "storage/backup/at_rest.h"
 #include "storage/backup/backup.h"
 #include "storage/backup/verify.h"
 
 namespace indoubt::cli {
 
-std::function<void(std::uint64_t)> tell_progress(const Context& context, const std::string& what) {
+backup::Progress tell_progress(const Context& context, const std::string& what) {
     const auto delivered = std::make_shared<std::chrono::steady_clock::time_point>(std::chrono::steady_clock::now());
     return [&context, delivered, what](std::uint64_t records) {
         const auto now = std::chrono::steady_clock::now();
-        if (now - *delivered < std::chrono::seconds(5)) return;
+        if (records == 0 || now - *delivered < std::chrono::seconds(5)) return true;
         *delivered = now;
         context.message(fmt::format("{} {}", counted(records, "record"), what));
+        return true;
     };
-}
-
-base::Result<RunningLogs> cut_running(const Context& context, const std::optional<client::Connection>& cluster) {
-    auto cut = client::cut_logs(cluster ? std::vector{*cluster} : context.targets());
-    if (!cut) return cut.error();
-    RunningLogs logs{std::move(*cut), {}};
-    for (const auto& log : logs.cut.logs) {
-        std::error_code code;
-        if (!std::filesystem::exists(logs.cut.data_directory, code))
-            return base::failed_precondition("the cluster's data directory " + logs.cut.data_directory +
-                                             " is not on this machine; run this command on the cluster's machine");
-        logs.files.push_back({log.node, log.database});
-    }
-    return logs;
 }
 
 namespace {
@@ -114,55 +96,32 @@ void report_verdict(Context& context, const backup::Verdict& verdict, const std:
     context.print(document);
 }
 
-// Verifies a temporary backup of the primary gateway's mirrors.
-void verify_mirrors(Context& context) {
-    std::error_code code;
-    std::string directory = (std::filesystem::temp_directory_path(code) / "indoubt-verify-XXXXXX").string();
-    if (code || !::mkdtemp(directory.data()))
-        return context.fail(base::failed_precondition("cannot create a temporary directory for the logs; check TMPDIR: " +
-                                                      (code ? code.message() : std::strerror(errno))));
-    auto manifest = download_backup(context, directory);
-    backup::Verdict verdict;
-    if (manifest) verdict = backup::verify(backup::logs_of(*manifest, directory), {std::nullopt, tell_progress(context, "verified")});
-    std::filesystem::remove_all(directory, code);
-    for (auto& node : verdict.nodes) node.database.clear();
-    if (context.take(manifest)) report_verdict(context, verdict, {}, true);
-}
-
 void verify_logs(Context& context, const std::string& data) {
-    if (data.empty() && !context.cluster_file.empty()) return verify_mirrors(context);
     const auto running = data.empty() ? std::nullopt : client::running_on(data);
-    backup::VerifyOptions options;
-    options.progress = tell_progress(context, "verified");
-    std::vector<backup::LogFile> files;
-    std::optional<backup::AtRest> rest;
-    std::error_code ignored;
-    std::string directory = std::filesystem::absolute(data, ignored).lexically_normal().string();
-    auto looked = backup::AtRest::look(data);
+    const auto progress = tell_progress(context, "verified");
+    auto rest = backup::AtRest::look(data);
     // If an unannounced cluster is running on the directory, only --connect can reach it.
-    const bool named = !context.connect.empty() && !looked && looked.error().code == base::ErrorCode::failed_precondition;
+    const bool named = !context.connect.empty() && !rest && rest.error().code == base::ErrorCode::failed_precondition;
     if (data.empty() || running || named) {
-        auto logs = cut_running(context, running);
-        if (!context.take(logs)) return;
-        files = std::move(logs->files);
-        options.until_hlc = logs->cut.hlc;
-        directory = logs->cut.data_directory;
-    } else {
-        if (!context.take(looked)) return;
-        rest = std::move(*looked);
-        if (backup::is_backup(data)) {
-            auto saved = backup::check_backup(data);
-            if (!context.take(saved)) return;
-            files = backup::logs_of(*saved, data);
-        } else {
-            files = backup::logs_in(data);
-        }
-        if (files.empty()) return context.fail(base::not_found("no node log found in " + data + ": not a data directory"));
+        const auto targets = running ? std::vector{*running} : context.targets();
+        const auto verified = targets ? maintenance::verify(*targets, progress) : targets.error();
+        if (context.take(verified)) report_verdict(context, verified->verdict, verified->data_directory, true);
+        return;
     }
-    const backup::Verdict verdict = backup::verify(files, options);
-    if (rest)
-        if (auto still = rest->still(); !still) return context.fail(still.error());
-    report_verdict(context, verdict, directory, options.until_hlc.has_value());
+    if (!context.take(rest)) return;
+    std::vector<backup::LogFile> files;
+    if (backup::is_backup(data)) {
+        const auto saved = backup::check_backup(data);
+        if (!context.take(saved)) return;
+        files = backup::logs_of(*saved, data);
+    } else {
+        files = backup::logs_in(data);
+    }
+    if (files.empty()) return context.fail(base::not_found("no node log found in " + data + ": not a data directory"));
+    const backup::Verdict verdict = backup::verify(files, {std::nullopt, progress});
+    std::error_code ignored;
+    if (context.take(rest->still()))
+        report_verdict(context, verdict, std::filesystem::absolute(data, ignored).lexically_normal().string(), false);
 }
 
 }  // namespace

@@ -10,7 +10,9 @@
 #include <random>
 
 #include "base/reason_code.h"
+#include "base/time_zone.h"
 #include "cli/common/server_names.h"
+#include "client/api/contexts.h"
 #include "client/api/running.h"
 
 namespace indoubt::cli {
@@ -35,20 +37,45 @@ client::OperatorClient* Context::client() {
     return take(found) ? *found : nullptr;
 }
 
-std::vector<client::Connection> Context::targets() const {
-    if (!cluster_file.empty()) return {{fmt::format("{}", fmt::join(connect, ",")), token_file, cluster_file}};
+base::Result<std::vector<client::Connection>> Context::targets(bool with_current_context) const {
     std::vector<client::Connection> named;
-    for (const std::string& target : connect) named.push_back({target, token_file});
-    if (auto shell = named.empty() ? client::named_by_shell() : std::nullopt) {
-        if (!token_file.empty()) shell->token_file = token_file;
-        named.push_back(std::move(*shell));
+    if (saved_name.empty()) {
+        if (!cluster_file.empty()) return named = {{fmt::format("{}", fmt::join(connect, ",")), token_file, cluster_file}};
+        for (const std::string& target : connect) named.push_back({target, token_file});
+        if (!named.empty()) return named;
+        if (auto shell = client::named_by_shell()) named.push_back(std::move(*shell));
     }
+    if (named.empty()) {
+        if (saved_name.empty() && !with_current_context) return named;
+        const auto contexts = client::read_contexts();
+        if (!contexts) return contexts.error();
+        const std::string& name = saved_name.empty() ? contexts->current : saved_name;
+        if (name.empty()) return named;
+        const client::SavedContext* saved = contexts->find(name);
+        if (!saved) return base::not_found("no context is named " + name + "; `indoubtctl context list` shows them");
+        auto connection = client::connection_of(*saved);
+        if (!connection) return base::not_found(connection.error().message);  // The general advice would start another cluster.
+        named.push_back(std::move(*connection));
+        if (const char* own = std::getenv(client::token_variable); own && *own && saved->connection.token_file.empty()) named.front().token_file = own;
+    }
+    if (!token_file.empty()) named.front().token_file = token_file;
     return named;
+}
+
+bool Context::use_cluster_time_zone(bool works_offline) {
+    if (m_has_time_zone) return true;
+    const auto found = client_if_any();
+    const auto info = found ? (*found)->info() : found.error();
+    m_has_time_zone = info.ok();
+    if (!info) return !found || works_offline || take(info);
+    return take(base::set_business_zone(info->time_zone));
 }
 
 base::Result<client::OperatorClient*> Context::client_if_any() {
     if (m_client) return m_client.get();
-    auto named = targets();
+    auto chosen = targets();
+    if (!chosen) return chosen.error();
+    auto& named = *chosen;
     const bool local = named.empty();
     const char* own = std::getenv(client::token_variable);
     if (const std::string token = !token_file.empty() ? token_file : own ? own : ""; local && !token.empty()) named.push_back({{}, token});
@@ -58,8 +85,8 @@ base::Result<client::OperatorClient*> Context::client_if_any() {
     m_client = std::move(*connected);
     look_up_server_names_at(m_client.get());
     // With a token of one's own one is that person, whatever --as says: "claimed:me" and the like mean them.
-    const bool named_token = std::any_of(named.begin(), named.end(), [](const client::Connection& one) { return !one.token_file.empty(); });
-    if (named_token || !cluster_file.empty())
+    const bool named_token = std::any_of(named.begin(), named.end(), [](const client::Connection& one) { return !one.token_file.empty() || !one.cluster_file.empty(); });
+    if (named_token)
         if (const auto people = m_client->people(); people && !people->owner) actor = people->you.name;
     return m_client.get();
 }

@@ -30,7 +30,7 @@ class Context {
   public:
     // Set by the global options.
     std::vector<std::string> connect;
-    std::string cluster_file, token_file, actor;
+    std::string cluster_file, token_file, actor, saved_name;
     bool json = false;
     std::vector<std::string> words;  // the whole command line, to be repeated in advice
 
@@ -49,8 +49,10 @@ class Context {
     // As client(), for a command that can do without: an error instead of words.
     base::Result<client::OperatorClient*> client_if_any();
 
-    // What --connect names, else INDOUBT_CONNECT; empty: the cluster that runs here.
-    std::vector<client::Connection> targets() const;
+    // What the options name, else the environment, else the current context; empty: the cluster that runs here.
+    base::Result<std::vector<client::Connection>> targets(bool with_current_context = true) const;
+    // Makes business dates follow the cluster's time zone. `works_offline` accepts a cluster that does not answer. False after fail().
+    bool use_cluster_time_zone(bool works_offline = false);
 
     // Tells the user (stderr; with --json also {"error": ...} on stdout) and sets the exit code: 1 where the cluster's state forbids
     // what was asked, 2 for anything the caller has to change.
@@ -81,6 +83,7 @@ class Context {
   private:
     void tell_of_others() const;
     std::unique_ptr<client::OperatorClient> m_client;
+    bool m_has_time_zone = false;
 };
 
 // The current UTC time.
@@ -92,11 +95,13 @@ std::int64_t now_ns_of(client::OperatorClient& client);
 CLI::App* add_group(CLI::App& parent, const std::string& name, const std::string& help);
 
 // One function per group of commands; each adds its subcommands.
-void add_payment_commands(CLI::App& app, Context& context);      // submit, import, traffic
+void add_payment_commands(CLI::App& app, Context& context);      // submit, import
+void add_traffic(CLI::App& app, Context& context);               // traffic
 void add_transaction_commands(CLI::App& app, Context& context);  // tx ...
 void add_type_commands(CLI::App& app, Context& context);         // type ...
 void add_scheduled_commands(CLI::App& app, Context& context);       // scheduled ...
 void add_node_commands(CLI::App& app, Context& context);         // node ..., fault ...
+void add_context_commands(CLI::App& app, Context& context);      // context ...
 void add_audit_command(CLI::App& app, Context& context);         // audit
 void add_person_commands(CLI::App& app, Context& context);       // user ...
 void add_alerts_command(CLI::App& app, Context& context);        // alerts
@@ -112,12 +117,12 @@ void add_branch_commands(CLI::App& app, Context& context);       // branches ...
 void add_simulate_command(CLI::App& app, Context& context);      // simulate
 void add_lesson_commands(CLI::App& app, Context& context);       // lesson ...
 void add_cost_command(CLI::App& app, Context& context);          // cost
-void add_ready_command(CLI::App& app, Context& context);         // ready
+void add_ready_command(CLI::App& app, Context& context);         // commit-probability
 void add_explore_command(CLI::App& app, Context& context);       // explore
 void add_bench_commands(CLI::App& app, Context& context);        // bench ...
 void add_import(CLI::App& app, Context& context);                // import
 void add_compensate(CLI::App* tx, Context& context);             // tx compensate
 void add_account_locks(CLI::App& account, Context& context);     // account locks
-void add_manual_commands(CLI::App& program, Context& context);   // manual, completion; after all others
+void add_manual_commands(CLI::App& program, Context& context);   // help, version, manual, completion; after all others
 
 }  // namespace indoubt::cli

@@ -56,7 +56,7 @@ void list_subscriptions(Context& context, client::OperatorClient& client) {
 }
 
 base::Result<> set_subscription_start(outbox::SubscriptionChange& change, const std::string& text) {
-    const std::string option = change.action == SubscriptionAction::add ? "--from" : "--to";
+    const std::string option = change.action == SubscriptionAction::add ? "--since" : "--to";
     if (view::read_time(text)) {
         const auto time = time_given(option, text, Meant::begin);
         if (!time) return base::invalid_argument(option + ": " + text + " is in the future; use an earlier time, or now");
@@ -102,7 +102,7 @@ void add_subscription_commands(CLI::App& app, Context& context) {
     };
 
     auto* add = add_change("add", SubscriptionAction::add, "Added", "add a subscription");
-    add->add_option("--from", options->start, "where it begins: start, now (the default), a time or a feed position")->type_name("WHERE");
+    add->add_option("--since", options->start, "where it begins: start, now (the default), a time or a feed position")->type_name("WHERE");
     add->add_option("--type", options->change.types, "only events of this type, such as payment.committed; may be repeated")
         ->type_name("TYPE")
         ->delimiter(',')

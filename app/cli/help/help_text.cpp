@@ -76,8 +76,8 @@ HelpText read_help(const std::string& help) {
             read.words = read_list(lines, at);
         else if (line == "Options:")
             read.options = read_list(lines, at);
-        else if (line == "Subcommands:")
-            read.commands = read_list(lines, at);
+        else if (line == "Subcommands:" || (line.starts_with("Commands ") && line.ends_with(':')))
+            std::ranges::move(read_list(lines, at), std::back_inserter(read.commands));
         else if (read.options.empty() && !line.empty())
             read.about += (read.about.empty() ? "" : "\n") + line;
         else if (!read.options.empty() && !(read.rest.empty() && line.empty()))

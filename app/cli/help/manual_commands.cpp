@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// manual, completion: generate manual pages and shell completions for the programs.
+// help, version, manual, completion: what the programs say about themselves.
 #include <unistd.h>
 
 #include "base/bounded_read.h"
+#include "base/version.h"
 #include "cli/common/context.h"
 #include "cli/common/say.h"
 #include "cli/help/completion.h"
 #include "cli/help/man_page.h"
+#include "cli/help/standard_names.h"
 
 namespace indoubt::cli {
 
@@ -14,6 +16,7 @@ namespace {
 
 struct ManualOptions {
     std::string page = "indoubtctl", shell, program;
+    std::vector<std::string> command;
 };
 
 void collect(const CLI::App& app, const std::string& path, std::vector<HelpText>& helps) {
@@ -45,11 +48,36 @@ std::vector<std::string> others_of(const std::string& page) {
     return others;
 }
 
+void print_help(const CLI::App& program, Context& context, std::vector<std::string> words) {
+    words.insert(words.begin(), program.get_name());
+    words = with_standard_names(program, std::move(words));
+    const CLI::App* command = &program;
+    std::string path = program.get_name();
+    for (const std::string& word : std::span(words).subspan(1)) {
+        const auto found = command->get_subcommands([&](const CLI::App* one) { return one->get_name() == word; });
+        if (found.empty())
+            return context.fail(base::invalid_argument(path + " has no command \"" + word + "\"; run `" + path + " --help`"));
+        command = found.front();
+        path += " " + word;
+    }
+    const std::string text = command->get_formatter()->make_help(command, path, CLI::AppFormatMode::Normal);
+    if (context.json) return context.print({{"command", path}, {"text", text}});
+    say("{}", Lines{text});
+}
+
 }  // namespace
 
 void add_manual_commands(CLI::App& program, Context& context) {
     auto options = std::make_shared<ManualOptions>();
     const CLI::IsMember programs({"indoubtctl", "indoubtd", "indoubt"});
+
+    auto* help = program.add_subcommand("help", "show the help of a command, or list all commands");
+    help->add_option("command", options->command, "the words of a command, such as tx resolve")->type_name("WORD");
+    help->callback([&program, &context, options] { print_help(program, context, options->command); });
+    program.add_subcommand("version", "print the version")->callback([&context] {
+        if (context.json) return context.print({{"version", base::version_text()}});
+        say("indoubtctl {}\n", base::version_text());
+    });
 
     auto* manual = program.add_subcommand("manual", "print a man page in roff format");
     manual->add_option("page", options->page, "the page; for indoubtd and indoubt, pipe their --help output to stdin")

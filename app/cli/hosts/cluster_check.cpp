@@ -99,7 +99,12 @@ void print_findings(Context& context, const std::vector<Finding>& findings) {
 }
 
 void check_cluster(Context& context) {
-    if (context.cluster_file.empty()) return context.fail(base::invalid_argument("specify the cluster file with --cluster FILE"));
+    const auto targets = context.targets();
+    if (!context.take(targets)) return;
+    if (targets->empty() || targets->front().cluster_file.empty())
+        return context.fail(base::invalid_argument("specify the cluster file with --cluster FILE"));
+    context.cluster_file = targets->front().cluster_file;
+    context.token_file = targets->front().token_file;
     const auto cluster = hosts::ClusterFile::read(context.cluster_file);
     if (!context.take(cluster)) return;
     const LocalFiles files = check_files(*cluster);

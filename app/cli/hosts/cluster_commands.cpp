@@ -15,7 +15,7 @@ namespace {
 struct ClusterInitOptions {
     hosts::Setup setup;
     std::string directory;
-    std::vector<std::string> hosts, accounts;
+    std::vector<std::string> hosts, accounts, banks;
 };
 
 Json host_folders_json(const hosts::ClusterFile& cluster) {
@@ -56,12 +56,22 @@ void init_cluster(Context& context, const ClusterInitOptions& options) {
     }
     const auto accounts = factory::parse_options(options.accounts);
     if (!context.take(accounts)) return;
+    const auto banks = hosts::parse_banks(options.banks);
+    if (!context.take(banks)) return;
+    setup.banks = *banks;
     // Both default protocols work with external accounts.
-    const auto usable = factory::check_cluster(*accounts, setup.participants, setup.protocol.value_or("2pc-pa"));
+    const auto usable =
+        factory::check_cluster(*accounts, setup.participants.value_or(hosts::participants_for(*banks)), setup.protocol.value_or("2pc-pa"));
     if (!context.take(usable)) return;
     setup.accounts = *accounts;
     const auto cluster = hosts::create_cluster(setup, now_ns());
     if (!context.take(cluster)) return;
+    if (cluster->demo_accounts && cluster->environment == "production" && !context.json)
+        context.message(
+            "This production cluster will open demo accounts with invented balances. To prevent that, create it with --no-demo-accounts.");
+    if (cluster->time_zone.empty())
+        context.message(
+            "This machine's time zone has no name, so each host will use its own. To prevent that, create the cluster with --time-zone.");
     if (!context.json) return print_new_cluster(*cluster, setup.directory);
     context.print({{"cluster_file", (cluster->directory / hosts::file_names::cluster).string()},
                    {"token_file", (cluster->directory / hosts::file_names::owner_token).string()},
@@ -111,7 +121,13 @@ void add_cluster_init(CLI::App& group, Context& context) {
         ->required();
     add_etcd_options(*command, setup);
     command->add_option("--gateways", setup.gateways, "how many of the first hosts serve clients (default: 2 with etcd, otherwise 1)");
-    command->add_option("--participants", setup.participants, "the number of participants, 1 to 16")->capture_default_str();
+    command->add_option("--participants", setup.participants, "the number of participants, 1 to 16 (default: 3, or up to the last --bank)");
+    command->add_option("--bank", options->banks, "a participant's BIC and name; repeat it for each")
+        ->type_name("NODE=BIC:NAME")
+        ->allow_extra_args(false);
+    command->add_option("--time-zone", setup.time_zone, "the time zone of business dates (default: this machine's)")->type_name("NAME");
+    command->add_flag_callback(
+        "--no-demo-accounts", [&setup] { setup.demo_accounts = false; }, "do not open the demo accounts");
     command
         ->add_option("--accounts", options->accounts, "keep a participant's accounts in your own service or database; repeat it for each")
         ->type_name("NODE=URI")

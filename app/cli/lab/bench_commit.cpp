@@ -337,6 +337,7 @@ void add_bench_commit(CLI::App& bench, Context& context) {
         "The daemon's figures (`daemon` in JSON) are the longest lag of its history, its processor time, the bytes of its write calls and its peak memory.\n"
         "With --cluster, it measures that running cluster and leaves its accounts and payments there.");
     command->callback([&context, command, options] {
+        if (!context.saved_name.empty()) return context.fail(base::invalid_argument("--context: to measure a running cluster, use --cluster"));
         if (context.cluster_file.empty()) return bench_own_cluster(context, *options);
         context.connected(bench_running_cluster, *command, *options);
     });

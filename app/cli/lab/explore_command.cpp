@@ -69,7 +69,7 @@ bool write_scenario(Context& context, ReportFile& file, const Exploration& found
         return true;
     }
     if (found.violations.front().scenario.empty()) {
-        context.fail(base::failed_precondition("--out: no scenario to write, because no trace to the violation was found within the "
+        context.fail(base::failed_precondition("--output: no scenario to write, because no trace to the violation was found within the "
                                                "bounds"));
         return false;
     }
@@ -80,7 +80,7 @@ void run(Context& context, ExploreFlags options) {
     if (options.detector != "none" && options.detector != "perfect") return context.fail(base::invalid_argument("--detector: \"" + options.detector + "\" is invalid; use perfect or none"));
     options.explore.setup.accurate_detector = options.detector == "perfect";
     options.explore.walks.memory_bytes_max = options.explore.bounds.memory_bytes_max = static_cast<std::uint64_t>(options.memory_gib * 1024 * 1024 * 1024);
-    auto file = ReportFile::open(options.out, "--out", OutputFormat::text);
+    auto file = ReportFile::open(options.out, "--output", OutputFormat::text);
     if (!context.take(file)) return;
     auto asked = options.explore;
     asked.ways = context.json;  // the text has no room for them
@@ -192,7 +192,7 @@ void add_explore_command(CLI::App& app, Context& context) {
     command->add_option("--walks", options->explore.walks.walks, "the number of random walks after the search; they can go deeper, but "
                                                                  "are not exhaustive")->type_name("N")->capture_default_str();
     command->add_option("--seed", options->explore.walks.seed, "the seed for the random walks")->type_name("N")->capture_default_str();
-    command->add_option("--out", options->out, "write the counterexample to this file, as a scenario for `simulate`")->type_name("FILE");
+    command->add_option("--output", options->out, "write the counterexample to this file, as a scenario for `simulate`")->type_name("FILE");
     command->add_option("--mutant", setup.protocol.name, "a deliberately broken protocol variant, instead of --protocol")->type_name("M");
     command->add_option("--advisor-states", options->explore.advisor_states_max, "the state limit for checking the advisor (2000000 if "
                                                                                  "--faults is above 0); 0 skips the check")->type_name("N")->capture_default_str();

@@ -35,7 +35,7 @@ void run(Context& context, const simulation::ReadinessSetup& setup) {
 }  // namespace
 
 void add_ready_command(CLI::App& app, Context& context) {
-    auto* command = app.add_subcommand("ready", "measure the commit probability when each participant is ready with probability p, and "
+    auto* command = app.add_subcommand("commit-probability", "measure the commit probability when each participant is ready with probability p, and "
                                                 "compare it with p^n");
     auto setup = std::make_shared<simulation::ReadinessSetup>();
     command->add_option("--protocol", setup->protocol, "the commit protocol")->type_name("NAME")->capture_default_str();

@@ -39,7 +39,7 @@ void print_invariants(const std::vector<checks::CheckResult>& invariants) {
 bool write_trace(Context& context, const std::string& path, const std::vector<events::Event>& trace) {
     if (path.empty()) return true;
     const bool json = path.ends_with(".json");
-    auto file = ReportFile::open(path, "--trace", json ? OutputFormat::json : OutputFormat::text);
+    auto file = ReportFile::open(path, "--output", json ? OutputFormat::json : OutputFormat::text);
     if (!context.take(file)) return false;
     if (!json) return context.take(file->write(simulation::transcript(trace)));
     for (const auto& event : trace) file->append(cli::to_json(event).dump(-1, ' ', false, Json::error_handler_t::replace) + '\n');
@@ -170,7 +170,7 @@ void add_simulate_command(CLI::App& app, Context& context) {
     command->add_option("--protocol", options->protocol, "override the scenario's protocol")->type_name("NAME");
     auto* seed = command->add_option("--seed", options->seed, "the random seed");
     command->add_flag("--external-accounts", options->external_accounts, "give every second participant simulated external accounts")->needs(seed);
-    command->add_option("--trace", options->trace, "write all events to this file: as text, or as JSON lines if the name ends in .json")
+    command->add_option("--output", options->trace, "write all events to this file: as text, or as JSON lines if the name ends in .json")
         ->type_name("OUT");
     command->footer("Exit code 1: an invariant or an expectation does not hold.");
     command->callback([&context, options, file, seed] {

@@ -9,8 +9,6 @@ void add_story_commands(CLI::App& app, Context& context);
 void add_review_commands(CLI::App& app, Context& context);
 void add_loan_commands(CLI::App& app, Context& context);
 
-// Fails if the daemon would ignore a payment's recurrence.
-base::Result<> require_series(client::OperatorClient& client);
 // Waits briefly for the outcome of a stored payment that is due, and returns its last known state.
 client::ParkedPayment await_outcome(client::OperatorClient& client, client::ParkedPayment stored);
 void print_scheduled(const client::ParkedPayment& scheduled);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// import FILE --check: previews the import of each payment. If no cluster answers, only the file is checked.
+// import FILE --dry-run: previews the import of each payment. If no cluster answers, only the file is checked.
 #include <fmt/format.h>
 
 #include <unistd.h>
@@ -120,7 +120,7 @@ base::Result<workload::Preview> ask(Context& context, const ImportWords& words, 
 }  // namespace
 
 void check_file(Context& context, const ImportWords& words) {
-    auto report_file = ReportFile::open(words.report, "--report", OutputFormat::xml);
+    auto report_file = ReportFile::open(words.report, "--output", OutputFormat::xml);
     if (!context.take(report_file)) return;
     const auto file = read_file(context, words, *report_file);
     if (!file) return;

@@ -234,7 +234,7 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
 }
 
 void import(Context& context, const ImportWords& words) {
-    auto report_file = ReportFile::open(words.report, "--report", OutputFormat::xml);
+    auto report_file = ReportFile::open(words.report, "--output", OutputFormat::xml);
     if (!context.take(report_file)) return;
     const auto file = read_file(context, words, *report_file);
     if (!file) return;
@@ -309,12 +309,13 @@ workload::ImportOptions ImportWords::options(const Context& context) const {
 
 std::optional<workload::PaymentFile> read_file(Context& context, const ImportWords& words, ReportFile& report) {
     if (std::error_code missing; std::filesystem::equivalent(words.file, words.report, missing)) {
-        context.fail(base::invalid_argument("--report: " + words.report + " is the file to import; choose another name"));
+        context.fail(base::invalid_argument("--output: " + words.report + " is the file to import; choose another name"));
         return std::nullopt;
     }
     auto readings = words.readings();
     if (!context.take(readings)) return std::nullopt;
     workload::FileRefusal refusal;
+    if (!context.use_cluster_time_zone(words.check_only)) return std::nullopt;
     auto file = workload::read_payment_file(words.file, &refusal, *readings);
     if (file) {
         for (const std::string& remark : file->remarks) context.message(file->name + ": " + remark);
@@ -380,7 +381,7 @@ void add_import(CLI::App& app, Context& context) {
                      "a file of BIC=NODE lines and one default=hash|NODE|refuse (default: the account's node, then the cluster's BICs, "
                      "then hash)")
         ->type_name("FILE");
-    command->add_option("--report", options->report, "write a pain.002 status report to this file, once all branches have posted or "
+    command->add_option("--output", options->report, "write a pain.002 status report to this file, once all branches have posted or "
                                                      "after 10 s")->type_name("OUT");
     command->add_option("--from", options->from, "the debtor account, if the file has none")->type_name("ACCOUNT");
     command->add_option("--dates", options->dates, "how to read ambiguous dates such as 03/04/2026 or 26-12-28: day-first, month-first "
@@ -398,11 +399,11 @@ void add_import(CLI::App& app, Context& context) {
         ->type_name("N")->check(CLI::Range(0, static_cast<int>(workload::header_line_max)));
     command->add_option("--currency", options->currency, "the currency of all rows, if the file has none")->type_name("CODE");
     command->add_option("--sheet", options->sheet, "the sheet of a workbook to import")->type_name("NAME");
-    command->add_option("--save-map", options->save_map, "save the column mapping and the format options to this file; add --check to pay nothing")->type_name("OUT");
+    command->add_option("--save-map", options->save_map, "save the column mapping and the format options to this file; add --dry-run to pay nothing")->type_name("OUT");
     command->add_option("--map-file", options->map_file, "use a column mapping that was saved with --save-map or in the console")->type_name("FILE")->excludes(map);
     command->add_flag("--allow-duplicates", options->allow_duplicates, "also pay suspected duplicates; exact duplicates are never paid "
                                                                        "again");
-    command->add_flag("--check", options->check_only, "dry run: show the result for each payment without paying; without a cluster, "
+    command->add_flag("--dry-run", options->check_only, "show the result for each payment without paying; without a cluster, "
                                                       "only validate the file");
     command->add_option("--in-flight", options->in_flight, "the number of concurrent payments")
         ->capture_default_str()
@@ -411,7 +412,7 @@ void add_import(CLI::App& app, Context& context) {
         ->capture_default_str()
         ->check(CLI::Range(1, 3600));
     command->footer(
-        "Without --check, the command pays. A payment with a future execution date is scheduled. Ctrl+C stops after the payments in\n"
+        "Without --dry-run, the command pays. A payment with a future execution date is scheduled. Ctrl+C stops after the payments in\n"
         "progress; import the file again to pay the rest.\n"
         "\n"
         "CSV: exports from banks, spreadsheets and accounting software are accepted, also with title lines and a total line. The header\n"
@@ -426,9 +427,9 @@ void add_import(CLI::App& app, Context& context) {
                                               "Accounts may be given by alias. If funds or limits do not cover all rows, the rows are paid in file order.\n"
                                               "\n"
                                               "A row that was paid before is not paid again, even if the file was sorted or saved again. A suspected duplicate is listed with the\n"
-                                              "earlier payment and is not paid. A row with a corrected amount is paid in addition to the earlier payment, so use --check first.\n"
+                                              "earlier payment and is not paid. A row with a corrected amount is paid in addition to the earlier payment, so use --dry-run first.\n"
                                               "\n"
-                                              "Exit code 1: some payments were rejected, are suspected duplicates, or are not decided yet. With --check, the exit code is 0 for\n"
+                                              "Exit code 1: some payments were rejected, are suspected duplicates, or are not decided yet. With --dry-run, the exit code is 0 for\n"
                                               "every readable file.");
     command->callback([&context, options] { options->check_only ? check_file(context, *options) : import(context, *options); });
 }

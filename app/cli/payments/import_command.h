@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shared by `import` and `import --check`: the options, and the reporting of a rejected file.
+// Shared by `import` and `import --dry-run`: the options, and the reporting of a rejected file.
 #pragma once
 #include "cli/common/context.h"
 #include "cli/common/report_file.h"
@@ -29,7 +29,7 @@ std::string known_as(const workload::PaymentOrder& order);
 Json earlier_json(const std::optional<client::EarlierPayment>& earlier);  // null: none
 std::string paid_then(const client::EarlierPayment& earlier);             // "paid on 2026-12-18, Invoice 17, first.csv"
 
-// --check: previews the import without changing anything.
+// --dry-run: previews the import without changing anything.
 void check_file(Context& context, const ImportWords& words);
 
 }  // namespace indoubt::cli

@@ -8,7 +8,8 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/business_commands.h"
-#include "cli/payments/loan_book.h"
+#include "client/api/payment_calls.h"
+#include "client/books/loans.h"
 #include "events/likeness.h"
 #include "events/loan.h"
 #include "events/series.h"
@@ -71,12 +72,6 @@ base::Result<events::PaymentPtr> loan_request(const Context& context, client::Op
     return events::PaymentPtr(payout);
 }
 
-std::string loan_rate_text(const view::Loan& loan) {
-    std::string rate = base::decimal_text(loan.series().loan.rate_ppm, 4);
-    if (rate.ends_with("00")) rate.resize(rate.size() - 2);
-    return rate + " %";
-}
-
 Json loan_json(const view::Loan& loan) {
     const events::Recurrence& series = loan.series();
     const auto if_known = [&](std::int64_t value) { return loan.state == LoanState::unknown ? Json() : Json(value); };
@@ -98,12 +93,6 @@ Json loan_json(const view::Loan& loan) {
             {"next_due", loan.next != 0 ? Json(loan.next_due()) : Json()}};
 }
 
-const char* instalment_state(const view::Loan& loan, std::uint32_t number, std::uint32_t paid) {
-    if (number <= paid) return "paid";
-    if (loan.state == LoanState::stopped || loan.state == LoanState::failed || loan.state == LoanState::repaid) return "cancelled";
-    return number < loan.next + loan.overdue_instalments ? "overdue" : "planned";
-}
-
 void print_loan(const Context& context, const view::Loan& loan, std::uint32_t paid = 0) {
     const events::Recurrence& series = loan.series();
     const base::Currency currency = loan.currency();
@@ -120,7 +109,7 @@ void print_loan(const Context& context, const view::Loan& loan, std::uint32_t pa
     std::uint32_t number = 0;
     for (const events::Instalment& one : events::loan_schedule(series.loan, series.count)) {
         const std::string date = events::date_in_series(series, ++number);
-        const char* state = instalment_state(loan, number, paid);
+        const std::string state(books::instalment_state(loan, number, paid));
         interest += one.interest_minor;
         rows.push_back({{"number", number},
                         {"date", date},
@@ -139,7 +128,7 @@ void print_loan(const Context& context, const view::Loan& loan, std::uint32_t pa
         return context.print(document);
     }
     say("{}  {} to {} at {} a year  {}\n", loan.name(), money(series.loan.principal_minor, currency), party_name(loan.borrower()),
-        loan_rate_text(loan), view::word(loan.state));
+        books::rate_text(loan), view::word(loan.state));
     if (!loan.reason.empty()) say("{}\n", loan.reason);
     table.print();
     say("Payout on {}. Scheduled interest: {}.\n", series.first_date, money(interest, currency));
@@ -150,22 +139,23 @@ void print_loan(const Context& context, const view::Loan& loan, std::uint32_t pa
 }
 
 void show_loan(Context& context, client::OperatorClient& client, const LoanOptions& options) {
-    const auto loan = read_loan(client, options.name);
+    const auto loan = books::read_loan(client, options.name);
     if (!context.take(loan)) return;
-    const auto paid = count_paid_instalments(client, *loan);
+    const auto paid = books::count_paid_instalments(client, *loan);
     if (!context.take(paid)) return;
     if (loan->state == LoanState::failed) context.fail_expectation();
     print_loan(context, *loan, *paid);
 }
 
 void list_loans(Context& context, client::OperatorClient& client, const LoanOptions& options) {
-    auto book = read_loans(client);
+    auto book = books::read_loans(client);
     if (!context.take(book)) return;
     if (options.overdue)
         std::erase_if(book->loans,
                       [](const view::Loan& loan) { return loan.state != LoanState::overdue && loan.state != LoanState::unknown; });
     warn_if_incomplete(context, book->complete_until);
-    const bool complete = book->missing.empty() && book->complete_until.exact();
+    const std::string missing = missing_coverage(book->coverage);
+    const bool complete = missing.empty() && book->complete_until.exact();
     if (context.json) {
         Json rows = Json::array();
         for (const view::Loan& loan : book->loans) rows.push_back(loan_json(loan));
@@ -184,7 +174,7 @@ void list_loans(Context& context, client::OperatorClient& client, const LoanOpti
             return loan.state == LoanState::unknown ? "unknown" : money(minor, loan.currency());
         };
         table.row({loan.name(), party_name(loan.borrower()), money(loan.series().loan.principal_minor, loan.currency()),
-                   loan_rate_text(loan), if_known(loan.outstanding_minor), if_known(loan.arrears_minor),
+                   books::rate_text(loan), if_known(loan.outstanding_minor), if_known(loan.arrears_minor),
                    loan.next == 0 ? "-" : loan.next_due(), std::string(view::word(loan.state))});
     }
     if (!table.empty())
@@ -193,14 +183,14 @@ void list_loans(Context& context, client::OperatorClient& client, const LoanOpti
         say("No loan was found, but the search is incomplete.\n");
     else
         say("{}\n", options.overdue ? "No loan is in arrears." : "There are no loans. `indoubtctl loan open` pays one out.");
-    if (!book->missing.empty()) say("{}\n", book->missing);
+    if (!missing.empty()) say("{}\n", missing);
 }
 
 void open_loan(Context& context, client::OperatorClient& client, const LoanOptions& options) {
     const auto payout = loan_request(context, client, options);
     if (!context.take(payout)) return;
     if (options.check) return print_loan(context, {*payout, LoanState::quoted});
-    if (!context.take(require_series(client))) return;
+    if (!context.take(client::require_series(client))) return;
     const auto reply = client.submit(**payout, std::nullopt, client::Wait::applied);
     if (!context.take(reply)) return;
     if (reply->outcome == events::Outcome::abort) return context.fail(base::failed_precondition(reply->text));
@@ -237,7 +227,7 @@ void add_loan_commands(CLI::App& app, Context& context) {
     open->add_option("--execution-date", options->date,
                      "the date of the payout; the first instalment is due a month later (default: today)")
         ->type_name("DATE");
-    open->add_flag("--check", options->check, "print the schedule without opening the loan");
+    open->add_flag("--dry-run", options->check, "print the schedule without opening the loan");
     open->callback([&context, options] { context.connected(open_loan, *options); });
 
     auto* list = loan->add_subcommand("list", "list loans with their outstanding principal and their arrears");

@@ -15,6 +15,7 @@
 #include "cli/payments/business_commands.h"
 #include "cli/payments/typed_payment.h"
 #include "client/api/named_account.h"
+#include "client/api/payment_calls.h"
 #include "events/series.h"
 #include "events/clearing_leg.h"
 #include "view/filter/written_due.h"
@@ -133,7 +134,7 @@ base::Result<> set_day(client::OperatorClient& client, const std::string& on, ev
 
 base::Result<> complete(const Context& context, client::OperatorClient& client, SubmitOptions& options) {
     if (!options.every.empty()) {
-        if (auto supported = require_series(client); !supported) return supported;
+        if (auto supported = client::require_series(client); !supported) return supported;
         events::Recurrence series{.count = options.count};
         for (int i = 1; i <= events::period_kinds; ++i)
             if (events::word(static_cast<events::Period>(i)) == options.every) series.every = static_cast<events::Period>(i);
@@ -214,7 +215,7 @@ void submit(Context& context, SubmitOptions options) {
     auto wait = wait_of(options.wait);
     if (!context.take(wait)) return;
     auto* client = context.client();
-    if (!client) return;
+    if (!client || ((!options.on.empty() || !options.every.empty()) && !context.use_cluster_time_zone())) return;
     options.payment.by = workload::fitted(context.actor, base::limits::text_bytes_max);  // a long name refuses no payment
     auto completed = complete(context, *client, options);
     if (!context.take(completed)) return;
@@ -426,6 +427,8 @@ void traffic(Context& context, client::OperatorClient& client, workload::Traffic
     say("To list them: indoubtctl tx list --filter 'ref:{}'\n", run_reference);
 }
 
+}  // namespace
+
 void add_traffic(CLI::App& app, Context& context) {
     auto* command = app.add_subcommand("traffic", "generate sample payments at a steady rate until stopped");
     auto options = std::make_shared<workload::TrafficRun::Options>();
@@ -438,12 +441,9 @@ void add_traffic(CLI::App& app, Context& context) {
     command->callback([&context, options, seconds] { context.connected(traffic, *options, *seconds); });
 }
 
-}  // namespace
-
 void add_payment_commands(CLI::App& app, Context& context) {
     add_submit(app, context);
     add_import(app, context);
-    add_traffic(app, context);
 }
 
 }  // namespace indoubt::cli

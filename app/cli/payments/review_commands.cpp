@@ -23,6 +23,7 @@ std::string last_review_day(const client::ParkedPayment& held) {
 }
 
 void list_held(Context& context, client::OperatorClient& client, const ReviewOptions& options) {
+    if (!context.use_cluster_time_zone()) return;
     if (!context.take(view::Filter::parse(options.filter, view::Scope::payments))) return;
     const bool all = options.filter.find_first_not_of(" \t") == std::string::npos;
     const auto found = client.scheduled(all ? "state:held" : "(" + options.filter + ") state:held", options.limit);

@@ -139,7 +139,7 @@ void print_backtest(Context& context, const risk::Backtest& result) {
 }
 
 void try_risk_rules(Context& context, const RiskOptions& options) {
-    const auto from_ns = time_given("--from", options.from, Meant::begin);
+    const auto from_ns = time_given("--since", options.from, Meant::begin);
     if (!context.take(from_ns)) return;
     const auto delay_ns = options.label_delay == "0" ? 0 : view::read_filter_duration(options.label_delay);
     if (!delay_ns) return context.fail(base::invalid_argument("--label-delay: write a number with a unit, such as 12h or 7d"));
@@ -227,7 +227,7 @@ void add_risk_commands(CLI::App& app, Context& context) {
         ->type_name("SPAN")
         ->capture_default_str()
         ->needs(csv);
-    test->add_option("--from", options->from, "count the payments from this time on; earlier ones serve as history")->type_name("TIME");
+    test->add_option("--since", options->from, "count the payments from this time on; earlier ones serve as history")->type_name("TIME");
     test->add_option("--review", options->review, "use this threshold for a review instead of the file's")->type_name("POINTS");
     test->add_option("--reject", options->reject, "use this threshold for a rejection instead of the file's")->type_name("POINTS");
     test->callback([&context, options] { try_risk_rules(context, *options); });

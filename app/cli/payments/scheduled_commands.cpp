@@ -127,13 +127,6 @@ void print_scheduled(const client::ParkedPayment& scheduled) {
         payment.by.empty() ? "" : " by " + payment.by);
 }
 
-base::Result<> require_series(client::OperatorClient& client) {
-    const auto info = client.info();
-    if (!info) return info.error();
-    if (!info->repeats_payments) return base::failed_precondition("this cluster does not support standing orders or loans; upgrade it");
-    return base::Ok{};
-}
-
 std::string cluster_date(const client::ScheduledList& list) {
     return list.today.empty() ? events::date_text(events::day_of_ns(now_ns())) : list.today;
 }

@@ -106,6 +106,7 @@ std::vector<std::string> next_commands(const view::PaymentStory& story) {
 }
 
 void show_story(Context& context, client::OperatorClient& client, const StoryOptions& options) {
+    if (!context.use_cluster_time_zone()) return;
     const auto story = client::story_of(client, {.text = options.payment});
     if (!context.take(story)) return;
     const view::Transaction& row = *story->payment;

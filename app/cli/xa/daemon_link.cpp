@@ -40,7 +40,7 @@ bool is_payment_cluster(const client::Connection& connection) {
 }  // namespace
 
 DaemonLink::DaemonLink(Context& context, const std::string& environment) : m_context(context) {
-    if (!context.targets().empty()) {
+    if (const auto targets = context.targets(false); !targets || !targets->empty()) {
         if (const auto named = context.client_if_any()) consider(**named, environment);
     } else {
         const char* const variable = std::getenv(client::token_variable);

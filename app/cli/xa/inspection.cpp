@@ -59,7 +59,9 @@ base::Result<Inspection> inspect(const BranchOptions& options, const databases::
 
 std::optional<Inspection> inspect(Context& context, const BranchOptions& options) {
     BranchOptions named = options;
-    named.clusters = context.targets();
+    const auto clusters = context.targets(false);
+    if (!context.take(clusters)) return std::nullopt;
+    named.clusters = *clusters;
     auto inspection = inspect(named, databases::terminal_password);
     if (!context.take(inspection)) return std::nullopt;
     for (const Text& warning : inspection->snapshot->warnings) context.message(warning);

@@ -82,7 +82,7 @@ bool FileDrop::eventFilter(QObject* watched, QEvent* event) {
     if (paths.isEmpty()) return false;  // leave dragged text to the widgets that accept it
     const QString why = m_whyNot();
     if (type == QEvent::DragEnter)
-        hint(window, why.isEmpty() ? tr("Drop the file to preview it. Nothing is paid yet.") : tr("Not available: %1.").arg(why));
+        hint(window, why.isEmpty() ? tr("Drop the file to open it. Nothing is paid yet.") : tr("Not available: %1.").arg(why));
     if (!why.isEmpty()) {
         drop->ignore();
         return true;

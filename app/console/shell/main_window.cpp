@@ -8,13 +8,16 @@
 #include <QThread>
 #include <QTimer>
 
+#include "cluster/config/options.h"
 #include "feed/text/wording.h"
 #include "places/watch/watch_place.h"
 #include "shell/cluster_commands.h"
+#include "shell/clusters/cluster_switcher.h"
 #include "shell/dialogs/close_guard.h"
 #include "shell/dialogs/payment_entry.h"
 #include "shell/dialogs/user_menu.h"
-#include "shell/file_import.h"
+#include "shell/file_opener.h"
+#include "shell/frame/menu_bar.h"
 #include "shell/frame/place_stack.h"
 #include "shell/reports/report_commands.h"
 #include "shell/sandbox_restart.h"
@@ -24,7 +27,9 @@
 #include "shell/tour/traffic.h"
 #include "shell/view_snapshot.h"
 #include "shell/window_commands.h"
+#include "shell/xa/databases_window.h"
 #include "ui/widgets/environment_band.h"
+#include "view/queries/demo_accounts.h"
 
 namespace indoubt::console::shell {
 
@@ -37,7 +42,13 @@ MainWindow::MainWindow(const Options& options, QWidget* parent)
     for (const auto& [name, role] : {std::pair{"operator", feed::Role::Operator}, {"support", feed::Role::Support}, {"trainer", feed::Role::Trainer}})
         if (options.role == QLatin1String(name)) m_parts->session.setRole(role);
     m_cluster = new ClusterConnection(options, *m_parts, this);
-    connect(m_cluster, &ClusterConnection::databasesReached, this, &MainWindow::databasesReached);
+    const auto showDatabases = [this](const Options& chosen) {
+        if (!chosen.saved) return emit databasesReached(chosen);
+        // It was chosen in this window, which stays so that the user can switch back.
+        openDatabases({}, host()->connection());
+        switchTo(optionsToChoose(chosen));
+    };
+    connect(m_cluster, &ClusterConnection::databasesReached, this, showDatabases, Qt::QueuedConnection);
     connect(m_cluster, &ClusterConnection::started, this, &MainWindow::onStarted);
     m_closeGuard = new CloseGuard(*m_parts, *m_cluster, this);
     m_lasting = children();
@@ -72,23 +83,31 @@ void MainWindow::build(const NewPaymentDialog::Accounts& lastPaid) {
     auto* alerts = workspace.watchPlace();
     new ReportCommands(context(), workspace.timeLink(), [alerts] { return alerts->alerted(); }, [alerts](const view::Cause& cause) { return alerts->acknowledged(cause); }, this);
 
-    auto* files = new FileImport(m_parts->file, *m_cluster, workspace);
+    auto* clusters = new ClusterSwitcher(context(), *m_cluster, this);
+    connect(clusters, &ClusterSwitcher::chosen, this, [this](const Options& options) {
+        // The switch waits until the dialog or menu has returned, because it deletes them.
+        m_closeGuard->leave([this, options] { QTimer::singleShot(0, this, [this, options] { switchTo(options); }); });
+    });
+    auto* files = new FileOpener(*m_parts, *m_cluster, *clusters, workspace);
     m_paymentEntry = new PaymentEntry(context(), workspace.notice(), places(), lastPaid, &workspace);
-    connect(m_paymentEntry, &PaymentEntry::fileWanted, files, &FileImport::chooseFile);
+    connect(m_paymentEntry, &PaymentEntry::fileWanted, files, &FileOpener::chooseFile);
     auto* commands = new WindowCommands(context(), *m_cluster, workspace);
-    commands->addCommands(m_paymentEntry, files);
+    commands->addCommands(m_paymentEntry, files, m_language);
     commands->addShortcuts();
     connect(commands, &WindowCommands::languageChosen, this, &MainWindow::chooseLanguage);
-    workspace.band()->setPersonMenu(new UserMenu(context(), *m_cluster, m_language, this));
+    workspace.band()->setPersonMenu(new UserMenu(context(), *m_cluster, this));
+    auto* menus = new MenuBar(context(), this);
+    connect(menus, &MenuBar::aboutToListClusters, clusters, &ClusterSwitcher::listRecent);
+    setMenuBar(menus);
 }
 
-void MainWindow::removeWorkspace() {
+void MainWindow::removeWorkspace(bool sameLanguage) {
     m_parts->navigator.disconnect();
     m_workspace.reset();
     delete takeCentralWidget();
     QList<QPointer<QObject>> old;
     for (QObject* child : children())
-        if (!m_lasting.contains(child)) old << child;
+        if (!m_lasting.contains(child) && !(sameLanguage && child->property("needsNoCluster").toBool())) old << child;
     for (const auto& child : old) delete child.data();
 }
 
@@ -96,22 +115,33 @@ void MainWindow::onStarted() {
     m_workspace->showCluster();
     m_workspace->openStartPlace();
     if (!std::exchange(m_tornOffRestored, true)) m_workspace->restoreTornOff();
+    if (context().session->environment() == theme::Environment::Production)
+        connect(&m_parts->feed, &feed::Feed::secondPassed, m_workspace.get(), [this] {
+            if (view::has_demo_accounts(m_parts->feed.newest())) m_parts->navigator.say(feed::errorText(base::failed_precondition(cluster::demo_accounts_warning())), true);
+        }, Qt::SingleShotConnection);
     emit becameLive();
 }
 
-// The other sandbox has other nodes, accounts and payments, so the workspace is built again.
-void MainWindow::restartSandbox(const std::string& protocol) {
-    if (m_cluster->closing() || !m_cluster->live()) return;
+// Another cluster has other nodes, accounts and payments, so the workspace is built again.
+void MainWindow::replaceCluster(const std::function<void()>& replace) {
     m_workspace->saveLayout();
     places()->bringAllBack();
     m_tornOffRestored = false;
     m_parts->selection.clear();
-    m_cluster->restartWith(protocol);
-    removeWorkspace();
+    replace();
+    removeWorkspace(true);
     build({});
     if (!isFullScreen()) m_workspace->restoreLayout();  // which would leave full screen
     m_cluster->showProgress();
+}
 
+void MainWindow::switchTo(const Options& options) {
+    if (!m_cluster->closing() && !host()->busy()) replaceCluster([&] { m_cluster->switchTo(options); });
+}
+
+void MainWindow::restartSandbox(const std::string& protocol) {
+    if (m_cluster->closing() || !m_cluster->live()) return;
+    replaceCluster([&] { m_cluster->restartWith(protocol); });
     const auto problem = std::make_shared<QString>();
     connect(m_cluster, &ClusterConnection::restartFailed, m_workspace.get(), [problem](const base::Error& error) { *problem = feed::errorText(error); });
     connect(this, &MainWindow::becameLive, m_workspace.get(), [this, problem] {
@@ -138,7 +168,7 @@ void MainWindow::speak(Language language) {
     std::unique_ptr<Traffic> traffic(m_traffic);
     traffic->setParent(nullptr);
 
-    removeWorkspace();
+    removeWorkspace(false);
     build(lastPaid);
     m_traffic->takeOver(*traffic);
     traffic.reset();

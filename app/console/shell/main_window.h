@@ -42,7 +42,10 @@ class MainWindow : public QMainWindow {
   private:
     void build(const NewPaymentDialog::Accounts& lastPaid);
     void onStarted();
-    void removeWorkspace();
+    // Windows with the property "needsNoCluster" stay open, unless the language changes.
+    void removeWorkspace(bool sameLanguage);
+    void replaceCluster(const std::function<void()>& replace);
+    void switchTo(const Options& options);
     void restartSandbox(const std::string& protocol);
     void chooseLanguage(Language language);
 

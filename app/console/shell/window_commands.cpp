@@ -8,11 +8,15 @@
 #include "feed/actions/reports.h"
 #include "feed/text/wording.h"
 #include "places/desk/together.h"
+#include "shell/books/loans_dialog.h"
+#include "shell/books/statement_dialogs.h"
 #include "shell/dialogs/keys_sheet.h"
 #include "shell/dialogs/payment_entry.h"
 #include "shell/dialogs/time_jump.h"
-#include "shell/file_import.h"
+#include "shell/file_opener.h"
 #include "shell/frame/place_stack.h"
+#include "shell/help/manual_window.h"
+#include "shell/help/preferences_dialog.h"
 #include "shell/startup/appearance.h"
 #include "shell/startup/zoom.h"
 #include "shell/tour/first_run.h"
@@ -30,7 +34,7 @@ WindowCommands::WindowCommands(const feed::Context& context, const ClusterConnec
     connect(workspace.places(), &PlaceStack::currentChangedTo, this, &WindowCommands::remember, Qt::QueuedConnection);
 }
 
-void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files) {
+void WindowCommands::addCommands(PaymentEntry* payments, FileOpener* files, Language language) {
     auto& commands = *m_context.commands;
     const auto live = [this] { return m_cluster.live() ? QString() : tr("not connected"); };
     const auto needs = [this, live](view::Permission permission) { return m_cluster.live() ? feed::insideSentence(m_context.session->whyNot(permission)) : live(); };
@@ -38,7 +42,7 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files) {
     for (const QString& id : m_workspace.placeIds())
         commands.add(this, {QStringLiteral("open.") + id, tr("Open %1").arg(m_workspace.places()->place(id)->title()), {}, QStringLiteral("Ctrl+%1").arg(++number), theme::Glyph::None, [this, id] { m_workspace.openPlace(id); }, live});
     commands.add(this, {QStringLiteral("payment.new"), tr("New payment"), {}, QStringLiteral("Ctrl+N"), theme::Glyph::Send, [this, payments] { payments->open(m_cluster.host()->info().shape.protocol); }, [this, live] { return m_cluster.live() ? feed::whyNotNow(m_context, &view::Person::submit) : live(); }});
-    commands.add(this, {QStringLiteral("payment.file"), tr("Import a payment file"), tr("pain.001, CSV or Excel, with a preview"), QStringLiteral("Ctrl+O"), theme::Glyph::Receive, [files] { files->chooseFile(); }, [needs] { return needs(&view::Person::submit); }});
+    commands.add(this, {QStringLiteral("payment.file"), tr("Import a payment file"), tr("pain.001, CSV or Excel, with a preview"), {}, theme::Glyph::Receive, [files] { files->chooseFile(); }, [needs] { return needs(&view::Person::submit); }});
     commands.add(this, {QStringLiteral("payment.file.show"), tr("Show the open payment file"), {}, {}, theme::Glyph::Watch, [this] { m_workspace.showFile(); }, [files] { return files->hasFile() ? QString() : tr("no file is open"); }});
     commands.add(this, {QStringLiteral("time.pause"), tr("Pause or resume the view"), tr("the cluster keeps running"), QStringLiteral("F8"), theme::Glyph::Pause, [this] { m_context.feed->togglePause(); }, live});
     commands.add(this, {QStringLiteral("time.live"), tr("Back to live"), {}, QStringLiteral("End"), theme::Glyph::StepLast, [this] { m_context.feed->setLive(); }, live});
@@ -51,11 +55,10 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files) {
                         [this] { return m_context.selection->xid().empty() ? tr("no payment is selected") : desk::whyNotOne(m_context); }});
     commands.add(this, {QStringLiteral("window.tearoff"), tr("Open this view in a separate window"), {}, {}, theme::Glyph::TearOff, [this] { m_workspace.places()->tearOff(m_workspace.places()->current()); }, live});
     commands.add(this, {QStringLiteral("databases.open"), tr("Inspect your databases"), tr("stuck transactions in PostgreSQL, MySQL and MariaDB, in a separate window"), {}, theme::Glyph::InDoubt, [] { openDatabases(); }, {}});
-    commands.add(this, {QStringLiteral("help.keys"), tr("Keyboard shortcuts"), {}, QStringLiteral("F1"), theme::Glyph::None,
+    commands.add(this, {QStringLiteral("help.keys"), tr("Keyboard shortcuts"), {}, {}, theme::Glyph::None,
                         [this] {
-                            auto* sheet = new KeysSheet(m_context.session->singleKeys(), m_workspace.window());
+                            auto* sheet = new KeysSheet(m_workspace.window());
                             sheet->setAttribute(Qt::WA_DeleteOnClose);
-                            connect(sheet, &KeysSheet::singleKeysChanged, m_context.session, &feed::Session::setSingleKeys);
                             sheet->open();
                         }, {}});
     commands.add(this, {QStringLiteral("story.begin"), tr("Start the tour"), {}, {}, theme::Glyph::Timeline, [this] {
@@ -71,12 +74,34 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileImport* files) {
     commands.add(this, {QStringLiteral("view.usual"), tr("Reset zoom"), {}, QStringLiteral("Ctrl+0"), theme::Glyph::None, [this] { zoom(0); }, {}});
     commands.add(this, {QStringLiteral("view.full"), tr("Toggle full screen"), {}, QStringLiteral("F11"), theme::Glyph::None, [this] { fillScreen(); }, {}});
     // Each by its own name: whoever reads only that one must find it.
-    for (const auto& [language, label] : {std::pair{Language::System, tr("Language: system")}, {Language::English, QStringLiteral("English")}, {Language::Chinese, QStringLiteral("简体中文")}})
-        commands.add(this, {QStringLiteral("language.") + nameOf(language), label, language == Language::System ? QString() : tr("Language"), {}, theme::Glyph::None, [this, language = language] { emit languageChosen(language); }, {}});
+    for (const auto& [spoken, label] : {std::pair{Language::System, tr("Language: system")}, {Language::English, QStringLiteral("English")}, {Language::Chinese, QStringLiteral("简体中文")}})
+        commands.add(this, {QStringLiteral("language.") + nameOf(spoken), label, spoken == Language::System ? QString() : tr("Language"), {}, theme::Glyph::None, [this, chosen = spoken] { emit languageChosen(chosen); }, {}});
     commands.add(this, {QStringLiteral("zone.local"), tr("Time zone: local"), {}, {}, theme::Glyph::Clock, [this] { m_context.session->setZone(feed::Zone::Local); }, {}});
     commands.add(this, {QStringLiteral("zone.utc"), tr("Time zone: UTC"), {}, {}, theme::Glyph::Clock, [this] { m_context.session->setZone(feed::Zone::Utc); }, {}});
+    addApplicationCommands(files, language);
     commands.add(this, {QStringLiteral("app.quit"), tr("Quit"), {}, QStringLiteral("Ctrl+Q"), theme::Glyph::None,
                         [this] { m_workspace.window()->close(); }, {}});
+}
+
+void WindowCommands::addApplicationCommands(FileOpener* files, Language language) {
+    const auto add = [this](const char* id, const QString& text, const char* key, const std::function<void()>& run, bool needsCluster = false) {
+        const auto whyNot = [this, needsCluster] { return !needsCluster || m_cluster.live() ? QString() : tr("not connected"); };
+        m_context.commands->add(this, {QLatin1String(id), text, {}, QLatin1String(key), theme::Glyph::None, run, whyNot});
+    };
+    QWidget* window = m_workspace.window();
+    const auto cluster = [this] { return m_cluster.host()->connection(); };
+    add("file.open", tr("Open a file..."), "Ctrl+O", [files] { files->chooseFile(); });
+    add("lessons.open", tr("Lessons in a separate window"), "", [files] { files->openLessons(); });
+    add("find.anything", tr("Find a payment or run a command"), "Ctrl+K", [this] { m_workspace.palette()->open(); });
+    add("find.filter", tr("Filter this view"), "Ctrl+F", [this] {
+        if (auto* place = m_workspace.places()->currentPlace()) place->focusFilter();
+    }, true);
+    add("statement.export", tr("Export a statement..."), "", [=, this] { (new StatementDialog(m_context, cluster(), window))->open(); }, true);
+    add("statement.reconcile", tr("Reconcile a statement..."), "", [=, this] { (new ReconcileDialog(m_context, cluster(), {}, window))->open(); }, true);
+    add("money.loans", tr("Loans and their schedules"), "", [=, this] { (new LoansDialog(m_context, cluster(), window))->open(); }, true);
+    add("app.preferences", tr("Preferences..."), "", [=, this] { (new PreferencesDialog(m_context, language, window))->open(); });
+    add("help.manual", tr("Manual"), "F1", [=, this] { ManualWindow::open(window, m_cluster.live() ? m_workspace.places()->current() : QString()); });
+    add("help.about", tr("About Indoubt"), "", [window] { showAbout(window); });
 }
 
 void WindowCommands::addShortcuts() {
@@ -88,15 +113,13 @@ void WindowCommands::addShortcuts() {
     const auto command = [this](const char* id) { return [this, name = QLatin1String(id)] { m_context.navigator->run(name); }; };
     for (int i = 0; i < m_workspace.placeIds().size(); ++i)
         key(QKeySequence(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + i)), [this, i] { m_workspace.openPlace(m_workspace.placeIds().value(i)); }, Qt::ApplicationShortcut);
-    key(QKeySequence(QStringLiteral("Ctrl+K")), [this] { m_workspace.palette()->open(); });
+    key(QKeySequence(QStringLiteral("Ctrl+K")), command("find.anything"));
     key(QKeySequence(QStringLiteral("Ctrl+N")), command("payment.new"));
-    key(QKeySequence(QStringLiteral("Ctrl+O")), command("payment.file"));
+    key(QKeySequence(QStringLiteral("Ctrl+O")), command("file.open"));
     key(QKeySequence(QStringLiteral("Ctrl+G")), command("time.go"), Qt::ApplicationShortcut);
-    key(QKeySequence(QStringLiteral("Ctrl+F")), [this] {
-        if (auto* place = m_workspace.places()->currentPlace()) place->focusFilter();
-    });
+    key(QKeySequence(QStringLiteral("Ctrl+F")), command("find.filter"));
     key(QKeySequence(QStringLiteral("Ctrl+Q")), command("app.quit"), Qt::ApplicationShortcut);
-    key(QKeySequence(Qt::Key_F1), command("help.keys"));
+    key(QKeySequence(Qt::Key_F1), command("help.manual"));
     key(QKeySequence(Qt::Key_F6), [this] { m_workspace.places()->nextRegion(); });
     key(QKeySequence(Qt::Key_F8), command("time.pause"), Qt::ApplicationShortcut);
     key(QKeySequence(Qt::Key_End), command("time.live"));

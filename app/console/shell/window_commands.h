@@ -5,14 +5,14 @@
 
 namespace indoubt::console::shell {
 
-class FileImport;
+class FileOpener;
 class PaymentEntry;
 
 class WindowCommands : public QObject {
     Q_OBJECT
   public:
     WindowCommands(const feed::Context& context, const ClusterConnection& cluster, Workspace& workspace);  // a child of the workspace
-    void addCommands(PaymentEntry* payments, FileImport* files);
+    void addCommands(PaymentEntry* payments, FileOpener* files, Language language);
     void addShortcuts();
 
   signals:
@@ -24,6 +24,7 @@ class WindowCommands : public QObject {
         base::Xid payment;
         friend bool operator==(const Visit&, const Visit&) = default;
     };
+    void addApplicationCommands(FileOpener* files, Language language);
     Visit shown() const;
     void remember();
     void revisit(int direction);

@@ -209,7 +209,9 @@ QString Workspace::startPlace() const {
 }
 
 void Workspace::openStartPlace() {
-    const bool sandbox = m_context.session->environment() == theme::Environment::Sandbox && m_cluster.bundled();
+    const bool sandbox =
+        m_context.session->environment() == theme::Environment::Sandbox && m_cluster.bundled() &&
+        (!m_cluster.options().saved || m_cluster.host()->dataDirectory() == defaultDataDirectory());  // The tour needs the demo banks.
     if (!sandbox || !m_firstRun->beginOrGoOn(m_cluster.host()->dataDirectory(), m_cluster.options().freshStory)) openPlace(startPlace());
     if (m_firstRun->unfinished() && m_places->current() != QLatin1String("story"))
         m_notice->offer(tr("The tour is paused."), theme::Glyph::Timeline, tr("Resume the tour"),

@@ -29,4 +29,12 @@ Result<view::PaymentStory> story_of(OperatorClient& client, const StoryQuery& qu
 
 Result<view::WholeOutcome> resolve_whole(OperatorClient& client, const WholeRequest& request) { return call(client, request); }
 
+Result<> require_series(OperatorClient& client) {
+    const auto info = client.info();
+    if (!info) return info.error();
+    if (!info->repeats_payments)
+        return base::failed_precondition(msg("this cluster does not support standing orders or loans; upgrade it"));
+    return base::Ok{};
+}
+
 }  // namespace indoubt::client

@@ -26,4 +26,7 @@ struct WholeRequest {
 };
 Result<view::WholeOutcome> resolve_whole(OperatorClient& client, const WholeRequest& request);
 
+// Fails for an older service, which would make only the first payment of a standing order or a loan.
+Result<> require_series(OperatorClient& client);
+
 }  // namespace indoubt::client

@@ -4,12 +4,15 @@
 #include <cstdlib>
 
 #include "base/text.h"
+#include "net/security/files.h"
 #include "storage/disk/directory_files.h"
 #include "view/fold/written_time.h"
 
 namespace indoubt::cluster {
 
 namespace {
+
+constexpr const char* host_marker = "host";
 
 std::string utc(std::int64_t ns) {
     const std::string iso = view::utc_text(ns);
@@ -27,6 +30,28 @@ base::Result<> check_no_backup(const std::filesystem::path& directory) {
         return base::failed_precondition(
             msg("the restore into %1 did not finish; empty the directory and restore again", directory.string()));
     return base::Ok{};
+}
+
+base::Result<> mark_as_host(const std::filesystem::path& directory) {
+    if (std::error_code code; std::filesystem::exists(directory / host_marker, code)) return base::Ok{};
+    return security::write_private_file(directory / host_marker, "This directory belongs to one host of a cluster on several hosts.\n");
+}
+
+base::Result<> check_no_host(const std::filesystem::path& directory) {
+    std::error_code code;
+    const auto has = [&](const std::filesystem::path& file) { return std::filesystem::exists(file, code); };
+    // Released versions wrote no marker. Only a host has a gateway, and only one process stored its protocol.
+    const auto belongs_to_host = [&](const std::filesystem::path& path) {
+        return has(path / host_marker) || has(path / "gateway" / storage::cluster_lock_file) ||
+               (has(path.parent_path() / "cluster.json") && has(path / storage::cluster_lock_file) && path.filename() == "data" &&
+                !has(path / storage::protocol_file) && !has(path / storage::configuration_file));
+    };
+    const auto path = std::filesystem::weakly_canonical(directory, code);
+    if (!belongs_to_host(path) && (path.filename() != "gateway" || !belongs_to_host(path.parent_path()))) return base::Ok{};
+    return base::failed_precondition(
+        msg("%1 belongs to one host of a cluster on several hosts; start that host with `indoubtd --cluster FILE`, and connect with its "
+            "cluster file",
+            directory.string()));
 }
 
 std::string restored_notice(const std::filesystem::path& directory) {

@@ -9,8 +9,8 @@
 #include <cerrno>
 #include <cstring>
 #include <fstream>
-#include <map>
 
+#include "base/account_number.h"
 #include "base/hash.h"
 #include "base/limits.h"
 #include "base/disk_limits.h"
@@ -96,49 +96,57 @@ int DataDirectory::managers_found() const {
     return count;
 }
 
-std::optional<Made> DataDirectory::made_as() const {
-    std::map<Made, int> reported;
+std::optional<hosts::Configuration> DataDirectory::made_as() const {
+    std::vector<hosts::Configuration> reported;
     const auto ask = [&](base::NodeId node) {
         const auto first = storage::SqliteLog::first(database(node));
         const auto* record = first ? first->record() : nullptr;
         if (!record || !record->shape) return;
         const auto& shape = *record->shape;
-        Made made{0, static_cast<int>(shape.managers().size() / 2), false};
+        hosts::Configuration made{.name = shape.name, .environment = shape.environment, .participants = 0, .faults = static_cast<int>(shape.managers().size() / 2)};
         for (const auto& member : shape.members) {
-            made.participants += shape.participates(member.node) ? 1 : 0;
+            if (!shape.participates(member.node)) continue;
+            ++made.participants;
+            if (const hosts::Bank bank{member.bic, member.title}; base::looks_like_bic(bank.bic) && bank != hosts::demo_bank(member.node)) made.banks[member.node] = bank;
             if (!member.accounts.empty()) made.accounts[member.node] = member.accounts;
             made.colocated = made.colocated || member.role == events::ClusterShape::both;
         }
-        ++reported[made];
+        reported.push_back(std::move(made));
     };
     for (int i = 0; i < base::limits::participants_max; ++i) ask(participant_id(i));
     for (int i = 1; i <= 2 * faults_max + 1; ++i) ask(manager_id(i));
-    const auto most = std::max_element(reported.begin(), reported.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
-    return most == reported.end() ? std::nullopt : std::optional(most->first);
+    const auto most = std::ranges::max_element(reported, {}, [&](const auto& one) { return std::ranges::count(reported, one); });
+    return most == reported.end() ? std::nullopt : std::optional(*most);
 }
 
-Started DataDirectory::started() const {
+base::Result<std::optional<hosts::Configuration>> DataDirectory::configuration() const {
+    const auto file = m_path / storage::configuration_file;
+    if (std::error_code code; !std::filesystem::exists(file, code)) return std::optional<hosts::Configuration>();
+    const auto stored = hosts::Configuration::read(file);
+    if (stored) return std::optional(*stored);
+    return base::failed_precondition(msg("%1. Correct the file, or delete it and specify the cluster's options again", stored.error().message));
+}
+
+void DataDirectory::read_released_settings(hosts::Configuration& configuration) const {
     std::ifstream file(m_path / storage::protocol_file);
-    Started found;
-    events::ProtocolChoice protocol;
-    if (!(file >> protocol.name) || !commit::find_protocol(protocol.name)) return found;
+    std::string protocol;
+    if (!(file >> protocol) || !commit::find_protocol(protocol)) return;
+    configuration.protocol = protocol;
     for (std::string how; file >> how;) {
-        protocol.cooperative = protocol.cooperative || how == "cooperative";
-        if (how == "colocated" && !(file >> found.colocated_faults)) found.colocated_faults = 0;
+        configuration.cooperative = configuration.cooperative || how == "cooperative";
+        if (int faults = 0; how == "colocated" && file >> faults && faults > 0 && configuration.faults == 0) {
+            configuration.colocated = true;
+            configuration.faults = faults;
+        }
     }
-    found.protocol = protocol;
-    return found;
 }
 
-void DataDirectory::remember(const Started& started) const {
-    const auto fresh = m_path / "protocol.new";
-    std::ofstream file(fresh, std::ios::trunc);
-    file << started.protocol.value_or(events::ProtocolChoice{}).name << (started.protocol && started.protocol->cooperative ? " cooperative" : "");
-    if (started.colocated_faults > 0) file << " colocated " << started.colocated_faults;
-    file << "\n";
-    file.close();
-    std::error_code code;  // without it the next start takes the defaults, and the nodes' logs refuse what does not fit them
-    if (file) std::filesystem::rename(fresh, m_path / storage::protocol_file, code);
+base::Result<> DataDirectory::store(const hosts::Configuration& configuration) const {
+    if (const auto stored = this->configuration(); !stored || *stored != configuration)
+        if (auto written = security::write_private_file(m_path / storage::configuration_file, configuration.json()); !written) return written;
+    std::error_code ignored;
+    std::filesystem::remove(m_path / storage::protocol_file, ignored);
+    return base::Ok{};
 }
 
 // Released versions kept an index of operator actions, and a search index beside the log of each manager.

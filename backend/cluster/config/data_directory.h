@@ -2,7 +2,6 @@
 // The cluster's directory: locked while a cluster runs on it, so that no second one opens the same databases.
 #pragma once
 #include <filesystem>
-#include <map>
 #include <optional>
 #include <string>
 
@@ -10,22 +9,9 @@
 #include "base/result.h"
 #include "events/message.h"
 #include "events/record.h"
+#include "net/hosts/configuration.h"
 
 namespace indoubt::cluster {
-
-// What the cluster here was last started with, where nobody says otherwise. What binds a payment is in its own records.
-struct Started {
-    std::optional<events::ProtocolChoice> protocol;
-    int colocated_faults = 0;  // F, whose further managers live on participants' nodes; 0: they do not
-};
-
-// Of how many nodes the cluster here was made.
-struct Made {
-    int participants = 0, faults = 0;
-    bool colocated = false;
-    std::map<base::NodeId, std::string> accounts = {};  // the first addresses of external accounts
-    friend auto operator<=>(const Made&, const Made&) = default;
-};
 
 class DataDirectory {
   public:
@@ -40,10 +26,12 @@ class DataDirectory {
     // Participants whose databases are or were there; 0 = a new directory.
     int participants_found() const;
     int managers_found() const;
-    // As most of the logs tell it, for all files of a node can be gone; nothing: no log can be read.
-    std::optional<Made> made_as() const;
-    Started started() const;
-    void remember(const Started& started) const;
+    // How the cluster was created, according to most logs, because a node may have lost all its files. Empty if no log can be read.
+    std::optional<hosts::Configuration> made_as() const;
+    base::Result<std::optional<hosts::Configuration>> configuration() const;
+    // Released versions stored only the protocol and --colocated, in a file of their own.
+    void read_released_settings(hosts::Configuration& configuration) const;
+    base::Result<> store(const hosts::Configuration& configuration) const;
     void remove_obsolete_files(const events::ClusterShape& shape) const;
     // A directory for sockets, elsewhere if need be: a unix socket's path has at most 107 bytes, and to gRPC no comma.
     base::Result<std::filesystem::path> socket_directory() const;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a local cluster is to be. Defaults: the sandbox of the console's first run.
+// The options of a cluster's start. Those that are empty, or 0, default to the stored configuration (cluster/plan.h).
 #pragma once
 #include <cstdint>
 #include <filesystem>
@@ -14,6 +14,7 @@
 #include "base/limits.h"
 #include "cluster/config/trace_level.h"
 #include "events/record.h"
+#include "net/hosts/configuration.h"
 
 namespace indoubt::storage {
 class VfsShim;
@@ -25,7 +26,7 @@ class Recovery;
 
 namespace indoubt::cluster {
 
-inline constexpr int faults_max = 2;  // F: up to 2F+1 = 5 managers
+using hosts::faults_max;
 
 enum class Remark : std::uint8_t { progress, trouble };
 
@@ -36,15 +37,15 @@ struct ClusterOptions {
     std::optional<int> participants;            // 1..16; none: as in the data directory, else 3
     std::optional<int> faults;                  // F: 2F+1 managers, T, T2, T3...; 0..2; none: as in the data directory, else 0
     bool colocated = false;                     // the 2F further managers live on participants' nodes; so for good, once a directory was made so
-    std::string name = "Local sandbox";
-    std::string environment = "sandbox";        // sandbox, drill, test, production
+    std::string name = {}, time_zone = {};
+    hosts::Banks banks = {};
+    std::string environment = {};               // sandbox, drill, test, production
     bool cooperative = false;                   // in-doubt branches may ask each other, whichever protocol it is
     std::optional<events::ProtocolChoice> protocol;  // of payments that name none; none: as in the data directory, else presumed abort
     TraceLevel trace = TraceLevel::sampled;
     std::string listen = "unix";                // "unix", "unix:PATH" or "127.0.0.1:PORT" of the operator service
     std::string metrics = {};                   // "127.0.0.1:PORT" where Prometheus may ask, with the token; port 0: any free one; empty: nowhere
-    std::int64_t prepare_timeout_ms = 10000;    // long enough for a person to act while votes are collected
-    std::int64_t lock_timeout_ms = base::limits::lock_timeout_ms;
+    std::int64_t prepare_timeout_ms = 0, lock_timeout_ms = 0;
     std::int64_t inquiry_first_ms = base::limits::inquiry_first_ms;
     std::int64_t retry_first_ms = base::limits::retry_first_ms;
     bool story_accounts = true;                 // those of the first run, when a participant is new
@@ -57,6 +58,7 @@ struct ClusterOptions {
     std::vector<base::NodeId> accept_loss;      // these go on although records of their logs are gone...
     events::OperatorNote accept_note;           // ...and who says so, and why
     std::map<base::NodeId, std::string> accounts;  // the addresses of external accounts; other participants keep what their logs say
+    std::map<base::NodeId, std::string> logged_accounts = {};  // the first addresses in the logs, for a directory without a configuration
     bool attach_accounts = false;               // this copy of a data directory replaces the original (cluster/config/attachment.h)
     std::shared_ptr<recovery::Recovery> xa;     // not null: the cluster presents its XA transactions, and has no participants
     std::function<std::shared_ptr<storage::VfsShim>(base::NodeId)> disk;  // tests and drills: the disk of a node, which may fail; empty: its own
@@ -68,9 +70,15 @@ struct ClusterOptions {
 inline base::NodeId participant_id(int index) { return base::NodeId::of(std::string(1, static_cast<char>('A' + index))); }  // from 0
 inline base::NodeId manager_id(int number) { return base::NodeId::of(number == 1 ? "T" : "T" + std::to_string(number)); }     // from 1
 
+// Checks what can be checked before the data directory is created.
 base::Result<> validate(const ClusterOptions& options);
+// Replaces what the options specify.
+hosts::Configuration overridden(hosts::Configuration configuration, const ClusterOptions& options);
+// Sets every option that the configuration holds.
+void configure(ClusterOptions& options, const hosts::Configuration& configuration);
+Text demo_accounts_warning();
 
-// T, then A, B, C...: with the names and BICs of the story; then the further managers of a coordinator that is replicated.
+// T, then A, B, C...: with their banks' names and BICs; then the further managers of a coordinator that is replicated.
 events::ClusterShape make_shape(const ClusterOptions& options, int participants, int faults = 0);
 // What a new participant opens.
 std::vector<events::AccountLine> first_accounts(const ClusterOptions& options, base::NodeId participant);

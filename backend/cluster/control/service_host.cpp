@@ -32,6 +32,7 @@ base::Result<> ServiceHost::prepare_service(const MemoryShares& shares) {
     m_facts.address = m_options.listen == "unix" ? security::socket_address(*sockets / "operator.sock") : m_options.listen;
     m_facts.data_directory = m_directory.path().string();
     m_facts.trace = word(m_options.trace);
+    m_facts.time_zone = m_options.time_zone;
     m_facts.prepare_timeout_ms = m_options.prepare_timeout_ms;
     m_hub.limit(hub_limits(m_options, shares));
     m_memory.emplace(m_hub, hub_limits(m_options, shares), m_options.memory_mb);

@@ -2,6 +2,7 @@
 #include "cluster/distributed/host_process.h"
 
 #include "accounts/factory/factory.h"
+#include "base/time_zone.h"
 #include "cluster/config/copies.h"
 #include "cluster/distributed/gateway/gateway.h"
 #include "cluster/distributed/host/clock_guard.h"
@@ -265,6 +266,7 @@ base::Result<> RunningHost::start_gateway() {
     options.listen = m_entry.gateway_address();
     auto directory = DataDirectory::lock(options.data_directory);
     if (!directory) return directory.error();
+    if (auto stored = directory->store(m_file); !stored) return stored;  // for backups
     Gateway::Setup setup{m_file,  m_entry.name, m_nodes->members().shared_shape(),
                          m_terms, {},           [this] { return m_gateway_task.stopping() || m_options.interrupted(); }};
     if (!m_file.etcd_endpoints.empty()) {
@@ -286,11 +288,7 @@ base::Result<std::unique_ptr<HostProcess>> HostProcess::start(HostOptions option
     if (!own) return own.error();
     const hosts::HostEntry& entry = *file.find(own->name);
     ClusterOptions& local = options.local;
-    local.name = file.name;
-    local.environment = file.environment;
-    local.protocol = {file.protocol, false};
-    local.prepare_timeout_ms = file.prepare_timeout_ms;
-    local.accounts = file.accounts;
+    configure(local, file);
     if (auto valid = validate(local); !valid) return valid.error();
     if (auto usable = factory::check_cluster(file.accounts, file.participants, file.protocol); !usable) return usable.error();
     if (!entry.gateway && (options.take_over || !local.metrics.empty()))
@@ -301,6 +299,8 @@ base::Result<std::unique_ptr<HostProcess>> HostProcess::start(HostOptions option
     if (auto data = check_no_backup(local.data_directory); !data) return data.error();
     auto directory = DataDirectory::lock(local.data_directory);
     if (!directory) return directory.error();
+    if (auto marked = mark_as_host(directory->path()); !marked) return marked.error();
+    if (auto zone = base::set_business_zone(file.time_zone); !zone) return zone.error();
     auto host = std::make_unique<RunningHost>(std::move(options), own->name, std::move(directory).value());
     if (auto opened = host->open(); !opened) return opened.error();
     return std::unique_ptr<HostProcess>(std::move(host));

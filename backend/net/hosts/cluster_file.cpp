@@ -44,12 +44,6 @@ std::vector<base::NodeId> ClusterFile::coordinator_ids() const {
     return ids;
 }
 
-std::vector<base::NodeId> ClusterFile::participant_ids() const {
-    std::vector<base::NodeId> ids;
-    for (int index = 0; index < participants; ++index) ids.push_back(base::NodeId::of(std::string(1, static_cast<char>('A' + index))));
-    return ids;
-}
-
 std::string ClusterFile::identity_text() const { return fmt::format("{:016x}", identity); }
 
 std::string ClusterFile::host_name(std::string_view host) const { return fmt::format("{}.{}.indoubt.internal", host, identity_text()); }

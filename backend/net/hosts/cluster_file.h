@@ -3,7 +3,6 @@
 #pragma once
 #include <cstdint>
 #include <filesystem>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,6 +10,7 @@
 
 #include "base/ids.h"
 #include "base/result.h"
+#include "net/hosts/configuration.h"
 #include "net/security/tls.h"
 #include "net/security/tls_probe.h"
 
@@ -41,20 +41,13 @@ struct HostEntry {
 // Connections to etcd use the hosts' certificates, the certificates of an existing etcd, or no TLS (on loopback only).
 enum class EtcdSecurity : std::uint8_t { cluster, external, none };
 
-struct ClusterFile {
+struct ClusterFile : Configuration {
     std::uint64_t identity = 0;
-    std::string name = {};
-    std::string environment = "production";
-    std::string protocol = "2pc-pa";
-    int participants = 3;  // A, B, C and so on
-    int faults = 0;        // there are 2F+1 coordinators: T, T2, T3 and so on
-    std::int64_t prepare_timeout_ms = 10000;
     std::string owner_token_hash = {};
     std::vector<std::string> etcd_endpoints = {};  // HOST:PORT; empty without etcd
     EtcdSecurity etcd_security = EtcdSecurity::cluster;
     std::vector<HostEntry> hosts = {};
-    std::map<base::NodeId, std::string> accounts = {};  // the addresses of external accounts, which accounts/factory checks
-    std::filesystem::path directory = {};               // the absolute path of the folder with the file and the certificates
+    std::filesystem::path directory = {};  // the absolute path of the folder with the file and the certificates
 
     // Reads and validates the file. `path` may also name its folder.
     static base::Result<ClusterFile> read(const std::filesystem::path& path);
@@ -66,7 +59,6 @@ struct ClusterFile {
     std::string node_address(base::NodeId node) const;  // empty for an unknown node
     std::vector<std::string> gateway_addresses() const;
     std::vector<base::NodeId> coordinator_ids() const;
-    std::vector<base::NodeId> participant_ids() const;
 
     std::string identity_text() const;  // 16 hexadecimal digits
     // The DNS names in certificates. They are never looked up.

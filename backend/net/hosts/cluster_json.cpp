@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The JSON encoding of the cluster file.
+// The JSON encoding of the configuration and of the cluster file.
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <limits>
 #include <nlohmann/json.hpp>
 #include <set>
@@ -117,69 +118,116 @@ void decode_etcd(const Field& field, ClusterFile& cluster) {
     cluster.etcd_security = static_cast<EtcdSecurity>(found - etcd_security_names.begin());
 }
 
-void decode_accounts(const Field& field, ClusterFile& cluster) {
+template <class Decode>
+auto decode_participants(const Field& field, const Decode& decode) {
     field.require(field.value.is_object(), msg("expected an object in braces"));
+    std::map<base::NodeId, decltype(decode(field))> values;
     for (const auto& item : field.value.items()) {
         const auto node = base::NodeId::parse(item.key());
         field.require(node.ok(), msg("each key must be the name of a participant"));
-        cluster.accounts[*node] = field[item.key().c_str()].text();
+        values[*node] = decode(field[item.key().c_str()]);
     }
+    return values;
 }
 
-ClusterFile decode_cluster(const Field& root) {
+Bank decode_bank(const Field& field) {
+    field.allow_keys({"bic", "name"});
+    return typed_bank(field["bic"].text(), field["name"].text());
+}
+
+// `keys` are those that the document may have besides the configuration.
+void decode_configuration(const Field& root, std::vector<std::string> keys, Configuration& cluster) {
     if (root.has("version"))
         root["version"].require(root["version"].number() == format_version,
                                 msg("this release of Indoubt reads only version %1", format_version));
-    root.allow_keys({"version", "identity", "name", "environment", "protocol", "participants", "faults", "prepare_timeout_ms",
-                     "owner_token_hash", "etcd", "accounts", "hosts"});
-    const auto identity = parse_identity(root["identity"].text());
-    if (!identity) throw Malformed{identity.error().message};
-    ClusterFile cluster;
-    cluster.identity = *identity;
+    keys.insert(keys.end(), {"version", "name", "environment", "time_zone", "protocol", "cooperative", "participants", "faults",
+                             "colocated", "prepare_timeout_ms", "lock_timeout_ms", "demo_accounts", "banks", "accounts"});
+    root.allow_keys(keys);
     cluster.name = root["name"].text();
     cluster.environment = root["environment"].text();
     cluster.protocol = root["protocol"].text();
     cluster.participants = root["participants"].number();
     cluster.faults = root["faults"].number();
+    if (root.has("time_zone")) cluster.time_zone = root["time_zone"].text();
+    if (root.has("cooperative")) cluster.cooperative = root["cooperative"].flag();
+    if (root.has("colocated")) cluster.colocated = root["colocated"].flag();
     if (root.has("prepare_timeout_ms")) cluster.prepare_timeout_ms = root["prepare_timeout_ms"].number();
+    if (root.has("lock_timeout_ms")) cluster.lock_timeout_ms = root["lock_timeout_ms"].number();
+    if (root.has("demo_accounts")) cluster.demo_accounts = root["demo_accounts"].flag();
+    if (root.has("banks")) cluster.banks = decode_participants(root["banks"], decode_bank);
+    if (root.has("accounts")) cluster.accounts = decode_participants(root["accounts"], std::mem_fn(&Field::text));
+}
+
+Json encode_configuration(const Configuration& cluster) {
+    Json document{{"version", format_version},
+                  {"name", cluster.name},
+                  {"environment", cluster.environment},
+                  {"protocol", cluster.protocol},
+                  {"participants", cluster.participants},
+                  {"faults", cluster.faults},
+                  {"prepare_timeout_ms", cluster.prepare_timeout_ms}};
+    if (cluster.lock_timeout_ms != Configuration().lock_timeout_ms) document["lock_timeout_ms"] = cluster.lock_timeout_ms;
+    if (!cluster.time_zone.empty()) document["time_zone"] = cluster.time_zone;
+    if (cluster.cooperative) document["cooperative"] = true;
+    if (cluster.colocated) document["colocated"] = true;
+    if (!cluster.demo_accounts) document["demo_accounts"] = false;
+    for (const auto& [node, bank] : cluster.banks) document["banks"][node.name()] = {{"bic", bank.bic}, {"name", bank.name}};
+    for (const auto& [node, address] : cluster.accounts) document["accounts"][node.name()] = address;
+    return document;
+}
+
+ClusterFile decode_cluster(const Field& root) {
+    ClusterFile cluster;
+    decode_configuration(root, {"identity", "owner_token_hash", "etcd", "hosts"}, cluster);
+    const auto identity = parse_identity(root["identity"].text());
+    if (!identity) throw Malformed{identity.error().message};
+    cluster.identity = *identity;
     cluster.owner_token_hash = root["owner_token_hash"].text();
     if (root.has("etcd")) decode_etcd(root["etcd"], cluster);
-    if (root.has("accounts")) decode_accounts(root["accounts"], cluster);
     for (const Field& item : root["hosts"].items()) cluster.hosts.push_back(decode_host(item));
     if (const auto valid = cluster.validate(); !valid) throw Malformed{valid.error().message};
     return cluster;
 }
 
-}  // namespace
-
-base::Result<ClusterFile> ClusterFile::read(const std::filesystem::path& path) {
-    std::error_code error;
-    const auto file = std::filesystem::is_directory(path, error) ? path / file_names::cluster : path;
+template <class Document, class Decode>
+base::Result<Document> read_document(const std::filesystem::path& file, const Decode& decode) {
     const auto content = base::read_file(file, file_bytes_max);
     if (!content) return content.error();
     try {
         const Json document = parse_document(*content);
-        ClusterFile cluster = decode_cluster({document, {}});
-        cluster.directory = std::filesystem::canonical(std::filesystem::absolute(file, error).parent_path(), error);
-        return cluster;
+        return decode(Field{document, {}});
     } catch (const Malformed& malformed) {
         return base::invalid_argument(msg("%1: %2", file.string(), malformed.problem));
     }
 }
 
+}  // namespace
+
+base::Result<Configuration> Configuration::read(const std::filesystem::path& file) {
+    return read_document<Configuration>(file, [](const Field& root) {
+        Configuration cluster;
+        decode_configuration(root, {}, cluster);
+        if (const auto valid = cluster.validate(); !valid) throw Malformed{valid.error().message};
+        return cluster;
+    });
+}
+
+std::string Configuration::json() const { return encode_configuration(*this).dump(2) + "\n"; }
+
+base::Result<ClusterFile> ClusterFile::read(const std::filesystem::path& path) {
+    std::error_code error;
+    const auto file = std::filesystem::is_directory(path, error) ? path / file_names::cluster : path;
+    auto cluster = read_document<ClusterFile>(file, decode_cluster);
+    if (cluster) cluster->directory = std::filesystem::canonical(std::filesystem::absolute(file, error).parent_path(), error);
+    return cluster;
+}
+
 std::string ClusterFile::json() const {
-    Json document{{"version", format_version},
-                  {"identity", identity_text()},
-                  {"name", name},
-                  {"environment", environment},
-                  {"protocol", protocol},
-                  {"participants", participants},
-                  {"faults", faults},
-                  {"prepare_timeout_ms", prepare_timeout_ms},
-                  {"owner_token_hash", owner_token_hash}};
+    Json document = encode_configuration(*this);
+    document["identity"] = identity_text();
+    document["owner_token_hash"] = owner_token_hash;
     if (!etcd_endpoints.empty())
         document["etcd"] = {{"endpoints", etcd_endpoints}, {"tls", etcd_security_names.at(static_cast<std::size_t>(etcd_security))}};
-    for (const auto& [node, address] : accounts) document["accounts"][node.name()] = address;
     for (const HostEntry& host : hosts) {
         std::vector<std::string> nodes;
         for (const base::NodeId node : host.nodes) nodes.push_back(node.name());

@@ -5,6 +5,7 @@
 
 #include "base/bounded_read.h"
 #include "base/limits.h"
+#include "base/time_zone.h"
 #include "net/hosts/etcd_config.h"
 #include "net/hosts/file_names.h"
 #include "net/security/authority.h"
@@ -76,7 +77,10 @@ base::Result<ClusterFile> plan_cluster(const Setup& setup, const std::string& ow
     cluster.name = setup.name.value_or(cluster.directory.filename().string());
     cluster.environment = setup.environment;
     cluster.protocol = setup.protocol.value_or(etcd ? "etcd-2pc" : "2pc-pa");
-    cluster.participants = setup.participants;
+    cluster.participants = setup.participants.value_or(participants_for(setup.banks));
+    cluster.banks = setup.banks;
+    cluster.demo_accounts = setup.demo_accounts;
+    cluster.time_zone = setup.time_zone.value_or(base::machine_time_zone());
     cluster.faults = count >= 3 ? 1 : 0;
     cluster.prepare_timeout_ms = setup.prepare_timeout_ms;
     cluster.owner_token_hash = security::hash_of_token(owner_token);

@@ -18,7 +18,10 @@ struct Setup {
     bool etcd = false;                     // whether the first hosts run etcd members
     ExternalEtcd external_etcd = {};
     std::optional<int> gateways = {};
-    int participants = 3;
+    std::optional<int> participants = {};
+    Banks banks = {};
+    bool demo_accounts = true;
+    std::optional<std::string> time_zone = {};  // this machine's by default
     std::optional<std::string> protocol = {};
     std::string environment = "production";
     std::optional<std::string> name = {};      // the directory's name by default

@@ -3,28 +3,17 @@
 #include <algorithm>
 #include <set>
 
-#include "base/limits.h"
-#include "base/utf8.h"
-#include "engine/commit/machine.h"
 #include "net/hosts/cluster_file.h"
 #include "net/security/host_port.h"
 
 namespace indoubt::hosts {
 namespace {
 
-constexpr int faults_max = 2, port_max = 65535;
+constexpr int port_max = 65535;
 constexpr std::size_t hosts_max = 32;
 
 Text settings_problem(const ClusterFile& cluster) {
-    using base::limits::participants_max, base::limits::text_bytes_max;
-    if (cluster.name.empty() || cluster.name.size() > text_bytes_max || !base::valid_utf8(cluster.name))
-        return msg("name: must be 1 to %1 bytes of UTF-8", text_bytes_max);
-    if (!std::set<std::string>{"sandbox", "drill", "test", "production"}.contains(cluster.environment))
-        return msg("environment: '%1' is not sandbox, drill, test or production", cluster.environment);
-    if (cluster.participants < 1 || cluster.participants > participants_max)
-        return msg("participants: must be from 1 to %1", participants_max);
-    if (cluster.faults < 0 || cluster.faults > faults_max) return msg("faults: must be from 0 to %1", faults_max);
-    if (cluster.prepare_timeout_ms < 1) return msg("prepare timeout: must be at least 1 ms");
+    if (cluster.cooperative || cluster.colocated) return msg("cooperative and colocated are not available on several hosts");
     if (cluster.owner_token_hash.size() != 64 || cluster.owner_token_hash.find_first_not_of("0123456789abcdef") != std::string::npos)
         return msg("owner_token_hash: must be 64 hexadecimal digits in lower case");
     return {};
@@ -33,11 +22,7 @@ Text settings_problem(const ClusterFile& cluster) {
 Text protocol_problem(const ClusterFile& cluster) {
     if (cluster.protocol == "3pc")
         return msg("protocol: 3pc is not safe on several hosts, because it cannot tell a crash from a network partition");
-    if (cluster.protocol == "etcd-2pc") return cluster.etcd_endpoints.empty() ? msg("protocol: etcd-2pc requires etcd") : Text{};
-    const auto protocol = commit::find_protocol(cluster.protocol);
-    if (!protocol) return msg("protocol: %1", protocol.error().message);
-    if (!(*protocol)->payments)
-        return msg("protocol: '%1' is a deliberately incorrect protocol for teaching and cannot process payments", cluster.protocol);
+    if (cluster.protocol == "etcd-2pc" && cluster.etcd_endpoints.empty()) return msg("protocol: etcd-2pc requires etcd");
     return {};
 }
 
@@ -106,6 +91,7 @@ Text etcd_problem(const ClusterFile& cluster) {
 }  // namespace
 
 base::Result<> ClusterFile::validate() const {
+    if (auto valid = Configuration::validate(); !valid) return valid;
     for (const auto rule : {settings_problem, protocol_problem, hosts_problem, placement_problem, etcd_problem})
         if (Text problem = rule(*this); !problem.empty()) return base::invalid_argument(std::move(problem));
     return base::Ok{};

@@ -10,6 +10,7 @@
 
 #include "base/hash.h"
 #include "base/plain_text.h"
+#include "base/time_zone.h"
 #include "events/likeness.h"
 #include "payments/files/text.h"
 #include "view/export/csv_tables.h"
@@ -174,7 +175,7 @@ std::string statement_csv(const statements::Statement& statement) {
     std::int64_t balance = statement.opening_minor;
     for (const Entry& entry : statement.entries) {
         balance += entry.minor;
-        text += view::csv_row({entry.day, view::iso_time(entry.hlc, view::local_zone), decimal(entry.minor), statement.currency.code(),
+        text += view::csv_row({entry.day, view::iso_time(entry.hlc, base::business_offset), decimal(entry.minor), statement.currency.code(),
                                decimal(balance), entry.party, entry.party_account, entry.reference, entry.end_to_end_id, entry.uetr,
                                entry.xid.text()}) +
                 "\n";

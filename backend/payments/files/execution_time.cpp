@@ -8,6 +8,7 @@
 #include <regex>
 
 #include "base/plain_text.h"
+#include "base/time_zone.h"
 #include "payments/files/text.h"
 
 namespace indoubt::workload {
@@ -77,8 +78,8 @@ std::int64_t execution_ns(const std::string& date, std::string_view time) {
     fields.tm_hour = clock->hour;
     fields.tm_min = clock->minute - clock->offset_minutes.value_or(0);
     fields.tm_sec = clock->second;
-    fields.tm_isdst = -1;
-    return static_cast<std::int64_t>(clock->offset_minutes ? ::timegm(&fields) : std::mktime(&fields)) * 1'000'000'000;
+    const std::int64_t seconds = ::timegm(&fields);
+    return (clock->offset_minutes ? seconds : base::business_time_to_utc(seconds)) * 1'000'000'000;
 }
 
 }  // namespace indoubt::workload

@@ -6,7 +6,9 @@
 #include <ctime>
 
 #include "base/plain_text.h"
+#include "base/time_zone.h"
 #include "base/utf8.h"
+#include "events/likeness.h"
 
 namespace indoubt::workload {
 
@@ -91,24 +93,11 @@ std::optional<std::string> parse_date(std::string_view text) {
 }
 
 std::int64_t end_of_day_ns(std::string_view date) {
-    std::tm local{};
-    local.tm_year = number(date, 0, 4) - 1900;
-    local.tm_mon = number(date, 5, 2) - 1;
-    local.tm_mday = number(date, 8, 2);
-    local.tm_hour = 23;
-    local.tm_min = local.tm_sec = 59;
-    local.tm_isdst = -1;
-    return static_cast<std::int64_t>(std::mktime(&local)) * 1'000'000'000;
+    constexpr std::int64_t day_s = 86'400;
+    return base::business_time_to_utc((events::day_of(date).value_or(0) + 1) * day_s - 1) * 1'000'000'000;
 }
 
-std::string date_of_ns(std::int64_t utc_ns) {
-    const std::time_t at = std::chrono::floor<std::chrono::seconds>(std::chrono::nanoseconds(utc_ns)).count();
-    std::tm local{};
-    ::localtime_r(&at, &local);
-    char buffer[16];
-    std::strftime(buffer, sizeof buffer, "%Y-%m-%d", &local);
-    return buffer;
-}
+std::string date_of_ns(std::int64_t utc_ns) { return events::date_text(events::day_of_ns(utc_ns)); }
 
 std::string date_time_of_ns(std::int64_t utc_ns) {
     const std::time_t at = std::chrono::floor<std::chrono::seconds>(std::chrono::nanoseconds(utc_ns)).count();

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/account_number.h"
+#include "base/time_zone.h"
 #include "view/filter/filter_node.h"
 
 namespace indoubt::risk {
@@ -111,7 +112,7 @@ base::Result<Condition> hour_term(const FilterNode& term) {
     if (std::ranges::any_of(term.values, [](const FilterValue& value) { return value.low.value_or(0) > 23; }))
         return base::invalid_argument(msg("hour takes a number from 0 to 23"));
     return Condition([term](Subject& subject) {
-        const std::int64_t local_ns = view::shown_ns(subject.payment().at_ns, view::local_zone) + day_ns;
+        const std::int64_t local_ns = view::shown_ns(subject.payment().at_ns, base::business_offset) + day_ns;
         return in_range(term, {Measure::Kind::exact, local_ns % day_ns / hour_ns});
     });
 }

@@ -11,6 +11,7 @@
 
 #include "alerts/rules/gauge.h"
 #include "alerts/rules/payments.h"
+#include "base/time_zone.h"
 #include "service/history/journal.h"
 #include "service/history/payment_history.h"
 #include "view/filter/written_limit.h"
@@ -59,7 +60,7 @@ class Trial {
         m_trial.payments = m_gauge.counted();
         if (!m_trial.alerts.empty() && !m_gauge.worst().empty()) m_trial.alerts.back().text = m_gauge.worst();  // still firing
         m_trial.complete_until = view::earlier_of(m_trial.complete_until, bound);
-        m_trial.missing = view::incomplete_text(m_trial.complete_until, view::local_zone);
+        m_trial.missing = view::incomplete_text(m_trial.complete_until, base::business_offset);
         if (m_unfiltered != 0) {
             const Text left_out =
                 msg("payments that were rejected before they began are excluded, because only their count is stored: %1", m_unfiltered);
@@ -202,7 +203,7 @@ Result<RuleTrial> try_rule(Host& host, const rules::Rule& rule, const TrialLimit
     const std::int64_t until = host.now_ns();
     auto reading = host.history().read(PaymentHistory::Needs::payments, [&gone] { return gone.load(); });
     if (!reading) return reading.error();
-    view::PaymentQuery query{{}, {&reading->view(), reading->now_hlc(), view::local_zone, {}}, {view::SortField::begun, false}};
+    view::PaymentQuery query{{}, {&reading->view(), reading->now_hlc(), base::business_offset, {}}, {view::SortField::begun, false}};
     const auto start = trial_start(host, *reading, query, limits.from_ns != 0 ? limits.from_ns : until - week_ns, until);
     if (!start) return start.error();
     const std::int64_t from = *start;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "base/time_zone.h"
 #include "events/references.h"
 #include "service/host/host.h"
 #include "view/audit/order_result.h"
@@ -52,7 +53,7 @@ Result<std::set<ActionPlace>> imports_with_quoted_rows(HistoryReading& reading, 
 class AuditReader {
   public:
     AuditReader(Host& host, HistoryReading& reading, const view::OrderFilter& filter)
-        : m_host(host), m_reading(reading), m_filter(filter), m_context{&reading.view(), host.now_ns(), view::local_zone, {}} {}
+        : m_host(host), m_reading(reading), m_filter(filter), m_context{&reading.view(), host.now_ns(), base::business_offset, {}} {}
 
     // The action of this record with its result, if it matches.
     std::optional<view::GivenOrder> match(const events::Event& event) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/time_zone.h"
 #include "service/host/host.h"
 #include "view/filter/lookups.h"
 #include "view/fold/written_time.h"
@@ -48,7 +49,7 @@ Result<PaymentList> PaymentList::open(Host& host, ListQuery query, const read_mo
 
 // Clients write times as instants, so the zone is only a default.
 view::FilterContext PaymentList::context() const {
-    return {&m_reading.view(), m_reading.now_hlc(), view::local_zone, m_query.actor, &m_query.watched};
+    return {&m_reading.view(), m_reading.now_hlc(), base::business_offset, m_query.actor, &m_query.watched};
 }
 
 Result<> PaymentList::scan(std::uint64_t limit, const read_model::VisitPayment& visit) {

@@ -72,7 +72,7 @@ class Host {
     virtual PaymentHistory& history() = 0;
     virtual Journal& journal() = 0;
     virtual std::int64_t now_ns() const = 0;                              // quick; UTC, as hlc: how old things are
-    virtual events::Day today() const { return events::day_of_ns(now_ns()); }  // quick; of the computer's clock and zone, as people set them
+    virtual events::Day today() const { return events::day_of_ns(now_ns()); }  // quick; by the computer's clock, in the cluster's time zone
     virtual base::Clock& clock() const { return base::real_clock(); }     // quick; for deadlines, pauses and periodic tasks
 
     // Called before a request is answered. A host whose state other processes can change logs those changes here.

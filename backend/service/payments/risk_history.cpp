@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "base/time_zone.h"
 #include "storage/read_model/actions.h"
 
 namespace indoubt::operators {
@@ -36,7 +37,7 @@ Result<std::int64_t> scan_for_risk(HistoryReading& reading, std::int64_t after_n
     std::vector<risk::Observation> labels;
     std::int64_t complete_after_ns = risk::before_all_ns;
     std::size_t count = 0;
-    view::PaymentQuery query{{}, {&reading.view(), reading.now_hlc(), view::local_zone, {}}, {view::SortField::begun, true}};
+    view::PaymentQuery query{{}, {&reading.view(), reading.now_hlc(), base::business_offset, {}}, {view::SortField::begun, true}};
     const auto take = [&](const view::TransactionPtr& row) {
         const bool beyond_limit = count >= risk::history_payments_max;
         if (beyond_limit && row->begun_hlc <= after_ns) return false;
@@ -71,7 +72,7 @@ std::optional<risk::Observation> observe_accepted(const events::Payment& payment
 
 Text risk_limit_text(std::int64_t complete_after_ns) {
     return msg("only the latest %1 payments are used, which go back to %2", risk::history_payments_max,
-               view::time_text(complete_after_ns, view::local_zone));
+               view::time_text(complete_after_ns, base::business_offset));
 }
 
 }  // namespace

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
-#include <ctime>
 #include <utility>
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "base/time_zone.h"
 #include "engine/runtime/external_accounts.h"
 #include "events/likeness.h"
 #include "payments/clearing/accounts.h"
@@ -66,9 +66,8 @@ Result<> names_are_free(const view::View& view, NodeId agent) {
 }
 
 int minute_of_day(std::int64_t now_ns) {
-    const auto at = static_cast<std::time_t>(now_ns / 1'000'000'000);
-    std::tm local{};
-    return ::localtime_r(&at, &local) ? local.tm_hour * 60 + local.tm_min : 0;
+    const std::int64_t at = now_ns / 1'000'000'000;
+    return static_cast<int>((at + base::business_offset(at)) / 60 % 1440);
 }
 
 // The result of the first payment that was aborted or is undecided, or null if all are committed.

@@ -75,9 +75,7 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
     for (const LogFile& log : source.logs) {
         SavedLog saved;
         saved.node = log.node;
-        const auto on_progress = [&](std::uint64_t records) {
-            if (progress) progress(before + records);
-        };
+        const auto on_progress = [&](std::uint64_t records) { return !progress || progress(before + records); };
         const auto copy = storage::copy_log(log.path, source.hlc, (directory / saved.file()).string(), on_progress);
         if (!copy) return base::Error{copy.error().code, "node " + log.node.name() + ": " + copy.error().message, copy.error().reason};
         before += copy->last_lsn;
@@ -104,7 +102,8 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
     for (const auto& [name, sum] :
          {std::pair(std::string_view(storage::users_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
           std::pair(std::string_view(storage::types_file), &manifest.types),
-          std::pair(std::string_view(storage::risk_file), &manifest.risk), std::pair(subscriptions::file_name, &manifest.subscriptions)}) {
+          std::pair(std::string_view(storage::risk_file), &manifest.risk), std::pair(subscriptions::file_name, &manifest.subscriptions),
+          std::pair(std::string_view(storage::configuration_file), &manifest.configuration)}) {
         const auto copied = copy_beside(name, source.data_directory, directory);
         if (!copied) return copied.error();
         *sum = *copied;
@@ -142,6 +141,8 @@ base::Result<> put_service_files(const Manifest& manifest, const std::filesystem
     if (auto put = put_journal(manifest, directory, data); !put) return put;
     if (manifest.people)
         if (auto copied = copy_beside(storage::users_file, directory, data); !copied) return copied.error();
+    if (manifest.configuration)
+        if (auto copied = copy_beside(storage::configuration_file, directory, data); !copied) return copied.error();
     if (manifest.risk)
         if (auto copied = copy_beside(storage::risk_file, directory, data); !copied) return copied.error();
     if (manifest.types)
@@ -158,10 +159,10 @@ base::Result<> put_service_files(const Manifest& manifest, const std::filesystem
 base::Result<> make_empty(const std::filesystem::path& directory) {
     std::error_code code;
     if (std::filesystem::exists(directory, code) && !std::filesystem::is_directory(directory, code))
-        return base::failed_precondition(base::verbatim(directory.string() + " is a file; specify a new or empty directory"));
+        return base::failed_precondition(msg("%1 is a file; specify a new or empty directory", directory.string()));
     if (std::filesystem::exists(directory, code) && !std::filesystem::is_empty(directory, code))
-        return base::failed_precondition(base::verbatim("the directory " + directory.string() +
-                                                        " is not empty and will not be overwritten; specify a new or empty directory"));
+        return base::failed_precondition(
+            msg("the directory %1 is not empty and will not be overwritten; specify a new or empty directory", directory.string()));
     return security::make_private_directory(directory);
 }
 
@@ -190,8 +191,9 @@ std::vector<LogFile> logs_of(const Manifest& manifest, const std::filesystem::pa
 
 base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
     if (!is_backup(directory))
-        return base::data_loss(base::verbatim("there is no backup in " + directory.string() + ": the file " + storage::manifest_file +
-                                              " is missing; the backup did not finish, or this is the wrong directory"));
+        return base::data_loss(
+            msg("there is no backup in %1: the file %2 is missing; the backup did not finish, or this is the wrong directory",
+                directory.string(), storage::manifest_file));
     constexpr std::size_t manifest_bytes_max = std::size_t{1} << 20;
     const auto text = base::read_file((directory / storage::manifest_file).string(), manifest_bytes_max);
     if (!text) return base::data_loss(text.error().message);
@@ -203,27 +205,26 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
         const auto sum = sum_of(file);
         if (!sum) return base::data_loss("the backup is incomplete: " + sum.error().message);
         if (sum->bytes != log.bytes || sum->checksum != log.checksum)
-            return base::data_loss(
-                base::verbatim("the backup is damaged: " + file.string() + " has changed since it was written; use another backup"));
+            return base::data_loss(msg("the backup is damaged: %1 has changed since it was written; use another backup", file.string()));
     }
     for (const auto& [name, written] :
          {std::pair(std::string_view(storage::users_file), manifest->people), std::pair(rules::book_file, manifest->rules),
           std::pair(std::string_view(storage::types_file), manifest->types),
           std::pair(std::string_view(storage::risk_file), manifest->risk), std::pair(subscriptions::file_name, manifest->subscriptions),
-          std::pair(std::string_view(storage::journal_file), manifest->journal)}) {
+          std::pair(std::string_view(storage::journal_file), manifest->journal),
+          std::pair(std::string_view(storage::configuration_file), manifest->configuration)}) {
         if (!written) continue;
         const auto file = directory / name;
         const auto sum = sum_of(file);
         if (!sum) return base::data_loss("the backup is incomplete: " + sum.error().message);
         if (*sum != *written)
-            return base::data_loss(
-                base::verbatim("the backup is damaged: " + file.string() + " has changed since it was written; use another backup"));
+            return base::data_loss(msg("the backup is damaged: %1 has changed since it was written; use another backup", file.string()));
     }
     return manifest;
 }
 
 base::Result<Manifest> restore(const std::filesystem::path& directory, const std::filesystem::path& data,
-                               const std::optional<HostPart>& host) {
+                               const std::optional<HostPart>& host, const Progress& progress) {
     auto manifest = check_backup(directory);
     if (!manifest) return manifest;
     const auto random = security::make_identity();
@@ -232,9 +233,12 @@ base::Result<Manifest> restore(const std::filesystem::path& directory, const std
     const auto fill = [&]() -> base::Result<> {
         if (auto begun = security::write_private_file(data / storage::restored_file, std::string(storage::restoring_word) + "\n"); !begun)
             return begun;
-        for (const SavedLog& log : manifest->logs)
-            if (!host || std::ranges::count(host->nodes, log.node) != 0)
-                if (auto put = put_log(directory, log, data, *random); !put) return put;
+        std::uint64_t records = 0;
+        for (const SavedLog& log : manifest->logs) {
+            if (host && std::ranges::count(host->nodes, log.node) == 0) continue;
+            if (auto put = put_log(directory, log, data, *random); !put) return put;
+            if (progress && !progress(records += log.last_lsn)) return base::unavailable(msg("the request was cancelled"));
+        }
         if (!host || host->gateway)
             if (auto put = put_service_files(*manifest, directory, host ? data / "gateway" : data); !put) return put;
         if (host)

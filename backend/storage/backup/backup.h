@@ -23,7 +23,7 @@ struct Source {
     std::uint64_t identity = 0;
     std::string name;  // of the cluster
 };
-using Progress = std::function<void(std::uint64_t records)>;
+using Progress = std::function<bool(std::uint64_t records)>;  // false cancels the work
 
 // `directory` must be new or empty, and a failed backup leaves nothing in it. Errors: FAILED_PRECONDITION if it is not empty, DATA_LOSS if
 // no log can be read.
@@ -44,7 +44,7 @@ struct HostPart {
 
 // `data` must be new or empty. The restored nodes use incarnations that the original will not reach, so that no XID is issued by both.
 base::Result<Manifest> restore(const std::filesystem::path& directory, const std::filesystem::path& data,
-                               const std::optional<HostPart>& host = std::nullopt);
+                               const std::optional<HostPart>& host = std::nullopt, const Progress& progress = {});
 
 // Creates a directory that only its owner can access, and fails if it exists and is not empty.
 base::Result<> make_empty(const std::filesystem::path& directory);

@@ -37,7 +37,7 @@ struct Manifest {
     std::int64_t hlc = 0;        // the time of the cut; ns, UTC
     std::uint64_t identity = 0;  // of the cluster
     std::string name;            // of the cluster
-    std::string protocol;        // the line in the data directory's protocol file
+    std::string protocol;        // only in backups of released versions, which have no configuration
     std::vector<SavedLog> logs;
     std::optional<FileSum> people = {};   // users; absent if only the owner has access
     std::optional<FileSum> rules = {};    // alert rules; absent if there are none, or in older backups
@@ -45,7 +45,7 @@ struct Manifest {
     std::optional<FileSum> journal = {};  // absent in older backups, or if it was damaged
     std::string journal_damage = {};      // why the journal could not be saved
     std::optional<FileSum> subscriptions = {};
-    std::optional<FileSum> risk = {};
+    std::optional<FileSum> risk = {}, configuration = {};
     std::vector<base::NodeId> damaged() const;
 };
 

@@ -12,7 +12,7 @@ namespace indoubt::backup {
 
 namespace {
 
-constexpr std::size_t batch_records = 2048, progress_records = 50'000;
+constexpr std::size_t batch_records = 2048, progress_records = 10'000;
 
 // One node's log, from its first record to its last.
 class Stream {
@@ -193,7 +193,8 @@ Verdict verify(const std::vector<LogFile>& logs, const VerifyOptions& options) {
         together.hear(*stream->next());
         stream->take();
         if (!stream->next()) end(*stream);
-        if (++heard % progress_records == 0 && options.progress) options.progress(heard);
+        if (++heard % progress_records == 0 && options.progress && !options.progress(heard))
+            return {{}, {}, {"the verification was cancelled"}};
     }
     together.finish();
 

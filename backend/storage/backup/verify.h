@@ -51,7 +51,7 @@ struct Verdict {
 struct VerifyOptions {
     // For a running cluster: ignore records after this time.
     std::optional<std::int64_t> until_hlc;
-    std::function<void(std::uint64_t records)> progress;  // called periodically
+    std::function<bool(std::uint64_t records)> progress;  // called periodically; false cancels, and the verdict then has a problem
 };
 Verdict verify(const std::vector<LogFile>& logs, const VerifyOptions& options);
 

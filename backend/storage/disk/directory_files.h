@@ -6,14 +6,15 @@
 
 namespace indoubt::storage {
 
-inline constexpr const char* cluster_lock_file = "cluster.lock";  // held by the process whose cluster runs on the directory
-inline constexpr const char* protocol_file = "protocol";          // the default commit protocol at the cluster's last start
-inline constexpr const char* users_file = "people.json";          // users, their tokens and permissions (service/access/users.h)
-inline constexpr const char* types_file = "types.txt";            // user-defined payment types (service/payments/type_registry.h)
-inline constexpr const char* risk_file = "risk.txt";              // the risk rules (service/payments/risk_control.h)
-inline constexpr const char* manifest_file = "backup";            // marks a backup, which is not a data directory
-inline constexpr const char* restored_file = "restored";          // the time and origin of the backup that was restored here
-inline constexpr const char* restoring_word = "unfinished";       // its contents while the restore is in progress
+inline constexpr const char* cluster_lock_file = "cluster.lock";         // held by the process whose cluster runs on the directory
+inline constexpr const char* configuration_file = "configuration.json";  // net/hosts/configuration.h
+inline constexpr const char* protocol_file = "protocol";                 // the default commit protocol, in released versions
+inline constexpr const char* users_file = "people.json";                 // users, their tokens and permissions (service/access/users.h)
+inline constexpr const char* types_file = "types.txt";                   // user-defined payment types (service/payments/type_registry.h)
+inline constexpr const char* risk_file = "risk.txt";                     // the risk rules (service/payments/risk_control.h)
+inline constexpr const char* manifest_file = "backup";                   // marks a backup, which is not a data directory
+inline constexpr const char* restored_file = "restored";                 // the time and origin of the backup that was restored here
+inline constexpr const char* restoring_word = "unfinished";              // its contents while the restore is in progress
 
 std::string first_line(const std::filesystem::path& file);  // empty if the file does not exist
 

@@ -103,7 +103,7 @@ base::Result<> finish_copy(const std::string& path, LogCopy& copy) {
 }
 
 // `damage` describes what the copy lacks.
-base::Result<LogCopy> copy_source(Source& from, const std::string& to_path, const std::function<void(std::uint64_t)>& progress) {
+base::Result<LogCopy> copy_source(Source& from, const std::string& to_path, const std::function<bool(std::uint64_t)>& progress) {
     auto to = make_log(to_path);
     if (!to.ok()) return to.error();
     LogCopy copy;
@@ -124,7 +124,7 @@ base::Result<LogCopy> copy_source(Source& from, const std::string& to_path, cons
 }  // namespace
 
 base::Result<LogCopy> copy_log(const std::string& from_path, std::int64_t until_hlc, const std::string& to_path,
-                               const std::function<void(std::uint64_t)>& progress) {
+                               const std::function<bool(std::uint64_t)>& progress) {
     const FileLock remembered = FileLock::look(from_path);  // read first, because the node may keep writing
     LogCopy copy;
     if (auto source = open_source(from_path, until_hlc, remembered.durable_lsn()); !source.ok()) {

@@ -21,7 +21,7 @@ struct LogCopy {
 // Omits the records after `until_hlc`, and verifies all others. For a damaged log, the copy holds the readable prefix. `to` is a new file
 // that only its owner can access, and is on disk on return. Fails if it cannot be written.
 base::Result<LogCopy> copy_log(const std::string& from, std::int64_t until_hlc, const std::string& to,
-                               const std::function<void(std::uint64_t records)>& progress);
+                               const std::function<bool(std::uint64_t records)>& progress);
 
 // An incarnation number for a copy that runs beside its original. The original will not reach it, so the two never issue the same XID. An
 // XID has room for 2^24 incarnations; each copy of a copy uses at most a sixteenth of the remaining range.

@@ -70,7 +70,7 @@ base::Result<> sync_log(const std::string& path) {
 }
 
 base::Result<CopiedRecords> copy_records(Connection& from, Connection& to, const std::function<bool(const StoredRecord&)>& wants,
-                                         const std::function<void(std::uint64_t)>& progress) {
+                                         const std::function<bool(std::uint64_t)>& progress) {
     auto writer = StreamWriter::prepare(to, LogOptions().stream_records);
     if (!writer.ok()) return writer.error();
     CopiedRecords copied;
@@ -88,7 +88,7 @@ base::Result<CopiedRecords> copy_records(Connection& from, Connection& to, const
         if (auto done = to.execute("COMMIT"); !done.ok()) return done.error();
         if (!read.ok()) copied.problem = read.error().message.english();
         more = copied.last_lsn == end;
-        if (progress) progress(copied.last_lsn);
+        if (progress && !progress(copied.last_lsn)) return base::unavailable(msg("the request was cancelled"));
     }
     return copied;
 }

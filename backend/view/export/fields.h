@@ -283,6 +283,7 @@ constexpr void visit_fields(V& v, In<V, ClusterFacts>& x) {
     v.name(4, "trace", x.trace);
     v.flag(6, "faults_allowed", x.faults_allowed);
     v.plain(7, "prepare_timeout_ms", x.prepare_timeout_ms);
+    v.text(16, "time_zone", x.time_zone);
 }
 
 template <class V>

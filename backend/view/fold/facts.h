@@ -53,6 +53,7 @@ struct ClusterFacts {
     std::string address, data_directory, trace;  // trace: off, sampled, all
     bool faults_allowed = true;
     std::int64_t prepare_timeout_ms = 0;
+    std::string time_zone = {};  // of business dates; empty: the local time of its hosts
 };
 
 struct FaultFacts {

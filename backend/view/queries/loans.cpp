@@ -27,7 +27,8 @@ void collect_from(Loan& loan, std::uint32_t next, const std::string& today) {
 }  // namespace
 
 std::string_view word(LoanState state) {
-    constexpr std::array names{"quoted", "scheduled", "failed", "active", "overdue", "stopped", "repaid", "unknown"};
+    constexpr std::array names{translatable("quoted"),  translatable("scheduled"), translatable("failed"), translatable("active"),
+                               translatable("overdue"), translatable("stopped"),   translatable("repaid"), translatable("unknown")};
     return names.at(static_cast<std::size_t>(state));
 }
 

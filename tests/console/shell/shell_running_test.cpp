@@ -26,6 +26,8 @@ class ShellRunningTest : public QObject {
     Q_OBJECT
 
   private slots:
+    void init() { std::filesystem::remove(client::contexts_file()); }
+
     void a_running_cluster_is_offered_and_watched() {
         tests::LiveCluster cluster;
         QVERIFY(cluster.start());
@@ -33,12 +35,12 @@ class ShellRunningTest : public QObject {
         QVERIFY(paid.ok());
         console::shell::MainWindow window(asTyped({}));
         window.show();
-        QCOMPARE(window.findChild<QLabel*>(QStringLiteral("startPage.title"))->text(), QStringLiteral("A cluster is already running"));
+        QCOMPARE(window.findChild<QLabel*>(QStringLiteral("startPage.title"))->text(), QStringLiteral("Open a cluster"));
         QVERIFY(!window.host()->busy() && runningButton(window, "oneMore")->isVisible() && !runningButton(window, "retry")->isVisible());
         auto* watch = runningButton(window, "running.1");
         QVERIFY(watch && watch->isVisible() && watch->accessibleName().contains(QString::fromStdString(cluster.path())));
         window.speak(console::shell::Language::Chinese);
-        QCOMPARE(window.findChild<QLabel*>(QStringLiteral("startPage.title"))->text(), QStringLiteral("已有一个集群正在运行"));
+        QCOMPARE(window.findChild<QLabel*>(QStringLiteral("startPage.title"))->text(), QStringLiteral("打开集群"));
         window.speak(console::shell::Language::English);
         QTest::mouseClick(runningButton(window, "running.1"), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(window.live(), 10000);

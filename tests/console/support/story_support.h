@@ -51,6 +51,13 @@ class ConsoleUnderTest {
         m_window->resize({1440, 900});
         m_window->show();
     }
+    // As `indoubt` with these arguments, in the current home directory.
+    explicit ConsoleUnderTest(const QStringList& arguments) {
+        qputenv("XDG_RUNTIME_DIR", m_directory.path().toUtf8());
+        m_window = std::make_unique<console::shell::MainWindow>(console::shell::parseOptions(QStringList{"indoubt"} + arguments).value());
+        m_window->resize({1280, 720});
+        m_window->show();
+    }
     ~ConsoleUnderTest() { m_window.reset(); }
 
     bool untilLive() {

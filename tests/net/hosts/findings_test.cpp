@@ -19,7 +19,7 @@ class FindingsTest : public QObject {
     }
     security::TlsProbe& probe() { return m_seen.probes.at("127.0.0.1:7401"); }
 
-    const hosts::ClusterFile m_cluster{.etcd_endpoints = {"127.0.0.1:7402"}, .hosts = {{"h1", "127.0.0.1", 7400, true}}};
+    const hosts::ClusterFile m_cluster{{}, 0, {}, {"127.0.0.1:7402"}, {}, {{"h1", "127.0.0.1", 7400, true}}};
     cli::health::Observations m_seen;
 
   private slots:

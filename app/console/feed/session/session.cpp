@@ -87,6 +87,18 @@ void Session::setCluster(theme::Environment environment, const QString& name, bo
     emit preferencesChanged();
 }
 
+void Session::leaveCluster() {
+    m_users = {{}, {}, {{}, true, true, true}, true, true};
+    m_environment = theme::Environment::Sandbox;
+    m_cluster.clear();
+    m_person = sandboxPerson();
+    if (m_role == Role::Operator) m_role = sandboxRole();
+    m_watched = std::make_shared<const Watched>();
+    emit personChanged();
+    emit clusterChanged();
+    emit watchedChanged();
+}
+
 void Session::setUsers(const view::Users& people) {
     if (people == m_users) return;
     m_users = people;

@@ -49,6 +49,7 @@ class Session : public QObject {
     // No real money moves here, so the console may propose payments and skip confirmations.
     bool isPractice() const { return m_environment == theme::Environment::Sandbox || m_environment == theme::Environment::Drill; }
     void setCluster(theme::Environment environment, const QString& name, bool faultsAllowed);
+    void leaveCluster();  // forgets its users and watched payments
     bool faultsAllowed() const { return m_faultsAllowed; }  // as the service says; it refuses them by itself, too
     bool endsWithWindow() const { return m_endsWithWindow; }  // the console has started the cluster for itself
     void setEndsWithWindow(bool ends) { m_endsWithWindow = ends; }

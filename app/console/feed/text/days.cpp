@@ -3,7 +3,10 @@
 
 #include <QCoreApplication>
 #include <QDate>
+#include <QDateTime>
 #include <QLocale>
+
+#include "events/likeness.h"
 
 namespace indoubt::console::feed {
 
@@ -23,12 +26,14 @@ QString dayAs(std::string_view day, bool year) {
 
 }  // namespace
 
+QDate businessToday() { return QDate(1970, 1, 1).addDays(events::day_of_ns(QDateTime::currentMSecsSinceEpoch() * 1'000'000)); }
+
 QString dayText(std::string_view day) { return dayAs(day, true); }
 
 QString dayShort(std::string_view day) {
     constexpr int half_a_year = 180;
     const QDate date = QDate::fromString(QString::fromUtf8(day.data(), static_cast<qsizetype>(day.size())), Qt::ISODate);
-    return dayAs(day, !date.isValid() || std::abs(QDate::currentDate().daysTo(date)) >= half_a_year);
+    return dayAs(day, !date.isValid() || std::abs(businessToday().daysTo(date)) >= half_a_year);
 }
 
 }  // namespace indoubt::console::feed

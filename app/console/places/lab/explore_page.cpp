@@ -137,7 +137,7 @@ QWidget* ExplorePage::makeSettings(QWidget* parent) {
     m_choice = protocolBox(box);
     m_choice->setObjectName(QStringLiteral("explore.choice"));
     m_choice->setMinimumContentsLength(20);
-    form->addRow(tr("&Protocol"), m_choice);
+    form->addRow(tr("Pro&tocol"), m_choice);
     const auto number = [&](const char* name, const QString& label, const QString& accessible, int least, int most, int value) {
         auto* made = new QSpinBox(box);
         made->setObjectName(QLatin1String(name));
@@ -148,10 +148,10 @@ QWidget* ExplorePage::makeSettings(QWidget* parent) {
         return made;
     };
     m_participants = number("explore.participants", tr("Pa&rticipants"), tr("Participants"), 1, 6, 2);
-    m_faults = number("explore.faults", tr("&Faults tolerated, F"), tr("Faults tolerated, with 2F+1 acceptors or replicas"), 0, 2, 0);
-    m_crashes = number("explore.crashes", tr("&Crashes"), tr("Total crashes across all nodes"), 0, 15, 1);
-    m_restarts = number("explore.restarts", tr("R&estarts"), tr("Total restarts across all nodes"), 0, 15, 1);
-    m_ballots = number("explore.ballots", tr("Max. &ballot or term"), tr("Maximum ballot or term"), 1, 9, 3);
+    m_faults = number("explore.faults", tr("Fa&ults tolerated, F"), tr("Faults tolerated, with 2F+1 acceptors or replicas"), 0, 2, 0);
+    m_crashes = number("explore.crashes", tr("Crashes"), tr("Total crashes across all nodes"), 0, 15, 1);
+    m_restarts = number("explore.restarts", tr("Restarts"), tr("Total restarts across all nodes"), 0, 15, 1);
+    m_ballots = number("explore.ballots", tr("Ma&x. ballot or term"), tr("Maximum ballot or term"), 1, 9, 3);
     m_detector = new QComboBox(box);
     m_detector->setObjectName(QStringLiteral("explore.detector"));
     m_detector->setAccessibleName(tr("Failure detector"));
@@ -171,7 +171,7 @@ QWidget* ExplorePage::makeSettings(QWidget* parent) {
     };
     m_cooperative = check("explore.cooperative", tr("Cooper&ative termination"), false);
     m_readOnly = check("explore.readOnly", tr("Last branch is read-&only"), false);
-    m_shortest = check("explore.shortest", tr("Find the s&hortest trace"), false);
+    m_shortest = check("explore.shortest", tr("F&ind the shortest trace"), false);
     m_shortest->setToolTip(tr("Skips the guided search for violations. This can take minutes."));
     m_classify = check("explore.classify", tr("Sho&w blocked nodes"), true);
     m_classify->setToolTip(tr("Makes several more passes over the explored states. This step cannot be cancelled."));

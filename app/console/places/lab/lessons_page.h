@@ -15,13 +15,13 @@ class LessonsPage : public widgets::Surface {
   public:
     LessonsPage(const feed::Context& context, QWidget* parent);
     void activate();
+    void open(const std::string& nameOrPath);
     QList<QWidget*> regions() const;
 
   private:
     void listCourse();
     void openSelected();
     void chooseFile();
-    void open(const std::string& nameOrPath);
 
     feed::Context m_context;
     widgets::PaneHead* m_head;

@@ -1,19 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/watch/subscriptions_page.h"
 
+#include <QPushButton>
 #include <QVBoxLayout>
 #include <algorithm>
 
 #include "client/api/feed_calls.h"
 #include "events/alert_names.h"
+#include "feed/actions/may_order.h"
 #include "feed/text/cause_words.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "messaging/outbox/subscription_text.h"
+#include "places/watch/subscription_dialog.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 
 namespace indoubt::console::watch {
@@ -66,11 +70,41 @@ SubscriptionsPage::SubscriptionsPage(const feed::Context& context, QWidget* pare
     auto* column = theme::tight<QVBoxLayout>(this);
     column->addWidget(m_head);
     column->addWidget(m_table, 1);
+    addButtons();
     connect(context.session, &feed::Session::clusterChanged, this, [this] {
         m_list.clear();
         m_rows->setRows({});
         emit refreshed();
     });
+}
+
+void SubscriptionsPage::addButtons() {
+    using Action = outbox::SubscriptionAction;
+    for (const Action action : {Action::add, Action::pause, Action::resume, Action::rewind, Action::remove}) {
+        auto* button = widgets::secondaryButton(SubscriptionDialog::verb(action) + QStringLiteral("..."), m_head, true);
+        button->setObjectName(QStringLiteral("subscriptions.action.%1").arg(static_cast<int>(action)));
+        m_head->addRight(button);
+        m_buttons[action] = button;
+        connect(button, &QPushButton::clicked, this, [this, action] {
+            auto* dialog = new SubscriptionDialog(m_context, action, m_rows->keyAt(m_table->currentIndex().row()), window());
+            connect(dialog, &QDialog::accepted, this, &SubscriptionsPage::refresh);
+            dialog->open();
+        });
+    }
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentChanged, this, &SubscriptionsPage::showButtons);
+    showButtons();
+}
+
+void SubscriptionsPage::showButtons() {
+    using Action = outbox::SubscriptionAction;
+    const auto selected =
+        std::ranges::find(m_list, m_rows->keyAt(m_table->currentIndex().row()).toStdString(), &outbox::Subscription::name);
+    const bool paused = selected != m_list.end() && selected->state == outbox::SubscriptionState::paused;
+    const QString off = feed::whyNoOrder(m_context, &view::Person::act);
+    for (const auto& [action, button] : m_buttons)
+        feed::allow(button, !off.isEmpty() || action == Action::add || selected != m_list.end() ? off : tr("Select a subscription first"));
+    m_buttons.at(Action::pause)->setVisible(!paused);
+    m_buttons.at(Action::resume)->setVisible(paused);
 }
 
 QList<QWidget*> SubscriptionsPage::regions() const { return {m_table}; }
@@ -108,10 +142,12 @@ void SubscriptionsPage::showList() {
     }
     m_rows->setRows(rows);
     m_empty->setVisible(rows.isEmpty());
+    showButtons();
     if (m_problem.isEmpty()) {
         m_head->setRemark(tr("current state"));
-        m_empty->setText(tr("No subscriptions."),
-                         tr("To publish events to other systems, add one with %1.").arg(QStringLiteral("indoubtctl subscription add")));
+        m_empty->setText(
+            tr("No subscriptions."),
+            tr("A subscription stores how far %1 has sent the events to another system.").arg(QStringLiteral("indoubtctl publish")));
     } else {
         m_head->setRemark(rows.isEmpty() ? QString() : tr("last known state; cannot refresh"));
         m_empty->setText(tr("Cannot list the subscriptions."), m_problem);

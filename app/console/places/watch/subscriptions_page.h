@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The page of Watch that lists the subscriptions with their state and lag.
+// The page of Watch that lists the subscriptions with their state and lag, and changes them.
 #pragma once
 #include <QWidget>
+#include <map>
 #include <vector>
 
 #include "feed/stream/place.h"
 #include "messaging/outbox/subscription.h"
 #include "ui/widgets/fwd.h"
+
+class QPushButton;
 
 namespace indoubt::console::watch {
 
@@ -22,6 +25,8 @@ class SubscriptionsPage : public QWidget {
     void refreshed();
 
   private:
+    void addButtons();
+    void showButtons();
     void showList();
     feed::Context m_context;
     widgets::PaneHead* m_head;
@@ -29,6 +34,7 @@ class SubscriptionsPage : public QWidget {
     widgets::DataTable* m_table;
     widgets::EmptyState* m_empty;
     std::vector<outbox::Subscription> m_list;
+    std::map<outbox::SubscriptionAction, QPushButton*> m_buttons;
     QString m_problem;
     bool m_requesting = false;
 };

@@ -185,6 +185,7 @@ void WatchPlace::addSubscriptions() {
     });
     const auto open = [this] {
         this->context().navigator->open(id());
+        m_pages->setLabel(Subscriptions, tr("Subscriptions"));
         openPage(Subscriptions);
     };
     context().commands->add(this, {QStringLiteral("watch.subscriptions"), tr("Subscriptions and their lag"), tr("Watch"), {}, theme::Glyph::Send, open, {}});

@@ -13,17 +13,27 @@ CloseGuard::CloseGuard(Parts& parts, const ClusterConnection& cluster, QWidget* 
     : QObject(window), m_parts(parts), m_cluster(cluster), m_window(window) {}
 
 bool CloseGuard::mayClose() {
-    if (m_confirmed) return true;
+    return m_confirmed || !ask([this] { closeWithoutAsking(); });
+}
+
+void CloseGuard::leave(std::function<void()> then) {
+    if (!ask(std::move(then))) m_then();
+}
+
+bool CloseGuard::ask(std::function<void()> then) {
+    m_then = std::move(then);
     if (m_parts.file.busy())
         askAboutFile();
     else if (m_parts.executor.ordersToGo() > 0)
         askAboutBulkAction();
-    else if (const auto payments = leftInDoubt(); payments > 0)
-        askAboutInDoubt(payments);
+    else if (const auto payments = leftInDoubt(); payments > 0 || stopsRealWork())
+        askAboutCluster(payments);
     else
-        return true;
-    return false;
+        return false;
+    return true;
 }
+
+void CloseGuard::askNext() { leave(m_then); }
 
 void CloseGuard::closeWithoutAsking() {
     m_confirmed = true;
@@ -35,6 +45,10 @@ std::uint64_t CloseGuard::leftInDoubt() const {
     if (!m_cluster.live() || !m_cluster.bundled() || m_parts.feed.outOfTouch()) return 0;
     const auto counters = m_parts.feed.newest().counters(m_parts.feed.liveHlc());
     return std::max({counters.stuck, counters.blocked, counters.not_delivered});
+}
+
+bool CloseGuard::stopsRealWork() const {
+    return m_cluster.live() && m_cluster.bundled() && m_parts.session.environment() == theme::Environment::Production;
 }
 
 // Returns null if that dialog is open already.
@@ -61,8 +75,9 @@ void CloseGuard::askAboutFile() {
         dialog->setBusy(true, tr("Finishing the work in progress..."));
         connect(&file, &imports::FileRun::changed, dialog, [this, dialog, &file] {
             if (file.busy()) return;
+            disconnect(&file, nullptr, dialog, nullptr);
             dialog->accept();
-            m_window->close();
+            askNext();
         });
         file.stop();
     });
@@ -85,27 +100,28 @@ void CloseGuard::askAboutBulkAction() {
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, &executor] {
         disconnect(&executor, nullptr, dialog, nullptr);
         dialog->setBusy(true, tr("Finishing the work in progress..."));
-        const auto leave = [this, dialog, &executor] {
+        const auto proceed = [this, dialog, &executor] {
             if (executor.ordersToGo() > 0 || !dialog->isVisible()) return;
             dialog->accept();
-            m_window->close();  // this asks any remaining question
+            askNext();
         };
         // The connection is queued so that the bulk action reports its result first.
-        connect(&executor, &feed::Executor::ordersChanged, dialog, leave, Qt::QueuedConnection);
+        connect(&executor, &feed::Executor::ordersChanged, dialog, proceed, Qt::QueuedConnection);
         executor.stopOrders();
     });
     dialog->open();
 }
 
-void CloseGuard::askAboutInDoubt(std::uint64_t payments) {
+void CloseGuard::askAboutCluster(std::uint64_t payments) {
     auto* dialog = newDialog("closeDialog", tr("Stop the cluster?"), tr("Keep the cluster running"), tr("Stop the cluster"));
     if (!dialog) return;
-    dialog->addWords(tr("Closing this window stops the cluster and disconnects its other clients. %1 until the cluster starts again. Holds "
-                        "and locks stay in place.")
-                         .arg(feed::counted(payments, tr("1 payment stays in doubt"), tr("%1 payments stay in doubt"))));
+    dialog->addWords(tr("This stops the cluster and disconnects its other clients. It makes no scheduled payments until it starts again."));
+    if (payments > 0)
+        dialog->addWords(tr("%1 until then. Holds and locks stay in place.")
+                             .arg(feed::counted(payments, tr("1 payment stays in doubt"), tr("%1 payments stay in doubt"))));
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog] {
         dialog->accept();
-        closeWithoutAsking();
+        m_then();
     });
     dialog->open();
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks before the window closes while that would interrupt a payment file or a bulk action, or leave payments in doubt.
+// Asks before the window closes or opens another cluster, while that would interrupt a payment file or a bulk action, or leave payments in
+// doubt.
 #pragma once
 #include "shell/startup/cluster_connection.h"
 
@@ -15,17 +16,22 @@ class CloseGuard : public QObject {
     CloseGuard(Parts& parts, const ClusterConnection& cluster, QWidget* window);
     bool mayClose();  // if not, a dialog is open that closes the window when the user confirms
     void closeWithoutAsking();
+    void leave(std::function<void()> then);  // calls it at once, or when the user has confirmed
 
   private:
+    bool ask(std::function<void()> then);  // returns whether a dialog is open
+    void askNext();
     std::uint64_t leftInDoubt() const;
+    bool stopsRealWork() const;
     widgets::DialogFrame* newDialog(const char* name, const QString& title, const QString& safe, const QString& act);
     void askAboutFile();
     void askAboutBulkAction();
-    void askAboutInDoubt(std::uint64_t payments);
+    void askAboutCluster(std::uint64_t payments);
 
     Parts& m_parts;
     const ClusterConnection& m_cluster;
     QWidget* m_window;
+    std::function<void()> m_then;
     bool m_confirmed = false;
 };
 

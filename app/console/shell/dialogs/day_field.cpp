@@ -5,13 +5,14 @@
 #include <QTextCharFormat>
 #include <QToolButton>
 
+#include "feed/text/days.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/theme.h"
 
 namespace indoubt::console::shell {
 
-DayField::DayField(QWidget* parent) : QDateEdit(QDate::currentDate(), parent) {
-    const QDate today = QDate::currentDate();
+DayField::DayField(QWidget* parent) : QDateEdit(feed::businessToday(), parent) {
+    const QDate today = feed::businessToday();
     setMinimumDate(today);
     setCalendarPopup(true);
     setLocale(QLocale::c());
@@ -29,6 +30,6 @@ DayField::DayField(QWidget* parent) : QDateEdit(QDate::currentDate(), parent) {
         if (auto* button = calendar->findChild<QToolButton*>(QLatin1String(name))) button->setIcon(theme::glyphIcon(glyph));
 }
 
-std::string DayField::later() const { return date() > QDate::currentDate() ? date().toString(Qt::ISODate).toStdString() : std::string(); }
+std::string DayField::later() const { return date() > feed::businessToday() ? date().toString(Qt::ISODate).toStdString() : std::string(); }
 
 }  // namespace indoubt::console::shell

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/dialogs/keys_sheet.h"
 
-#include <QCheckBox>
 #include <QGridLayout>
 #include <QHBoxLayout>
 #include <QPushButton>
@@ -37,7 +36,7 @@ QWidget* block(const QString& title, const QList<KeyLine>& lines, QWidget* paren
 
 }  // namespace
 
-KeysSheet::KeysSheet(bool singleKeys, QWidget* parent) : QDialog(parent) {
+KeysSheet::KeysSheet(QWidget* parent) : QDialog(parent) {
     setObjectName(QStringLiteral("keysSheet"));
     setWindowTitle(tr("Keyboard shortcuts"));
     auto* outer = new QVBoxLayout(this);
@@ -47,9 +46,9 @@ KeysSheet::KeysSheet(bool singleKeys, QWidget* parent) : QDialog(parent) {
     auto* left = new QVBoxLayout;
     auto* right = new QVBoxLayout;
     QList<KeyLine> everywhere{{tr("Ctrl+K"), tr("Find a payment or run a command")}, {tr("Ctrl+1 .. 6"), tr("Watch, Desk, Timeline, Log, Money, Lab")}, {tr("Ctrl+F"), tr("Filter this view")}};
-    everywhere << KeyLine{tr("Ctrl+N"), tr("New payment")} << KeyLine{tr("Ctrl+O"), tr("Import a payment file")};
+    everywhere << KeyLine{tr("Ctrl+N"), tr("New payment")} << KeyLine{tr("Ctrl+O"), tr("Open a file")};
     everywhere << QList<KeyLine>{{tr("F6"), tr("Next pane")}, {tr("Alt+Left, Right"), tr("Previous or next view and payment")}, {tr("Ctrl+C"), tr("Copy the selected rows")},
-                                 {tr("Ctrl+Shift+C"), tr("Copy ticket text")}, {tr("Ctrl+Shift+N"), tr("Open the notification; Esc dismisses it")}, {tr("Ctrl++, Ctrl+-"), tr("Zoom in or out; Ctrl+0 resets")}, {tr("F11"), tr("Full screen")}, {tr("F1"), tr("Keyboard shortcuts")},
+                                 {tr("Ctrl+Shift+C"), tr("Copy ticket text")}, {tr("Ctrl+Shift+N"), tr("Open the notification; Esc dismisses it")}, {tr("Ctrl++, Ctrl+-"), tr("Zoom in or out; Ctrl+0 resets")}, {tr("F11"), tr("Full screen")}, {tr("F1"), tr("Manual")}, {tr("F10"), tr("Menu bar")},
                                  {tr("Ctrl+Q"), tr("Quit")}};
     left->addWidget(block(tr("General"), everywhere, this));
     right->addWidget(block(tr("Time"), {{tr("F8"), tr("Pause the view; the cluster keeps running")}, {tr("End"), tr("Back to live; in a list or text, go to the end")}, {tr("Ctrl+G"), tr("Go to a time")}}, this));
@@ -62,11 +61,7 @@ KeysSheet::KeysSheet(bool singleKeys, QWidget* parent) : QDialog(parent) {
     columns->addLayout(left);
     columns->addLayout(right);
     outer->addLayout(columns);
-    auto* letters = new QCheckBox(tr("Enable single-letter shortcuts in the timeline and lists"), this);
-    letters->setChecked(singleKeys);
-    connect(letters, &QCheckBox::toggled, this, &KeysSheet::singleKeysChanged);
     auto* foot = new QHBoxLayout;
-    foot->addWidget(letters);
     foot->addStretch();
     auto* close = widgets::primaryButton(tr("Close"), this);
     connect(close, &QPushButton::clicked, this, &QDialog::accept);

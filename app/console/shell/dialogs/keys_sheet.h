@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// F1: every key on one sheet.
+// Every key on one sheet.
 #pragma once
 #include <QDialog>
 
@@ -8,10 +8,7 @@ namespace indoubt::console::shell {
 class KeysSheet : public QDialog {
     Q_OBJECT
   public:
-    KeysSheet(bool singleKeys, QWidget* parent);
-
-  signals:
-    void singleKeysChanged(bool on);
+    explicit KeysSheet(QWidget* parent);
 };
 
 }  // namespace indoubt::console::shell

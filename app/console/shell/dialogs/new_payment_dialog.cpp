@@ -7,10 +7,12 @@
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QSpinBox>
 #include <QVBoxLayout>
 
 #include "base/account_number.h"
 #include "base/written_amount.h"
+#include "client/api/payment_calls.h"
 #include "engine/commit/machine.h"
 #include "engine/runtime/external_accounts.h"
 #include "engine/runtime/faults.h"
@@ -22,6 +24,7 @@
 #include "shell/dialogs/day_field.h"
 #include "places/timeline/legs_preview.h"
 #include "payments/types/words.h"
+#include "shell/dialogs/repeat_field.h"
 #include "ui/theme/metrics.h"
 #include "view/filter/written_due.h"
 #include "ui/widgets/environment_band.h"
@@ -135,6 +138,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     m_day = new DayField(this);
     m_day->setObjectName(QStringLiteral("newPayment.day"));
     m_day->setAccessibleName(tr("Execution date"));
+    m_repeat = new RepeatField(this);
     m_protocol = new QComboBox(this);
     m_protocol->setObjectName(QStringLiteral("newPayment.protocol"));
     m_protocol->setAccessibleName(tr("Commit protocol"));
@@ -166,6 +170,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     form->addRow(tr("E&xpires"), m_expires);
     form->setRowVisible(m_expires, false);
     form->addRow(tr("Executio&n date"), m_day);
+    form->addRow(tr("Repeat"), m_repeat);
     form->addRow(tr("&Protocol"), m_protocol);
     outer->addLayout(form);
     auto* legs = new timeline::LegsPreview(context, this);
@@ -189,7 +194,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     outer->addLayout(buttons);
     // As they stand there, whatever was made first.
     const std::initializer_list<QWidget*> order{m_type, m_from, m_externalNames.at(m_from), m_to, m_externalNames.at(m_to), m_amount, m_currency, m_fee,
-                                                m_feeTo, m_externalNames.at(m_feeTo), m_reference, m_expires, m_day, m_protocol, file, cancel, m_pay};
+                                                m_feeTo, m_externalNames.at(m_feeTo), m_reference, m_expires, m_day, m_repeat->period(), m_repeat->count(), m_protocol, file, cancel, m_pay};
     for (auto next = order.begin() + 1; next != order.end(); ++next) setTabOrder(*(next - 1), *next);
 
     fillAccounts(last);
@@ -219,6 +224,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     connect(m_fee, &QLineEdit::textEdited, this, [this] { m_fee->setProperty("proposed", QVariant()); });
     connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewPaymentDialog::review);
     connect(m_day, &QDateEdit::dateChanged, this, &NewPaymentDialog::review);
+    connect(m_repeat, &RepeatField::changed, this, &NewPaymentDialog::review);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_pay, &QPushButton::clicked, this, &NewPaymentDialog::submit);
     m_key = "console-" + feed::newKey();
@@ -510,6 +516,7 @@ void NewPaymentDialog::review() {
         else {
             payment = other ? paymentOf(draft, *other, m_context.feed->newest(), m_key) : paymentOf(draft, m_context.feed->newest(), m_key);
             if (payment.ok()) payment->expires_at_ns = expiresNs;
+            if (payment.ok() && (payment->recurrence = m_repeat->series())) payment->execution_date = m_day->date().toString(Qt::ISODate).toStdString();
             const auto filled = payment.ok() && other ? filledIn(*payment, draft, *other) : payment;
             if (filled.ok()) withLegs = *filled;
             if (!filled.ok()) problem = feed::errorText(filled.error());
@@ -537,7 +544,7 @@ void NewPaymentDialog::review() {
     else if (!other && !m_fee->text().isEmpty() && m_fee->text() == m_fee->property("proposed").toString())
         m_problem->setText((tr("A fee is proposed so that the armed fault is shown with three banks.") + u' ' + problem).trimmed());
     else m_problem->setText(problem);
-    if (!m_busy) m_pay->setText(!draft.day.empty() ? tr("Schedule for %1").arg(feed::dayShort(draft.day)) : other ? widgets::buttonText(feed::localized(types::title(other->name))) : tr("Pay"));
+    if (!m_busy) m_pay->setText(m_repeat->series() ? tr("Create the standing order") : !draft.day.empty() ? tr("Schedule for %1").arg(feed::dayShort(draft.day)) : other ? widgets::buttonText(feed::localized(types::title(other->name))) : tr("Pay"));
     m_pay->setEnabled(problem.isEmpty() && !m_busy);
     m_pay->setProperty("payment", QVariant());
     if (payment.ok() && problem.isEmpty()) m_pay->setProperty("payment", QVariant::fromValue(std::make_shared<events::Payment>(*payment)));
@@ -552,7 +559,11 @@ void NewPaymentDialog::submit() {
     m_pay->setText(tr("Paying"));
     std::optional<events::ProtocolChoice> protocol;
     if (const QString chosen = m_protocol->currentData().toString(); !chosen.isEmpty()) protocol = events::ProtocolChoice{chosen.toStdString(), m_usual.cooperative};
-    m_context.executor->run(this, tr("pay"), [payment, protocol](client::OperatorClient& c) { return c.submit(*payment, protocol, client::Wait::none); },
+    m_context.executor->run(this, tr("pay"), [payment, protocol](client::OperatorClient& c) -> base::Result<client::SubmitReply> {
+                                if (payment->recurrence)
+                                    if (const auto supported = client::require_series(c); !supported) return supported.error();
+                                return c.submit(*payment, protocol, client::Wait::none);
+                            },
                             [this, payment](const base::Result<client::SubmitReply>& answer) {
                                 m_busy = false;
                                 if (!answer.ok()) {

@@ -24,6 +24,7 @@ class AccountBox;
 namespace indoubt::console::shell {
 
 class DayField;
+class RepeatField;
 
 struct PaymentDraft {
     view::AccountRow from, to, fee;       // fee.account empty: no fee
@@ -78,6 +79,7 @@ class NewPaymentDialog : public QDialog {
     std::map<const QComboBox*, QLineEdit*> m_externalNames;  // External accounts cannot be listed, so their names are typed.
     QLineEdit* m_currency;                                   // needed if both accounts are external
     DayField* m_day;
+    RepeatField* m_repeat;
     widgets::TextLabel *m_problem, *m_sum;
     QPushButton* m_pay;
     std::string m_key;                     // one intent, one key: a second press after a time-out pays once

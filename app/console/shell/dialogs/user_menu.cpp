@@ -6,13 +6,11 @@
 #include <algorithm>
 
 #include "shell/dialogs/users_dialog.h"
-#include "ui/theme/theme.h"
 #include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::shell {
 
-UserMenu::UserMenu(const feed::Context& context, const ClusterConnection& cluster, Language language, QWidget* window)
-    : QMenu(window), m_context(context) {
+UserMenu::UserMenu(const feed::Context& context, const ClusterConnection& cluster, QWidget* window) : QMenu(window), m_context(context) {
     auto* session = context.session;
     auto* users = new QActionGroup(this);
     users->setObjectName(QStringLiteral("people"));
@@ -41,16 +39,12 @@ UserMenu::UserMenu(const feed::Context& context, const ClusterConnection& cluste
     const auto showUsers = [session, users] { users->setVisible(session->personCanBeChosen()); };
     connect(session, &feed::Session::clusterChanged, users, showUsers);
     showUsers();
-    addCommandEntries({"people.rights", "report.shift"});
-    addCommandEntries({"theme.system", "theme.light", "theme.dark"});
-    addCommandEntries({"language.system", "language.en", "language.zh_CN"});
-    addCommandEntries({"zone.local", "zone.utc", "story.begin", "help.keys"});
-    // The check marks are set when the menu opens, because a shortcut or the palette may have changed a setting.
-    connect(this, &QMenu::aboutToShow, this, [this, session, users, other, language] {
+    addCommandEntries({"people.rights", "report.shift", "app.preferences"});
+    // The check mark is set when the menu opens, because the palette may have changed the user.
+    connect(this, &QMenu::aboutToShow, this, [session, users, other] {
         const auto known = users->actions();
         const auto current = std::ranges::find(known, session->person(), &QAction::text);
         (current == known.end() ? other : *current)->setChecked(true);
-        checkPreferences(language);
     });
 }
 
@@ -74,19 +68,6 @@ void UserMenu::addCommandEntries(std::initializer_list<const char*> ids) {
     for (const QString id : ids)
         if (const auto command = m_context.commands->find(id))
             addAction(widgets::buttonText(command->text), this, [this, id] { m_context.navigator->run(id); })->setData(id);
-}
-
-void UserMenu::checkPreferences(Language language) {
-    const QStringList current{QStringLiteral("theme.") + nameOf(theme::Theme::installed()->choice()),
-                              QStringLiteral("language.") + nameOf(language),
-                              m_context.session->zone() == feed::Zone::Utc ? QStringLiteral("zone.utc") : QStringLiteral("zone.local")};
-    for (auto* action : actions()) {
-        const QString id = action->data().toString();
-        if (!id.startsWith(QLatin1String("theme.")) && !id.startsWith(QLatin1String("zone.")) && !id.startsWith(QLatin1String("language.")))
-            continue;
-        action->setCheckable(true);
-        action->setChecked(current.contains(id));
-    }
 }
 
 }  // namespace indoubt::console::shell

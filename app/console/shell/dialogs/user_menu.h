@@ -12,12 +12,11 @@ class UserMenu : public QMenu {
     Q_OBJECT
   public:
     // The menu lists other commands as well, which must be registered already.
-    UserMenu(const feed::Context& context, const ClusterConnection& cluster, Language language, QWidget* window);
+    UserMenu(const feed::Context& context, const ClusterConnection& cluster, QWidget* window);
 
   private:
     void askForName();
     void addCommandEntries(std::initializer_list<const char*> ids);
-    void checkPreferences(Language language);
 
     feed::Context m_context;
 };

@@ -11,6 +11,7 @@
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "shell/dialogs/user_dialog.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
@@ -19,7 +20,6 @@
 namespace indoubt::console::shell {
 
 using feed::qs;
-using widgets::Markup;
 
 namespace {
 
@@ -44,12 +44,11 @@ UsersDialog::UsersDialog(const feed::Context& context, QWidget* parent)
     : DialogFrame(context.session->environment(), context.session->cluster(), tr("Users and permissions"), parent), m_context(context) {
     setObjectName(QStringLiteral("peopleDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
+    setMinimumWidth(680);
     m_users = new widgets::CellsModel({{"person", tr("user"), -1}, {"may", tr("permissions"), 240}}, this);
     m_table = new widgets::DataTable("peopleTable", tr("Users and their permissions"), m_users, this);
-    m_table->setFocusPolicy(Qt::TabFocus);
     body()->addWidget(m_table);
-    addWords(Markup::of(tr("All users have read access. To create a user with a token and permissions, run <b>%1</b> in a terminal."),
-                        QStringLiteral("indoubtctl user add")));
+    addUserButtons();
     m_limits = addWords({});
     m_limits->setObjectName(QStringLiteral("peopleLimits"));
     beginRow();
@@ -79,13 +78,45 @@ UsersDialog::UsersDialog(const feed::Context& context, QWidget* parent)
     connect(this, &DialogFrame::acted, this, &UsersDialog::carryOut);
 }
 
+void UsersDialog::addUserButtons() {
+    using Change = UserDialog::Change;
+    auto* row = new QHBoxLayout;
+    const std::initializer_list<std::tuple<Change, const char*, QString>> buttons{
+        {Change::add, "users.add", tr("Add a user...")},
+        {Change::set, "users.set", tr("Change permissions...")},
+        {Change::token, "users.token", tr("Replace the token...")},
+        {Change::remove, "users.remove", tr("Remove the user...")}};
+    for (const auto& [change, name, text] : buttons) {
+        auto* button = widgets::secondaryButton(text, this, true);
+        button->setObjectName(QLatin1String(name));
+        button->setAutoDefault(false);
+        row->addWidget(button);
+        m_buttons << button;
+        connect(button, &QPushButton::clicked, this, [this, wanted = change] {
+            const view::Person* user = selectedUser();
+            if (wanted == Change::add || user)
+                (new UserDialog(m_context, wanted, wanted == Change::add ? view::Person{} : *user, this))->open();
+        });
+    }
+    row->addStretch();
+    body()->addLayout(row);
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentChanged, this, &UsersDialog::review);
+}
+
+const view::Person* UsersDialog::selectedUser() const {
+    const auto& users = m_context.session->people().people;
+    const auto found = std::ranges::find(users, m_users->keyAt(m_table->currentIndex().row()).toStdString(), &view::Person::name);
+    return found == users.end() ? nullptr : &*found;
+}
+
 // Another user may change them meanwhile. Unsaved input is kept.
 void UsersDialog::showPeople() {
     const view::Users& people = m_context.session->people();
     QList<widgets::CellRow> rows{{{{tr("cluster owner")}, {tr("all")}}}};
-    for (const auto& person : people.people) rows << widgets::CellRow{{{qs(person.name)}, {permissionsText(person)}}};
+    for (const auto& person : people.people)
+        rows << widgets::CellRow{{{qs(person.name)}, {permissionsText(person)}}, {}, feed::exact(person.name)};
     m_users->setRows(rows);
-    m_table->setFixedHeight(theme::grid::tableHead + std::min(static_cast<int>(rows.size()), users_at_once) * theme::grid::row + 1);
+    m_table->setFixedHeight(theme::grid::tableHead + users_at_once * theme::grid::row + 1);
     QStringList limits;
     for (const auto& limit : people.second_above) limits << limitText(limit);
     m_limits->setText(
@@ -105,6 +136,8 @@ base::Result<events::Amount> UsersDialog::typed() const {
 void UsersDialog::review() {
     const QString off = feed::whyNoOrder(m_context, &view::Person::administer);
     for (auto* field : {m_amount, m_currency, m_reason}) feed::allow(field, off);
+    for (auto* button : std::as_const(m_buttons))
+        feed::allow(button, !off.isEmpty() || button == m_buttons.first() || selectedUser() ? off : tr("Select a user first"));
     if (!off.isEmpty()) return setBlockedWhy(off);
     const auto wanted = typed();
     const bool known = base::Currency::parse(m_currency->text().trimmed().toUpper().toStdString()).ok();

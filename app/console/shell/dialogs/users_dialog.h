@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Shows the cluster's users, their permissions and the four-eyes approval threshold for forced outcomes. Every user can read it, and an
-// administrator sets the threshold for each currency. GUI thread.
+// administrator changes the users and the threshold of each currency. GUI thread.
 #pragma once
 #include "feed/stream/place.h"
 #include "ui/widgets/dialog_frame.h"
@@ -18,6 +18,8 @@ class UsersDialog : public widgets::DialogFrame {
     UsersDialog(const feed::Context& context, QWidget* parent);
 
   private:
+    void addUserButtons();
+    const view::Person* selectedUser() const;  // null for the cluster owner
     void showPeople();
     void review();
     void carryOut();
@@ -28,6 +30,7 @@ class UsersDialog : public widgets::DialogFrame {
     widgets::CellsModel* m_users;
     widgets::DataTable* m_table;
     widgets::TextLabel* m_limits;
+    QList<QPushButton*> m_buttons;  // All but the first need a selected user.
     QLineEdit *m_amount, *m_currency, *m_reason;
 };
 

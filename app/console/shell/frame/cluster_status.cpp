@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/frame/cluster_status.h"
 
+#include <QDateTime>
 #include <algorithm>
 
+#include "base/time_zone.h"
 #include "feed/stream/nodes_shown.h"
 #include "feed/text/cause_words.h"
 #include "feed/text/localized.h"
@@ -38,23 +40,22 @@ ClusterStatus::ClusterStatus(const feed::Context& context, const ClusterConnecti
 
 void ClusterStatus::showEnvironment() {
     m_band->setEnvironment(m_session.environment());
-    if (m_cluster.choosing() || (!m_cluster.live() && !m_cluster.bundled())) {
+    if (!m_cluster.live()) {
         // The environment and the user are unknown until a cluster answers.
         const QString target = m_cluster.options().remote();
         m_band->setUnknown(tr("NOT CONNECTED"));
         m_band->setCluster(target, {});
         m_band->setPerson({}, {});
-        const QString title = m_cluster.choosing() ? tr("no cluster selected") : tr("not connected to %1").arg(target);
+        const QString title = target.isEmpty() ? tr("no cluster is open") : tr("not connected to %1").arg(target);
         m_band->window()->setWindowTitle(widgets::titleText(title));
         return;
     }
-    QString detail;
-    if (m_cluster.live()) {
-        const auto& info = m_cluster.host()->info();
-        const QString protocol = info.shape.protocol.name == "2pc-pa" ? tr("presumed abort") : qs(info.shape.protocol.name);
-        detail = feed::counted(info.nodes.size(), tr("1 node"), tr("%1 nodes")) + QStringLiteral(" · ") + protocol;
-        if (!m_session.faultsAllowed()) detail += QStringLiteral(" · ") + tr("fault injection off");
-    }
+    const auto& info = m_cluster.host()->info();
+    const QString protocol = info.shape.protocol.name == "2pc-pa" ? tr("presumed abort") : qs(info.shape.protocol.name);
+    QString detail = feed::counted(info.nodes.size(), tr("1 node"), tr("%1 nodes")) + QStringLiteral(" · ") + protocol;
+    if (!m_session.faultsAllowed()) detail += QStringLiteral(" · ") + tr("fault injection off");
+    if (base::business_offset(QDateTime::currentSecsSinceEpoch()) != QDateTime::currentDateTime().offsetFromUtc())
+        detail += QStringLiteral(" · ") + tr("dates in %1").arg(qs(info.time_zone));
     m_band->setCluster(m_session.cluster(), detail);
     m_band->setPerson(m_session.person(), m_session.roleWord());
     showHealth();

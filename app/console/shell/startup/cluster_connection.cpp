@@ -2,11 +2,11 @@
 #include "shell/startup/cluster_connection.h"
 
 #include <QCoreApplication>
-#include <QFileDialog>
 #include <algorithm>
 #include <filesystem>
 #include <utility>
 
+#include "base/time_zone.h"
 #include "engine/commit/machine.h"
 #include "events/event.h"
 #include "feed/queries/vote_time.h"
@@ -33,7 +33,7 @@ ClusterConnection::ClusterConnection(Options options, Parts& parts, QObject* par
         showProgress();
     });
     // quit() would ask the window again, which refuses while it is closing.
-    connect(m_host, &ClusterHost::stopped, this, [this] { m_closing ? QCoreApplication::exit(0) : start(); });
+    connect(m_host, &ClusterHost::stopped, this, [this] { m_closing ? QCoreApplication::exit(0) : offerOrStart(); });
 }
 
 void ClusterConnection::setStartPage(StartPage* page) {
@@ -41,56 +41,72 @@ void ClusterConnection::setStartPage(StartPage* page) {
     connect(page, &StartPage::retryRequested, this, &ClusterConnection::start);
     connect(page, &StartPage::elsewhereRequested, this, &ClusterConnection::openElsewhere);
     connect(page, &StartPage::oneMoreRequested, this, &ClusterConnection::start);
-    connect(page, &StartPage::chosen, this, &ClusterConnection::connectTo);
-    connect(page, &StartPage::watchRequested, this, [this] {
-        if (const auto running = m_host->heldBy()) connectTo(*running);
-    });
+    const auto open = [this](const client::SavedContext& saved) {
+        m_options = shell::optionsFor(saved, m_options);
+        start();
+    };
+    connect(page, &StartPage::chosen, this, open);
+    connect(page, &StartPage::watchRequested, this, [this, open] { open({{}, {}, m_host->dataDirectory().toStdString()}); });
+    connect(page, &StartPage::forgetRequested, this, &ClusterConnection::forget);
+    connect(page, &StartPage::commandRequested, &m_parts.navigator, &feed::Navigator::run);
 }
 
 // Running clusters are offered first, because a second one would hide them from tools that look for the only cluster.
 void ClusterConnection::offerOrStart() {
     m_failure.reset();
-    if (bundled() && !m_options.ownCluster) m_running = client::running();
-    m_running.empty() ? start() : showProgress();
+    if (m_options.choose || (bundled() && !m_options.ownCluster)) m_choices = knownClusters();
+    m_options.choose || (m_choices && (!m_choices->list.empty() || !m_choices->problem.empty())) ? showProgress() : start();
 }
 
 void ClusterConnection::start() {
     m_failure.reset();
-    m_running.clear();
+    m_choices.reset();
     showProgress();
     m_host->start(m_options);
 }
 
-void ClusterConnection::connectTo(const client::Connection& running) {
-    m_options.connectTarget = feed::exact(running.target);
-    m_options.tokenFile = feed::exact(running.token_file);
-    start();
+void ClusterConnection::openElsewhere() {
+    if (bundled()) return m_parts.navigator.run(QStringLiteral("cluster.directory"));
+    m_options = optionsToChoose(m_options);
+    m_options.choose = m_options.ownCluster = false;
+    offerOrStart();
 }
 
-void ClusterConnection::openElsewhere() {
-    if (!bundled()) {
-        m_options.connectTarget.clear();
-        m_options.clusterFile.clear();
-        m_options.tokenFile.clear();
-        return offerOrStart();
-    }
-    const QString directory =
-        QFileDialog::getExistingDirectory(m_page->window(), tr("Select the cluster's data directory"), m_host->dataDirectory());
-    if (directory.isEmpty()) return;
-    m_options.dataDirectory = directory;
-    start();
+void ClusterConnection::forget(const std::string& name) {
+    m_parts.executor.background(
+        this, {}, [name] { return client::remove_context(name); },
+        [this](const base::Result<>& removed) {
+            if (!removed) m_parts.navigator.say(feed::errorText(removed.error()), true);
+            emit savedChanged();
+            if (!choosing()) return;
+            m_choices = knownClusters();
+            showProgress();
+        });
+}
+
+void ClusterConnection::remember() {
+    client::SavedContext saved = m_options.saved.value_or(bundled() ? client::SavedContext{{}, {}, m_host->dataDirectory().toStdString()}
+                                                                    : client::SavedContext{{}, m_host->connection()});
+    if (saved.name.empty()) saved.name = m_host->info().shape.name;
+    saved.environment = m_host->info().shape.environment;
+    m_parts.executor.background(
+        this, {}, [saved] { return client::remember_context(saved); },
+        [this](const base::Result<>& remembered) {
+            if (!remembered && m_options.saved) m_parts.navigator.say(feed::errorText(remembered.error()), true);
+            emit savedChanged();
+        });
 }
 
 void ClusterConnection::showProgress() {
-    const auto usesOurData = [](const client::Running& cluster) {
+    const auto usesOurData = [](const KnownCluster& cluster) {
         std::error_code error;
-        return std::filesystem::equivalent(cluster.data_directory, defaultDataDirectory().toStdString(), error) && !error;
+        return std::filesystem::equivalent(cluster.directory, defaultDataDirectory().toStdString(), error) && !error;
     };
     const QString target = m_options.remote();
     if (m_failure)
         m_page->showFailure(*m_failure, target, m_host->dataDirectory(), m_host->heldBy().has_value());
     else if (choosing())
-        m_page->showRunning(m_running, std::ranges::any_of(m_running, usesOurData));
+        m_page->showChoices(*m_choices, std::ranges::any_of(m_choices->list, usesOurData));
     else if (m_closing && bundled())
         m_page->showStarting(tr("Stopping the cluster"), tr("The nodes are shutting down. All acknowledged data is on disk."));
     else if (m_closing)
@@ -118,6 +134,7 @@ void ClusterConnection::attach() {
         options.environmentGiven = true;
         return emit databasesReached(options);
     }
+    const auto zone = base::set_business_zone(m_host->info().time_zone);
     nameCluster();
     m_parts.executor.setClient(m_host->client());
     m_parts.feed.attach(m_host->client());
@@ -126,6 +143,8 @@ void ClusterConnection::attach() {
     m_parts.file.ask();  // another cluster may know other payments of the open file
     m_live = true;
     emit started();
+    if (!zone) m_parts.navigator.say(feed::errorText(zone.error()), true);
+    if (!m_original) remember();
 }
 
 void ClusterConnection::detach() {
@@ -147,7 +166,9 @@ Options ClusterConnection::originalOptions() const {
     Options options = m_options;
     options.dataDirectory = m_host->dataDirectory();
     options.protocol = m_host->info().shape.protocol.name;
-    options.freshStory = false;
+    options.freshStory = options.choose = false;
+    options.ownCluster = true;
+    options.saved.reset();
     return options;
 }
 
@@ -168,6 +189,16 @@ void ClusterConnection::restartWith(const std::string& protocol) {
     m_fallback = optionsFor(m_host->info().shape.protocol.name);
     m_options = optionsFor(protocol);
     restart();
+}
+
+void ClusterConnection::switchTo(Options options) {
+    m_original.reset();
+    m_fallback.reset();
+    m_choices.reset();
+    m_options = std::move(options);
+    restart();
+    m_parts.session.leaveCluster();
+    while (m_parts.file.stage() != imports::Stage::None && !m_parts.file.busy()) m_parts.file.close();
 }
 
 void ClusterConnection::shutDown() {

@@ -2,8 +2,8 @@
 // The life cycle of the window's cluster: choosing one, starting or connecting to it, attaching the feed and the executor, and stopping it.
 // It reports its progress on the start page and outlives a change of language.
 #pragma once
-#include "client/api/running.h"
 #include "shell/startup/cluster_host.h"
+#include "shell/startup/known_clusters.h"
 #include "shell/startup/parts.h"
 
 namespace indoubt::console::shell {
@@ -18,8 +18,8 @@ class ClusterConnection : public QObject {
 
     ClusterHost* host() const { return m_host; }
     const Options& options() const { return m_options; }
-    bool bundled() const { return m_options.remote().isEmpty(); }       // the cluster runs in this process
-    bool choosing() const { return !m_running.empty() && !m_closing; }  // the start page lists running clusters
+    bool bundled() const { return m_options.remote().isEmpty(); }  // the cluster runs in this process
+    bool choosing() const { return m_choices && !m_closing; }      // the start page lists the clusters
     bool live() const { return m_live; }
     bool closing() const { return m_closing; }
 
@@ -28,6 +28,7 @@ class ClusterConnection : public QObject {
     // The protocol that the console started with keeps the original directory, and the others use protocols/NAME inside it.
     Options optionsFor(const std::string& protocol) const;
     void restartWith(const std::string& protocol);  // if that sandbox cannot start, the current one starts again
+    void switchTo(Options options);                 // not while the host is busy
     void shutDown();                                // exits the application once the cluster has stopped
     void showProgress();
     void nameCluster();  // in the session, in the current language
@@ -38,14 +39,16 @@ class ClusterConnection : public QObject {
     // The cluster is a daemon for databases, which has its own window. `options` open that one, and this connection never becomes live.
     void databasesReached(const indoubt::console::shell::Options& options);
     void started();
+    void savedChanged();                                    // the saved connections
     void restartFailed(const indoubt::base::Error& error);  // of restartWith()
 
   private:
     Options originalOptions() const;
     void start();
     void restart();
-    void connectTo(const client::Connection& running);
     void openElsewhere();
+    void forget(const std::string& name);
+    void remember();
     void attach();
     void detach();
 
@@ -55,7 +58,7 @@ class ClusterConnection : public QObject {
     ClusterHost* m_host;
     StartPage* m_page = nullptr;
     std::optional<base::Error> m_failure;
-    std::vector<client::Running> m_running;
+    std::optional<KnownClusters> m_choices;
     bool m_live = false, m_closing = false;
 };
 

@@ -2,7 +2,9 @@
 #include "shell/startup/cluster_host.h"
 
 #include "cluster/cluster.h"
+#include "shell/startup/known_clusters.h"
 
+#include <QFileInfo>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -29,8 +31,11 @@ ClusterHost::~ClusterHost() {
 
 base::Result<std::shared_ptr<ClusterHost::Up>> ClusterHost::bring(const Options& options, const QString& dataDirectory, const std::shared_ptr<recovery::Recovery>& xa) {
     auto up = std::make_shared<Up>();
-    client::Connection connection;
+    client::Connection& connection = up->connection;
     if (options.remote().isEmpty()) {
+        // Otherwise a new cluster would silently take the place of a saved one.
+        if (options.saved)
+            if (auto found = checkHoldsCluster(dataDirectory); !found) return found.error();
         cluster::ClusterOptions wanted;
         wanted.data_directory = dataDirectory.toStdString();
         if (options.participantsGiven) wanted.participants = options.participants;
@@ -38,9 +43,8 @@ base::Result<std::shared_ptr<ClusterHost::Up>> ClusterHost::bring(const Options&
         wanted.cooperative = options.cooperative;
         if (options.faultsGiven) wanted.faults = options.faults;
         wanted.memory_mb = options.memoryMb;  // beside the console's own share
-        wanted.environment = options.environment.toStdString();
-        if (!options.clusterName.isEmpty()) wanted.name = options.clusterName.toStdString();
-        else if (options.environment != QLatin1String("sandbox")) wanted.name = "Local " + wanted.environment;
+        if (options.environmentGiven || options.environment != QLatin1String("sandbox")) wanted.environment = options.environment.toStdString();
+        wanted.name = options.clusterName.toStdString();
         if (xa) wanted.name = "Databases";
         wanted.xa = xa;
         yieldToTheWindow();
@@ -76,6 +80,7 @@ void ClusterHost::start(const Options& options, const std::shared_ptr<recovery::
             }
             m_cluster = std::move((*up->value()).cluster);
             m_client = up->value()->client;
+            m_connection = up->value()->connection;
             m_info = up->value()->info;
             emit started();
         }, Qt::QueuedConnection);

@@ -3,6 +3,8 @@
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
+#include <QFileInfo>
+#include <QRegularExpression>
 #include <QStandardPaths>
 
 #include "base/limits.h"
@@ -21,6 +23,37 @@ base::Error wrong(const QString& text) { return base::invalid_argument(base::ver
 }  // namespace
 
 QString defaultDataDirectory() { return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/indoubt/sandbox"); }
+
+QString freeDataDirectory(const QString& name) {
+    static const QRegularExpression unfit(QStringLiteral("[^\\p{L}\\p{N}]+"));
+    const QString plain = name.toLower().split(unfit, Qt::SkipEmptyParts).join(u'-').left(40);
+    const QString stem = QFileInfo(defaultDataDirectory()).path() + QStringLiteral("/clusters/") + (plain.isEmpty() ? QStringLiteral("cluster") : plain);
+    QString path = stem;
+    for (int number = 2; QFileInfo::exists(path); ++number) path = stem + u'-' + QString::number(number);
+    return path;
+}
+
+Options optionsToChoose(const Options& current) {
+    Options options;
+    options.memoryMb = current.memoryMb;
+    options.role = current.role;
+    options.choose = true;
+    return options;
+}
+
+Options optionsFor(const client::SavedContext& saved, const Options& current) {
+    Options options = optionsToChoose(current);
+    options.choose = false;
+    options.saved = saved;
+    if (const auto running = client::connection_of(saved)) {
+        options.connectTarget = QString::fromStdString(running->target);
+        options.tokenFile = QString::fromStdString(running->token_file);
+        options.clusterFile = QString::fromStdString(running->cluster_file);
+    } else {
+        options.dataDirectory = QString::fromStdString(saved.data_directory);
+    }
+    return options;
+}
 
 QString nameOf(theme::ThemeChoice choice) {
     return QLatin1String(choice == theme::ThemeChoice::Light ? "light" : choice == theme::ThemeChoice::Dark ? "dark" : "system");
@@ -57,7 +90,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     const QCommandLineOption theme(QStringLiteral("theme"), OptionTexts::tr("Colour theme: light, dark or system."), QStringLiteral("THEME"));
     const QCommandLineOption language(QStringLiteral("language"), OptionTexts::tr("Language: en, zh_CN (Simplified Chinese) or system."), QStringLiteral("LANGUAGE"));
     const QCommandLineOption environment(QStringLiteral("environment"), OptionTexts::tr("Environment of the bundled cluster: sandbox, "
-                                                                                        "test, drill or production."), QStringLiteral("NAME"), QStringLiteral("sandbox"));
+                                                                                        "test, drill or production (default: the data directory's setting, or sandbox)."), QStringLiteral("NAME"), QStringLiteral("sandbox"));
     const QCommandLineOption name(QStringLiteral("cluster"), OptionTexts::tr("Connect with TLS to the gateways in this cluster file (default: $INDOUBT_CLUSTER). "
                                                                              "A value that does not end in .json names the bundled cluster."), QStringLiteral("FILE"));
     const QCommandLineOption story(QStringLiteral("first-payment"), OptionTexts::tr("Start with the guided tour."));

@@ -5,6 +5,7 @@
 #include <QStringList>
 
 #include "base/result.h"
+#include "client/api/contexts.h"
 #include "shell/startup/language.h"
 #include "ui/theme/theme.h"
 
@@ -34,12 +35,18 @@ struct Options {
     bool freshStory = false;          // show the guided first payment even if it was done
     bool databases = false;           // open the window for XA transactions
     bool environmentGiven = false;
+    bool choose = false;              // list the clusters instead of opening one
+    std::optional<client::SavedContext> saved;  // the saved connection that these options open
     bool help = false, version = false;
     QString helpText;
     QString remote() const { return connectTarget.isEmpty() ? clusterFile : connectTarget; }  // empty: the bundled cluster
 };
 base::Result<Options> parseOptions(const QStringList& arguments);
+// The options that open another cluster in the same window.
+Options optionsFor(const client::SavedContext& saved, const Options& current);
+Options optionsToChoose(const Options& current);
 QString defaultDataDirectory();
+QString freeDataDirectory(const QString& name);  // for a new cluster; it does not exist yet
 theme::Environment environmentOf(const std::string& name);  // unknown: the one with the most care
 QString nameOf(theme::ThemeChoice choice);                  // "system", "light", "dark"
 

@@ -123,7 +123,7 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent) {
     m_retry->setObjectName(QStringLiteral("startPage.retry"));
     m_elsewhere = widgets::secondaryButton({}, this);
     m_elsewhere->setObjectName(QStringLiteral("startPage.elsewhere"));
-    m_oneMore = widgets::secondaryButton(tr("Start another cluster"), this);
+    m_oneMore = widgets::secondaryButton(tr("Start the sandbox"), this);
     m_oneMore->setObjectName(QStringLiteral("startPage.oneMore"));
     buttons->addWidget(m_watch);
     buttons->addWidget(m_retry);
@@ -135,6 +135,7 @@ StartPage::StartPage(QWidget* parent) : QWidget(parent) {
     column->addWidget(m_advice);
     column->addSpacing(8);
     column->addLayout(buttons);
+    column->addWidget(m_commands = makeCommands());
     row->addWidget(middle);
     row->addStretch();
     outer->addLayout(row);
@@ -153,6 +154,7 @@ void StartPage::showStarting(const QString& title, const QString& what) {
     m_words->setText(what);
     m_advice->setText({});
     for (QWidget* way : {m_watch, m_retry, m_elsewhere, m_oneMore}) way->hide();
+    m_commands->hide();
     endChoice();
 }
 
@@ -164,50 +166,90 @@ void StartPage::endChoice() {
     m_running = nullptr;
 }
 
-void StartPage::showRunning(const std::vector<client::Running>& clusters, bool ours) {
-    const bool one = clusters.size() == 1;
-    showStarting(one ? tr("A cluster is already running") : tr("%1 clusters are already running").arg(clusters.size()),
-                 one ? tr("Connect to it, or start another one.") : tr("Connect to one of them, or start another one."));
+QWidget* StartPage::makeCommands() {
+    auto* box = new QWidget(this);
+    const auto add = [&](QHBoxLayout* row, const char* id, QPushButton* button) {
+        button->setObjectName(QStringLiteral("startPage.") + QLatin1String(id));
+        connect(button, &QPushButton::clicked, this, [this, id] { emit commandRequested(QLatin1String(id)); });
+        row->addWidget(button);
+        return button;
+    };
+    auto *buttons = new QHBoxLayout, *links = new QHBoxLayout;
+    add(buttons, "cluster.new", widgets::secondaryButton(tr("New cluster..."), box));
+    add(buttons, "cluster.connect", widgets::secondaryButton(tr("Connect..."), box));
+    m_allClusters = add(buttons, "cluster.close", widgets::secondaryButton(tr("All clusters"), box));
+    add(links, "cluster.directory", widgets::linkButton(tr("Open a data directory"), box));
+    add(links, "backup.restore", widgets::linkButton(tr("Restore a backup"), box));
+    add(links, "databases.open", widgets::linkButton(tr("XA servers"), box));
+    add(links, "lessons.open", widgets::linkButton(tr("Lessons"), box));
+    links->setSpacing(16);
+    auto* column = theme::tight<QVBoxLayout>(box, 12);
+    for (auto* row : {buttons, links}) {
+        row->addStretch();
+        column->addLayout(row);
+    }
+    return box;
+}
+
+QPushButton* StartPage::addChoice(const KnownCluster& cluster, QGridLayout& rows, bool first) {
+    const int row = rows.rowCount();
+    const client::SavedContext& saved = cluster.context;
+    const QString name = feed::localized(events::stored_name(saved.name));
+    QStringList heading{name};
+    if (!saved.environment.empty()) heading << widgets::EnvironmentBand::environmentWord(environmentOf(saved.environment));
+    if (cluster.running) heading << tr("running");
+    auto* words = theme::tight<QVBoxLayout>();
+    words->addWidget(new widgets::ElidedLabel(heading.join(QStringLiteral(" · ")), theme::TextRole::Body, widgets::Ink::Text, m_running));
+    const QString where = cluster.directory.empty() ? feed::qs(saved.location()) : tr("data in %1").arg(feed::qs(cluster.directory));
+    auto* place = new widgets::ElidedLabel(where, theme::TextRole::Body, widgets::Ink::Muted, m_running);
+    place->setElide(Qt::ElideMiddle);
+    words->addWidget(place);
+    const QString verb = cluster.running || saved.data_directory.empty() ? tr("Connect") : tr("Start");
+    auto* open = first ? widgets::primaryButton(verb, m_running) : widgets::secondaryButton(verb, m_running);
+    open->setObjectName(QStringLiteral("startPage.running.%1").arg(row));
+    open->setAccessibleName(QStringLiteral("%1: %2, %3").arg(verb, name, where));
+    open->setAutoDefault(true);  // Enter presses it.
+    connect(open, &QPushButton::clicked, this, [this, saved] { emit chosen(saved); });
+    rows.addLayout(words, row, 0);
+    rows.addWidget(open, row, 1, Qt::AlignVCenter);
+    if (cluster.saved) {
+        auto* forget = widgets::iconButton(theme::Glyph::Close, tr("Remove %1 from this list; its data stays").arg(name), m_running);
+        forget->setObjectName(QStringLiteral("startPage.forget.%1").arg(row));
+        connect(forget, &QPushButton::clicked, this, [this, saved] { emit forgetRequested(saved.name); });
+        rows.addWidget(forget, row, 2, Qt::AlignVCenter);
+    }
+    return open;
+}
+
+void StartPage::showChoices(const KnownClusters& clusters, bool hasSandbox) {
+    showStarting(tr("Open a cluster"), clusters.problem.empty() ? tr("Each cluster has its own banks, accounts and payments.")
+                                                                : feed::errorText(base::data_loss(clusters.problem)));
     m_glyph->setGlyph(theme::Glyph::Watch);
-    m_advice->setText(tr("Each cluster has its own accounts and payments. With several clusters running, indoubtctl needs --connect to "
-                         "select one."));
     m_running = new QWidget(this);
     m_running->setFixedWidth(m_words->width());
-    auto* rows = new QGridLayout(m_running);
-    rows->setContentsMargins(0, 8, 0, 8);
-    rows->setHorizontalSpacing(16);
-    rows->setVerticalSpacing(8);
+    auto* rows = theme::padded<QGridLayout>(m_running, {0, 8, 0, 0}, 8);
     rows->setColumnStretch(0, 1);
     QPushButton* first = nullptr;
-    for (const auto& cluster : clusters) {
-        const int row = rows->rowCount();
-        const QString name = feed::localized(events::stored_name(cluster.name)), directory = feed::qs(cluster.data_directory);
-        auto* words = new QVBoxLayout;
-        words->setSpacing(0);
-        words->addWidget(new widgets::ElidedLabel(name + QStringLiteral(" · ") + widgets::EnvironmentBand::environmentWord(environmentOf(cluster.environment)), theme::TextRole::Body, widgets::Ink::Text, m_running));
-        auto* place = new widgets::ElidedLabel(tr("data in %1").arg(directory), theme::TextRole::Body, widgets::Ink::Muted, m_running);
-        place->setElide(Qt::ElideMiddle);
-        words->addWidget(place);
-        auto* watch = first ? widgets::secondaryButton(tr("Connect"), m_running) : widgets::primaryButton(tr("Connect"), m_running);
-        watch->setObjectName(QStringLiteral("startPage.running.%1").arg(row));
-        watch->setAccessibleName(tr("Connect to %1, data in %2").arg(name, directory));
-        connect(watch, &QPushButton::clicked, this, [this, connection = cluster.connection] { emit chosen(connection); });
-        rows->addLayout(words, row, 0);
-        rows->addWidget(watch, row, 1, Qt::AlignVCenter);
-        if (!first) first = watch;
-    }
+    for (const KnownCluster& cluster : clusters.list)
+        if (auto* open = addChoice(cluster, *rows, first == nullptr); !first) first = open;
     m_column->insertWidget(m_column->indexOf(m_words) + 1, m_running);
     m_running->show();
-    m_elsewhere->setText(tr("Open another directory..."));
-    m_elsewhere->setVisible(ours);
-    m_oneMore->setVisible(!ours);
-    first->setFocus();
+    m_oneMore->setVisible(!hasSandbox);
+    m_allClusters->hide();
+    m_commands->show();
+    // The rows were created after the buttons below them.
+    QList<QPushButton*> order = m_running->findChildren<QPushButton*>();
+    order << m_oneMore << m_commands->findChildren<QPushButton*>();
+    for (qsizetype i = 1; i < order.size(); ++i) setTabOrder(order[i - 1], order[i]);
+    order.first()->setFocus();
 }
 
 void StartPage::showFailure(const base::Error& error, const QString& target, const QString& dataDirectory, bool running) {
     const auto failure = startFailure(error, target, dataDirectory, running);
     endChoice();
     m_oneMore->hide();
+    m_allClusters->show();
+    m_commands->show();
     m_failed = true;
     m_glyph->setGlyph(theme::Glyph::Crash);
     m_title->setText(failure.title);

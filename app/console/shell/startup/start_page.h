@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the window shows before there is a cluster: which ones run already, that it starts, or why it does not and what to do about it.
+// What the window shows before there is a cluster: which ones can be opened, that it starts, or why it does not and what to do about it.
 #pragma once
 #include <QWidget>
 #include <vector>
 
 #include "base/result.h"
-#include "client/api/running.h"
+#include "shell/startup/known_clusters.h"
 #include "ui/widgets/fwd.h"
 
+class QGridLayout;
 class QPushButton;
 class QVBoxLayout;
 
@@ -28,23 +29,28 @@ class StartPage : public QWidget {
     explicit StartPage(QWidget* parent = nullptr);
     void showStarting(const QString& title, const QString& what);
     void showFailure(const base::Error& error, const QString& target, const QString& dataDirectory, bool running = false);
-    // The person chooses between those that run and one more; `ours`: one of them holds the data that one more would need.
-    void showRunning(const std::vector<client::Running>& clusters, bool ours);
+    void showChoices(const KnownClusters& clusters, bool hasSandbox);  // `hasSandbox`: one of them has the sandbox's data directory
     bool failed() const { return m_failed; }
 
   signals:
     void retryRequested();
     void watchRequested();       // connect to the cluster that runs on the data
     void elsewhereRequested();   // another data directory, or the bundled cluster instead of a remote one
-    void chosen(const indoubt::client::Connection& running);
+    void chosen(const indoubt::client::SavedContext& cluster);
+    void forgetRequested(const std::string& name);
+    void commandRequested(const QString& id);
     void oneMoreRequested();
 
   private:
     void endChoice();
+    QWidget* makeCommands();
+    QPushButton* addChoice(const KnownCluster& cluster, QGridLayout& rows, bool first);
     widgets::GlyphLabel* m_glyph;
     widgets::TextLabel *m_title, *m_words, *m_advice;
     QPushButton *m_watch, *m_retry, *m_elsewhere, *m_oneMore;
     QWidget* m_running = nullptr;  // a row for each cluster that can be chosen
+    QWidget* m_commands = nullptr;
+    QPushButton* m_allClusters = nullptr;
     QVBoxLayout* m_column;
     bool m_failed = false;
 };

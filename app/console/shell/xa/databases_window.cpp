@@ -4,6 +4,7 @@
 #include <QActionGroup>
 #include <QApplication>
 #include <QMenu>
+#include <QMenuBar>
 #include <QProcess>
 #include <QScreen>
 #include <QSettings>
@@ -18,6 +19,8 @@
 #include "feed/text/wording.h"
 #include "places/xa/attach_dialog.h"
 #include "places/xa/pages.h"
+#include "shell/help/manual_window.h"
+#include "shell/help/preferences_dialog.h"
 #include "shell/startup/appearance.h"
 #include "shell/startup/cluster_host.h"
 #include "shell/startup/zoom.h"
@@ -63,7 +66,13 @@ DatabasesWindow::DatabasesWindow(Options options, QWidget* parent) : QMainWindow
         connect(new QShortcut(QKeySequence(QLatin1String(sequence)), this), &QShortcut::activated, this, action);
     };
     key("Ctrl+Q", [this] { close(); });
-    key("F1", [this] { showShortcuts(); });
+    const auto showManual = [this] { ManualWindow::open(this, QStringLiteral("databases")); };
+    key("F1", showManual);
+    menuBar()->addMenu(tr("&File"))->addAction(tr("Quit") + QStringLiteral("\tCtrl+Q"), this, &QWidget::close);
+    QMenu* help = menuBar()->addMenu(tr("&Help"));
+    help->addAction(tr("Manual") + QStringLiteral("\tF1"), this, showManual);
+    help->addAction(tr("Keyboard shortcuts"), this, &DatabasesWindow::showShortcuts);
+    help->addAction(tr("About Indoubt"), this, [this] { showAbout(this); });
     key("F11", [this] { setWindowState(windowState() ^ Qt::WindowFullScreen); });
     for (const auto& [sequence, direction] : {std::pair{"Ctrl++", 1}, {"Ctrl+=", 1}, {"Ctrl+-", -1}, {"Ctrl+0", 0}})
         key(sequence, [step = direction] { changeZoom(step); });
@@ -249,8 +258,9 @@ void DatabasesWindow::attach() {
     dialog->open();
 }
 
-void openDatabases(const QString& environment) {
-    QStringList arguments{QStringLiteral("--databases")};
+void openDatabases(const QString& environment, const client::Connection& daemon) {
+    QStringList arguments{daemon.target.empty() ? QStringLiteral("--databases") : QString::fromStdString("--connect=" + daemon.target)};
+    if (!daemon.token_file.empty()) arguments << QString::fromStdString("--token-file=" + daemon.token_file);
     if (!environment.isEmpty()) arguments << QStringLiteral("--environment") << environment;
     QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
     variables.remove(QStringLiteral("INDOUBT_CONNECT"));  // it names the cluster of this window

@@ -57,6 +57,6 @@ class DatabasesWindow : public QMainWindow {
     feed::SerialQueue m_calls{"permissions"};
 };
 
-void openDatabases(const QString& environment = {});  // in a new process
+void openDatabases(const QString& environment = {}, const client::Connection& daemon = {});  // in a new process
 
 }  // namespace indoubt::console::shell

@@ -191,6 +191,16 @@ void IndoubtStyle::drawControl(ControlElement element, const QStyleOption* optio
         case CE_MenuItem:
             if (const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option)) paint::menuItem(*painter, *item, t);
             return;
+        case CE_MenuBarEmptyArea:
+            painter->fillRect(option->rect, t.panel);
+            return;
+        case CE_MenuBarItem:
+            if (const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option)) {
+                painter->fillRect(item->rect, item->state & State_Selected ? t.selection : t.panel);
+                painter->setPen(t.text);
+                painter->drawText(item->rect, Qt::AlignCenter | Qt::TextSingleLine | Qt::TextShowMnemonic, item->text);
+            }
+            return;
         case CE_MenuEmptyArea:
             painter->fillRect(option->rect, t.surface);
             return;
@@ -328,6 +338,8 @@ QSize IndoubtStyle::sizeFromContents(ContentsType type, const QStyleOption* opti
             const QSize base = QProxyStyle::sizeFromContents(type, option, size, widget);
             return {base.width(), std::max(base.height(), grid::minimumTarget)};
         }
+        case CT_MenuBarItem:
+            return {size.width() + 16, grid::minimumTarget};
         case CT_MenuItem: {
             const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option);
             if (item == nullptr) break;
@@ -376,6 +388,9 @@ int IndoubtStyle::pixelMetric(PixelMetric metric, const QStyleOption* option, co
             return 1;
         case PM_MenuVMargin:
             return 4;
+        case PM_MenuBarItemSpacing:
+        case PM_MenuBarPanelWidth:
+        case PM_MenuBarVMargin:
         case PM_MenuHMargin:
             return 0;
         case PM_IndicatorWidth:

@@ -45,12 +45,12 @@ DialogFrame::DialogFrame(theme::Environment environment, const QString& cluster,
       m_act(secondaryButton({})),
       m_key(new KeyHint(QStringLiteral("Ctrl Enter"))),
       m_note(new TextLabel({}, TextRole::Small, Ink::Muted)) {
-    const QString whole = QStringLiteral("%1: %2 %3").arg(title, EnvironmentBand::environmentWord(environment), cluster);
+    const QString whole = cluster.isEmpty() ? title : QStringLiteral("%1: %2 %3").arg(title, EnvironmentBand::environmentWord(environment), cluster);
     setWindowTitle(titleText(whole));
     setAccessibleName(whole);
     setMinimumWidth(560);
     auto* outer = new QVBoxLayout(this);
-    outer->setContentsMargins(20, grid::band + 18, 20, 16);
+    outer->setContentsMargins(20, (cluster.isEmpty() ? 0 : grid::band) + 18, 20, 16);
     outer->setSpacing(12);
     auto* heading = new TextLabel(title, TextRole::Title);
     heading->setWordWrap(true);
@@ -245,6 +245,7 @@ void DialogFrame::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const theme::Tokens& t = theme::tokensOf(this);
     p.fillRect(rect(), t.surface);
+    if (m_cluster.isEmpty()) return;  // The dialog is not about an open cluster.
     const theme::BandColours band = t.band(m_environment);
     p.fillRect(QRect(0, 0, width(), grid::band), band.fill);
     p.fillRect(QRect(0, grid::band - 1, width(), 1), band.line);

@@ -286,8 +286,12 @@ void EnvironmentBand::paintEvent(QPaintEvent*) {
     room.setLeft(room.left() + QFontMetrics(p.font()).horizontalAdvance(name) + 8);
     p.setFont(theme::font(TextRole::Body));
     p.setPen(band.muted);
-    if (room.width() > 24)
-        p.drawText(room, Qt::AlignVCenter | Qt::AlignLeft, QFontMetrics(p.font()).elidedText(m_detail, Qt::ElideRight, room.width()));
+    // The last parts matter most, so whole parts are left out from the front.
+    const QFontMetrics metrics(p.font());
+    const QString dot = QStringLiteral(" · ");
+    QString shown = m_detail;
+    while (metrics.horizontalAdvance(shown) > room.width() && shown.contains(dot)) shown = shown.section(dot, 1);
+    if (room.width() > 24) p.drawText(room, Qt::AlignVCenter | Qt::AlignLeft, metrics.elidedText(shown, Qt::ElideRight, room.width()));
 
     const int right = m_notifications->isVisibleTo(this) ? m_notifications->x() - 8 : m_person->isVisibleTo(this) ? m_person->x() - 12 : width() - rightInset() - 4;
     QRect notice(m_search->geometry().right() + 12, 0, right - m_search->geometry().right() - 12, height() - line);

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/payments/loan_book.h"
+#include "client/books/loans.h"
 
 #include <algorithm>
+#include <chrono>
 #include <functional>
 #include <limits>
 #include <map>
 #include <utility>
 
-#include "cli/common/render.h"
-#include "cli/payments/business_commands.h"
+#include "events/likeness.h"
 #include "events/loan.h"
 #include "events/series.h"
 
-namespace indoubt::cli {
+namespace indoubt::books {
 namespace {
 
 using TakePayout = std::function<void(const events::PaymentPtr&)>;
@@ -64,7 +64,9 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
     const bool schedule_known =
         std::ranges::all_of(info->nodes, [&](const auto& one) { return !one.coordinator || reached(listed->coverage, one.node); });
 
-    LoanBook book{{}, cluster_date(*listed), missing_coverage(listed->coverage), *complete_until};
+    LoanBook book{{}, listed->today, listed->coverage, *complete_until};
+    if (book.today.empty())
+        book.today = events::date_text(events::day_of_ns(std::chrono::system_clock::now().time_since_epoch().count()));  // an older service
     for (auto& [name, facts] : loans) {
         facts.schedule_known = schedule_known;
         if (const auto found = balances.find(view::Loan{facts.latest}.account()); found != balances.end()) facts.account = *found->second;
@@ -96,9 +98,10 @@ base::Result<view::Loan> read_loan(client::OperatorClient& client, const std::st
     if (!book) return book.error();
     const auto loan = std::ranges::find(book->loans, name, &view::Loan::name);
     if (loan != book->loans.end() && loan->state != view::LoanState::unknown) return *loan;
-    if (!book->missing.empty()) return base::unavailable(book->missing);
-    if (loan != book->loans.end()) return base::unavailable("the balance of the account " + loan->account() + " is unknown");
-    return base::not_found("there is no loan \"" + name + "\"; `indoubtctl loan list` shows all loans");
+    for (const client::Coverage& one : book->coverage)
+        if (!one.reached) return base::unavailable(msg("the state of the loan is unknown, because %1 is unreachable", one.node.name()));
+    if (loan != book->loans.end()) return base::unavailable(msg("the balance of the account %1 is unknown", loan->account()));
+    return base::not_found(msg("there is no loan \"%1\"; `indoubtctl loan list` shows all loans", name));
 }
 
 // Instalments are paid in order, so those of a loan that has ended are found in the history by bisection.
@@ -120,4 +123,18 @@ base::Result<std::uint32_t> count_paid_instalments(client::OperatorClient& clien
     return std::max(loan.series().number, 1U) - 1 + static_cast<std::uint32_t>(low);
 }
 
-}  // namespace indoubt::cli
+std::string_view instalment_state(const view::Loan& loan, std::uint32_t number, std::uint32_t paid) {
+    using view::LoanState;
+    if (number <= paid) return translatable("paid");
+    if (loan.state == LoanState::stopped || loan.state == LoanState::failed || loan.state == LoanState::repaid)
+        return translatable("cancelled");
+    return number < loan.next + loan.overdue_instalments ? translatable("overdue") : translatable("planned");
+}
+
+std::string rate_text(const view::Loan& loan) {
+    std::string rate = base::decimal_text(loan.series().loan.rate_ppm, 4);
+    if (rate.ends_with("00")) rate.resize(rate.size() - 2);
+    return rate + " %";
+}
+
+}  // namespace indoubt::books

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/subscription_dialog.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QDateTime>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QRegularExpression>
+
+#include "client/api/feed_calls.h"
+#include "feed/text/wording.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::watch {
+
+using outbox::SubscriptionAction;
+
+QString SubscriptionDialog::verb(SubscriptionAction action) {
+    switch (action) {
+        case SubscriptionAction::add:
+            return tr("Add a subscription");
+        case SubscriptionAction::rewind:
+            return tr("Move the position");
+        case SubscriptionAction::pause:
+            return tr("Pause publishing");
+        case SubscriptionAction::resume:
+            return tr("Resume publishing");
+        default:
+            return tr("Remove the subscription");
+    }
+}
+
+SubscriptionDialog::SubscriptionDialog(const feed::Context& context, SubscriptionAction action, const QString& name, QWidget* parent)
+    : JobDialog(context, "subscription", verb(action), Scope::OpenCluster, parent), m_change{action, name.toStdString()} {
+    if (action == SubscriptionAction::add) {
+        m_name = addLine("name", tr("Name"));
+        m_types = addLine("types", tr("Event types"), tr("optional, e.g. payment.committed, payment.aborted"));
+        m_full = addRow("full", tr("Data"), new QCheckBox(tr("Include names and full account numbers")));
+    } else {
+        form()->addRow(tr("Subscription"), new widgets::TextLabel(feed::qs(m_change.name), theme::TextRole::Strong));
+    }
+    if (action == SubscriptionAction::add || action == SubscriptionAction::rewind) addStart();
+    if (action == SubscriptionAction::rewind)
+        form()->addRow(new widgets::TextLabel(tr("An earlier position publishes events again, and a later one skips events.")));
+    if (action == SubscriptionAction::remove) form()->addRow(new widgets::TextLabel(tr("Its position is lost, and its publisher stops.")));
+    m_reason = addLine("reason", tr("Reason"), tr("optional"));
+    setActButton(verb(action), action == SubscriptionAction::rewind || action == SubscriptionAction::remove);
+    connect(this, &DialogFrame::acted, this, &SubscriptionDialog::save);
+}
+
+void SubscriptionDialog::addStart() {
+    m_start = addRow("start", tr("Position"), new QComboBox);
+    m_start->addItem(tr("at a time"));
+    m_start->addItem(tr("at the first event"), QStringLiteral("start"));
+    m_start->addItem(tr("after the newest event"), QStringLiteral("now"));
+    m_time = addLine("time", tr("Time"), QStringLiteral("2026-11-20 09:15"));
+    connect(m_start, &QComboBox::currentIndexChanged, this, [this](int index) { setRowVisible(m_time, index == 0); });
+    if (m_change.action == SubscriptionAction::add) m_start->setCurrentIndex(2);
+}
+
+void SubscriptionDialog::save() {
+    outbox::SubscriptionChange change = m_change;
+    if (m_name) {
+        change.name = typed(m_name);
+        change.full = m_full->isChecked();
+        for (const QString& type : m_types->text().split(QRegularExpression(QStringLiteral("[,\\s]+")), Qt::SkipEmptyParts))
+            change.types.push_back(type.toStdString());
+    }
+    if (m_start) change.position = m_start->currentData().toString().toStdString();
+    if (m_start && change.position.empty()) {
+        const auto time = view::read_time(typed(m_time));
+        if (time && !time->of_day && !time->of_year)
+            change.from_ns = time->offset_s ? time->covers.from - *time->offset_s * 1'000'000'000
+                                            : view::first_shown(time->covers.from, feed::clockOf(context().session->zone()));
+        if (change.from_ns <= 0 || change.from_ns > QDateTime::currentMSecsSinceEpoch() * 1'000'000)
+            return showResult(tr("Enter a date and time in the past, such as 2026-11-20 09:15."), true);
+    }
+    const client::By by{context().session->actor(), typed(m_reason)};
+    call(
+        tr("Saving..."), [change, by](client::OperatorClient& client) { return client.feed().change(change, by); },
+        [this](const outbox::Subscription&) { accept(); });
+}
+
+}  // namespace indoubt::console::watch

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Adds, moves, pauses, resumes or removes a subscription.
+#pragma once
+#include "feed/actions/job_dialog.h"
+#include "messaging/outbox/subscription.h"
+
+class QCheckBox;
+class QComboBox;
+
+namespace indoubt::console::watch {
+
+class SubscriptionDialog : public feed::JobDialog {
+    Q_OBJECT
+  public:
+    SubscriptionDialog(const feed::Context& context, outbox::SubscriptionAction action, const QString& name, QWidget* parent);
+    static QString verb(outbox::SubscriptionAction action);
+
+  private:
+    void addStart();
+    void save();
+
+    outbox::SubscriptionChange m_change;
+    QLineEdit *m_name = nullptr, *m_types = nullptr, *m_time = nullptr, *m_reason = nullptr;
+    QComboBox* m_start = nullptr;
+    QCheckBox* m_full = nullptr;
+};
+
+}  // namespace indoubt::console::watch

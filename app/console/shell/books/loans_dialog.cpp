@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/books/loans_dialog.h"
+
+#include <QFormLayout>
+
+#include "client/books/loans.h"
+#include "events/loan.h"
+#include "events/series.h"
+#include "feed/text/localized.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
+
+namespace indoubt::console::shell {
+
+LoansDialog::LoansDialog(const feed::Context& context, const client::Connection& cluster, QWidget* parent)
+    : JobDialog(context, "loans", tr("Loans"), Scope::OpenCluster, parent),
+      m_loanRows(new widgets::CellsModel({{"name", tr("loan"), 130, Qt::AlignLeft, widgets::Tone::Reference},
+                                          {"borrower", tr("borrower"), -1},
+                                          {"principal", tr("principal"), 130, Qt::AlignRight},
+                                          {"rate", tr("interest rate"), 90, Qt::AlignRight},
+                                          {"outstanding", tr("outstanding"), 130, Qt::AlignRight},
+                                          {"arrears", tr("arrears"), 120, Qt::AlignRight},
+                                          {"state", tr("state"), 100}},
+                                         this)),
+      m_scheduleRows(new widgets::CellsModel({{"number", tr("#"), 44, Qt::AlignRight},
+                                              {"date", tr("date"), -1},
+                                              {"instalment", tr("instalment"), 130, Qt::AlignRight},
+                                              {"interest", tr("interest"), 130, Qt::AlignRight},
+                                              {"principal", tr("principal"), 130, Qt::AlignRight},
+                                              {"remaining", tr("remaining"), 130, Qt::AlignRight},
+                                              {"state", tr("state"), 100}},
+                                             this)),
+      m_loanTable(new widgets::DataTable("loans.list", tr("Loans"), m_loanRows, this)) {
+    setMinimumWidth(920);
+    auto* schedule = new widgets::DataTable("loans.schedule", tr("Schedule of the selected loan"), m_scheduleRows, this);
+    for (const auto& [table, rows] : {std::pair{m_loanTable, 5}, {schedule, 9}}) {
+        table->setFixedHeight(theme::grid::tableHead + rows * theme::grid::row + 1);
+        form()->addRow(table);
+    }
+    setSafeButton(tr("Close"));
+    connect(m_loanTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &LoansDialog::readSchedule);
+    start(
+        tr("Reading the loans..."), [cluster](feed::Job& job) { return job.withClient(cluster, books::read_loans); },
+        [this](const books::LoanBook& book) {
+            m_loans = book.loans;
+            showLoans();
+            if (!book.complete_until.exact() || !std::ranges::all_of(book.coverage, &client::Coverage::reached))
+                showResult(tr("The list may be incomplete, because a node is unreachable or the history is behind."), true);
+            else if (m_loans.empty())
+                showResult(tr("There are no loans. To pay one out, run %1.").arg(QStringLiteral("indoubtctl loan open")));
+        });
+}
+
+void LoansDialog::showLoans() {
+    QList<widgets::CellRow> rows;
+    for (const view::Loan& loan : m_loans) {
+        const auto ifKnown = [&](std::int64_t minor) {
+            return loan.state == view::LoanState::unknown ? tr("unknown") : feed::amountText(minor, loan.currency());
+        };
+        const events::Party& borrower = loan.borrower();
+        rows << widgets::CellRow{
+            {{feed::qs(loan.name())},
+             {borrower.name.empty() ? feed::accountText(borrower.account, *context().session) : feed::qs(borrower.name)},
+             {feed::amountText(loan.series().loan.principal_minor, loan.currency())},
+             {feed::qs(books::rate_text(loan))},
+             {ifKnown(loan.outstanding_minor)},
+             {ifKnown(loan.arrears_minor)},
+             {feed::localized(base::term(view::word(loan.state)))}},
+            loan.state == view::LoanState::overdue ? widgets::RowTint::Blocked : widgets::RowTint::None};
+    }
+    m_loanRows->setRows(rows);
+    m_loanTable->setCurrentIndex(m_loanRows->index(0, 0));
+    m_loanTable->setFocus();
+}
+
+void LoansDialog::readSchedule() {
+    const int row = m_loanTable->currentIndex().row();
+    if (row < 0) return;
+    const view::Loan& loan = m_loans.at(static_cast<std::size_t>(row));
+    showSchedule(loan, std::nullopt);
+    if (loan.state == view::LoanState::unknown) return;
+    context().executor->run(
+        this, {}, [loan](client::OperatorClient& client) { return books::count_paid_instalments(client, loan); },
+        [this, row, loan](const base::Result<std::uint32_t>& paid) {
+            if (!paid) return showResult(feed::errorText(paid.error()), true);
+            if (row == m_loanTable->currentIndex().row()) showSchedule(loan, *paid);
+        });
+}
+
+void LoansDialog::showSchedule(const view::Loan& loan, std::optional<std::uint32_t> paid) {
+    const auto amount = [&](std::int64_t minor) { return widgets::Cell{feed::amountText(minor, loan.currency())}; };
+    QList<widgets::CellRow> rows;
+    std::uint32_t number = 0;
+    for (const events::Instalment& one : events::loan_schedule(loan.series().loan, loan.series().count)) {
+        ++number;
+        rows << widgets::CellRow{{{QString::number(number)},
+                                  {feed::qs(events::date_in_series(loan.series(), number))},
+                                  amount(one.amount_minor()),
+                                  amount(one.interest_minor),
+                                  amount(one.principal_minor),
+                                  amount(one.remaining_minor),
+                                  {paid ? feed::localized(base::term(books::instalment_state(loan, number, *paid))) : tr("unknown")}}};
+    }
+    m_scheduleRows->setRows(rows);
+}
+
+}  // namespace indoubt::console::shell

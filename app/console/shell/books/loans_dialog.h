@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Lists the loans, and shows the schedule of the selected one.
+#pragma once
+#include <vector>
+
+#include "feed/actions/job_dialog.h"
+#include "view/queries/loans.h"
+
+namespace indoubt::console::widgets {
+class CellsModel;
+class DataTable;
+}  // namespace indoubt::console::widgets
+
+namespace indoubt::console::shell {
+
+class LoansDialog : public feed::JobDialog {
+    Q_OBJECT
+  public:
+    LoansDialog(const feed::Context& context, const client::Connection& cluster, QWidget* parent);
+
+  private:
+    void showLoans();
+    void readSchedule();
+    void showSchedule(const view::Loan& loan, std::optional<std::uint32_t> paid);
+
+    std::vector<view::Loan> m_loans;
+    widgets::CellsModel *m_loanRows, *m_scheduleRows;
+    widgets::DataTable* m_loanTable;
+};
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Describes a cluster that runs in this process, tests the connections to its external accounts, and prepares its data directory.
+#pragma once
+#include <vector>
+
+#include "client/api/contexts.h"
+#include "feed/actions/job_dialog.h"
+#include "net/hosts/configuration.h"
+
+class QCheckBox;
+class QComboBox;
+class QGridLayout;
+class QSpinBox;
+
+namespace indoubt::console::shell {
+
+class NewClusterDialog : public feed::JobDialog {
+    Q_OBJECT
+  public:
+    NewClusterDialog(const feed::Context& context, QWidget* parent);
+
+  signals:
+    void created(const indoubt::client::SavedContext& cluster);
+
+  private:
+    struct BankRow {
+        widgets::TextLabel* node;
+        QLineEdit *name, *bic, *accounts;
+    };
+    void addSettings();
+    void addBanks();
+    void showBanks();
+    base::Result<hosts::Configuration> configuration() const;
+    void test();
+    void createCluster();
+
+    QLineEdit *m_name = nullptr, *m_directory = nullptr;
+    QComboBox *m_environment = nullptr, *m_zone = nullptr, *m_protocol = nullptr;
+    QSpinBox* m_count = nullptr;
+    QCheckBox* m_demo = nullptr;
+    QWidget* m_bankList = nullptr;
+    std::vector<BankRow> m_banks;
+};
+
+}  // namespace indoubt::console::shell

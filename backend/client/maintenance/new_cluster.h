@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Prepares the data directory of a cluster that runs in one process. The calls block.
+#pragma once
+#include <filesystem>
+#include <stop_token>
+
+#include "net/hosts/configuration.h"
+
+namespace indoubt::maintenance {
+
+// Connects to each participant's external accounts, and changes nothing there.
+base::Result<> test_accounts(const hosts::Configuration& configuration, const std::stop_token& stop);
+
+// Validates the configuration, tests the accounts, and writes it to a new or empty directory. The first start creates the logs.
+base::Result<> create_cluster(const hosts::Configuration& configuration, const std::filesystem::path& directory,
+                              const std::stop_token& stop);
+
+}  // namespace indoubt::maintenance
