@@ -100,6 +100,14 @@ foreach(suite "subscriptions;service/subscriptions/end_to_end_test.py;alert" "no
   endforeach()
 endforeach()
 
+indoubt_script(health.daemon alerts/health_test.py ${bin} daemon)
+foreach(part slow disk quiet)
+  indoubt_script(health.${part} alerts/health_test.py ${bin} ${part} LABELS nightly)
+endforeach()
+foreach(part hosts primary links)
+  indoubt_script(health.${part} alerts/health_test.py ${bin} ${part} LABELS nightly HOSTS)
+endforeach()
+
 indoubt_script(cli.output_files_test cli/output_files_test.py ${bin})
 indoubt_script(cli.configuration_test cli/configuration_test.py ${bin})
 indoubt_script(cli.decimal_options_test cli/decimal_options_test.py ${PROJECT_BINARY_DIR}/bin LABELS nightly)

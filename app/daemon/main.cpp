@@ -82,8 +82,10 @@ int main(int argc, char** argv) {
     app.add_flag("--cooperative", cooperative, "Enable cooperative termination: in-doubt branches query each other");
     app.add_option("--listen", options.listen, "The address for clients: unix, unix:PATH or a loopback HOST:PORT (port 0 picks a free "
                                                "port)")->capture_default_str();
-    app.add_option("--metrics", options.metrics, "Serve Prometheus metrics, protected by a user's token, on a loopback HOST:PORT (port 0 "
+    app.add_option("--metrics", options.metrics, "Serve Prometheus metrics, protected by a user's token, and /healthz on a loopback HOST:PORT (port 0 "
                                                  "picks a free port; default: off)")->type_name("HOST:PORT");
+    app.add_option("--metrics-tls", options.metrics_tls, "Serve them over HTTPS, on any address, with the private key and the certificate "
+                                                         "in this PEM file")->type_name("FILE");
     app.add_option("--trace", trace, "The trace level: off, sampled or all")->capture_default_str();
     auto* environment = app.add_option("--environment", options.environment, "The environment: sandbox, drill, test or production (default: as stored in the data directory, or sandbox)")->check(not_empty);
     bool databases = false;
@@ -183,10 +185,11 @@ int main(int argc, char** argv) {
     if (databases)
         if (const auto opened = open_xa_recovery(options); !opened) return refuse(opened.error().message);
 
+    const bool metrics_tls = !options.metrics_tls.empty();
     auto started = cluster::Cluster::start(std::move(options));
     if (!started) return refuse(started.error().message);
     auto running = std::move(started).value();
-    const std::string ready = daemon_ready_line(running->shape(), running->address(), running->token_file().string(), data, running->metrics_address(), json);
+    const std::string ready = daemon_ready_line(running->shape(), running->address(), running->token_file().string(), data, metrics_page(running->metrics_address(), metrics_tls), json);
     std::cout << (!json && ::isatty(STDOUT_FILENO) == 1 ? base::shown(ready) : ready) << std::endl;
 
     int signal = 0;

@@ -52,8 +52,9 @@ base::Result<std::string> argument_of(const std::string& line, const std::filesy
         return (name != "bank" && name != "accounts") || participant(given) == participant(value);
     };
     if (std::ranges::any_of((*option)->results(), overrides) || (flag && value == "false")) return std::string();
-    if ((name == "data" || name == "cluster") && value.starts_with('~')) return line_error("~ is not expanded; give the full path");
-    if (name == "data" || name == "cluster") value = (folder / value).string();
+    if ((name == "data" || name == "cluster" || name == "metrics-tls") && value.starts_with('~'))
+        return line_error("~ is not expanded; give the full path");
+    if (name == "data" || name == "cluster" || name == "metrics-tls") value = (folder / value).string();
     return "--" + name + (flag ? "" : "=" + value);
 }
 

@@ -9,8 +9,9 @@
 
 namespace indoubt {
 
-std::string daemon_ready_line(const events::ClusterShape& shape, const std::string& address, const std::string& token_file, const std::string& data, const std::string& metrics, bool json) {
-    const std::string page = metrics.empty() ? "" : "http://" + metrics + "/metrics";
+std::string metrics_page(const std::string& address, bool tls) { return address.empty() ? "" : (tls ? "https://" : "http://") + address + "/metrics"; }
+
+std::string daemon_ready_line(const events::ClusterShape& shape, const std::string& address, const std::string& token_file, const std::string& data, const std::string& page, bool json) {
     if (!json)
         return "ready: " + shape.name + " (" + shape.environment + ", " + std::to_string(shape.members.size()) + (shape.members.size() == 1 ? " node, " : " nodes, ") + shape.protocol.name + ") at " + address +
                ", token in " + token_file + (page.empty() ? "" : ", metrics at " + page);

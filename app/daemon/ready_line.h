@@ -11,6 +11,8 @@ namespace indoubt {
 // and "metrics":"http://127.0.0.1:9464/metrics" where Prometheus may ask.
 // `address` is for --connect, `uri` the same for gRPC libraries.
 std::string daemon_ready_line(const events::ClusterShape& shape, const std::string& address, const std::string& token_file, const std::string& data,
-                              const std::string& metrics, bool json);
+                              const std::string& page, bool json);
+
+std::string metrics_page(const std::string& address, bool tls);  // its URL; empty without an address
 
 }  // namespace indoubt

@@ -8,6 +8,7 @@
 
 #include "base/shown_text.h"
 #include "cluster/distributed/host_process.h"
+#include "daemon/ready_line.h"
 
 namespace indoubt {
 namespace {
@@ -15,7 +16,7 @@ namespace {
 std::string host_ready_line(const cluster::HostOptions& options, const cluster::HostProcess& host, bool json) {
     const hosts::ClusterFile& file = options.file;
     const hosts::HostEntry& entry = host.entry();
-    const std::string metrics = host.metrics_address().empty() ? "" : "http://" + host.metrics_address() + "/metrics";
+    const std::string metrics = metrics_page(host.metrics_address(), !options.local.metrics_tls.empty());
     if (!json)
         return base::shown("ready: host " + entry.name + " of " + file.name + " (" + file.environment + ", " + file.protocol + ")" +
                            (entry.gateway ? ", gateway at " + entry.gateway_address() : "") +

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "base/text.h"
+#include "events/note_facts.h"
 
 namespace indoubt::events {
 
@@ -16,5 +17,9 @@ inline const std::string test_alert_rule = translatable("Test of the window");  
 inline constexpr std::string_view subscription_alert_prefix = "subscription/";
 inline std::string subscription_alert_rule(const std::string& name) { return std::string(subscription_alert_prefix) + name; }
 inline bool is_subscription_alert(std::string_view rule) { return rule.starts_with(subscription_alert_prefix); }
+
+// The built-in alert about a cause is logged for the audit. It adds nothing to the cause, which the view derives itself.
+inline std::string cause_alert_filter(const std::string& name) { return "cause:" + name; }
+inline bool repeats_a_cause(const Alert& alert) { return alert.filter == cause_alert_filter(alert.rule); }
 
 }  // namespace indoubt::events

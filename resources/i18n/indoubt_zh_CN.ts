@@ -602,6 +602,10 @@
         <source>Check the store...</source>
         <translation>检查存储...</translation>
     </message>
+    <message>
+        <source>Open alerts</source>
+        <translation>打开告警</translation>
+    </message>
 </context>
 <context>
     <name>CountRow</name>
@@ -1133,6 +1137,29 @@
     </message>
 </context>
 <context>
+    <name>FaultMenu</name>
+    <message>
+        <source>Slow down the disk of %1</source>
+        <translation>使 %1 的磁盘变慢</translation>
+    </message>
+    <message>
+        <source>Fill the disk of %1</source>
+        <translation>写满 %1 的磁盘</translation>
+    </message>
+    <message>
+        <source>Cut the link between %1 and %2</source>
+        <translation>切断 %1 与 %2 之间的链路</translation>
+    </message>
+    <message>
+        <source>Delay the messages from %1 to %2</source>
+        <translation>延迟从 %1 到 %2 的消息</translation>
+    </message>
+    <message>
+        <source>Remove the fault: %1</source>
+        <translation>移除故障：%1</translation>
+    </message>
+</context>
+<context>
     <name>FaultWords</name>
     <message>
         <source>%1 crashes when %2 arrives</source>
@@ -1237,6 +1264,14 @@
     <message>
         <source>a partition separates %1 from %2, and each side suspects that the other has failed</source>
         <translation>网络分区将 %1 与 %2 隔开，双方都怀疑对方已发生故障</translation>
+    </message>
+    <message>
+        <source>the disk of %1 is full</source>
+        <translation>%1 的磁盘已满</translation>
+    </message>
+    <message>
+        <source>each disk sync of %1 takes %2 longer</source>
+        <translation>%1 的每次磁盘同步多用 %2</translation>
     </message>
 </context>
 <context>
@@ -1648,10 +1683,6 @@
         <translation>%1 笔支付</translation>
     </message>
     <message>
-        <source>%1 affected.</source>
-        <translation>%1受到影响。</translation>
-    </message>
-    <message>
         <source>None was aborted.</source>
         <translation>均未中止。</translation>
     </message>
@@ -1674,6 +1705,10 @@
     <message>
         <source>external accounts of %1 failing</source>
         <translation>%1 的外部账户故障</translation>
+    </message>
+    <message>
+        <source>%1 had to wait.</source>
+        <translation>%1曾经等待。</translation>
     </message>
 </context>
 <context>
@@ -7975,6 +8010,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Fault %1 cannot trigger: %2</source>
         <translation>故障 %1 无法触发：%2</translation>
     </message>
+    <message>
+        <source>It lasts until you remove it. A full disk stops the node, which then needs a restart.</source>
+        <translation>该故障会持续到被移除为止。磁盘写满会使节点停止，之后需要重启节点。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::lab::LabPlace</name>
@@ -11701,6 +11740,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Close</source>
         <translation>关闭</translation>
     </message>
+    <message>
+        <source>%1 (since %2)</source>
+        <translation>%1（自 %2 起）</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::KeysSheet</name>
@@ -15296,10 +15339,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>添加静默……</translation>
     </message>
     <message>
-        <source>Back to rules</source>
-        <translation>返回规则</translation>
-    </message>
-    <message>
         <source>End silence...</source>
         <translation>结束静默……</translation>
     </message>
@@ -15791,6 +15830,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>accounts failing</source>
         <translation>账户故障</translation>
     </message>
+    <message>
+        <source>vote %1</source>
+        <translation>投票 %1</translation>
+    </message>
+    <message>
+        <source>Disk: %1</source>
+        <translation>磁盘：%1</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::DayPage</name>
@@ -15944,10 +15991,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>吞吐量</translation>
     </message>
     <message>
-        <source>commit</source>
-        <translation>提交</translation>
-    </message>
-    <message>
         <source>abort</source>
         <translation>中止</translation>
     </message>
@@ -15974,14 +16017,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>stuck</source>
         <translation>滞留</translation>
-    </message>
-    <message>
-        <source>last %1, worst value per %2</source>
-        <translation>最近 %1，每 %2 取最差值</translation>
-    </message>
-    <message>
-        <source>%1 up to %2, worst value per %3</source>
-        <translation>截至 %2 的 %1，每 %3 取最差值</translation>
     </message>
     <message>
         <source>since %1</source>
@@ -16040,6 +16075,183 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>24 h</source>
         <translation>24 小时</translation>
+    </message>
+    <message>
+        <source>Outcomes</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>In doubt</source>
+        <translation>存疑</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>aborted</source>
+        <translation>已中止</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>至 %1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::ImpactPane</name>
+    <message>
+        <source>Impact</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>as of %1</source>
+        <translation>截至 %1</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::ImpactRows</name>
+    <message>
+        <source>%1 stuck</source>
+        <translation>%1 笔滞留</translation>
+    </message>
+    <message>
+        <source>%1 aborted</source>
+        <translation>%1 已中止</translation>
+    </message>
+    <message>
+        <source>%1 rejected</source>
+        <translation>%1 笔被拒绝</translation>
+    </message>
+    <message>
+        <source>%1 committed late</source>
+        <translation>%1 笔延迟提交</translation>
+    </message>
+    <message>
+        <source>%1 and more</source>
+        <translation>%1 及更多</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::IncidentsPage</name>
+    <message>
+        <source>Incidents</source>
+        <translation>事故</translation>
+    </message>
+    <message>
+        <source>start</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>duration</source>
+        <translation>耗时</translation>
+    </message>
+    <message>
+        <source>Incident</source>
+        <translation>事故</translation>
+    </message>
+    <message>
+        <source>Open the report</source>
+        <translation>打开报告</translation>
+    </message>
+    <message>
+        <source>Payments per second</source>
+        <translation>每秒支付数</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>aborted</source>
+        <translation>已中止</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>user</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Affected payments</source>
+        <translation>受影响的支付</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>The incidents cannot be read.</source>
+        <translation>无法读取事故。</translation>
+    </message>
+    <message>
+        <source>Loading...</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>ongoing</source>
+        <translation>持续中</translation>
+    </message>
+    <message>
+        <source>No incidents.</source>
+        <translation>没有事故。</translation>
+    </message>
+    <message>
+        <source>Outages, slow nodes and injected faults appear here.</source>
+        <translation>中断、慢节点和注入的故障会显示在这里。</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>committed in this time</source>
+        <translation>此期间已提交</translation>
+    </message>
+    <message>
+        <source>the first that waited</source>
+        <translation>最先等待的支付</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>自 %1 起</translation>
     </message>
 </context>
 <context>
@@ -16683,10 +16895,6 @@ All views will show that point in time. The history starts at %1.</source>
 <context>
     <name>indoubt::console::watch::RulesPage</name>
     <message>
-        <source>Alerts and silences</source>
-        <translation>告警与静默</translation>
-    </message>
-    <message>
         <source>Severity</source>
         <translation>级别</translation>
     </message>
@@ -17123,6 +17331,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Watch, Day</source>
         <translation>监控，日报</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Incidents</source>
+        <translation>事故</translation>
+    </message>
+    <message>
+        <source>Incidents and their impact</source>
+        <translation>事故及其影响</translation>
     </message>
 </context>
 <context>

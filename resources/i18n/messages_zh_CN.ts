@@ -472,6 +472,10 @@
         <translation>%1。集群在 NoNewPrivileges 限制下运行，Postfix 和 Exim 的 sendmail 因此无法工作；请使用 `indoubtctl channel set --smtp smtp://localhost`</translation>
     </message>
     <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
         <source>webhook: no URL is configured; set one with `indoubtctl channel set --webhook`</source>
         <translation>webhook：未配置 URL；请用 `indoubtctl channel set --webhook` 设置</translation>
     </message>
@@ -556,16 +560,156 @@
         <translation>告警规则已达 %1 条上限；请先移除一条</translation>
     </message>
     <message>
-        <source>a node has been down for %1 s</source>
-        <translation>节点已宕机 %1 秒</translation>
-    </message>
-    <message>
-        <source>a node has been unreachable for %1 s</source>
-        <translation>节点已不可达 %1 秒</translation>
-    </message>
-    <message>
         <source>a forced outcome contradicts the decision</source>
         <translation>强制结果与决定不一致</translation>
+    </message>
+    <message>
+        <source>a node is down</source>
+        <translation>节点已宕机</translation>
+    </message>
+    <message>
+        <source>a node is unreachable</source>
+        <translation>节点不可达</translation>
+    </message>
+    <message>
+        <source>a node is suspended</source>
+        <translation>节点被挂起</translation>
+    </message>
+    <message>
+        <source>a bank cannot use its external accounts</source>
+        <translation>银行无法使用其外部账户</translation>
+    </message>
+    <message>
+        <source>payments wait for a link that is cut</source>
+        <translation>支付在等待已切断的链路</translation>
+    </message>
+    <message>
+        <source>a node is slow or does not respond</source>
+        <translation>节点缓慢或无响应</translation>
+    </message>
+    <message>
+        <source>payments wait for a held message</source>
+        <translation>支付在等待被拦截的消息</translation>
+    </message>
+    <message>
+        <source>payments wait for locks</source>
+        <translation>支付在等待锁</translation>
+    </message>
+    <message>
+        <source>payments are in doubt because records are lost</source>
+        <translation>记录丢失导致支付存疑</translation>
+    </message>
+    <message>
+        <source>payments are slow, and no node stands out</source>
+        <translation>支付缓慢，但没有节点明显异常</translation>
+    </message>
+    <message>
+        <source>a forced outcome has not been reviewed</source>
+        <translation>强制结果尚未核对</translation>
+    </message>
+    <message>
+        <source>a fifth of the payments fail, and no other alert explains it</source>
+        <translation>五分之一的支付失败，且没有其他告警能够解释</translation>
+    </message>
+    <message>
+        <source>no gateway is the primary</source>
+        <translation>没有主网关</translation>
+    </message>
+    <message>
+        <source>a host cannot use etcd</source>
+        <translation>主机无法使用 etcd</translation>
+    </message>
+    <message>
+        <source>a member of etcd fails</source>
+        <translation>etcd 的某个成员发生故障</translation>
+    </message>
+    <message>
+        <source>a host is unreachable or cannot run its nodes</source>
+        <translation>主机不可达或无法运行其节点</translation>
+    </message>
+    <message>
+        <source>two running nodes cannot connect</source>
+        <translation>两个运行中的节点无法相互连接</translation>
+    </message>
+    <message>
+        <source>a host's clock differs by more than 1 s</source>
+        <translation>主机时钟相差超过 1 秒</translation>
+    </message>
+    <message>
+        <source>a certificate expires within 30 days</source>
+        <translation>证书将在 30 天内过期</translation>
+    </message>
+    <message>
+        <source>the gateway lacks over 10,000 records of a host</source>
+        <translation>网关缺少某主机的 10,000 条以上记录</translation>
+    </message>
+    <message>
+        <source>less than the reserve is free on a disk</source>
+        <translation>磁盘可用空间低于预留空间</translation>
+    </message>
+    <message>
+        <source>a disk will reach its reserve soon</source>
+        <translation>磁盘可用空间即将降至预留空间</translation>
+    </message>
+    <message>
+        <source>the payment history is over 10 s behind</source>
+        <translation>支付历史落后超过 10 秒</translation>
+    </message>
+    <message>
+        <source>a notification cannot be delivered</source>
+        <translation>通知无法送达</translation>
+    </message>
+    <message>
+        <source>%1, for %2 s</source>
+        <translation>%1，持续 %2 秒</translation>
+    </message>
+    <message>
+        <source>free some space, or enlarge the disk</source>
+        <translation>释放部分空间，或扩容磁盘</translation>
+    </message>
+    <message>
+        <source>run `indoubtctl cluster renew`</source>
+        <translation>运行 `indoubtctl cluster renew`</translation>
+    </message>
+    <message>
+        <source>synchronize the clocks</source>
+        <translation>同步时钟</translation>
+    </message>
+    <message>
+        <source>check the channel with `indoubtctl channel test`</source>
+        <translation>使用 `indoubtctl channel test` 检查通知渠道</translation>
+    </message>
+    <message>
+        <source>check the daemon's log and its disk</source>
+        <translation>检查守护进程的日志及其磁盘</translation>
+    </message>
+    <message>
+        <source>look at the reasons of the aborted payments</source>
+        <translation>查看已中止支付的原因</translation>
+    </message>
+    <message>
+        <source>start the primary's host, or restore etcd, or take over</source>
+        <translation>启动主网关所在的主机、恢复 etcd 或执行接管</translation>
+    </message>
+    <message>
+        <source>run `indoubtctl cluster check`</source>
+        <translation>运行 `indoubtctl cluster check`</translation>
+    </message>
+    <message>
+        <source>no heuristic damage remains at node %1</source>
+        <translation>节点 %1 已没有启发式不一致</translation>
+    </message>
+    <message>
+        <source>node %1 is no longer down</source>
+        <translation>节点 %1 已不再宕机</translation>
+    </message>
+    <message>
+        <source>node %1 is reachable again</source>
+        <translation>节点 %1 已恢复可达</translation>
+    </message>
+    <message>
+        <source>it is no longer the case that %1</source>
+        <translation>以下问题已消除：%1</translation>
     </message>
     <message>
         <source>notify: %1</source>
@@ -574,6 +718,106 @@
     <message>
         <source>changes: "%1" is not one of webhook, webhook_format, mail, mail_from, smtp and off</source>
         <translation>changes：“%1”不是 webhook、webhook_format、mail、mail_from、smtp 或 off</translation>
+    </message>
+    <message>
+        <source>%1 of %2 payments failed within %3 s</source>
+        <translation>%3 秒内 %2 笔支付中有 %1 笔失败</translation>
+    </message>
+    <message>
+        <source>%1 has not been reached yet</source>
+        <translation>尚未连接到 %1</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable</source>
+        <translation>%1 不可达</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable, so the state of %2 is unknown</source>
+        <translation>%1 不可达，因此 %2 的状态未知</translation>
+    </message>
+    <message>
+        <source>%1 has an expired certificate; run `indoubtctl cluster renew`</source>
+        <translation>%1 的证书已过期；请运行 `indoubtctl cluster renew`</translation>
+    </message>
+    <message>
+        <source>%1 has a certificate that expires within a day; run `indoubtctl cluster renew`</source>
+        <translation>%1 的证书将在一天内过期；请运行 `indoubtctl cluster renew`</translation>
+    </message>
+    <message>
+        <source>%1 has a certificate that expires within %2 days; run `indoubtctl cluster renew`</source>
+        <translation>%1 的证书将在 %2 天内过期；请运行 `indoubtctl cluster renew`</translation>
+    </message>
+    <message>
+        <source>no gateway is the primary, so all payments are rejected</source>
+        <translation>没有主网关，因此所有支付都被拒绝</translation>
+    </message>
+    <message>
+        <source>the primary gateway %1 is unreachable, so all payments are rejected</source>
+        <translation>主网关 %1 不可达，因此所有支付都被拒绝</translation>
+    </message>
+    <message>
+        <source>%1 cannot use etcd: %2</source>
+        <translation>%1 无法使用 etcd：%2</translation>
+    </message>
+    <message>
+        <source>a member of etcd fails: %1</source>
+        <translation>etcd 的某个成员发生故障：%1</translation>
+    </message>
+    <message>
+        <source>no host can use etcd: %1</source>
+        <translation>所有主机都无法使用 etcd：%1</translation>
+    </message>
+    <message>
+        <source>%1 has a clock that differs from the gateway's by %2 ms</source>
+        <translation>%1 的时钟与网关相差 %2 ms</translation>
+    </message>
+    <message>
+        <source>the gateway has not copied %1 records of %2 yet</source>
+        <translation>网关尚未复制 %2 的 %1 条记录</translation>
+    </message>
+    <message>
+        <source>%1 has no link to %2: %3</source>
+        <translation>%1 到 %2 的链路中断：%3</translation>
+    </message>
+    <message>
+        <source>%1 (payments: %2)</source>
+        <translation>%1（支付：%2 笔）</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>%1 free</source>
+        <translation>可用 %1</translation>
+    </message>
+    <message>
+        <source>%1 free, for less than 2 hours</source>
+        <translation>可用 %1，不足以支撑 2 小时</translation>
+    </message>
+    <message>
+        <source>%1 free, for about %2 hours</source>
+        <translation>可用 %1，约可支撑 %2 小时</translation>
+    </message>
+    <message>
+        <source>%1 free, for about %2 days</source>
+        <translation>可用 %1，约可支撑 %2 天</translation>
+    </message>
+    <message>
+        <source>the disk</source>
+        <translation>磁盘</translation>
+    </message>
+    <message>
+        <source>the disk of %1</source>
+        <translation>%1 的磁盘</translation>
+    </message>
+    <message>
+        <source>%1 has less than its reserve of %2 free, so new payments are rejected</source>
+        <translation>%1的可用空间低于 %2 的预留空间，因此新支付被拒绝</translation>
+    </message>
+    <message>
+        <source>%1 has %2; below %3, new payments will be rejected</source>
+        <translation>%1%2；低于 %3 时将拒绝新支付</translation>
     </message>
     <message>
         <source>no payments finished within %1</source>
@@ -614,18 +858,6 @@
     <message>
         <source>a payment has been open for more than %1</source>
         <translation>有支付超过 %1 仍未结束</translation>
-    </message>
-    <message>
-        <source>no heuristic damage remains at node %1</source>
-        <translation>节点 %1 已没有启发式不一致</translation>
-    </message>
-    <message>
-        <source>node %1 is no longer down</source>
-        <translation>节点 %1 已不再宕机</translation>
-    </message>
-    <message>
-        <source>node %1 is reachable again</source>
-        <translation>节点 %1 已恢复可达</translation>
     </message>
     <message>
         <source>when: "%1" %2</source>
@@ -1112,50 +1344,6 @@
         <translation>此集群版本过旧，无法列出操作记录；请升级</translation>
     </message>
     <message>
-        <source>%1 has not been reached yet</source>
-        <translation>尚未连接到 %1</translation>
-    </message>
-    <message>
-        <source>%1 unreachable since %2</source>
-        <translation>%1 自 %2 起不可达</translation>
-    </message>
-    <message>
-        <source>%1 unreachable since %2; %3 is shown as of then</source>
-        <translation>%1 自 %2 起不可达；%3 显示的是当时的状态</translation>
-    </message>
-    <message>
-        <source>%1 unreachable since %2; %3 are shown as of then</source>
-        <translation>%1 自 %2 起不可达；%3 显示的是当时的状态</translation>
-    </message>
-    <message>
-        <source>%1 has an expired certificate; run `indoubtctl cluster renew`</source>
-        <translation>%1 的证书已过期；请运行 `indoubtctl cluster renew`</translation>
-    </message>
-    <message>
-        <source>%1 has a certificate that expires within a day; run `indoubtctl cluster renew`</source>
-        <translation>%1 的证书将在一天内过期；请运行 `indoubtctl cluster renew`</translation>
-    </message>
-    <message>
-        <source>%1 has a certificate that expires within %2 days; run `indoubtctl cluster renew`</source>
-        <translation>%1 的证书将在 %2 天内过期；请运行 `indoubtctl cluster renew`</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1 has a clock that differs from the gateway's by %2 ms</source>
-        <translation>%1 的时钟与网关相差 %2 ms</translation>
-    </message>
-    <message>
-        <source>%1 cannot use etcd: %2</source>
-        <translation>%1 无法使用 etcd：%2</translation>
-    </message>
-    <message>
-        <source>%1 has had no link to %2 since %3: %4</source>
-        <translation>%1 到 %2 的链路自 %3 起中断：%4</translation>
-    </message>
-    <message>
         <source>account %1 already exists at %2</source>
         <translation>账户 %1 已存在于 %2</translation>
     </message>
@@ -1430,10 +1618,6 @@
     <message>
         <source>state changed</source>
         <translation>状态已变化</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
     </message>
     <message>
         <source>already committed</source>
@@ -2348,6 +2532,10 @@
         <translation>图表范围为 %1 至 %2。</translation>
     </message>
     <message>
+        <source>Rejected: %1.</source>
+        <translation>被拒绝：%1。</translation>
+    </message>
+    <message>
         <source>1 committed payment has not been posted at all participants yet.</source>
         <translation>1 笔已提交的支付尚未在所有参与者处入账。</translation>
     </message>
@@ -2496,6 +2684,10 @@
         <translation>这些笔数和合计是下限。</translation>
     </message>
     <message>
+        <source>Aborted by a failure: %1, totalling %2.</source>
+        <translation>因故障中止：%1，合计 %2。</translation>
+    </message>
+    <message>
         <source>at the end</source>
         <translation>结束时</translation>
     </message>
@@ -2534,6 +2726,22 @@
     <message>
         <source>Shift</source>
         <translation>班次</translation>
+    </message>
+    <message>
+        <source>Impact</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>stuck</source>
+        <translation>滞留</translation>
+    </message>
+    <message>
+        <source>aborted by a failure</source>
+        <translation>因故障中止</translation>
+    </message>
+    <message>
+        <source>committed late</source>
+        <translation>延迟提交</translation>
     </message>
     <message>
         <source>and %1 more</source>
@@ -3214,6 +3422,14 @@
     <message>
         <source>%1. To continue without the lost records: indoubtd --accept-loss NODE --reason TEXT, for each affected node</source>
         <translation>%1。如要放弃丢失的记录并继续运行：indoubtd --accept-loss NODE --reason TEXT，需列出每个受影响的节点</translation>
+    </message>
+    <message>
+        <source>the disk of %1 was nearly full</source>
+        <translation>%1 的磁盘即将写满</translation>
+    </message>
+    <message>
+        <source>the disk of node %1 is nearly full, so new payments are rejected; free some space</source>
+        <translation>节点 %1 的磁盘即将写满，因此新支付被拒绝；请释放部分空间</translation>
     </message>
     <message>
         <source>%1 was suspended</source>
@@ -4940,6 +5156,14 @@
         <translation>时间，例如 200ms 或 2s</translation>
     </message>
     <message>
+        <source>fault rule: a sync can be delayed by at most 5 s</source>
+        <translation>故障规则：同步最多可延迟 5 秒</translation>
+    </message>
+    <message>
+        <source>fault rule: a fault of a disk affects all payments until it is removed</source>
+        <translation>故障规则：磁盘故障在移除之前会影响所有支付</translation>
+    </message>
+    <message>
         <source>"to NODE" (one way) or "and NODE" (both ways)</source>
         <translation>“to NODE”（单向）或“and NODE”（双向）</translation>
     </message>
@@ -4952,8 +5176,8 @@
         <translation>故障规则：超过 %1 个字节</translation>
     </message>
     <message>
-        <source>"crash", "drop", "hold", "delay", "duplicate", "cut" or "partition"</source>
-        <translation>“crash”、“drop”、“hold”、“delay”、“duplicate”、“cut”或“partition”</translation>
+        <source>"crash", "drop", "hold", "delay", "duplicate", "cut", "partition", "slow disk" or "full disk"</source>
+        <translation>“crash”、“drop”、“hold”、“delay”、“duplicate”、“cut”、“partition”、“slow disk”或“full disk”</translation>
     </message>
     <message>
         <source>a count of 1 or more</source>
@@ -6366,10 +6590,6 @@
     <message>
         <source>suspend</source>
         <translation>挂起</translation>
-    </message>
-    <message>
-        <source>a node is suspended</source>
-        <translation>节点被挂起</translation>
     </message>
     <message>
         <source>resume</source>
@@ -10168,6 +10388,10 @@
         <translation>没有运行中的节点可以通知控制台</translation>
     </message>
     <message>
+        <source>the payment history is %1 behind, so searches and reports are incomplete</source>
+        <translation>支付历史落后 %1，因此搜索和报告不完整</translation>
+    </message>
+    <message>
         <source>cannot silence "%1": the cluster has no node %2</source>
         <translation>无法静默“%1”：集群中没有节点 %2</translation>
     </message>
@@ -10196,8 +10420,8 @@
         <translation>结束告警“%1”的静默</translation>
     </message>
     <message>
-        <source>the rule "%1" has one alert per node; `indoubtctl alerts` shows their names</source>
-        <translation>规则“%1”按节点分别告警；`indoubtctl alerts` 可显示各告警的名称</translation>
+        <source>the rule "%1" has one alert per subject; `indoubtctl alerts` shows their names</source>
+        <translation>规则“%1”按对象分别告警；`indoubtctl alerts` 可显示各告警的名称</translation>
     </message>
     <message>
         <source>no instalment is overdue</source>
@@ -12896,6 +13120,10 @@
         <translation>空闲</translation>
     </message>
     <message>
+        <source>fault rule: only a live cluster has faults of a disk</source>
+        <translation>故障规则：只有实际运行的集群才有磁盘故障</translation>
+    </message>
+    <message>
         <source>stopped: a message from %1 contradicts its own log</source>
         <translation>已停止：来自 %1 的消息与其自身日志矛盾</translation>
     </message>
@@ -14296,10 +14524,6 @@
         <translation>主机 %2 上的 %1 不可达</translation>
     </message>
     <message>
-        <source>%1 is unreachable</source>
-        <translation>%1 不可达</translation>
-    </message>
-    <message>
         <source>payments that waited for the external accounts of %1 are being retried</source>
         <translation>正在重试等待 %1 外部账户的支付</translation>
     </message>
@@ -14714,10 +14938,6 @@
     <message>
         <source>repaid</source>
         <translation>已还清</translation>
-    </message>
-    <message>
-        <source>stuck</source>
-        <translation>滞留</translation>
     </message>
     <message>
         <source>forced, decision unknown</source>
@@ -15918,6 +16138,38 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>a node has been down for %1 s</source>
+        <translation type="vanished">节点已宕机 %1 秒</translation>
+    </message>
+    <message>
+        <source>a node has been unreachable for %1 s</source>
+        <translation type="vanished">节点已不可达 %1 秒</translation>
+    </message>
+    <message>
+        <source>%1 unreachable since %2</source>
+        <translation type="vanished">%1 自 %2 起不可达</translation>
+    </message>
+    <message>
+        <source>%1 unreachable since %2; %3 is shown as of then</source>
+        <translation type="vanished">%1 自 %2 起不可达；%3 显示的是当时的状态</translation>
+    </message>
+    <message>
+        <source>%1 unreachable since %2; %3 are shown as of then</source>
+        <translation type="vanished">%1 自 %2 起不可达；%3 显示的是当时的状态</translation>
+    </message>
+    <message>
+        <source>%1 has had no link to %2 since %3: %4</source>
+        <translation type="vanished">%1 到 %2 的链路自 %3 起中断：%4</translation>
+    </message>
+    <message>
+        <source>"crash", "drop", "hold", "delay", "duplicate", "cut" or "partition"</source>
+        <translation type="vanished">“crash”、“drop”、“hold”、“delay”、“duplicate”、“cut”或“partition”</translation>
+    </message>
+    <message>
+        <source>the rule "%1" has one alert per node; `indoubtctl alerts` shows their names</source>
+        <translation type="vanished">规则“%1”按节点分别告警；`indoubtctl alerts` 可显示各告警的名称</translation>
     </message>
     <message>
         <source>correct the external accounts, then forget</source>

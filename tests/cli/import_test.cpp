@@ -194,7 +194,7 @@ class ImportTest : public QObject {
         const QString file = daemon.write("payroll.xml", file_of(2));
         for (const QString& place : {daemon.file("nowhere/report.xml"), daemon.data()}) {
             const Answer answer = daemon.json({"import", file, "--open-accounts", "1000", "--report", place});
-            QVERIFY2(answer.code == 2 && answer.err.contains("--report"), answer.text());
+            QVERIFY2(answer.code == 2 && answer.err.contains("--output"), answer.text());
             QVERIFY2(!answer.json().value("error").toObject().isEmpty(), answer.text());
         }
         QCOMPARE(daemon.json({"tx", "list"}).json().value("matched").toInteger(), 0);

@@ -45,6 +45,17 @@ class Daemon {
         return file(name);
     }
 
+    // Moves the business date of a stopped daemon. Only a zone without a name can be a whole day away, and it cannot be stored.
+    void follow_zone(const QString& name) {
+        zone = name;
+        QFile stored(m_data + "/configuration.json");
+        if (!stored.open(QIODevice::ReadWrite)) return;
+        QJsonObject configuration = QJsonDocument::fromJson(stored.readAll()).object();
+        configuration.remove("time_zone");
+        stored.resize(0);
+        stored.write(QJsonDocument(configuration).toJson());
+    }
+
     void start() {
         m_process = std::make_unique<QProcess>();
         m_process->setProcessEnvironment(environment());

@@ -129,11 +129,11 @@ class RefundKeysTest : public QObject {
 
     void a_scheduled_payment_that_lacks_funds_is_not_to_be_repeated() {
         Bank bank;
-        bank.zone = "AAA+12";  // 26 hours behind the zone below, so the day changes at the restart
+        bank.follow_zone("AAA+12");  // 26 hours behind the zone below, so the day changes at the restart
         bank.restart();
         const QDate due = QDateTime::currentDateTimeUtc().addSecs(14 * 3600).date();
         VERIFY_EXIT(bank.pay("--amount 9000.00 --key RENT --execution-date " + due.toString(Qt::ISODate)), 0);
-        bank.zone = "AAA-14";
+        bank.follow_zone("AAA-14");
         bank.restart();
         QTRY_COMPARE_WITH_TIMEOUT(bank.state("RENT"), QString("aborted"), 60'000);
         const auto advice = bank.run("tx advise RENT");

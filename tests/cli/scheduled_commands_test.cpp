@@ -16,7 +16,7 @@ QString tomorrow() { return QDateTime::currentDateTimeUtc().date().addDays(1).to
 
 void wake_up_tomorrow(Daemon& daemon) {
     daemon.kill();
-    daemon.zone = "EAST-24";  // POSIX: 24 hours ahead of UTC
+    daemon.follow_zone("EAST-24");  // POSIX: 24 hours ahead of UTC
     daemon.start();
 }
 
@@ -215,7 +215,7 @@ class ScheduledCommandsTest : public QObject {
     void one_that_finally_fails_raises_an_alert_until_it_is_acknowledged() {
         Daemon daemon;
         daemon.stop();
-        daemon.zone = "WEST+24";  // The daemon's date is yesterday.
+        daemon.follow_zone("WEST+24");  // The daemon's date is yesterday.
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString today = QDateTime::currentDateTimeUtc().date().toString(Qt::ISODate);
@@ -229,7 +229,7 @@ class ScheduledCommandsTest : public QObject {
             return QString();
         };
         daemon.kill();
-        daemon.zone = "UTC";
+        daemon.follow_zone("UTC");
         daemon.start();
         const auto aborted = [&] { return daemon.json({"tx", "list", "--filter", "state:aborted"}).out.contains("YACHT"); };
         QTRY_VERIFY_WITH_TIMEOUT(aborted(), 30'000);

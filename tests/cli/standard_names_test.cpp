@@ -18,6 +18,10 @@ class StandardNamesTest : public QObject {
         {"--alone", "--serial-debits"}, {"--asked-at", "--requested-at"}, {"--ceiling", "--max-balance"}, {"--day-limit", "--daily-limit"},
         {"--first", "--demo"},          {"--floor", "--min-balance"},     {"--may", "--permissions"},     {"--patience", "--timeout"},
         {"--ring", "--notify"},         {"--told", "--customer-informed"}};
+    const QMap<QString, QString> m_renamed_in_one_command{{"events --from", "--since"},       {"explore --out", "--output"},
+                                                          {"import --check", "--dry-run"},    {"import --report", "--output"},
+                                                          {"loan open --check", "--dry-run"}, {"risk try --from", "--since"},
+                                                          {"simulate --trace", "--output"},   {"subscription add --from", "--since"}};
 
     static void add_spellings() {
         QTest::addColumn<bool>("released");
@@ -51,7 +55,9 @@ class StandardNamesTest : public QObject {
             QVERIFY2(help.code == 0 && help.out.contains(usage), qPrintable(line + '\n' + help.out));
             for (const QString& option : line.section(':', 1).split(' ', Qt::SkipEmptyParts)) {
                 const QString renamed_on = command == QStringList{"submit"} ? "--execution-date" : "--enable";
-                const QString standard = option == "--on" ? renamed_on : m_renamed_options.value(option, option);
+                const QString standard = option == "--on" ? renamed_on
+                                                          : m_renamed_in_one_command.value(command.join(' ') + ' ' + option,
+                                                                                           m_renamed_options.value(option, option));
                 QVERIFY2(help.out.contains(QRegularExpression("(\n  |,)" + standard + "[ ,\n]")), qPrintable(option + '\n' + help.out));
             }
             ++commands;

@@ -82,7 +82,7 @@ class UsageTest : public QObject {
         QTest::newRow("no rows") << QStringList{"tx", "list", "--limit", "0"} << "--limit";
         QTest::newRow("fewer than no rows") << QStringList{"account", "list", "--limit", "-1"} << "--limit";
         QTest::newRow("no number") << QStringList{"fault", "clear", "many"} << "invalid value: id = many";
-        QTest::newRow("node without from") << QStringList{"events", "--node", "T"} << "--node requires --from";
+        QTest::newRow("node without from") << QStringList{"events", "--node", "T"} << "--node requires --since";
         QTest::newRow("no such protocol") << QStringList{"simulate", "--seed", "3", "--protocol", "9pc"} << "unknown protocol \"9pc\"";
         QTest::newRow("no rate") << QStringList{"traffic", "--rate", "0"} << "--rate";
     }

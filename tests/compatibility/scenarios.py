@@ -263,9 +263,10 @@ def actions(check, cluster):
 
     def new_notes():
         """Rejections are written asynchronously, so the order varies. So does the number of Ben's early attempts to take over. The record
-        that begins STUCK is not forced, so it survives the coordinator's crash only if another write has flushed it."""
+        that begins STUCK is not forced, so it survives the coordinator's crash only if another write has flushed it. The built-in
+        alert about that crash is logged only if the restart takes over 5 s."""
         rows = [row for row in audit_on_the_wire(cluster)["orders"] if (row["actor"], row["action"]) != ("Ben", "refused: claim")
-                and (row["action"], row["payment"]) != ("pay", "STUCK")]
+                and (row["action"], row["payment"]) != ("pay", "STUCK") and row["actor"] != "rule node-down.T"]
         return sorted(rows, key=lambda row: (row["action"], row["actor"], row["payment"], row["reason"]))
 
     check.check("gRPC ListOrders: new notes", new_notes, repeatable=True)

@@ -45,7 +45,7 @@ def an_import_leaves_a_frozen_gateway(cluster):
     importer = cluster.spawn("import", cluster.command("import", payroll, "--in-flight", 2, via=both))
     eventually(lambda: paid_rows(cluster, "equal"))
     standby.daemon.freeze()
-    eventually(lambda: matches(r"h2 unreachable since .*; B and T2 are shown as of then", cluster.ctl("node", "list", via=both, as_json=False)))
+    eventually(lambda: matches(r"h2 is unreachable, so the state of B and T2 is unknown.*since ", cluster.ctl("node", "list", via=both, as_json=False)))
     paid_before = len(paid_rows(cluster, "equal"))
     eventually(lambda: len(paid_rows(cluster, "equal")) > paid_before + 2)
     standby.daemon.thaw()

@@ -313,7 +313,7 @@ def an_unreachable_host_is_not_taken_for_down(cluster):
     first.daemon.freeze()
     eventually(lambda: equal(standby.client.nodes()["T"].state, "unreachable"))
     matches("^(in-doubt|blocked)$", cluster.retry("tx", "show", xid, via="h2").json["state"])
-    matches(r"h1 .*unreachable since .*\d\d:\d\d", cluster.retry("node", "list", via="h2", as_json=False).text)
+    matches(r"h1 is unreachable.*\(since .*\d\d:\d\d", cluster.retry("node", "list", via="h2", as_json=False).text)
     advice = cluster.retry("tx", "advise", xid, via="h2")
     assert not advice.json["verdict"].startswith("safe"), advice
     matches("unreachable", advice)

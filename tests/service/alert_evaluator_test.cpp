@@ -10,6 +10,7 @@
 
 #include "events/alert_names.h"
 #include "service/alert_host.h"
+#include "storage/read_model/actions.h"
 #include "support/test_main.h"
 #include "view/fold/causes/rejections.h"
 
@@ -30,6 +31,15 @@ base::Result<rules::Rule> count_more_than(AlertEvaluator& evaluator, const std::
 
 bool mails_go(AlertEvaluator& evaluator) {
     return evaluator.set(rules::ChannelsChange{{}, std::vector<std::string>{"ops@example.org"}}, by_mara).ok();
+}
+
+// The fake host's hub does not see its records, so a reading cannot tell that it lacks one.
+bool history_has_an_alert(AlertHost& host) {
+    bool found = false;
+    auto reading = host.history().read(operators::PaymentHistory::Needs::actions);
+    const auto take = [&found](const events::Event&) { return found = true; };
+    return reading && reading->file() && read_model::scan_actions(*reading->file(), {.topic = read_model::ActionTopic::alert}, take).ok() &&
+           found;
 }
 
 class SteppedAlertHost : public tests::OnFakeClock<AlertHost> {
@@ -247,6 +257,7 @@ class AlertEvaluatorTest : public QObject {
             QTRY_VERIFY_WITH_TIMEOUT(!evaluator.list()->trouble.empty(), patience);
         }
         QVERIFY(mailbox.subjects().isEmpty());
+        QTRY_VERIFY_WITH_TIMEOUT(history_has_an_alert(host), patience);
         mailbox.open();
         {
             AlertEvaluator evaluator(host);

@@ -14,7 +14,8 @@ class Webhook:
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_POST(self):
-                received.append(json.loads(self.rfile.read(int(self.headers["Content-Length"]))) | {"received_ns": time.time_ns()})
+                body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+                received.extend(one | {"received_ns": time.time_ns()} for one in (body if isinstance(body, list) else [body]))
                 self.send_response_only(204)
                 self.end_headers()
 

@@ -181,15 +181,15 @@ class LastingCausesTest : public QObject {
         QTest::addColumn<QString>("disk");
         QTest::addColumn<QString>("said");
         const QString none, a = QStringLiteral("Participant A is slow: payments take "),
+                            t = QStringLiteral("Coordinator T is slow: payments take "),
                             nobody = QStringLiteral("slow node not identified: payments take ");
         QTest::newRow("asked late") << 100 << QStringLiteral("delay 800ms PREPARE from T to A") << none << a;
         QTest::newRow("told late") << 100 << QStringLiteral("delay 800ms COMMIT from T to A") << none << a;
         QTest::newRow("little traffic") << 4000 << QStringLiteral("delay 800ms COMMIT from T to A") << none << a;
         QTest::newRow("the disk of A") << 500 << none << QStringLiteral("A") << a;
-        // Records do not tell these apart.
-        QTest::newRow("votes on their way") << 100 << QStringLiteral("delay 800ms YES from A to T") << none << nobody;
-        QTest::newRow("the disk of T") << 500 << none << QStringLiteral("T") << nobody;
-        QTest::newRow("much traffic, and the disk of T") << 100 << none << QStringLiteral("T") << nobody;
+        QTest::newRow("votes on their way") << 100 << QStringLiteral("delay 800ms YES from A to T") << none << a;
+        QTest::newRow("the disk of T") << 500 << none << QStringLiteral("T") << t;
+        QTest::newRow("much traffic, and the disk of T") << 100 << none << QStringLiteral("T") << t;
         QTest::newRow("every disk") << 500 << none << none << nobody;
     }
     void a_node_that_slows_payments_down_is_one_cause() {

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // alerts: current problems, grouped by cause, as in the console's Watch view.
+#include "cli/admin/alerts_command.h"
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 #include <memory>
 
-#include "alerts/rules/built_in.h"
+#include "alerts/rules/findings.h"
 #include "cli/admin/silence_commands.h"
 #include "cli/common/event_queue.h"
 #include "cli/common/json.h"
@@ -60,7 +62,8 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
         case Kind::node_unreachable:
             return step + ": indoubtctl cluster check" + besides(view, cause);
         case Kind::external_accounts:
-            return step + "; " + cause.node.name() + " retries automatically, unless `indoubtctl participant compare " + cause.node.name() + "` shows a difference";
+            return step + "; " + cause.node.name() + " retries automatically, unless `indoubtctl participant compare " + cause.node.name() +
+                   "` shows a difference";
         case Kind::cut_link:
             if (prospects.deliver_first())
                 return "indoubtctl tx deliver --filter cause:" + cause.place() + ", then indoubtctl fault clear" + besides(view, cause);
@@ -68,6 +71,7 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
         case Kind::held_message:
             return "indoubtctl fault clear";
         case Kind::rule:
+            if (!rules::built_in_name(cause.rule).subject.empty()) return step;
             if (events::is_subscription_alert(cause.rule)) return "indoubtctl subscription list";
             if (cause.rule == events::arrears_alert_rule) return "indoubtctl loan list --overdue";
             if (cause.rule == events::schedule_alert_rule)
@@ -148,46 +152,9 @@ void print_alert_status(const base::Result<client::RuleList>& list, const std::v
 
 void show_alerts(Context& context, client::OperatorClient& client) {
     const auto info = client.info();  // fail at once if the cluster is unreachable
-    if (!info) return context.fail(info.error());
-    const auto wrong = what_is_wrong(client);
-    if (!wrong) return context.fail(wrong.error());
-    const auto& [causes, view] = *wrong;
-    if (!std::all_of(causes.begin(), causes.end(), [](const auto& cause) { return cause.over(); })) context.fail_expectation();
-    // The causes are shown even if the rules are unavailable, for example while no gateway is primary.
-    const auto list = causes.empty() ? base::Result<client::RuleList>(client::RuleList()) : client.rules().list();
-    if (!list && list.error().code != base::ErrorCode::unimplemented)
-        context.message("acknowledgements and silences are unknown: " + list.error().message);
-    const auto json_of = [&](const view::Cause& cause) {
-        Json json = alert_json(wrong->known, cause, context.actor);
-        json["name"] = rules::alert_name(cause);
-        json["severity"] = severity_text(list, cause);
-        if (!list) return json;
-        const auto* acknowledgement = list->acknowledgement_of(cause);
-        const auto* silence = list->silence_of(cause);
-        json["acknowledgement"] = acknowledgement ? acknowledgement_json(*acknowledgement) : Json();
-        json["silence"] = silence ? silence_json(*silence) : Json();
-        return json;
-    };
-    if (context.json) return context.print(with_coverage({{"alerts", list_of(causes, json_of)}}, info->coverage));
-    if (causes.empty()) return say("No alerts.\n");
-    Table table({{"SINCE"},
-                 {"DESCRIPTION", Align::left, 0},
-                 {"PAYMENTS", Align::right},
-                 {"ON HOLD OR AT RISK", Align::right},
-                 {"NEXT STEP", Align::left, 0}});
-    Table alert_rules({{"SINCE"}, {"ALERT RULE", Align::left, 0}, {"NEXT STEP", Align::left, 0}});
-    for (const auto& cause : causes) {
-        const std::string since = begin_text(view, cause), next = remedy(view, cause, context.actor);
-        const Text description = view::text_at_the_door(view, cause) + (cause.over() ? ", since " + local_time(cause.repaired_hlc) : "");
-        if (cause.kind == view::Cause::Kind::rule)
-            alert_rules.row({since, description, next});
-        else
-            table.row(
-                {since, description, count_text(cause.payments.size()), cause.held_minor.empty() ? "-" : amounts(cause.held_minor), next});
-    }
-    (table.empty() ? alert_rules : table).print();
-    if (!table.empty()) alert_rules.print_section();
-    print_alert_status(list, causes);
+    if (!context.take(info)) return;
+    if (const auto alerts = report_alerts(context, client, *info); alerts && context.json)
+        context.print(with_coverage({{"alerts", *alerts}}, info->coverage));
 }
 
 struct AlertsOptions {
@@ -210,6 +177,53 @@ void acknowledge_alert(Context& context, client::OperatorClient& client, const A
 }
 
 }  // namespace
+
+std::optional<Json> report_alerts(Context& context, client::OperatorClient& client, const client::ClusterInfo& info) {
+    auto wrong = what_is_wrong(client);
+    if (!context.take(wrong)) return std::nullopt;
+    rules::add_unlogged_causes(wrong->causes, rules::findings_of_hosts(info.hosts, info.nodes, now_ns()));
+    const auto& [causes, view] = *wrong;
+    if (!std::all_of(causes.begin(), causes.end(), [](const auto& cause) { return cause.over(); })) context.fail_expectation();
+    // The causes are shown even if the rules are unavailable, for example while no gateway is primary.
+    const auto list = causes.empty() ? base::Result<client::RuleList>(client::RuleList()) : client.rules().list();
+    if (!list && list.error().code != base::ErrorCode::unimplemented)
+        context.message("acknowledgements and silences are unknown: " + list.error().message);
+    const auto json_of = [&](const view::Cause& cause) {
+        Json json = alert_json(wrong->known, cause, context.actor);
+        json["name"] = rules::alert_name(cause);
+        json["severity"] = severity_text(list, cause);
+        if (!list) return json;
+        const auto* acknowledgement = list->acknowledgement_of(cause);
+        const auto* silence = list->silence_of(cause);
+        json["acknowledgement"] = acknowledgement ? acknowledgement_json(*acknowledgement) : Json();
+        json["silence"] = silence ? silence_json(*silence) : Json();
+        return json;
+    };
+    if (context.json) return list_of(causes, json_of);
+    if (causes.empty()) {
+        say("No alerts.\n");
+        return Json();
+    }
+    Table table({{"SINCE"},
+                 {"DESCRIPTION", Align::left, 0},
+                 {"PAYMENTS", Align::right},
+                 {"ON HOLD OR AT RISK", Align::right},
+                 {"NEXT STEP", Align::left, 0}});
+    Table alert_rules({{"SINCE"}, {"ALERT RULE", Align::left, 0}, {"NEXT STEP", Align::left, 0}});
+    for (const auto& cause : causes) {
+        const std::string since = begin_text(view, cause), next = remedy(view, cause, context.actor);
+        const Text description = view::text_at_the_door(view, cause) + (cause.over() ? ", since " + local_time(cause.repaired_hlc) : "");
+        if (cause.kind == view::Cause::Kind::rule)
+            alert_rules.row({since, description, next});
+        else
+            table.row(
+                {since, description, count_text(cause.payments.size()), cause.held_minor.empty() ? "-" : amounts(cause.held_minor), next});
+    }
+    (table.empty() ? alert_rules : table).print();
+    if (!table.empty()) alert_rules.print_section();
+    print_alert_status(list, causes);
+    return Json();
+}
 
 void add_alerts_command(CLI::App& app, Context& context) {
     auto* command = app.add_subcommand("alerts", "list current problems by cause, with the affected payments and the next step");

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include "cli/common/json.h"
+#include "alerts/rules/findings.h"
 #include "cli/common/render.h"
 #include "cli/common/server_names.h"
-#include "client/api/host_problems.h"
 #include "engine/runtime/impossible_faults.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/xa.h"
@@ -32,8 +32,8 @@ void list_hosts(const client::ClusterInfo& info) {
     }
     say("\n");
     table.print();
-    const auto time = [](std::int64_t ns) { return local_time(ns); };
-    for (const Text& problem : client::host_problems(info.hosts, info.nodes, now_ns(), time)) say("{}\n", problem);
+    for (const rules::Finding& finding : rules::findings_of_hosts(info.hosts, info.nodes, now_ns()))
+        say("{}{}\n", finding.text, finding.since_ns == 0 ? "" : " (since " + local_time(finding.since_ns) + ")");
 }
 
 void list_nodes(Context& context, client::OperatorClient& client) {
@@ -158,6 +158,7 @@ void add_faults_group(CLI::App& app, Context& context) {
         "  crash before receive PREPARE at A       drop YES from A to T\n"
         "  delay 200ms COMMIT from T to B          hold YES from C to T\n"
         "  cut T to B                              cut A and T\n"
+        "  slow disk 500ms at B                    full disk at B\n"
         "  partition A from T,B,C                  cuts the links, and each side suspects that the other has failed\n"
         "  ... for XID, ... times 3, ... always    by default, crash, drop and hold trigger once");
     add->callback([&context, words] { context.connected(add_fault, *words); });

@@ -59,6 +59,7 @@ Json report_json(const report::Report& report) {
     Json all{{"title", report.title}, {"subject", report.subject}, {"summary", report.summary}, {"facts", facts},
              {"plots", plots},        {"tables", tables}};
     if (report.figures) all.update(summary_json(report.figures->span, report.figures->range));
+    if (report.figures && !report.figures->range.databases) all["impact"] = impact_json(report.figures->range.impact);
     return all;
 }
 

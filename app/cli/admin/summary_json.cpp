@@ -106,6 +106,14 @@ Json day_json(const report::DayReport& report) {
     return all;
 }
 
+Json impact_json(const summary::Impact& impact) {
+    const auto figure = [](const summary::Figure& one) { return with_figure(Json::object(), one); };
+    return {{"stuck", figure(impact.stuck)},
+            {"aborted", figure(impact.aborted)},
+            {"rejected", figure(impact.rejected)},
+            {"delayed", figure(impact.delayed)}};
+}
+
 Json summary_json(summary::Span span, const summary::RangeSummary& range) {
     summary::Figure waited;
     for (const summary::StateTotal& state : range.waited) waited.add(state.figure);

@@ -33,6 +33,7 @@ const std::map<std::string, std::string>& examples() {
         {"alert-rule suggest", "alert-rule suggest"},
         {"alert-rule try", "alert-rule try --when 'refused>20%' --within 5m --since 2026-11-20"},
         {"alerts", "alerts --json"},
+        {"status", "status"},
         {"audit", "audit --filter 'by:ana at:09:00..09:15'"},
         {"backup", "backup /srv/backup/monday"},
         {"bench", "bench commit --clients 32 --seconds 10"},

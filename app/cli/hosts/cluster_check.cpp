@@ -117,7 +117,7 @@ void check_cluster(Context& context) {
 }  // namespace health
 
 void add_cluster_check(CLI::App& group, Context& context) {
-    group.add_subcommand("check", "Check hosts, links, clocks, certificates, mirrors and etcd; the exit code is 1 if a check fails")
+    group.add_subcommand("check", "Check hosts, links, clocks, certificates, mirrors, disks and etcd; the exit code is 1 if a check fails")
         ->callback([&context] { health::check_cluster(context); });
 }
 

@@ -6,13 +6,12 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "alerts/rules/findings.h"
 #include "base/duration_text.h"
 #include "net/security/certificates.h"
 
 namespace indoubt::cli::health {
 namespace {
-
-constexpr std::uint64_t mirror_lag_warning = 10'000;
 
 // The findings about one host.
 class HostFindings {
@@ -33,11 +32,12 @@ class HostFindings {
             return;
         }
         nodes();
-        links();
-        clock();
+        from_model("links", rules::checks::link, "none broken");
+        from_model("clock", rules::checks::clock,
+                   "offset of " + base::duration_text(std::abs(m_facts->clock_offset_ns)).english() + " from the gateway");
         const auto lag = m_facts->mirror_lag_records;
-        add("mirrors", lag > mirror_lag_warning ? Status::warning : Status::ok,
-            lag == 0 ? "up to date" : fmt::format("{} record{} behind", lag, lag == 1 ? "" : "s"));
+        from_model("mirrors", rules::checks::mirror_lag,
+                   lag == 0 ? "up to date" : fmt::format("{} record{} behind", lag, lag == 1 ? "" : "s"));
         if (uses_etcd) verdict("etcd", m_facts->etcd_problem, "connected");
     }
 
@@ -92,21 +92,12 @@ class HostFindings {
         if (m_findings.size() == before) add("nodes", Status::ok, "all up");
     }
 
-    void links() {
-        for (const view::BrokenLink& link : m_facts->broken_links)
-            add("links", Status::failed,
-                fmt::format("the link from {} to {} has been down since {}: {}", link.from.name(), link.to.name(),
-                            security::validity_text(link.since_ns), link.why.english()));
-        if (m_facts->broken_links.empty()) add("links", Status::ok, "none broken");
-    }
-
-    void clock() {
-        const std::int64_t offset = std::abs(m_facts->clock_offset_ns), limit = hosts::clock_offset_max_ns;
-        const std::string size = base::duration_text(offset);
-        if (offset <= limit / 2) return add("clock", Status::ok, "offset of " + size + " from the gateway");
-        add("clock", offset > limit ? Status::failed : Status::warning,
-            fmt::format("{} {} the gateway, and the limit is {}; synchronize the clocks", size,
-                        m_facts->clock_offset_ns > 0 ? "ahead of" : "behind", base::exact_duration_text(limit).english()));
+    // Reports what the health model has found at this host under one rule.
+    void from_model(const char* check, std::string_view rule, const std::string& otherwise) {
+        const auto before = m_findings.size();
+        for (const rules::Finding& found : rules::findings_of_hosts(m_seen.hosts, m_seen.nodes, m_seen.now_ns))
+            if (found.rule == rule && found.host == m_host.name) add(check, found.blocks ? Status::failed : Status::warning, found.text);
+        if (m_findings.size() == before) add(check, Status::ok, otherwise);
     }
 
     const hosts::HostEntry& m_host;
@@ -140,6 +131,8 @@ std::vector<Finding> evaluate(const hosts::ClusterFile& cluster, const Observati
     std::vector<Finding> findings{primary_finding(seen)};
     for (const auto& host : cluster.hosts) HostFindings(host, seen, findings).add_all(!cluster.etcd_endpoints.empty());
     for (const std::string& endpoint : cluster.etcd_endpoints) findings.push_back(member_finding(endpoint, seen));
+    for (const rules::Finding& disk : rules::findings_of_disks(seen.nodes))
+        findings.push_back({"disk", disk.subject, disk.rule == rules::checks::disk_full ? Status::failed : Status::warning, disk.text});
     return findings;
 }
 

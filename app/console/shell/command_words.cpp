@@ -73,6 +73,7 @@ constexpr CalledSo calledSo[] = {
     {"report.", "print pdf summary 打印 总结"},
     {"watch.rules", "alarm notification mail webhook 通知 邮件 警报"},
     {"watch.alerts", "acknowledge mute snooze maintenance severity 静音 维护"},
+    {"watch.incidents", "outage impact postmortem history 故障 影响 事故"},
     {"watch.subscriptions", "publish feed broker kafka rabbitmq redis 发布 消息队列"},
     {"rule.new", "alarm notification threshold 通知 阈值 警报"},
     {"news.list", "hand-over handover news notices notifications messages closed earlier 交接 消息"},

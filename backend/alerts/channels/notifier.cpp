@@ -2,6 +2,7 @@
 #include "alerts/channels/notifier.h"
 
 #include <algorithm>
+#include <future>
 
 #include "base/text.h"
 
@@ -79,7 +80,21 @@ Attempt Notifier::send_webhook(const Message& message, const rules::ChannelSetti
         if (const auto posted = m_posted.find(message.alert.rule); posted != m_posted.end()) previous = posted->second;
     }
     const std::chrono::nanoseconds now = std::chrono::system_clock::now().time_since_epoch();
-    return post(alertmanager_url(settings.webhook), as_alertmanager(message, previous, now.count()), m_stopping);
+    const std::string body = as_alertmanager(message, previous, now.count());
+    const auto urls = rules::webhook_urls(settings);
+    if (urls.size() == 1) return post(alertmanager_url(urls.front()), body, m_stopping);
+    // Each member of an Alertmanager cluster must get every alert. One is enough to deliver it, and the next refresh tries the others
+    // again.
+    std::vector<std::future<Attempt>> attempts;
+    attempts.reserve(urls.size());
+    for (const std::string& url : urls)
+        attempts.push_back(std::async(std::launch::async, post, alertmanager_url(url), std::cref(body), std::cref(m_stopping)));
+    std::vector<Text> failures;
+    for (std::size_t i = 0; i < urls.size(); ++i)
+        if (const Attempt one = attempts[i].get(); !one.result)
+            failures.push_back(msg("%1: %2", rules::server_of(urls[i]), one.result.error().message));
+    if (failures.size() == urls.size()) return {base::unavailable(base::join(failures))};
+    return {base::Ok{}, {}, base::join(failures)};
 }
 
 Attempt Notifier::send(rules::ChannelKind channel, const Message& message, const rules::ChannelSettings& settings) const {
@@ -133,6 +148,14 @@ Text Notifier::trouble() const {
     for (const auto& [channel, text] : m_trouble)
         if (!text.empty()) all = all.empty() ? text : msg("%1. %2", all, text);
     return all;
+}
+
+Text Notifier::failing() const {
+    std::lock_guard lock(m_mutex);
+    for (const auto& [channel, jobs] : m_waiting)
+        if (!m_settings.off && std::ranges::any_of(jobs, [](const auto& job) { return job.second.tries > 0; }))
+            return m_trouble.at(channel);
+    return {};
 }
 
 void Notifier::send_due(rules::ChannelKind channel) {

@@ -38,6 +38,7 @@ class Notifier {
     base::Result<Text> test(rules::ChannelKind channel, const Message& message);
     // Describes the failure of each channel whose last attempt failed. Empty if there is none.
     Text trouble() const;
+    Text failing() const;  // the same, but only while a notification waits for another attempt
 
     static constexpr int tries_when_over = 15;  // attempts to report a resolved alert, about an hour
 

@@ -1,11 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <algorithm>
+#include <sstream>
 
 #include "alerts/channels/send.h"
 #include "alerts/channels/transfer.h"
 #include "base/text.h"
+#include "base/utf8.h"
 
 namespace indoubt::channels {
+
+namespace {
+
+constexpr std::size_t answer_bytes_max = 200;
+
+std::size_t keep_beginning(char* data, std::size_t size, std::size_t count, void* answer) {
+    auto& kept = *static_cast<std::string*>(answer);
+    if (kept.size() < 10 * answer_bytes_max) kept.append(data, size * count);
+    return size * count;
+}
+
+// A server may repeat the path of the URL, which can be a secret.
+Text with_answer(const Text& problem, std::string answer, const std::string& address) {
+    std::string path = address.substr(std::min(address.find_first_of("/?", address.find("://") + 3), address.size()));
+    std::ranges::replace_if(
+        path, [](char c) { return c == '?' || c == '&' || c == '='; }, '/');
+    std::istringstream parts(path);
+    for (std::string part; std::getline(parts, part, '/');)
+        for (std::size_t at = 0; part.size() > 7 && (at = answer.find(part)) != std::string::npos;) answer.replace(at, part.size(), "***");
+    std::ranges::replace_if(
+        answer, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
+    answer = base::beginning(answer, answer_bytes_max);
+    answer.erase(answer.find_last_not_of(' ') + 1);
+    return answer.empty() || !base::valid_utf8(answer) ? problem : msg("%1: %2", problem, answer);
+}
+
+}  // namespace
 
 Attempt post(const std::string& address, const std::string& json, const std::atomic<bool>& stop) {
     Transfer transfer(address, "http,https", stop);
@@ -13,15 +42,21 @@ Attempt post(const std::string& address, const std::string& json, const std::ato
     transfer.set(CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(json.size()));
     transfer.set(CURLOPT_POSTFIELDS, json.c_str());
     transfer.set(CURLOPT_USERAGENT, "indoubt");
+    std::string answer;
+    transfer.set(CURLOPT_WRITEFUNCTION, &keep_beginning);
+    transfer.set(CURLOPT_WRITEDATA, &answer);
     const CURLcode done = transfer.perform();
     if (done == CURLE_ABORTED_BY_CALLBACK) return {base::unavailable(msg("webhook: the cluster is stopping"))};
     if (done != CURLE_OK) return {base::unavailable(msg("webhook: %1", curl_easy_strerror(done)))};  // The URL may hold a secret.
     const auto status = transfer.info<long>(CURLINFO_RESPONSE_CODE);
     if (status >= 200 && status <= 299) return {base::Ok{}};
     const std::chrono::seconds delay(transfer.info<curl_off_t>(CURLINFO_RETRY_AFTER));  // libcurl converts a date to seconds.
-    if (delay.count() <= 0) return {base::unavailable(msg("webhook: the server returned HTTP status %1", status))};
-    return {base::unavailable(msg("webhook: the server returned HTTP status %1 and asked for a retry after %2 s", status, delay.count())),
-            std::min(delay, retry_after_max)};
+    if (delay.count() <= 0)
+        return {base::unavailable(with_answer(msg("webhook: the server returned HTTP status %1", status), answer, address))};
+    return {
+        base::unavailable(with_answer(
+            msg("webhook: the server returned HTTP status %1 and asked for a retry after %2 s", status, delay.count()), answer, address)),
+        std::min(delay, retry_after_max)};
 }
 
 std::string alertmanager_url(const std::string& address) {

@@ -1,24 +1,93 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/rules/built_in.h"
 
+#include <array>
+
+#include "view/fold/causes/causes.h"
+
 namespace indoubt::rules {
 
+std::span<const BuiltInRule> built_in_rules() {
+    using namespace std::chrono_literals;
+    using enum Severity;
+    using enum Effect;
+    static const std::array<BuiltInRule, 25> all{{
+        {"damage", critical, 0s, none, translatable("a forced outcome contradicts the decision")},
+        {"node-down", critical, 5s, outage, translatable("a node is down")},
+        {"node-unreachable", critical, 10s, outage, translatable("a node is unreachable")},
+        {"node-suspended", warning, 10s, outage, translatable("a node is suspended")},
+        {"external-accounts", critical, 5s, outage, translatable("a bank cannot use its external accounts")},
+        {"cut-link", warning, 5s, outage, translatable("payments wait for a link that is cut")},
+        {"no-answer", warning, 5s, interrupts, translatable("a node is slow or does not respond")},
+        {"held-message", warning, 10s, interrupts, translatable("payments wait for a held message")},
+        {"lock-wait", warning, 30s, interrupts, translatable("payments wait for locks")},
+        {"lost-records", critical, 5s, interrupts, translatable("payments are in doubt because records are lost")},
+        {"not-known", warning, 15s, interrupts, translatable("payments are slow, and no node stands out")},
+        {"heuristic", warning, 600s, none, translatable("a forced outcome has not been reviewed")},
+        {checks::failing_commits, critical, 5s, interrupts, translatable("a fifth of the payments fail, and no other alert explains it")},
+        {checks::no_primary, critical, 10s, interrupts, translatable("no gateway is the primary")},
+        {checks::etcd, critical, 5s, interrupts, translatable("a host cannot use etcd")},
+        {checks::etcd_member, warning, 15s, none, translatable("a member of etcd fails")},
+        {checks::host, warning, 10s, none, translatable("a host is unreachable or cannot run its nodes")},
+        {checks::link, critical, 10s, interrupts, translatable("two running nodes cannot connect")},
+        {checks::clock, warning, 10s, none, translatable("a host's clock differs by more than 1 s")},
+        {checks::certificate, warning, 0s, none, translatable("a certificate expires within 30 days")},
+        {checks::mirror_lag, warning, 30s, none, translatable("the gateway lacks over 10,000 records of a host")},
+        {checks::disk_full, critical, 0s, interrupts, translatable("less than the reserve is free on a disk")},
+        {checks::disk_space, warning, 10s, none, translatable("a disk will reach its reserve soon")},
+        {checks::history_lag, warning, 10s, none, translatable("the payment history is over 10 s behind")},
+        {checks::notifications, warning, 10s, none, translatable("a notification cannot be delivered")},
+    }};
+    return all;
+}
+
 Text BuiltInRule::condition() const {
-    if (kind == view::Cause::Kind::node_down) return msg("a node has been down for %1 s", delay.count());
-    if (kind == view::Cause::Kind::node_unreachable) return msg("a node has been unreachable for %1 s", delay.count());
-    return msg("a forced outcome contradicts the decision");
+    return delay.count() == 0 ? base::term(problem) : msg("%1, for %2 s", base::term(problem), delay.count());
+}
+
+bool BuiltInRule::is_cause() const { return view::cause_kind(word).has_value(); }
+
+base::NodeId BuiltInName::node() const {
+    if (!rule || subject.empty() || (!rule->is_cause() && rule->word != checks::link)) return {};
+    const auto parsed = base::NodeId::parse(subject.substr(0, subject.find('.')));
+    return parsed ? *parsed : base::NodeId();
 }
 
 BuiltInName built_in_name(std::string_view name) {
     const auto dot = name.find('.');
-    for (const BuiltInRule& rule : built_in_rules) {
-        if (name.substr(0, dot) != view::word(rule.kind)) continue;
+    for (const BuiltInRule& rule : built_in_rules()) {
+        if (name.substr(0, dot) != rule.word) continue;
         if (dot == std::string_view::npos) return {&rule};
-        if (const auto node = base::NodeId::parse(name.substr(dot + 1)); node && !node->empty()) return {&rule, *node};
+        const BuiltInName found{&rule, std::string(name.substr(dot + 1))};
+        if (rule.is_cause() ? !found.node().empty() : !found.subject.empty()) return found;
     }
     return {};
 }
 
 std::string alert_name(const view::Cause& cause) { return cause.kind == view::Cause::Kind::rule ? cause.rule : cause.place(); }
+
+Severity severity_of(const view::Cause& cause) {
+    if (cause.over()) return Severity::info;
+    const BuiltInName name = built_in_name(alert_name(cause));
+    if (name.subject.empty() || cause.repaired_hlc != 0) return Severity::warning;
+    // Payments that a slow node or a busy account delays still finish.
+    const bool blocks =
+        !cause.payments.empty() && name.rule->effect != Effect::none && !cause.late && cause.kind != view::Cause::Kind::lock_wait;
+    return blocks ? Severity::critical : name.rule->severity;
+}
+
+Text next_step_of(std::string_view alert) {
+    const BuiltInName name = built_in_name(alert);
+    if (name.subject.empty() || name.rule->is_cause()) return {};
+    const std::string_view rule = name.rule->word;
+    if (rule == checks::disk_full || rule == checks::disk_space) return msg("free some space, or enlarge the disk");
+    if (rule == checks::certificate) return msg("run `indoubtctl cluster renew`");
+    if (rule == checks::clock) return msg("synchronize the clocks");
+    if (rule == checks::notifications) return msg("check the channel with `indoubtctl channel test`");
+    if (rule == checks::history_lag) return msg("check the daemon's log and its disk");
+    if (rule == checks::failing_commits) return msg("look at the reasons of the aborted payments");
+    if (rule == checks::no_primary) return msg("start the primary's host, or restore etcd, or take over");
+    return msg("run `indoubtctl cluster check`");
+}
 
 }  // namespace indoubt::rules

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The rules that every cluster has. Each fires one alert per node, which is named like its cause: "node-down.B".
+// The rules that every cluster has. Each fires one alert per subject, such as "node-down.B" or "etcd.cluster".
 #pragma once
-#include <array>
 #include <chrono>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -11,27 +11,46 @@
 
 namespace indoubt::rules {
 
-struct BuiltInRule {
-    view::Cause::Kind kind;
-    Severity severity;
-    std::chrono::seconds delay;  // A shorter problem, such as a restart, sends no notification.
-    std::string name() const { return std::string(view::word(kind)); }
-    Text condition() const;
+// The rules that are not named after a kind of cause (view::word).
+namespace checks {
+inline constexpr std::string_view no_primary = "no-primary", host = "host", link = "link", etcd = "etcd", etcd_member = "etcd-member",
+                                  clock = "clock", certificate = "certificate", mirror_lag = "mirror-lag", disk_full = "disk-full",
+                                  disk_space = "disk-space", failing_commits = "failing-commits", history_lag = "history-lag",
+                                  notifications = "notifications";
+}
+inline constexpr const char* whole_cluster = "cluster";  // the subject of a rule that has no other
+
+enum class Effect : std::uint8_t {
+    outage,      // an incident that the journal records
+    interrupts,  // an incident that only its alert records
+    none,        // payments go on
 };
 
-inline constexpr std::array<BuiltInRule, 3> built_in_rules{{
-    {view::Cause::Kind::damage, Severity::critical, std::chrono::seconds(0)},
-    {view::Cause::Kind::node_down, Severity::critical, std::chrono::seconds(5)},
-    {view::Cause::Kind::node_unreachable, Severity::critical, std::chrono::seconds(10)},
-}};
+struct BuiltInRule {
+    std::string_view word;
+    Severity severity;           // the least; see severity_of()
+    std::chrono::seconds delay;  // A shorter problem, such as a restart, sends no notification.
+    Effect effect;
+    const char* problem;  // translatable
+
+    std::string name() const { return std::string(word); }
+    Text condition() const;
+    bool is_cause() const;
+};
+std::span<const BuiltInRule> built_in_rules();
 
 struct BuiltInName {
     const BuiltInRule* rule = nullptr;  // null: the name is not built in
-    base::NodeId node = {};             // empty: it names the whole rule
+    std::string subject = {};           // empty: it names the whole rule
+    base::NodeId node() const;          // the first node of the subject; empty if the rule is not about nodes
 };
 BuiltInName built_in_name(std::string_view name);
 
 // The name by which operators acknowledge or silence the alert of a cause.
 std::string alert_name(const view::Cause& cause);
+// Critical if the cause stops payments. It does not know the severities of users' rules.
+Severity severity_of(const view::Cause& cause);
+// What an operator should do about an alert that has no payments. Empty for other alerts.
+Text next_step_of(std::string_view alert);
 
 }  // namespace indoubt::rules

@@ -227,10 +227,29 @@ void change(ChannelSettings& channels, const ChannelsChange& change) {
     if (change.mail_from) channels.mail_from = *change.mail_from;
 }
 
+std::vector<ChannelKind> configured_channels(const ChannelSettings& settings) {
+    std::vector<ChannelKind> configured;
+    if (!settings.webhook.empty()) configured.push_back(ChannelKind::webhook);
+    if (!settings.mail.empty()) configured.push_back(ChannelKind::mail);
+    return configured;
+}
+
+std::vector<std::string> webhook_urls(const ChannelSettings& settings) {
+    std::vector<std::string> urls{settings.webhook};
+    while (settings.webhook_format == WebhookFormat::alertmanager) {
+        const std::string rest = urls.back();
+        const auto comma = std::min(rest.find(",http://"), rest.find(",https://"));
+        if (comma == std::string::npos) break;
+        urls.back().resize(comma);
+        urls.push_back(rest.substr(comma + 1));
+    }
+    return urls;
+}
+
 std::string server_of(const std::string& address) {
     const auto scheme = address.find("://");
     if (scheme == std::string::npos) return {};
-    const std::string rest = address.substr(scheme + 3), server = rest.substr(0, rest.find_first_of("/?#"));
+    const std::string rest = address.substr(scheme + 3), server = rest.substr(0, std::min(rest.find_first_of("/?#"), rest.find(",http")));
     return address.substr(0, scheme + 3) + server.substr(server.rfind('@') + 1) + "/...";
 }
 

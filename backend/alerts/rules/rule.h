@@ -77,6 +77,9 @@ struct ChannelsChange {
     friend bool operator==(const ChannelsChange&, const ChannelsChange&) = default;
 };
 void change(ChannelSettings& channels, const ChannelsChange& change);
+// A built-in alert has no rule that names its channels, so it uses those that are configured.
+std::vector<ChannelKind> configured_channels(const ChannelSettings& settings);
+std::vector<std::string> webhook_urls(const ChannelSettings& settings);  // Only Alertmanager can have several.
 // Shortens a URL to "https://hooks.example.org/...". The user name, password and path are omitted because they may be secret.
 std::string server_of(const std::string& address);
 base::Result<ChannelSettings> valid(ChannelSettings channels);

@@ -195,9 +195,7 @@ class NoRules final : public RuleCalls {
 rules::Severity RuleList::severity_of(const view::Cause& cause) const {
     for (const RuleState& state : rules)
         if (state.rule.name == cause.rule) return state.rule.severity;
-    for (const rules::BuiltInRule& rule : rules::built_in_rules)
-        if (rule.kind == cause.kind && cause.repaired_hlc == 0) return rule.severity;
-    return cause.over() ? rules::Severity::info : rules::Severity::warning;
+    return rules::severity_of(cause);
 }
 
 const rules::Silence* RuleList::silence_of(const view::Cause& cause) const {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/batch/next_step.h"
 
+#include "alerts/rules/built_in.h"
 #include "engine/commit/declared.h"
 #include "events/alert_names.h"
 #include "view/fold/accounts/external.h"
@@ -55,6 +56,7 @@ Text step_for_kind(const view::View& view, const view::Cause& cause, const Prosp
         case CauseKind::not_known:
             return cause.said.empty() ? msg("check the current state of each payment") : msg("open a payment's timeline to find the delay");
         case CauseKind::rule:
+            if (Text step = rules::next_step_of(cause.rule); !step.empty()) return step;
             return events::is_subscription_alert(cause.rule) ? msg("check the subscription and its publisher")
                                                              : msg("review the matching payments");
     }

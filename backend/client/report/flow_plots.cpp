@@ -79,6 +79,11 @@ Plot outcomes(Plot plot, const summary::Flow& flow, const Clock& clock) {
     plot.caption = {msg("Committed: %1, aborted: %2.", count_text(flow.all.committed), count_text(flow.all.aborted)),
                     msg("The chart runs from %1 until %2.", clock(flow.from_s), clock(flow.until_s)),
                     bars_text(flow.from_s, flow.until_s, flow.bucket_s)};
+    if (flow.all.rejected > 0) {
+        Series& rejected = plot.series.emplace_back(Series{msg("rejected"), Series::Look::grey, {}});
+        for (const summary::Bar& bar : flow.bars) rejected.values.push_back(static_cast<double>(bar.rejected));
+        plot.caption.push_back(msg("Rejected: %1.", count_text(flow.all.rejected)));
+    }
     // The tables count these as open.
     if (flow.unbooked == 1) plot.caption.push_back(msg("1 committed payment has not been posted at all participants yet."));
     if (flow.unbooked > 1)

@@ -173,6 +173,8 @@ void add_payments(Report& report, const RangeSummary& range, const view::View& n
     report.summary.insert(report.summary.begin(), waited_text(range));
     for (const summary::Count& rejected : range.rejected)
         report.summary.push_back(msg("%1.", events::title(view::rejected_at({}, rejected.count, rejected.text, 0))));
+    if (const Figure& aborted = range.impact.aborted; aborted.count > 0)
+        report.summary.push_back(msg("Aborted by a failure: %1, totalling %2.", count_text(aborted.count), sum_of(aborted)));
     if (Text pause = pause_text(range.pause, span, reader.zone); !pause.empty()) report.summary.push_back(std::move(pause));
     report.facts.push_back({msg("at the end"), end_text(range.lasting)});
     std::vector<Trouble> troubles;
@@ -183,6 +185,7 @@ void add_payments(Report& report, const RangeSummary& range, const view::View& n
                      payments_table(range, span, reader), orders_table(range.actions, span.until_hlc, reader, true)};
     if (Table alerts = alerts_table(range, span, reader); !alerts.rows.empty())
         report.tables.insert(report.tables.begin() + 1, std::move(alerts));
+    report.tables.push_back(impact_table(range.impact));
 }
 
 base::Result<Report> of_span(client::OperatorClient& client, const Text& title, bool totals, Span span, const Reader& reader,
@@ -240,6 +243,21 @@ base::Result<Report> of_incident(client::OperatorClient& client, Span span, cons
 
 base::Result<Report> of_shift(client::OperatorClient& client, Span span, const Reader& reader, const std::stop_token& stop) {
     return of_span(client, msg("Shift"), true, span, reader, stop);
+}
+
+Table impact_table(const summary::Impact& impact) {
+    Table table = figures_table(msg("Impact"));
+    add_row(table, msg("stuck"), impact.stuck);
+    add_row(table, msg("aborted by a failure"), impact.aborted);
+    add_row(table, msg("rejected"), impact.rejected);
+    add_row(table, msg("committed late"), impact.delayed);
+    return table;
+}
+
+// The margins cover the payments that were under way at its start, and those that were retried after the repair.
+Span span_of(const summary::Incident& incident, std::int64_t now_hlc) {
+    constexpr std::int64_t margin_ns = 10'000'000'000;
+    return {incident.from_hlc - margin_ns, incident.until_hlc == 0 ? now_hlc : std::min(now_hlc, incident.until_hlc + margin_ns)};
 }
 
 Text causes_text(const summary::Incident& incident) {

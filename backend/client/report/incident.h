@@ -17,6 +17,8 @@ base::Result<Report> of_incident(client::OperatorClient& client, Span span, cons
 base::Result<Report> of_shift(client::OperatorClient& client, Span span, const Reader& reader, const std::stop_token& stop = {});
 
 Table causes_table(const summary::RangeSummary& range, Span span, const Reader& reader);
-Text causes_text(const summary::Incident& incident);  // in one line
+Table impact_table(const summary::Impact& impact);
+Span span_of(const summary::Incident& incident, std::int64_t now_hlc);  // the range of its report
+Text causes_text(const summary::Incident& incident);                    // in one line
 
 }  // namespace indoubt::report

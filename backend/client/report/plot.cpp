@@ -39,11 +39,12 @@ std::string stroke(const char* colour, double width, bool dashed = false) {
 }
 
 std::string bar_look(Series::Look look) {
+    if (look == Series::Look::grey) return attribute("fill", "#b9bec7");
     return look == Series::Look::full ? attribute("fill", bar_ink)
                                       : attribute("fill", "#ffffff") + attribute("stroke", grey_ink) + attribute("stroke-width", "1");
 }
 
-bool is_bar(Series::Look look) { return look == Series::Look::full || look == Series::Look::hollow; }
+bool is_bar(Series::Look look) { return look != Series::Look::line && look != Series::Look::dashed; }
 
 // 1, 2 or 5 times a power of ten.
 double round_up(double most) {

@@ -12,7 +12,7 @@
 namespace indoubt::report {
 
 struct Series {
-    enum class Look : unsigned char { full, hollow, line, dashed };  // the first two are stacked bars
+    enum class Look : unsigned char { full, hollow, grey, line, dashed };  // the first three are stacked bars
     Text name;
     Look look = Look::full;
     std::vector<double> values;  // negative: no value

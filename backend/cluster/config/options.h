@@ -45,6 +45,7 @@ struct ClusterOptions {
     TraceLevel trace = TraceLevel::sampled;
     std::string listen = "unix";                // "unix", "unix:PATH" or "127.0.0.1:PORT" of the operator service
     std::string metrics = {};                   // "127.0.0.1:PORT" where Prometheus may ask, with the token; port 0: any free one; empty: nowhere
+    std::string metrics_tls = {};               // a PEM file with the key and the certificate of that endpoint; empty: plain HTTP
     std::int64_t prepare_timeout_ms = 0, lock_timeout_ms = 0;
     std::int64_t inquiry_first_ms = base::limits::inquiry_first_ms;
     std::int64_t retry_first_ms = base::limits::retry_first_ms;

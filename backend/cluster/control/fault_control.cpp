@@ -49,6 +49,10 @@ void release_held(const Members& members, runtime::FaultBox& faults, std::uint64
     }
 }
 
+void apply_to_disk(const Members& members, const runtime::FaultRule& changed) {
+    if (Node* node = changed.of_disk() ? members.find(changed.at) : nullptr) node->apply_disk_faults();
+}
+
 void FaultControl::tell(const runtime::FaultRule& rule, bool on, const events::OperatorNote& note) const {
     const auto order = std::make_shared<const events::OperatorNote>(note);
     if (const auto life = tell_one(m_members, {rule.at, rule.from, rule.to}, runtime::FaultNotice{on, rule.id, rule.text, order})) {
@@ -68,6 +72,7 @@ base::Result<operators::FaultFacts> FaultControl::add(const std::string& text, c
     m_audit.write(msg("add fault: %1", base::fault_rule(rule->text)), audited);
     rule->id = m_faults.add(*rule);
     tell(*rule, true, note);
+    apply_to_disk(m_members, *rule);
     return facts_of(*rule, m_faults);
 }
 
@@ -84,6 +89,7 @@ base::Result<std::size_t> FaultControl::clear(std::optional<std::uint64_t> id, c
     m_audit.write(id ? msg("clear fault %1", *id) : msg("clear all faults"), note);
     const auto rules = m_faults.clear(id);
     for (const auto& rule : rules) {
+        apply_to_disk(m_members, rule);
         tell(rule, false, note);
         release_held(m_members, m_faults, rule.id);
     }

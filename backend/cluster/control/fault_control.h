@@ -15,6 +15,7 @@ inline bool allows_faults(const ClusterOptions& options) { return options.enviro
 // Parses a rule and checks that it fits the cluster. `full`: the limit of rules is reached.
 base::Result<runtime::FaultRule> checked_fault(const std::string& text, const Roster& members, bool full);
 void release_held(const Members& members, runtime::FaultBox& faults, std::uint64_t rule);
+void apply_to_disk(const Members& members, const runtime::FaultRule& changed);  // after it was added or removed
 operators::FaultFacts facts_of(const runtime::FaultRule& rule, const runtime::FaultBox& box);
 
 class FaultControl {

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "cluster/config/memory.h"
+#include "storage/disk/vfs_shim.h"
 
 namespace indoubt::cluster {
 
@@ -20,6 +21,7 @@ NodeControl::NodeControl(Members& members, LocalNetwork& network, Checks checks,
 
 LifeSettings NodeControl::settings_for(base::NodeId id, const ClusterOptions& options, HostClock& clock, runtime::FaultBox& faults) {
     LifeSettings settings{{}, {}, {}, options.disk ? options.disk(id) : nullptr, clock, faults, m_network, {}, {}};
+    if (!settings.disk) settings.disk = std::make_shared<storage::VfsShim>();
     settings.core.self = id;
     settings.core.shape = m_members.shared_shape();
     settings.core.prepare_timeout_ms = options.prepare_timeout_ms;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/control/rejections.h"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -29,7 +30,11 @@ void Rejections::add(base::NodeId node, const Text& why, events::PaymentPtr paym
         if (!m_keys.add(payment->idempotency_key, now)) return;
         hlc = m_latest_hlc = m_clock.host_ns();
         if (m_counts.empty()) m_task.wake(report_every);
-        ++m_counts[{node, why}];
+        auto& counts = m_counts[{node, why, payment->amount.currency}];
+        const std::int64_t minor = std::max<std::int64_t>(payment->amount.minor, 0);
+        if (counts.empty() || counts.back().minor > INT64_MAX - minor) counts.emplace_back();
+        ++counts.back().payments;
+        counts.back().minor += minor;
         const std::int64_t day = std::chrono::floor<std::chrono::days>(std::chrono::nanoseconds(hlc)).count();
         if (std::exchange(m_kept_day, day) != day) m_kept = 0;
         keep = ++m_kept <= kept_per_day;
@@ -44,9 +49,12 @@ void Rejections::report() {
     if (!m_keys.empty()) m_task.wake(RecentKeys::known_for);  // to free the keys after the outage
     if (m_counts.empty()) return;
     std::vector<events::Event> reported;
-    for (const auto& [where, payments] : m_counts) {
-        reported.push_back(view::rejected_at(where.first, payments, where.second, m_latest_hlc));
-        reported.back().seq = ++m_reported;
+    for (const auto& [key, counts] : m_counts) {
+        const auto& [node, why, currency] = key;
+        for (const Count& count : counts) {
+            reported.push_back(view::rejected_at(node, count.payments, why, m_latest_hlc, {count.minor, currency}));
+            reported.back().seq = ++m_reported;
+        }
     }
     m_counts.clear();
     m_source.push(std::move(reported));

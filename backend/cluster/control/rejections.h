@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Counts the payments that were rejected because the coordinator was down or suspended, or because several managers had no leader. There
+// Counts the payments that were rejected because the coordinator was down or suspended, because several managers had no leader, or because
+// a disk was nearly full. There
 // may be thousands per second, so the counts go to the hub once a second. A payment that is retried within a minute counts once. The
 // payments themselves are passed on immediately, for alert rules with a filter and for the journal, from which searches find them.
 #pragma once
@@ -7,7 +8,8 @@
 #include <cstdint>
 #include <map>
 #include <mutex>
-#include <utility>
+#include <tuple>
+#include <vector>
 
 #include "base/periodic_task.h"
 #include "base/text.h"
@@ -27,14 +29,19 @@ class Rejections {
     void stop();    // reports the pending counts; call it before the hub stops
 
   private:
+    // A sum that would overflow continues in another count.
+    struct Count {
+        std::uint64_t payments = 0;
+        std::int64_t minor = 0;
+    };
     using Time = std::chrono::steady_clock::time_point;
 
     operators::Hub& m_hub;
     operators::HubSource& m_source;
     const HostClock& m_clock;
-    std::mutex m_mutex;                                               // guards the members below
-    std::map<std::pair<base::NodeId, Text>, std::uint64_t> m_counts;  // not reported yet, by node and reason
-    RecentKeys m_keys;                                                // of payments that were counted
+    std::mutex m_mutex;                                                                     // guards the members below
+    std::map<std::tuple<base::NodeId, Text, base::Currency>, std::vector<Count>> m_counts;  // not reported yet, by node and reason
+    RecentKeys m_keys;                                                                      // of payments that were counted
     std::int64_t m_latest_hlc = 0;
     std::uint64_t m_reported = 0;
     std::int64_t m_kept_day = 0;

@@ -48,9 +48,31 @@ bool RoutingHost::key_is_unused(const std::string& key) {
     return m_admission ? m_admission->is_unused(key) : key_is_unused_at(m_roster.coordinator(), key);
 }
 
+base::NodeId RoutingHost::node_below_reserve(const events::Payment& payment) {
+    constexpr std::int64_t recheck_ns = 100'000'000;
+    const std::int64_t now = now_ns();
+    if (now < m_disks_fine_until_ns) return {};
+    bool fine = true;
+    for (const auto& member : m_roster) {
+        const auto node = member->facts();
+        if (!node.disk.below_reserve() || node.state != "up") continue;
+        if (m_roster.shape().manages(node.node) || std::ranges::count(payment.legs, node.node, &events::Leg::node) > 0) return node.node;
+        fine = false;
+    }
+    if (fine) m_disks_fine_until_ns = now + recheck_ns;
+    return {};
+}
+
 base::Result<> RoutingHost::begin_or_count(Submission submission) {
     const events::PaymentPtr asked = submission.payment;
     const auto asked_for = submission.protocol;
+    // The reserve lets prepared payments finish. A full disk would stop the node, and leave them in doubt.
+    if (const base::NodeId full = node_below_reserve(*asked); !full.empty()) {
+        if (!asked->queued)
+            m_rejections.add(full, msg("the disk of %1 was nearly full", full.name()), asked,
+                             asked_for.value_or(m_roster.shape().protocol));
+        return base::unavailable(msg("the disk of node %1 is nearly full, so new payments are rejected; free some space", full.name()));
+    }
     auto begun = begin(std::move(submission));
     // A queued request stays with the broker, so it does not count as rejected.
     if (!begun && begun.error().code == base::ErrorCode::unavailable && !asked->queued) {

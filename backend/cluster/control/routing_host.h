@@ -60,8 +60,10 @@ class RoutingHost : public ServiceHost {
     void publish_pending() override { m_rejections.report(); }
     base::Result<> begin_or_count(Submission submission);  // counts it as rejected if no coordinator is up
     base::Result<> begin(Submission submission);
+    base::NodeId node_below_reserve(const events::Payment& payment);  // one that would have to log the payment; empty: none
 
     const LogQueries m_queries{m_roster, m_clock, m_options.index_wait_ms};
+    std::atomic<std::int64_t> m_disks_fine_until_ns = 0;
     std::unique_ptr<LeaderDesk> m_leaders;  // where any of several managers may lead
 };
 

@@ -50,7 +50,7 @@ base::Result<> ServiceHost::serve() {
     m_facts.address = transport::bound_address(m_facts.address, port);
     if (const Text why = m_server->rules_unreadable(); !why.empty()) m_log(Remark::trouble, why.english());
     if (!m_options.metrics.empty()) {
-        auto metrics = m_server->serve_metrics(m_options.metrics);
+        auto metrics = m_server->serve_metrics(m_options.metrics, m_options.metrics_tls);
         if (!metrics) return metrics.error();
         m_metrics_address = std::move(metrics).value();
     }
@@ -76,7 +76,8 @@ base::Result<> ServiceHost::serve(const GatewayRole& role) {
         operators::GatewayServer::Options options{.listen = {m_facts.address, m_options.metrics},
                                                   .metrics_token = m_token,
                                                   .settings = m_settings ? &*m_settings : nullptr,
-                                                  .warn = [this](const Text& what) { m_log(Remark::trouble, what.english()); }};
+                                                  .warn = [this](const Text& what) { m_log(Remark::trouble, what.english()); },
+                                                  .metrics_identity = m_options.metrics_tls};
         m_gateway_server = std::make_unique<operators::GatewayServer>(*this, std::move(options));
     }
     const auto bound = m_gateway_server->serve(role);

@@ -10,6 +10,7 @@
 #include "cluster/distributed/host/peer_probe.h"
 #include "net/etcd/coordination.h"
 #include "net/etcd/decision_store.h"
+#include "net/etcd/health.h"
 
 namespace indoubt::cluster {
 namespace {
@@ -39,6 +40,7 @@ class RunningHost final : public HostProcess {
     void supervise_nodes();
     void watch_cluster();
     void check_certificate();
+    void check_etcd_members();
     base::Result<> supervise_gateway();
     base::Result<> start_gateway();
     etcd::State etcd_state() const { return m_etcd ? m_etcd.load()->state() : etcd::State{}; }
@@ -62,6 +64,8 @@ class RunningHost final : public HostProcess {
     std::string m_certificate_warning;  // as last logged
     bool m_clock_was_off = false, m_clock_was_trusted = false, m_failed = false;
     std::set<base::NodeId> m_suspected;
+    mutable std::mutex m_members_mutex;
+    Text m_etcd_members_problem;  // m_members_mutex
 
     base::PeriodicTask m_node_task{base::real_clock(), "host-nodes", 100ms, [this] { supervise_nodes(); }};
     base::PeriodicTask m_watch_task{base::real_clock(), "host-watch", 1s, [this] {
@@ -69,6 +73,7 @@ class RunningHost final : public HostProcess {
                                         check_certificate();
                                         m_writes.save();
                                     }};
+    base::PeriodicTask m_etcd_task{base::real_clock(), "host-etcd", 5s, [this] { check_etcd_members(); }};
     // A host whose gateway has failed stops altogether. Otherwise its lease would keep another gateway from becoming the primary.
     base::PeriodicTask m_gateway_task{base::real_clock(), "host-gateway", 200ms, [this] {
                                           if (m_failed) return;
@@ -113,12 +118,14 @@ base::Result<> RunningHost::open() {
     if (auto started = supervise_gateway(); !started) return started;
     if (m_gateway) m_metrics_address = m_gateway->metrics_address();
     m_gateway_task.start();
+    if (m_file.etcd_endpoints.size() > 1) m_etcd_task.start();
     return base::Ok{};
 }
 
 RunningHost::~RunningHost() {
     m_gateway_task.stop();
     m_watch_task.stop();
+    m_etcd_task.stop();
     m_node_task.stop();
     if (m_nodes) m_nodes->stop();
     if (m_server) m_writes.save();
@@ -154,6 +161,8 @@ HostStatus RunningHost::status() const {
                       .wall_ns = system_time_ns(),
                       .primacy = m_terms.current()};
     m_nodes->describe(status);
+    const std::lock_guard lock(m_members_mutex);
+    status.facts.etcd_members_problem = m_etcd_members_problem;
     return status;
 }
 
@@ -243,6 +252,18 @@ void RunningHost::check_certificate() {
         warning = "this host's certificate expires within " + std::to_string((own->expires_ns - now) / hosts::day_ns + 1) +
                   " day(s); replace it with `indoubtctl cluster renew`";
     if (std::exchange(m_certificate_warning, warning) != warning && !warning.empty()) m_log(Remark::trouble, warning);
+}
+
+// The client uses any member that works, so it would not notice that the others have failed.
+void RunningHost::check_etcd_members() {
+    std::vector<Text> problems;
+    for (const std::string& endpoint : m_file.etcd_endpoints) {
+        if (m_etcd_task.stopping()) return;
+        if (const auto member = etcd::check_member(endpoint, m_file.etcd_tls()); !member)
+            problems.push_back(msg("%1: %2", endpoint, member.error().message));
+    }
+    const std::lock_guard lock(m_members_mutex);
+    m_etcd_members_problem = base::join(problems);
 }
 
 base::Result<> RunningHost::supervise_gateway() {

@@ -2,6 +2,7 @@
 #include "cluster/node/node.h"
 
 #include "base/text.h"
+#include "storage/disk/vfs_shim.h"
 
 namespace indoubt::cluster {
 namespace {
@@ -123,6 +124,18 @@ void Node::promote() {
     m_sampler.flush();
 }
 
+void Node::apply_disk_faults() {
+    std::int64_t delay_ms = 0;
+    bool full = false;
+    for (const runtime::FaultRule& rule : m_settings.faults.list()) {
+        if (rule.at != id()) continue;
+        if (rule.act == runtime::FaultAct::slow_disk) delay_ms = std::max(delay_ms, rule.delay_ms);
+        full = full || rule.act == runtime::FaultAct::full_disk;
+    }
+    m_settings.disk->set_sync_delay_ms(delay_ms);
+    m_settings.disk->set_full(full);
+}
+
 std::optional<base::Error> Node::broken() const {
     std::lock_guard lock(m_mutex);
     return m_life ? m_life->broken() : m_broken;
@@ -163,6 +176,7 @@ operators::NodeFacts Node::facts() const {
     facts.address = m_settings.remote ? m_settings.listen : "in-process";
     facts.database = m_settings.database;
     facts.problem = m_problem;
+    facts.disk = m_disk.measure(m_settings.database);
     const LifeFigures figures = m_life ? m_life->figures() : m_last;
     facts.incarnation = figures.incarnation;
     facts.forced_writes = figures.forced_writes;

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "base/text.h"
+#include "cluster/node/disk_gauge.h"
 #include "cluster/node/life.h"
 #include "storage/tables/log_reader.h"
 
@@ -20,6 +21,7 @@ class Node final : public Member {
     Node(events::ClusterShape::Member member, LifeSettings settings, Sampler sampler)
         : m_member(std::move(member)), m_settings(std::move(settings)), m_sampler(std::move(sampler)) {}
 
+    void apply_disk_faults();  // after a fault was added or removed
     base::NodeId id() const override { return m_settings.core.self; }
 
     // From down, in two steps: its log is read, which tells whose it is; then it begins an incarnation, and does not run yet.
@@ -64,6 +66,7 @@ class Node final : public Member {
     // Wanted since nobody runs, and the last ones told to the Life at hand: one that has crashed reads its mailbox no more.
     std::deque<base::Xid> m_wanted;
     bool m_new = false;
+    mutable DiskGauge m_disk;
     LifeFigures m_last;                                                // of the last Life, once it is over
 };
 

@@ -125,16 +125,36 @@ base::Result<> ends(Words& words, FaultRule& rule) {
     return base::Ok{};
 }
 
+base::Result<> delay(Words& words, FaultRule& rule) {
+    std::string amount = words.peek();
+    const bool seconds = !amount.ends_with("ms") && amount.ends_with("s");
+    const std::size_t unit = amount.ends_with("ms") ? 2 : seconds ? 1 : 0;
+    if (unit == 0 || !number(std::string_view(amount).substr(0, amount.size() - unit), rule.delay_ms) || rule.delay_ms <= 0 || rule.delay_ms > 3'600'000)
+        return words.expected(msg("a time such as 200ms or 2s"));
+    if (seconds) rule.delay_ms *= 1000;
+    words.next();
+    return base::Ok{};
+}
+
+base::Result<> disk(Words& words, FaultRule& rule, FaultAct act) {
+    constexpr std::int64_t sync_delay_ms_max = 5000;  // A node cannot stop during a sync.
+    rule.act = act;
+    rule.what = "any";
+    rule.times = 0;
+    if (!words.take("disk")) return words.expected(base::verbatim("\"disk\""));
+    if (act == FaultAct::slow_disk)
+        if (auto time = delay(words, rule); !time) return time;
+    if (rule.delay_ms > sync_delay_ms_max) return base::invalid_argument(msg("fault rule: a sync can be delayed by at most 5 s"));
+    if (!words.take("at")) return words.expected(base::verbatim("\"at NODE\""));
+    if (auto named = node(words, rule.at); !named) return named;
+    words.take("always");
+    return words.done() ? base::Result<>(base::Ok{}) : base::invalid_argument(msg("fault rule: a fault of a disk affects all payments until it is removed"));
+}
+
 base::Result<> message_rule(Words& words, FaultRule& rule, const std::string& act) {
     rule.act = act == "drop" ? FaultAct::drop : act == "hold" ? FaultAct::hold : act == "delay" ? FaultAct::delay : FaultAct::duplicate;
     if (rule.act == FaultAct::delay) {
-        std::string amount = words.peek();
-        const bool seconds = !amount.ends_with("ms") && amount.ends_with("s");
-        const std::size_t unit = amount.ends_with("ms") ? 2 : seconds ? 1 : 0;
-        if (unit == 0 || !number(std::string_view(amount).substr(0, amount.size() - unit), rule.delay_ms) || rule.delay_ms <= 0 || rule.delay_ms > 3'600'000)
-            return words.expected(msg("a time such as 200ms or 2s"));
-        if (seconds) rule.delay_ms *= 1000;
-        words.next();
+        if (auto time = delay(words, rule); !time) return time;
         rule.times = 0;
     }
     rule.what = words.peek();
@@ -189,7 +209,8 @@ base::Result<FaultRule> parse_fault(std::string_view text) {
     else if (words.take("drop") || words.take("hold") || words.take("delay") || words.take("duplicate")) parsed = message_rule(words, rule, act);
     else if (words.take("cut")) parsed = cut(words, rule);
     else if (words.take("partition")) parsed = partition(words, rule);
-    else return words.expected(msg("\"crash\", \"drop\", \"hold\", \"delay\", \"duplicate\", \"cut\" or \"partition\""));
+    else if (words.take("slow") || words.take("full")) parsed = disk(words, rule, act == "slow" ? FaultAct::slow_disk : FaultAct::full_disk);
+    else return words.expected(msg("\"crash\", \"drop\", \"hold\", \"delay\", \"duplicate\", \"cut\", \"partition\", \"slow disk\" or \"full disk\""));
     if (!parsed) return parsed.error();
     while (!words.done()) {
         if (words.take("for")) {

@@ -50,7 +50,7 @@ FaultVerdict FaultBox::match(FaultPoint point, bool after, base::NodeId node, st
                              std::uint32_t index) {
     std::lock_guard lock(m_mutex);
     for (FaultRule& rule : m_rules) {
-        if (!rule.active() || (!rule.xid.empty() && rule.xid != xid) || (rule.what != "any" && rule.what != what)) continue;
+        if (!rule.active() || rule.of_disk() || (!rule.xid.empty() && rule.xid != xid) || (rule.what != "any" && rule.what != what)) continue;
         if (rule.act == FaultAct::crash) {
             if (rule.point != point || rule.after != after || rule.at != node || (rule.index != 0 && rule.index != index)) continue;
         } else {
@@ -71,6 +71,8 @@ FaultVerdict FaultBox::match(FaultPoint point, bool after, base::NodeId node, st
             case FaultAct::delay: verdict.kind = FaultVerdict::Kind::delay; break;
             case FaultAct::hold: verdict.kind = FaultVerdict::Kind::hold; break;
             case FaultAct::duplicate: verdict.kind = FaultVerdict::Kind::duplicate; break;
+            case FaultAct::slow_disk:
+            case FaultAct::full_disk: break;
         }
         return verdict;
     }

@@ -10,6 +10,7 @@
 //   drop|hold MESSAGE [from X] [to Y]      delay 200ms MESSAGE [from X] [to Y]      duplicate MESSAGE [from X] [to Y]
 //   cut X to Y            cut X and Y      (X, Y: node names; MESSAGE may be `any`)
 //   partition X,... from Y,...             cuts every link between the two sides, and each side suspects the other at its next timeout
+//   slow disk 300ms at NODE      full disk at NODE         only in a live cluster, whose nodes apply them; they last until cleared
 //   ... [for XID] [once|times N]           crash, drop and hold are one-shot unless `times N` or `always`; cut, partition and delay last until cleared
 #pragma once
 #include <atomic>
@@ -26,7 +27,7 @@
 
 namespace indoubt::runtime {
 
-enum class FaultAct : std::uint8_t { crash, drop, delay, hold, duplicate, cut };
+enum class FaultAct : std::uint8_t { crash, drop, delay, hold, duplicate, cut, slow_disk, full_disk };
 enum class FaultPoint : std::uint8_t { force, send, receive };
 
 struct FaultRule {
@@ -36,7 +37,7 @@ struct FaultRule {
     FaultPoint point = FaultPoint::send;
     std::string what;                                 // "COMMIT", "YES", or "any"
     std::uint32_t index = 0;                          // send i of n: i, from 1; 0 = any
-    base::NodeId at;                                  // crash
+    base::NodeId at;                                  // crash, disk
     base::NodeId from, to;                            // messages, cuts; empty = any
     bool both_ways = false;                           // cut X and Y
     base::Xid xid;                                    // empty = any
@@ -45,6 +46,7 @@ struct FaultRule {
     std::uint32_t hits = 0;
     std::string text;                                 // as given
     std::vector<base::NodeId> side, other_side;       // a partition, which is a cut; `from` and `to` are the first node of each side
+    bool of_disk() const { return act == FaultAct::slow_disk || act == FaultAct::full_disk; }
     bool active() const { return times == 0 || hits < times; }
     bool covers(base::NodeId sender, base::NodeId recipient) const;  // Whether the rule applies to messages on this link.
     std::vector<base::NodeId> nodes() const;                         // Every node that the rule names.

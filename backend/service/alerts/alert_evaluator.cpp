@@ -76,7 +76,7 @@ AlertEvaluator::AlertEvaluator(Host& host, const LagMonitor* lag)
                 m_notified = rules::NotifiedChannels::read(*notified);
         (void)load();
         for (const auto& [name, since_ns] : m_notified.alerts())
-            if (!m_gauges.contains(name)) m_node_alerts.resume(name, since_ns);
+            if (!m_gauges.contains(name)) m_built_in.resume(name, since_ns);
     }
     m_task.wake();
 }
@@ -153,7 +153,7 @@ void AlertEvaluator::run() {
         }
     }
     judge();
-    judge_nodes();
+    judge_health();
     if (m_schedule) {
         judge_schedule();
         judge_arrears();
@@ -182,13 +182,17 @@ void AlertEvaluator::judge() {
         const auto news = m_ends.look(*payment);
         if (news == rules::PaymentEnds::News::known) continue;
         for (auto& [name, kept] : m_gauges) rules::tell(kept.gauge, news, *payment);
-        if (news == rules::PaymentEnds::News::over && payment->ended_hlc >= m_started_ns) m_totals.add(*payment);
+        if (news == rules::PaymentEnds::News::over && payment->ended_hlc >= m_started_ns) {
+            m_totals.add(*payment);
+            m_failures.add(*payment);
+        }
     }
     for (const auto& event : turned_away) {
         const std::uint64_t payments = view::turned_away(event);
         for (auto& [name, kept] : m_gauges) kept.gauge.turned_away(event.hlc, payments);
         m_totals.refused += payments;
         m_totals.turned_away += payments;
+        m_failures.add(event.hlc, payments, true);
         m_rejections.push_back(event);
     }
     for (const auto& payment : at_the_door) {
@@ -209,18 +213,6 @@ void AlertEvaluator::judge() {
     if (m_test_until != 0 && m_host.now_ns() > m_test_until) {
         end_alert(test_alert_rule, m_test_since, msg("the test has finished"));
         m_test_until = 0;
-    }
-}
-
-void AlertEvaluator::judge_nodes() {
-    const view::View view = m_host.hub().snapshot();
-    std::lock_guard lock(m_mutex);
-    for (const events::Alert& alert : m_node_alerts.update(view, m_host.clock().now())) {
-        notify(alert, configured_channels());
-        // Damage is dated by the forced outcome, so damage that is found later can be older than this alert's acknowledgement.
-        if (alert.firing || rules::built_in_name(alert.rule).rule->kind != view::Cause::Kind::damage) continue;
-        rules::Book book = m_book;
-        if (std::erase_if(book.acknowledgements, [&](const auto& one) { return one.cause == alert.rule; }) > 0) (void)keep(std::move(book));
     }
 }
 
@@ -314,7 +306,8 @@ void AlertEvaluator::resume_firing(std::chrono::milliseconds patience) {
     {
         std::lock_guard lock(m_mutex);
         for (const auto& [name, notified] : last) {
-            if (notified.first.firing && !known.contains(name)) again.push_back(notified.second);
+            if (notified.first.firing && !known.contains(name) && !events::repeats_a_cause(notified.first))
+                again.push_back(notified.second);
             if (notified.first.firing && events::is_subscription_alert(name) && !m_gauges.contains(name))
                 m_subscription_alerts.resume(notified.first);
             if (name == events::arrears_alert_rule && !m_gauges.contains(name)) m_arrears.resume(notified.first);
@@ -338,6 +331,8 @@ void AlertEvaluator::take_up() {
             notify(alert, kept->second.rule.notify_via);
         } else if (is_built_in_alert(name)) {
             notify(alert, configured_channels());
+        } else if (!rules::built_in_name(name).subject.empty()) {
+            m_built_in.resume(name, alert.since_ns);
         } else {
             end_alert(name, alert.since_ns, msg("the rule no longer exists"));
         }
@@ -387,9 +382,9 @@ Result<AlertEvaluator::List> AlertEvaluator::list() {
         if (auto read = load(); !read) return read.error();
     List list{{}, m_book.channels, m_alert_notifier.trouble()};
     for (const auto& [name, kept] : m_gauges) list.rules.push_back({kept.rule, kept.gauge.firing_since_ns(), kept.gauge.reading()});
-    for (const rules::BuiltInRule& rule : rules::built_in_rules)
+    for (const rules::BuiltInRule& rule : rules::built_in_rules())
         list.built_in.push_back(
-            {{rule.name(), {}, {}, 0, configured_channels(), rule.severity}, m_node_alerts.firing_since_ns(rule), rule.condition()});
+            {{rule.name(), {}, {}, 0, configured_channels(), rule.severity}, m_built_in.firing_since_ns(rule), rule.condition()});
     list.silences = active_silences();
     list.acknowledgements = m_book.acknowledgements;
     return list;
@@ -420,7 +415,7 @@ Result<rules::Rule> AlertEvaluator::set(rules::Rule given, const events::Operato
     {
         std::lock_guard lock(m_mutex);
         // A rule that had such a name before it was reserved can still be changed.
-        if ((rules::built_in_name(rule->name).rule || rule->name == rules::all_alerts) && !m_gauges.contains(rule->name))
+        if ((!rules::built_in_name(rule->name).subject.empty() || rule->name == rules::all_alerts) && !m_gauges.contains(rule->name))
             return base::invalid_argument(msg("name: \"%1\" is a built-in alert; choose another", rule->name));
         rules::Book tried = m_book;
         if (auto fits = rules::set(tried, *rule); !fits) return fits.error();

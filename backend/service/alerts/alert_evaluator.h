@@ -13,8 +13,9 @@
 #include "alerts/channels/metrics_server.h"
 #include "alerts/channels/notifier.h"
 #include "alerts/rules/book.h"
+#include "alerts/rules/built_in_alerts.h"
+#include "alerts/rules/failure_rate.h"
 #include "alerts/rules/gauge.h"
-#include "alerts/rules/node_alerts.h"
 #include "alerts/rules/notified_channels.h"
 #include "alerts/rules/payments.h"
 #include "alerts/rules/totals.h"
@@ -85,7 +86,9 @@ class AlertEvaluator {
 
     void run();
     void judge();
-    void judge_nodes();
+    void judge_health();
+    rules::Findings find_problems();
+    void escalate(const events::Alert& alert);  // requires m_mutex
     void judge_schedule();
     void judge_arrears();
     void judge_subscriptions();
@@ -112,7 +115,7 @@ class AlertEvaluator {
     void send_firing(Firing& firing);
     void review_firing();
     void save_notified();
-    std::vector<rules::ChannelKind> configured_channels() const;
+    std::vector<rules::ChannelKind> configured_channels() const { return rules::configured_channels(m_book.channels); }
 
     Host& m_host;
     const LagMonitor* const m_lag;
@@ -130,7 +133,8 @@ class AlertEvaluator {
     std::optional<ScheduleAlert> m_schedule;  // empty until the logs have shown whether it was firing
     ArrearsAlert m_arrears;
     SubscriptionAlerts m_subscription_alerts;
-    rules::NodeAlerts m_node_alerts;
+    rules::BuiltInAlerts m_built_in;
+    rules::FailureRate m_failures;
     std::map<std::string, Firing> m_firing;  // by name
     rules::Totals m_totals;
     std::deque<events::Event> m_rejections;          // events about rejected payments, kept as long as a rule may need them

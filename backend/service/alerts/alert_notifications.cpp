@@ -6,22 +6,14 @@
 
 namespace indoubt::operators {
 
-// A built-in alert has no rule that names its channels, so it uses those that are configured.
-std::vector<rules::ChannelKind> AlertEvaluator::configured_channels() const {
-    std::vector<rules::ChannelKind> configured;
-    if (!m_book.channels.webhook.empty()) configured.push_back(rules::ChannelKind::webhook);
-    if (!m_book.channels.mail.empty()) configured.push_back(rules::ChannelKind::mail);
-    return configured;
-}
-
 channels::Message AlertEvaluator::message_of(const events::Alert& alert) const {
     channels::Message message{alert, m_host.facts().shape.name};
     if (const auto kept = m_gauges.find(alert.rule); kept != m_gauges.end()) {
         message.severity = kept->second.rule.severity;
-    } else if (const auto name = rules::built_in_name(alert.rule); !name.node.empty()) {
-        message.severity = name.rule->severity;
+    } else if (const auto name = rules::built_in_name(alert.rule); !name.subject.empty()) {
+        message.severity = m_built_in.severity_of(alert.rule);
         message.cause = name.rule->name();
-        message.node = name.node.name();
+        message.node = name.node().empty() ? "" : name.node().name();
     }
     return message;
 }

@@ -22,9 +22,9 @@ Result<> AlertEvaluator::check_silence_target(const std::string& alert) const {
         return base::Ok{};
     const auto name = rules::built_in_name(alert);
     if (!name.rule) return base::not_found(msg("alert rule \"%1\" does not exist; `indoubtctl alert-rule list` shows all rules", alert));
-    if (name.node.empty() || m_host.hub().with_view([&](const view::View& view) { return view.node(name.node) != nullptr; }))
+    if (name.node().empty() || m_host.hub().with_view([&](const view::View& view) { return view.node(name.node()) != nullptr; }))
         return base::Ok{};
-    return base::not_found(msg("cannot silence \"%1\": the cluster has no node %2", alert, name.node.name()));
+    return base::not_found(msg("cannot silence \"%1\": the cluster has no node %2", alert, name.node().name()));
 }
 
 Result<rules::Silence> AlertEvaluator::add_silence(const std::string& alert, std::int64_t duration_s, const events::OperatorNote& by) {
@@ -80,8 +80,8 @@ Result<rules::Acknowledgement> AlertEvaluator::acknowledge(const std::string& al
     const auto causes = view.causes(now);
     const auto cause = std::ranges::find_if(
         causes, [&](const view::Cause& one) { return alert == one.id() || alert == one.place() || alert == rules::alert_name(one); });
-    if (const auto name = rules::built_in_name(alert); cause == causes.end() && name.rule != nullptr && name.node.empty())
-        return base::not_found(msg("the rule \"%1\" has one alert per node; `indoubtctl alerts` shows their names", alert));
+    if (const auto name = rules::built_in_name(alert); cause == causes.end() && name.rule != nullptr && name.subject.empty())
+        return base::not_found(msg("the rule \"%1\" has one alert per subject; `indoubtctl alerts` shows their names", alert));
     if (cause == causes.end()) return base::not_found(msg("the alert \"%1\" is not firing", alert));
     rules::Acknowledgement acknowledgement{cause->place(), std::max(now, cause->since_hlc), by.actor, by.reason.english()};
     if (cause->rule == events::schedule_alert_rule) {

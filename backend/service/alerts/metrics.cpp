@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/alerts/metrics.h"
 
+#include <map>
 #include <set>
 #include <string_view>
 
@@ -60,9 +61,16 @@ void tell_payments(Page& page, const rules::Totals& totals) {
     page.value(label("outcome", "refused"), totals.refused);
     page.metric("indoubt_refusals_total", "counter",
                 "Aborted and rejected payments by reason. Rejected payments never reached a coordinator.");
-    for (const auto& [refusal, count] : totals.refusals)
-        page.value(label("reason", refusal == events::Refusal::none ? "other" : events::word(refusal)), count);
-    if (totals.turned_away != 0) page.value(label("reason", "turned away"), totals.turned_away);
+    // Every reason starts at zero, because Prometheus cannot see the increase of a counter that did not exist.
+    std::map<std::string_view, std::uint64_t> reasons;
+    for (int number = 0; number <= static_cast<int>(events::Refusal::risk_control); ++number) {
+        const auto refusal = static_cast<events::Refusal>(number);
+        const auto counted = totals.refusals.find(refusal);
+        const std::string_view word = events::word(refusal);
+        reasons[number == 0 || word == "unknown" ? "other" : word] += counted == totals.refusals.end() ? 0 : counted->second;
+    }
+    for (const auto& [reason, count] : reasons) page.value(label("reason", reason), count);
+    page.value(label("reason", "turned away"), totals.turned_away);
     page.metric("indoubt_payment_seconds", "histogram",
                 "Duration of committed payments, from their start until all branches logged the commit.");
     std::uint64_t up_to = 0;
@@ -97,6 +105,19 @@ void add_disk_metrics(Page& page, const Host& host) {
     page.gauge("indoubt_disk_size_bytes", "Size of the file system of the data directory.", disk.size_bytes);
 }
 
+void add_node_figures(Page& page, const std::vector<view::NodeRow>& rows, const std::vector<NodeFacts>& nodes) {
+    const auto seconds = [](std::int64_t ns) { return ns == 0 ? "NaN" : base::decimal_text(ns / 1000, 6); };
+    page.metric("indoubt_node_vote_seconds", "gauge", "Time from the start of recent payments until the node's vote arrived, or NaN.");
+    for (const auto& row : rows)
+        if (!row.coordinator) page.value(label("node", row.node.name()), seconds(row.vote_ns));
+    page.metric("indoubt_node_sync_seconds", "gauge", "Median duration of the node's recent disk syncs, or NaN.");
+    for (const auto& row : rows) page.value(label("node", row.node.name()), seconds(row.sync_ns()));
+    page.metric("indoubt_node_disk_available_bytes", "gauge", "Space that is available on the node's disk, or NaN.");
+    for (const auto& node : nodes)
+        page.value(label("node", node.node.name()),
+                   node.disk.size_bytes == 0 || node.unreachable_since_ns != 0 ? "NaN" : std::to_string(node.disk.free_bytes));
+}
+
 void add_history_metrics(Page& page, Host& host) {
     const auto lag_ns = host.history().lag_ns();
     page.metric("indoubt_history_lag_seconds", "gauge",
@@ -117,7 +138,6 @@ void add_subscription_metrics(Page& page, const std::vector<outbox::Subscription
     for (const auto& one : list) page.value(label("subscription", one.name) + "," + label("state", outbox::state_name(one.state)), 1U);
 }
 
-// These alerts are not logged, so the view does not list them.
 std::set<std::string> firing_built_in_rules(AlertEvaluator* evaluator) {
     std::set<std::string> names;
     if (!evaluator) return names;
@@ -142,7 +162,9 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
         counters = view.counters(now);
         open = measure_open_payments(view, nodes, now);
         rows = view.nodes();
-        for (const auto& row : view.alerts()) alerts.insert(events::alert_of(*row.record->order)->rule);
+        for (const auto& row : view.alerts())
+            if (const std::string& name = events::alert_of(*row.record->order)->rule; rules::built_in_name(name).subject.empty())
+                alerts.insert(name);
     });
     Page page;
     tell_payments(page, totals);
@@ -169,6 +191,7 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
         if (external(row)) page.value(label("node", row.node.name()), row.accounts_problem.empty() ? 0U : 1U);
     page.metric("indoubt_log_syncs_total", "counter", "Number of times the node's log was synced to disk.");
     for (const auto& row : rows) page.value(label("node", row.node.name()), row.syncs);
+    add_node_figures(page, rows, nodes);
     page.metric("indoubt_alert", "gauge", "1 for each alert rule that is firing.");
     for (const auto& name : alerts) page.value(label("rule", name), 1U);
     page.gauge("indoubt_alerts", "Number of alert rules that are firing.", alerts.size());

@@ -50,7 +50,7 @@ Result<> GatewayServer::restart() {
     listen.service = transport::bound_address(listen.service, port);
     if (const Text why = (*server)->rules_unreadable(); !why.empty()) m_options.warn(why);
     if (!listen.metrics.empty()) {
-        auto metrics = (*server)->serve_metrics(listen.metrics);
+        auto metrics = (*server)->serve_metrics(listen.metrics, m_options.metrics_identity);
         if (!metrics) return metrics.error();
         listen.metrics = std::move(metrics).value();
     }

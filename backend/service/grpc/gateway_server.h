@@ -8,6 +8,7 @@
 #include <string>
 
 #include "base/periodic_task.h"
+#include "service/alerts/primary_watch.h"
 #include "service/history/payment_history.h"
 #include "service/host/host.h"
 #include "service/host/shared_settings.h"
@@ -27,6 +28,7 @@ class GatewayServer {
         std::string metrics_token;
         SharedSettings* settings = nullptr;  // null: the cluster has no shared store
         std::function<void(const Text&)> warn;
+        std::string metrics_identity = {};  // see channels::MetricsServer
     };
     GatewayServer(Host& host, Options options);
     ~GatewayServer();
@@ -48,6 +50,7 @@ class GatewayServer {
     bool m_settings_failing = false;
     int m_quiet_failures = 20;                 // A host that has just started needs a moment to reach the store.
     std::unique_ptr<OperatorServer> m_server;  // null after a failed start
+    PrimaryWatch m_primary_watch{m_host};
     base::PeriodicTask m_task;
 };
 

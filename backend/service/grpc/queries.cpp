@@ -11,7 +11,9 @@
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
 #include "service/grpc/handlers.h"
+#include "service/history/journal.h"
 #include "service/history/payment_history.h"
+#include "service/history/trace_keeper.h"
 #include "service/host/barrier.h"
 #include "service/host/page_token.h"
 #include "service/history/past.h"
@@ -48,14 +50,6 @@ bool tells_beginning(const std::vector<events::Event>& events) {
     });
 }
 
-void add_past(Host& host, const Xid& xid, std::vector<events::Event>& events) {
-    std::map<events::Position, events::Event> all;
-    for (auto& event : host.past_payment(xid, true).events) all.emplace(events::position(event), std::move(event));
-    for (auto& event : events) all.insert_or_assign(events::position(event), std::move(event));
-    events.clear();
-    for (auto& [position, event] : all) events.push_back(std::move(event));
-}
-
 }  // namespace
 
 Status get_info(Host& host, v1::ClusterInfo& reply) {
@@ -67,12 +61,14 @@ Status get_info(Host& host, v1::ClusterInfo& reply) {
     if (const auto lag_ns = host.history().lag_ns()) reply.set_history_lag_ns(*lag_ns);
     std::error_code ignored;
     reply.set_restored(std::filesystem::exists(std::filesystem::path(host.facts().data_directory) / storage::restored_file, ignored));
-    const events::ClusterShape shape = host.facts().shape;
     for (auto& node : host.nodes()) {
-        if (shape.has_external_accounts(node.node))
-            host.hub().with_view([&](const view::View& view) {
-                if (const view::NodeRow* row = view.node(node.node)) node.accounts_problem = row->accounts_problem;
-            });
+        host.hub().with_view([&](const view::View& view) {
+            const view::NodeRow* row = view.node(node.node);
+            if (!row) return;
+            node.accounts_problem = row->accounts_problem;
+            node.vote_ns = row->vote_ns;
+            node.sync_ns = row->sync_ns();
+        });
         to_message(node, *reply.add_nodes());
     }
     for (const auto& one : host.hosts()) to_message(one, *reply.add_hosts());
@@ -109,7 +105,8 @@ Status get_timeline(Host& host, const v1::GetTimelineRequest& request, v1::GetTi
     host.keep_trace(*xid);  // whoever looks at a payment wants its messages: what the rings still hold is promoted
     host.hub().catch_up();
     auto events = host.hub().events_of(*xid);
-    if (!tells_beginning(events)) add_past(host, *xid, events);
+    if (!tells_beginning(events)) events = merged(host.past_payment(*xid, true).events, std::move(events));
+    events = merged(host.journal().trace_of(*xid), std::move(events));
     if (events.empty())
         if (const auto heard = require_reachable(host, xid->coordinator); !heard) return to_status(heard.error());
     if (events.empty()) return to_status(base::not_found(msg("no events of payment %1 are available", xid->short_text())));

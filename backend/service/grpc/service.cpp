@@ -67,12 +67,12 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
         });
     }
 
-    Result<std::string> serve_metrics(const std::string& listen) {
+    Result<std::string> serve_metrics(const std::string& listen, const std::string& identity_file) {
         const auto accepts = [this](std::string_view token) { return security::same_token(token, m_token) || m_components.users.with_token(token).has_value(); };
         auto server = channels::MetricsServer::start(listen, accepts, [this] {
             AlertEvaluator* alerts = m_components.alerts ? &*m_components.alerts : nullptr;
             return metrics_text(m_host, alerts ? alerts->totals() : rules::Totals(), m_components.lag ? &*m_components.lag : nullptr, alerts);
-        });
+        }, identity_file);
         if (!server) return server.error();
         m_metrics = std::move(server).value();
         return m_metrics->address();
@@ -182,7 +182,7 @@ Result<std::unique_ptr<OperatorServer>> OperatorServer::start(Host& host, grpc::
     return self;
 }
 
-Result<std::string> OperatorServer::serve_metrics(const std::string& listen) { return m_parts->service.serve_metrics(listen); }
+Result<std::string> OperatorServer::serve_metrics(const std::string& listen, const std::string& identity_file) { return m_parts->service.serve_metrics(listen, identity_file); }
 Text OperatorServer::rules_unreadable() { return m_parts->service.rules_unreadable(); }
 Result<> OperatorServer::load_users() { return m_parts->service.load(); }
 void OperatorServer::reload_subscriptions() { m_parts->service.reload_subscriptions(); }

@@ -145,11 +145,15 @@ void Journal::write(When when) {
     const std::lock_guard lock(m_mutex);
     if (!m_file || m_closed) return;
     for (auto& event : m_host.hub().take_node_events()) {
-        if (!event.xid.empty())
-            m_unwritten.faulted.push_back(event.xid);
-        else
+        if (event.xid.empty()) {
             (view::turned_away(event) != 0 ? m_unwritten.rejections : m_unwritten.node_events).push_back(std::move(event));
+            continue;
+        }
+        m_unwritten.faulted.push_back(event.xid);
+        m_traces.add_faulted(event.xid);
     }
+    if ((when == When::changed_or_due || when == When::last) && m_unwritten.traces.empty())
+        m_unwritten.traces = m_traces.take(m_host.hub(), *m_file, when == When::last);
     for (auto& record : m_host.hub().take_lost_records()) m_unwritten.lost_records.push_back(std::move(record));
     const bool due = std::abs(m_host.now_ns() - m_beat_hlc) >= heartbeat_interval_ns;
     if (m_unwritten.empty() && (when == When::changed || (when == When::changed_or_due && !due))) return;
@@ -184,6 +188,10 @@ base::Result<std::vector<events::Event>> Journal::node_events(std::int64_t from_
 base::Result<> Journal::rejections(std::int64_t from_hlc, std::int64_t until_hlc, const JournalFile::Visit& visit) const {
     if (!m_file) return base::Ok{};
     return m_file->read(JournalFile::Table::rejections, from_hlc, until_hlc, visit);
+}
+
+std::vector<events::Event> Journal::trace_of(const base::Xid& xid) const {
+    return m_file ? m_file->trace_of(xid) : std::vector<events::Event>();
 }
 
 bool Journal::is_faulted(const base::Xid& xid) const { return m_file && m_file->is_faulted(xid); }

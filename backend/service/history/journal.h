@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/periodic_task.h"
+#include "service/history/trace_keeper.h"
 #include "storage/history/journal_file.h"
 
 namespace indoubt::operators {
@@ -54,6 +55,7 @@ class Journal {
     // millions, so they are streamed. `visit` must not call the journal.
     base::Result<> rejections(std::int64_t from_hlc, std::int64_t until_hlc, const storage::JournalFile::Visit& visit) const;
 
+    std::vector<events::Event> trace_of(const base::Xid& xid) const;  // see trace_keeper.h; empty if none is kept
     bool is_faulted(const base::Xid& xid) const;
     // At most `limit` payments that a fault touched, in the order in which they were recorded. Sequence numbers start at 1.
     std::vector<storage::JournalFile::Faulted> faulted_after(std::int64_t sequence, std::size_t limit) const;
@@ -70,11 +72,12 @@ class Journal {
     Host& m_host;
     const Hooks m_hooks;
     std::unique_ptr<storage::JournalFile> m_file;  // set by open(); null if not even a temporary file could be created
-    mutable std::mutex m_mutex;                    // serialises writing, and guards the next five members
+    mutable std::mutex m_mutex;                    // serialises writing, and guards the next six members
     storage::JournalFile::Entries m_unwritten;     // kept after a failed write
     Text m_write_error;
     std::int64_t m_lost_until_hlc = 0, m_beat_hlc = 0;
     bool m_closed = false;
+    TraceKeeper m_traces;
     Text m_open_error;  // set by open()
     base::PeriodicTask m_task;
 };

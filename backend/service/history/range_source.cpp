@@ -7,11 +7,14 @@
 #include <utility>
 #include <vector>
 
+#include "alerts/rules/built_in.h"
 #include "service/history/audit.h"
 #include "service/history/journal.h"
+#include "service/history/trace_keeper.h"
 #include "service/host/host.h"
 #include "storage/read_model/reviews.h"
 #include "storage/read_model/totals.h"
+#include "view/summary/alerts.h"
 #include "view/summary/incidents.h"
 #include "view/summary/list_assessed.h"
 #include "view/summary/summarise.h"
@@ -69,7 +72,7 @@ class RangeSource final : public summary::Source {
     std::vector<events::Event> trace_of(const Xid& xid) override {
         m_host.keep_trace(xid);
         m_host.hub().catch_up();
-        return m_host.hub().events_of(xid);
+        return merged(m_host.journal().trace_of(xid), m_host.hub().events_of(xid));
     }
 
   private:
@@ -77,6 +80,17 @@ class RangeSource final : public summary::Source {
     HistoryReading& m_reading;
     bool m_wait_for_indexes = true;  // once is enough, because the reading does not advance
 };
+
+// The journal's outages are listed even while the read model is unavailable.
+Result<std::vector<summary::CauseTotal>> interrupting_alerts(Host& host, const read_model::Cancelled& cancelled) {
+    auto reading = host.history().read(PaymentHistory::Needs::actions, cancelled, std::chrono::seconds(1));
+    if (!reading) return reading.error();
+    RangeSource source(host, *reading);
+    return summary::alerts_in(source, {0, INT64_MAX}, [](const events::Alert& alert) {
+        const rules::BuiltInName name = rules::built_in_name(alert.rule);
+        return !name.subject.empty() && name.rule->effect == rules::Effect::interrupts;
+    });
+}
 
 view::CompleteUntil journal_bound(const Journal& journal, std::int64_t from_hlc) {
     Text missing = journal.missing(from_hlc);
@@ -115,7 +129,8 @@ Result<summary::RangeSummary> summarise_history(Host& host, const summary::Reque
     if (!node_events) return node_events.error();
     const summary::Cluster cluster(host.facts().shape, std::move(*node_events));
     if (request.incidents) {
-        summary::RangeSummary listed = summary::list_incidents(cluster, span);
+        const auto alerts = interrupting_alerts(host, cancelled);
+        summary::RangeSummary listed = summary::list_incidents(cluster, span, alerts ? *alerts : std::vector<summary::CauseTotal>());
         listed.complete_until = journal_bound(host.journal(), span.from_hlc);
         return listed;
     }

@@ -26,6 +26,10 @@ constexpr const char* journal_tables =
     " PRIMARY KEY(rejection, hlc, node, incarnation, seq, kind)) WITHOUT ROWID;"
     "CREATE TABLE lost(sequence INTEGER PRIMARY KEY, hlc INTEGER NOT NULL, bytes BLOB NOT NULL, checksum INTEGER NOT NULL);"
     "CREATE TABLE faulted(sequence INTEGER PRIMARY KEY, xid BLOB NOT NULL UNIQUE);";
+// Older versions ignore this table, so it needs no new version of the file.
+constexpr const char* trace_table =
+    "CREATE TABLE IF NOT EXISTS trace(sequence INTEGER PRIMARY KEY, xid BLOB NOT NULL UNIQUE, important INTEGER NOT NULL,"
+    " hlc INTEGER NOT NULL, checksum INTEGER NOT NULL, bytes BLOB NOT NULL);";
 constexpr const char* insert_journal_event = "INSERT OR IGNORE INTO event VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)";
 
 // SQLite would create the file readable for all users.
@@ -78,6 +82,30 @@ base::Result<> create_journal(Connection& journal, std::uint64_t cluster, std::i
     return journal.execute("COMMIT");
 }
 
+base::Result<> write_traces(Connection& journal, const std::vector<JournalFile::Trace>& traces) {
+    if (traces.empty()) return base::Ok{};
+    auto insert = Statement::prepare(journal,
+                                     "INSERT OR REPLACE INTO trace(xid, important, hlc, checksum, bytes) VALUES(?1, "
+                                     "max(?2, ifnull((SELECT important FROM trace WHERE xid=?1), 0)), ?3, ?4, ?5)");
+    if (!insert) return insert.error();
+    for (const JournalFile::Trace& trace : traces) {
+        if (trace.events.empty()) continue;
+        const std::string key = trace.xid.text();
+        std::string bytes;
+        for (const events::Event& event : trace.events) wire::add_event_to_batch(bytes, event);
+        insert->bind(1, key);
+        insert->bind(2, std::int64_t{trace.important ? 1 : 0});
+        insert->bind(3, trace.events.back().hlc);
+        insert->bind(4, static_cast<std::int64_t>(wire::crc32c(bytes)));
+        insert->bind(5, bytes);
+        if (!insert->run()) return journal.error(Operation::write);
+    }
+    const std::string trim =
+        "DELETE FROM trace WHERE sequence IN (SELECT sequence FROM trace ORDER BY important DESC, sequence DESC LIMIT -1 OFFSET " +
+        std::to_string(JournalFile::traces_max) + ")";
+    return journal.execute(trim.c_str());
+}
+
 bool is_intact_journal(Connection& journal) {
     auto check = Statement::prepare(journal, "PRAGMA quick_check(1)");
     auto rows = Statement::prepare(journal, "SELECT bytes, checksum FROM event UNION ALL SELECT bytes, checksum FROM lost");
@@ -102,6 +130,7 @@ base::Result<> JournalFile::prepare(const std::string& path, std::uint64_t clust
     if (*version == 0)
         if (auto created = create_journal(*writer, cluster, lost_until_hlc); !created) return created;
     if (!is_intact_journal(*writer)) return damaged_journal(path);
+    if (auto created = writer->execute(trace_table); !created) return created;
     auto state = Statement::prepare(*writer, "SELECT identity, beat, beat_hlc, lost_until_hlc FROM state");
     if (!state || state->step() != Statement::Step::row) return damaged_journal(path);
     if (state->number(0) != static_cast<std::int64_t>(cluster))
@@ -147,8 +176,8 @@ base::Result<> JournalFile::copy(const std::string& from, const std::string& to,
     auto target = Connection::open(to, Connection::Mode::existing, nullptr);
     if (!target) return target.error();
     const std::string until = std::to_string(until_hlc);
-    const std::string trim = "DELETE FROM event WHERE hlc>" + until + ";DELETE FROM lost WHERE hlc>" + until +
-                             ";UPDATE state SET beat_hlc=min(beat_hlc, " + until + ")";
+    const std::string trim = trace_table + ("DELETE FROM trace WHERE hlc>" + until) + ";DELETE FROM event WHERE hlc>" + until +
+                             ";DELETE FROM lost WHERE hlc>" + until + ";UPDATE state SET beat_hlc=min(beat_hlc, " + until + ")";
     if (auto trimmed = target->execute(trim.c_str()); !trimmed) return trimmed;
     return target->sync_file(Operation::syncing);
 }
@@ -186,6 +215,7 @@ base::Result<> JournalFile::append(const Entries& entries, Beat beat, std::int64
                              std::ranges::all_of(entries.node_events, [&](const auto& one) { return insert_event(event, false, one); }) &&
                              std::ranges::all_of(entries.rejections, [&](const auto& one) { return insert_event(event, true, one); });
         if (!written) return m_writer.error(Operation::write);
+        if (auto kept = write_traces(m_writer, entries.traces); !kept) return kept;
         return m_writer.execute("COMMIT");
     };
     auto done = write();
@@ -232,6 +262,17 @@ std::vector<JournalFile::Lost> JournalFile::lost_after(std::int64_t sequence, st
         if (auto record = wire::decode_events(rows->bytes(1), wire::Origin::own); record && !record->empty())
             found.push_back({rows->number(0), std::move(record->front())});
     return found;
+}
+
+std::vector<events::Event> JournalFile::trace_of(const base::Xid& xid) const {
+    const std::string key = xid.text();
+    const std::lock_guard lock(read_mutex());
+    auto row = Statement::prepare(reader(), "SELECT bytes, checksum FROM trace WHERE xid=?1");
+    if (!row) return {};
+    row->bind(1, key);
+    if (row->step() != Statement::Step::row || static_cast<std::int64_t>(wire::crc32c(row->bytes(0))) != row->number(1)) return {};
+    auto events = wire::decode_events(row->bytes(0), wire::Origin::own);
+    return events ? std::move(*events) : std::vector<events::Event>();
 }
 
 bool JournalFile::is_faulted(const base::Xid& xid) const {

@@ -33,11 +33,23 @@ class JournalFile {
     const State& state_at_open() const { return m_state; }
     const Text& set_aside() const { return m_set_aside; }
 
+    // A trace replaces the earlier one of its payment. Beyond the limit the oldest go, and the important ones last.
+    struct Trace {
+        base::Xid xid;
+        bool important = false;
+        std::vector<events::Event> events;
+    };
+    static constexpr std::size_t traces_max = 1000;
+    std::vector<events::Event> trace_of(const base::Xid& xid) const;  // empty if there is none, or it is damaged
+
     struct Entries {
         std::vector<events::Event> node_events = {}, rejections = {}, lost_records = {};
         std::vector<base::Xid> faulted = {};
         std::int64_t lost_until_hlc = 0;  // not 0: entries up to this time were dropped
-        bool empty() const { return node_events.empty() && rejections.empty() && lost_records.empty() && faulted.empty(); }
+        std::vector<Trace> traces = {};
+        bool empty() const {
+            return node_events.empty() && rejections.empty() && lost_records.empty() && faulted.empty() && traces.empty();
+        }
     };
     // One synced transaction. Entries that the file already has are ignored.
     base::Result<> append(const Entries& entries, Beat beat, std::int64_t now_hlc);

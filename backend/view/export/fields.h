@@ -221,6 +221,14 @@ constexpr void visit_fields(V& v, In<V, AccountRow>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, DiskFacts>& x) {
+    v.number(1, "free_bytes", x.free_bytes);
+    v.number(2, "size_bytes", x.size_bytes);
+    v.number(3, "reserve_bytes", x.reserve_bytes);
+    v.plain(4, "lasts_s", x.lasts_s);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, NodeFacts>& x) {
     v.node(1, "node", x.node);
     v.name(2, "title", x.title);
@@ -245,6 +253,9 @@ constexpr void visit_fields(V& v, In<V, NodeFacts>& x) {
     v.fixed(21, "unreachable_since_ns", x.unreachable_since_ns);
     v.text(22, "accounts_problem", x.accounts_problem);
     v.ids(23, "accounts_problem_ids", x.accounts_problem);
+    v.part(24, "disk", x.disk, [&] { return x.disk.size_bytes != 0; });
+    v.plain(25, "vote_ns", x.vote_ns);
+    v.plain(26, "sync_ns", x.sync_ns);
 }
 
 template <class V>
@@ -273,6 +284,8 @@ constexpr void visit_fields(V& v, In<V, HostFacts>& x) {
     v.text(13, "etcd_problem", x.etcd_problem);
     v.ids(14, "etcd_problem_ids", x.etcd_problem);
     v.list(15, "broken_links", x.broken_links, events::entries_most);
+    v.text(16, "etcd_members_problem", x.etcd_members_problem);
+    v.ids(17, "etcd_members_problem_ids", x.etcd_members_problem);
 }
 
 template <class V>

@@ -25,6 +25,7 @@ std::vector<FlowPoint> flow_points(const std::vector<FlowBucket>& flow, std::int
         const auto i = static_cast<std::size_t>(index);
         points[i].committed += second.committed;
         points[i].aborted += second.aborted;
+        points[i].rejected += second.rejected;
         points[i].oldest_in_doubt_ns = std::max(points[i].oldest_in_doubt_ns, second.oldest_in_doubt_ns);
         commits[i].us.insert(commits[i].us.end(), second.latency.us.begin(), second.latency.us.end());
         aborts[i].us.insert(aborts[i].us.end(), second.abort_latency.us.begin(), second.abort_latency.us.end());

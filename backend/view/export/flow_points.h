@@ -14,6 +14,7 @@ struct FlowPoint {
     std::uint32_t committed = 0, aborted = 0;
     double p50_ms = 0, p99_ms = 0, abort_p50_ms = 0;  // latency of the payments that ended in it; negative: none did
     std::int64_t oldest_in_doubt_ns = 0;
+    std::uint32_t rejected = 0;
 };
 
 // The buckets from the one that contains the second `first` to the one that contains `last`, including empty ones. They are aligned to

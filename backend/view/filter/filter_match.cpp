@@ -136,7 +136,7 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
         case FilterIs::stuck: return tx.stuck(context.now_hlc);
         case FilterIs::blocked: return tx.state == PaymentState::blocked;
         case FilterIs::heuristic: return tx.heuristic != Heuristic::none;
-        case FilterIs::damaged: return tx.damage;
+        case FilterIs::damaged: return tx.damage || damage_known(tx);
         case FilterIs::compensated: return compensated(tx);
         case FilterIs::waiting: return tx.waiting();
         case FilterIs::open: return tx.open() || (is_request(tx.xid) && is_waiting(status_of(tx, 0)));
@@ -144,8 +144,8 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
         case FilterIs::overdue: return past_due(tx, context.now_hlc);
         case FilterIs::undelivered: return tx.decision == events::Outcome::commit && undelivered(tx, context.now_hlc);
         case FilterIs::unheard: return undelivered(tx, context.now_hlc);
-        case FilterIs::uncompared: return tx.forced_open() && !tx.damage_open();  // each payment once: the graver fact counts
-        case FilterIs::uncorrected: return tx.damage_open();
+        case FilterIs::uncompared: return tx.forced_open() && !damage_known(tx);  // each payment once: the graver fact counts
+        case FilterIs::uncorrected: return damage_known(tx);
         case FilterIs::to_approve: return tx.to_approve();
         case FilterIs::to_tell: return tx.to_tell();
         case FilterIs::look_again: return tx.look_again_ns != 0 && tx.look_again_ns <= context.now_hlc;

@@ -10,6 +10,15 @@
 
 namespace indoubt::view {
 
+// The file system that holds a node's log. A size of 0 means that it is unknown.
+struct DiskFacts {
+    std::uint64_t free_bytes = 0, size_bytes = 0;
+    std::uint64_t reserve_bytes = 0;  // new payments are rejected while less is free
+    std::int64_t lasts_s = 0;         // until the reserve is reached at the recent rate; 0: the free space is not known to shrink
+    bool below_reserve() const { return free_bytes < reserve_bytes; }
+    friend bool operator==(const DiskFacts&, const DiskFacts&) = default;
+};
+
 struct NodeFacts {
     base::NodeId node;
     std::string title, bic, state;  // "up", "down", "suspended", "unreachable"
@@ -24,6 +33,8 @@ struct NodeFacts {
     std::string host = {};                  // empty if the cluster runs in one process
     std::int64_t unreachable_since_ns = 0;  // if not 0, the other members are as of this time, and the node may still be running
     Text accounts_problem = {};             // why it cannot use its external accounts; the service takes this from its view
+    DiskFacts disk = {};
+    std::int64_t vote_ns = 0, sync_ns = 0;  // as in NodeRow, from which the service takes them; 0: unknown
 };
 
 // A link between two nodes that its sender cannot establish.
@@ -46,6 +57,7 @@ struct HostFacts {
     Text problem = {};       // why it is unreachable, or why its nodes do not run
     Text etcd_problem = {};  // why it cannot use etcd
     std::vector<BrokenLink> broken_links = {};
+    Text etcd_members_problem = {};  // the members of etcd that fail its gateway's checks, and why
 };
 
 struct ClusterFacts {

@@ -7,6 +7,7 @@
 #include <unordered_set>
 
 #include "events/loan.h"
+#include "view/fold/causes/rejections.h"
 #include "view/fold/tables/state.h"
 
 namespace indoubt::view {
@@ -73,9 +74,17 @@ View::~View() = default;
 
 View::State& View::edit() { return own(m_state); }
 
+std::int64_t NodeRow::sync_ns() const {
+    constexpr std::ptrdiff_t samples = 9;
+    std::vector<std::int64_t> last(recent_sync_ns.end() - std::min(samples, std::ssize(recent_sync_ns)), recent_sync_ns.end());
+    std::ranges::sort(last);
+    return last.empty() ? 0 : last[last.size() / 2];
+}
+
 void View::fold(const events::Event& event) {
     State& state = edit();
     state.fold(event, m_changed);
+    if (event.kind == events::EventKind::refuse) state.flow.count_rejected(turned_away(event), event.hlc);
     state.payments.evict(state.accounts);
     if (m_changed.size() > changed_max) {
         m_changed.clear();

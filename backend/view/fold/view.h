@@ -41,6 +41,8 @@ struct NodeRow {
     std::string host = {};                    // empty unless the node has been unreachable (reachability.h)
     std::int64_t unreachable_hlc = 0, reachable_hlc = 0;  // when contact was last lost and last restored; 0: never
     Text accounts_problem = {};               // why this participant cannot use its external accounts; empty if it can
+    std::int64_t vote_ns = 0;                 // the moving average of the time from a payment's start until its vote arrived; 0: unknown
+    std::int64_t sync_ns() const;             // the median of its last few syncs; 0: unknown
 };
 
 struct LockRow {
@@ -126,6 +128,7 @@ struct FlowBucket {
     };
     Latency latency, abort_latency;
     std::int64_t oldest_in_doubt_ns = 0;      // worst within the bucket
+    std::uint32_t rejected = 0;               // see causes/rejections.h; a restated state does not have them
 };
 
 // A link that a fault cuts now: what `from` sends does not reach `to`.

@@ -12,7 +12,7 @@
 
 namespace indoubt::summary {
 
-base::Result<std::vector<CauseTotal>> alerts_in(Source& source, Span span) {
+base::Result<std::vector<CauseTotal>> alerts_in(Source& source, Span span, const std::function<bool(const events::Alert&)>& wanted) {
     // A rule and a start time identify an alert, which several records may repeat. The records come newest first.
     std::map<std::pair<std::string, std::int64_t>, CauseTotal> found;
     struct Later {
@@ -21,7 +21,7 @@ base::Result<std::vector<CauseTotal>> alerts_in(Source& source, Span span) {
     std::map<std::string, Later> rules;
     const auto read = source.alerts([&](const events::Event& event) {
         const auto* alert = event.record() && event.record()->order ? events::alert_of(*event.record()->order) : nullptr;
-        if (!alert || alert->rule == events::test_alert_rule) return;
+        if (!alert || alert->rule == events::test_alert_rule || !wanted(*alert)) return;
         Later& later = rules[alert->rule];
         if (!alert->firing) {
             later = {alert->since_ns, event.hlc};

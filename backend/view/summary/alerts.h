@@ -7,6 +7,6 @@
 
 namespace indoubt::summary {
 
-base::Result<std::vector<CauseTotal>> alerts_in(Source& source, Span span);
+base::Result<std::vector<CauseTotal>> alerts_in(Source& source, Span span, const std::function<bool(const events::Alert&)>& wanted);
 
 }  // namespace indoubt::summary

@@ -39,6 +39,14 @@ constexpr void visit_fields(V& v, In<V, Figure>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, Impact>& x) {
+    visit_one(v, 1, "stuck", x.stuck);
+    visit_one(v, 2, "delayed", x.delayed);
+    visit_one(v, 3, "aborted", x.aborted);
+    visit_one(v, 4, "rejected", x.rejected);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, StatusTotal>& x) {
     v.word(1, "status", x.status, view::any_value);
     visit_one(v, 2, "figure", x.figure);
@@ -85,6 +93,7 @@ constexpr void visit_fields(V& v, In<V, Bar>& x) {
     v.number(2, "aborted", x.aborted);
     v.zigzag(3, "p50_us", x.p50_us);
     v.zigzag(4, "p99_us", x.p99_us);
+    v.number(5, "rejected", x.rejected);
 }
 inline void blank(Bar& x) { x.p50_us = x.p99_us = 0; }
 
@@ -165,6 +174,7 @@ constexpr void visit_fields(V& v, In<V, RangeSummary>& x) {
     v.list(16, "incidents", x.incidents, entries_most);
     v.number(17, "incident_count", x.incident_count);
     v.list(18, "payments", x.payments, entries_most);
+    visit_one(v, 19, "impact", x.impact);
 }
 
 template <class V>

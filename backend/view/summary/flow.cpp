@@ -43,6 +43,12 @@ void FlowCounter::add(const Tally& tally) {
     }
 }
 
+void FlowCounter::add_rejected(std::uint64_t payments, std::int64_t hlc) {
+    const auto index = static_cast<std::size_t>((hlc / ns_per_second - m_flow.from_s) / m_flow.bucket_s);
+    if (index < m_flow.bars.size()) m_flow.bars[index].rejected += payments;
+    m_flow.all.rejected += payments;
+}
+
 void FlowCounter::add_to_charts(const Second& second) {
     if (second.second < m_flow.from_s || second.second >= m_flow.until_s) return;
     const auto index = static_cast<std::size_t>((second.second - m_flow.from_s) / m_flow.bucket_s);
@@ -71,7 +77,7 @@ Flow FlowCounter::flow() const {
         all.add(m_latencies[i]);
     }
     fill(result.all, all);
-    if (result.all.committed + result.all.aborted == 0) result.bars.clear();
+    if (result.all.committed + result.all.aborted + result.all.rejected == 0) result.bars.clear();
     return result;
 }
 

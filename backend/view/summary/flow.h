@@ -14,6 +14,7 @@ class FlowCounter {
     explicit FlowCounter(Span span);
 
     void add(const Tally& tally);
+    void add_rejected(std::uint64_t payments, std::int64_t hlc);
     // No payment that is added from now on began before this time. This lets the counter forget the earlier commits.
     void close_before(std::int64_t hlc);
 

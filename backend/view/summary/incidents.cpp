@@ -43,11 +43,12 @@ std::vector<CauseTotal> other_faults(const std::vector<events::Event>& marks) {
 
 }  // namespace
 
-RangeSummary list_incidents(const Cluster& cluster, Span span) {
+RangeSummary list_incidents(const Cluster& cluster, Span span, const std::vector<CauseTotal>& alerts) {
     constexpr std::size_t causes_most = 10;
     constexpr std::ptrdiff_t incidents_most = 1000;
     std::vector<CauseTotal> causes = other_faults(cluster.marks);
     causes.insert(causes.end(), cluster.breaks.begin(), cluster.breaks.end());
+    causes.insert(causes.end(), alerts.begin(), alerts.end());
     std::ranges::stable_sort(causes, {}, &CauseTotal::since_hlc);
     std::vector<Incident> all;
     for (const CauseTotal& cause : causes) {

@@ -42,6 +42,14 @@ struct Total {
     Figure figure = {};
 };
 
+// What failures of the cluster did to the payments of a range. Each attempt is in at most one of the figures.
+struct Impact {
+    Figure stuck;     // open after more than two seconds
+    Figure delayed;   // committed after more than two seconds
+    Figure aborted;   // see view::is_failure()
+    Figure rejected;  // before they began
+};
+
 struct StatusTotal {
     view::PaymentStatus status = view::PaymentStatus::none;
     Figure figure = {};
@@ -79,10 +87,11 @@ std::vector<CauseTotal> weightiest(std::vector<CauseTotal> causes, std::size_t m
 struct Bar {
     std::uint64_t committed = 0, aborted = 0;
     std::int64_t p50_us = -1, p99_us = -1;  // -1: no commit ended
+    std::uint64_t rejected = 0;
 };
 struct Flow {
     std::int64_t from_s = 0, until_s = 0, bucket_s = 1;
-    std::vector<Bar> bars = {};  // empty: nothing was decided
+    std::vector<Bar> bars = {};  // empty: nothing was decided or rejected
     Bar all = {};
     std::int64_t longest_us = 0, longest_at_s = 0;  // the slowest commit, and when it ended
     std::uint64_t unbooked = 0;                     // commits that are still open
@@ -164,6 +173,7 @@ struct RangeSummary {
     std::vector<Incident> incidents;  // the newest, oldest first
     std::uint64_t incident_count = 0;
     std::vector<StatusTotal> payments;  // each payment once, whereas `totals` counts attempts
+    Impact impact;
     std::shared_ptr<const DaySummary> day;
     view::CompleteUntil complete_until;
 };

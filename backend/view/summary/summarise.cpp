@@ -8,6 +8,8 @@
 #include <vector>
 
 #include "base/limits.h"
+#include "events/alert_names.h"
+#include "view/fold/causes/rejections.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/forced_outcomes.h"
 #include "view/fold/xa.h"
@@ -67,7 +69,8 @@ class PaymentPass {
         if (auto read = m_source.ordinary({m_span.from_hlc - ordinary_ns, m_span.from_hlc - 1}, each); !read) return read;
         if (auto read = m_source.tallies(m_span, each_tally); !read) return read;
         if (auto read = look_around(); !read) return read;
-        auto alerts = alerts_in(m_source, m_span);
+        if (auto read = m_source.rejections(m_span, [this](const events::Event& event) { add_rejected(event); }); !read) return read;
+        auto alerts = alerts_in(m_source, m_span, [](const events::Alert& alert) { return !events::repeats_a_cause(alert); });
         if (!alerts) return alerts.error();
         add_causes(std::move(*alerts));
         for (const auto& [key, state] : m_states)
@@ -101,7 +104,9 @@ class PaymentPass {
         Tally tally;
         tally.add(payment);
         m_flow.add(tally);
-        if (payment.begun_hlc >= m_span.from_hlc) add_totals(tally);
+        payment.begun_hlc >= m_span.from_hlc ? add_totals(tally) : add_aborted(tally);
+        if (waited && payment.state != view::PaymentState::aborted)
+            (payment.open() ? m_result.impact.stuck : m_result.impact.delayed).add(payment);
         const std::int64_t commit = committed_hlc(payment);
         if (payment.open() && commit != 0 && commit >= m_span.from_hlc && commit <= m_span.until_hlc) ++m_unbooked;
 
@@ -111,7 +116,22 @@ class PaymentPass {
         if (unexplained(payment)) m_kept.add(pointer, m_now_hlc, waited, outages.size() == 1);
     }
 
+    void add_rejected(const events::Event& event) {
+        const std::uint64_t payments = view::turned_away(event);
+        if (payments == 0) return;
+        m_flow.add_rejected(payments, event.hlc);
+        Figure& rejected = m_result.impact.rejected;
+        rejected.count += payments;
+        if (const events::Amount& sum = event.note()->amount; !sum.currency.empty()) add(rejected.money, sum.currency, sum.minor);
+    }
+
+    void add_aborted(const Tally& tally) {
+        for (const Total& total : tally.totals)
+            if (total.outcome == events::Outcome::abort && view::is_failure(total.refusal)) m_result.impact.aborted.add(total.figure);
+    }
+
     void add_totals(const Tally& tally) {
+        add_aborted(tally);
         for (const Total& total : tally.totals) figure_in(m_result.totals, total.outcome, total.refusal).add(total.figure);
         for (const Submitter& submitter : tally.submitters) add_submitter(m_submitters, submitter);
         for (const auto& [status, volumes] : tally.payments) {

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/limits.h"
+#include "view/fold/outcomes/damage.h"
 
 namespace indoubt::summary {
 
@@ -66,7 +67,7 @@ base::Result<> add_day_payments(DaySummary& day, Source& source, Span span, cons
 base::Result<> add_stuck(DaySummary& day, Source& source, std::int64_t now_hlc) {
     std::map<view::PaymentState, Volumes> states;
     auto read = source.notable({0, std::numeric_limits<std::int64_t>::max()}, now_hlc, [&](const view::TransactionPtr& payment) {
-        if (payment->damage_open()) add(day.damaged, volume_of(*payment));
+        if (view::damage_known(*payment)) add(day.damaged, volume_of(*payment));
         if (!payment->open() || payment->age_ns(now_hlc) <= slow_after_ns) return;
         add(states[payment->state], volume_of(*payment));
         for (const auto& [currency, minor] : payment->held()) add(day.on_hold, currency, minor);

@@ -261,17 +261,18 @@ def a_missing_standby_costs_no_more_connections(site):
     site.b.sql("INSERT INTO indoubt_accounts VALUES " + ", ".join(f"('a{number}', 'EUR', {OPENING})" for number in range(200)))
     site.pay("before", 1, "alice", "shop")
     site.server.await_missing_standby(True)
-    most, done = 0, threading.Event()
+    counts, done = [], threading.Event()
     try:
         threading.Timer(17, done.set).start()  # three call timeouts
         for number in range(10**6):
             site.submit(f"during-{number}", 1, f"a{number % 200}", "shop", operator.WAIT_NONE)
-            most = max(most, site.server.sessions())
+            counts.append(site.server.sessions())
             if done.wait(0.02):
                 break
         site.alerts("synchronous standby")
     finally:
         site.server.await_missing_standby(False)
+    most = max(map(min, counts, counts[1:], counts[2:]))  # The server lists a closed connection for a moment longer.
     assert most <= 29 + 2, most  # C has two of its own.
     site.pay("after", 1, "alice", "shop")
     eventually(lambda: equal(site.b.prepared(), []), 60)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "client/api/host_problems.h"
+#include "alerts/rules/findings.h"
 #include "client/batch/surroundings.h"
 #include "client/fake_cluster.h"
 #include "net/hosts/cluster_file.h"
@@ -23,7 +23,9 @@ class PartlyReachable : public tests::FakeCluster {
   public:
     base::Result<client::ClusterInfo> info() override {
         auto reply = FakeCluster::info();
-        reply->hosts = {{.name = "h1", .reachable = true}, {.name = "h2", .unreachable_since_ns = 7}, {.name = "h3", .reachable = true}};
+        reply->hosts = {{.name = "h1", .primary = true, .reachable = true},
+                        {.name = "h2", .unreachable_since_ns = 7},
+                        {.name = "h3", .reachable = true}};
         reply->nodes = {hosted_node("A", "h1", "up"), hosted_node("B", "h2", "unreachable"), hosted_node("T", "h2", "unreachable"),
                         hosted_node("C", "h3", "up")};
         return reply;
@@ -62,12 +64,12 @@ class HostReportsTest : public QObject {
         info.hosts[2].certificate_expires_ns = 29 * hosts::day_ns;
         info.hosts[2].clock_offset_ns = -1'500'000'000;
         QStringList lines;
-        for (const Text& problem : client::host_problems(info.hosts, info.nodes, 10, [](std::int64_t ns) { return std::to_string(ns); }))
-            lines << problem.c_str();
-        QCOMPARE(lines,
-                 (QStringList{"h2 unreachable since 7; B and T are shown as of then", "h1 cannot use etcd: no leader",
-                              "A has had no link to C since 8: timed out", "h3 has a clock that differs from the gateway's by 1500 ms",
-                              "h3 has a certificate that expires within 29 days; run `indoubtctl cluster renew`"}));
+        for (const auto& finding : rules::findings_of_hosts(info.hosts, info.nodes, 10))
+            lines << QString("%1 %2").arg(finding.text.c_str()).arg(finding.since_ns);
+        QCOMPARE(lines, (QStringList{"h2 is unreachable, so the state of B and T is unknown 7", "h1 cannot use etcd: no leader 0",
+                                     "A has no link to C: timed out 8",
+                                     "h3 has a certificate that expires within 29 days; run `indoubtctl cluster renew` 0",
+                                     "h3 has a clock that differs from the gateway's by 1500 ms 0"}));
     }
 };
 

@@ -15,7 +15,7 @@ using namespace indoubt;
 
 namespace {
 
-// Reports one host, which runs node B.
+// Reports itself and another host, which runs node B.
 class OneHostGateway : public tests::FakeCluster {
   public:
     static constexpr std::int64_t since_ns = 1'700'000'000'000'000'000;
@@ -24,6 +24,7 @@ class OneHostGateway : public tests::FakeCluster {
 
     base::Result<client::ClusterInfo> info() override {
         auto reply = FakeCluster::info();
+        reply->hosts.push_back({.name = "h1", .primary = true, .reachable = true});
         reply->hosts.push_back({.name = "h2", .reachable = reachable, .unreachable_since_ns = since_ns});
         reply->nodes.emplace_back().node = base::NodeId::of("B");
         reply->nodes.back().host = "h2";
@@ -56,7 +57,8 @@ class ShellHostsTest : public QObject {
         all.executor->setClient(gateway);
         all.feed->attach(gateway);
         QTRY_VERIFY_WITH_TIMEOUT(!bar->isHidden() && all.commands->find(QStringLiteral("node.kill-host.B")), timeout_ms);
-        QVERIFY2(bar->text().contains("h2 unreachable since ") && bar->text().endsWith("; B is shown as of then"), qPrintable(bar->text()));
+        QVERIFY2(bar->text().contains("h2 is unreachable, so the state of B is unknown") && bar->text().contains("(since "),
+                 qPrintable(bar->text()));
         QTRY_COMPARE_WITH_TIMEOUT(all.commands->find(QStringLiteral("node.restart.B"))->whyNot(), QStringLiteral("its host is unreachable"),
                                   timeout_ms);
         nodes->refresh();

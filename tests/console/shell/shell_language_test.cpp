@@ -64,7 +64,7 @@ class ShellLanguageTest : public QObject {
             const auto labels = pane() ? pane()->findChildren<QLabel*>() : QList<QLabel*>();
             return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) { return label->isVisible() && label->text().contains(words); });
         };
-        QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Last cause: T down from")) && says(QStringLiteral("1 payment affected. It was aborted.")), 30000);
+        QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Last cause: T down from")) && says(QStringLiteral("1 payment had to wait. It was aborted.")), 30000);
 
         console.window().speak(Language::Chinese);
         const auto english = qScopeGuard([&] { console.window().speak(Language::English); });

@@ -197,7 +197,7 @@ class ShellLayoutTest : public QObject {
             const std::unique_ptr<QMenu> menu(table->columnsMenu(nullptr));
             bool hidden = false;
             for (auto* entry : menu->actions())
-                if (entry->text() == QLatin1String("waiting")) {
+                if (entry->text() == QLatin1String("amount")) {
                     entry->setChecked(false);
                     hidden = table->isColumnHidden(entry->data().toInt());
                 }
@@ -216,7 +216,7 @@ class ShellLayoutTest : public QObject {
         auto* table = window->findChild<widgets::DataTable*>(QStringLiteral("paymentsTable"));
         const std::unique_ptr<QMenu> menu(table->columnsMenu(nullptr));
         for (auto* entry : menu->actions())
-            if (entry->text() == QLatin1String("waiting")) QVERIFY(!entry->isChecked() && table->isColumnHidden(entry->data().toInt()));
+            if (entry->text() == QLatin1String("amount")) QVERIFY(!entry->isChecked() && table->isColumnHidden(entry->data().toInt()));
         window->places()->bringAllBack();
     }
 

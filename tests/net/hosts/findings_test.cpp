@@ -41,7 +41,7 @@ class FindingsTest : public QObject {
     }
 
     void the_gateway_reports_what_probes_cannot_see() {
-        m_seen.hosts[0].broken_links.emplace_back();
+        m_seen.hosts[0].broken_links.emplace_back().to = base::NodeId::of("B");
         m_seen.hosts[0].etcd_problem = "full";
         m_seen.hosts[0].mirror_lag_records = 50'000;
         auto& node = m_seen.nodes.emplace_back();

@@ -7,7 +7,6 @@
 namespace indoubt::console::feed {
 
 namespace {
-constexpr std::int64_t of_a_second = 1'000'000'000;
 // Delivered events reach the logs shortly afterwards. It takes longer while the logs are being read again.
 constexpr int on_disk_s = 2, again_s = 10, again_most_s = 320;
 }  // namespace
@@ -17,7 +16,6 @@ PaymentsBegun::PaymentsBegun(const Context& context, QObject* parent) : QObject(
     connect(context.feed, &Feed::advanced, this, [this](const FeedDelta& delta) {
         if (!delta.restarted) return;
         m_before.reset();
-        m_paid.reset();
         m_counted = {};
         m_wait = 0;
         m_patience = again_s;
@@ -68,8 +66,7 @@ void PaymentsBegun::look() {
 
 void PaymentsBegun::ask() {
     m_busy = true;
-    const auto count =
-        [at = m_counted.atHlc](client::OperatorClient& client) -> base::Result<std::pair<quint64, std::shared_ptr<const PaidBefore>>> {
+    const auto count = [at = m_counted.atHlc](client::OperatorClient& client) -> base::Result<quint64> {
         const auto moment = client.moment(at, 2);
         if (!moment) return moment.error();
         view::View then;
@@ -77,15 +74,13 @@ void PaymentsBegun::ask() {
         for (const auto& event : moment->events)
             if (event.hlc <= at) then.fold(event);
         if (then.flow_since() == 0 && !moment->first) return base::unavailable(moment->missing);
-        const std::int64_t since = then.flow_since();
-        return std::pair(quint64{then.begun()}, std::make_shared<const PaidBefore>(PaidBefore{then.flow(since), since, at / of_a_second}));
+        return quint64{then.begun()};
     };
     m_context.executor->run(this, {}, count, [this, of = m_counted](const auto& delivered) {
         m_busy = false;
         m_wait = m_patience = std::min(std::max(2 * m_patience, again_s), again_most_s);  // back off while reading catches up
         if (of.atHlc != m_counted.atHlc || !delivered.ok()) return;
-        m_before = static_cast<qint64>(delivered->first) - static_cast<qint64>(of.here);
-        m_paid = delivered->second;
+        m_before = static_cast<qint64>(*delivered) - static_cast<qint64>(of.here);
         m_patience = 0;
         m_counted.atHlc = 0;
         emit changed();

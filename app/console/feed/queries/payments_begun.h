@@ -1,30 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The number of payments begun between the creation of the cluster and the point in time shown. The view cannot supply it, because its
 // contents depend on memory, on the time of connection and on the requested time range. A past time range arrives with the count. For the
-// live window, the count and the payment flow are queried once, unless the console has received every event. GUI thread.
+// live window, the count is queried once, unless the console has received every event. GUI thread.
 #pragma once
 #include <QObject>
-#include <memory>
 #include <optional>
-#include <vector>
 
 #include "feed/stream/place.h"
 
 namespace indoubt::console::feed {
-
-// The payment flow in the seconds before `until`. For those seconds, the fold has only the events that it received.
-struct PaidBefore {
-    std::vector<view::FlowBucket> flow;
-    std::int64_t since = 0, until = 0;
-};
 
 class PaymentsBegun : public QObject {
     Q_OBJECT
   public:
     explicit PaymentsBegun(const Context& context, QObject* parent = nullptr);
     std::optional<quint64> count() const;  // nothing: not known, or not yet
-    // for the live window; null if the window is complete or this is unknown
-    const std::shared_ptr<const PaidBefore>& before() const { return m_paid; }
 
   signals:
     void changed();
@@ -42,7 +32,6 @@ class PaymentsBegun : public QObject {
     Context m_context;
     Counted m_counted;
     std::optional<qint64> m_before;  // payments that the live fold did not receive
-    std::shared_ptr<const PaidBefore> m_paid;
     int m_wait = 0, m_patience = 0;  // seconds
     bool m_busy = false;
 };

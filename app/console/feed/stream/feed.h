@@ -87,9 +87,7 @@ class Feed : public QObject {
     const view::View& newest() const { return m_newest; }
     // What is wrong in view() at nowHlc(), and in newest() at liveHlc(). Every pane asks for it once a second: it is derived once for all.
     std::vector<view::Cause> causes() const { return m_causes.of(m_view, m_shown, nowHlc()); }
-    std::vector<view::Cause> newestCauses() const {
-        return isLive() && m_shown == m_total ? causes() : m_newestCauses.of(m_newest, m_total, liveHlc());
-    }
+    std::vector<view::Cause> newestCauses() const;  // with the problems of hosts that no log may have
 
     TimeMode mode() const { return m_mode; }
     bool isLive() const { return m_mode == TimeMode::Live; }

@@ -39,7 +39,7 @@ struct Feed::Inside {
     SerialQueue pool{"feed calls"}, clock{"feed clock"};
     QTimer second, play, ask;
     bool asks = false;            // polls the cluster's clock, one call at a time
-    bool pollsHosts = false;      // false while a call is in progress, and for a cluster in one process
+    bool pollsHosts = false;      // false while a call is in progress
     bool newStream = false;       // its start has not been dated by the gateway's clock yet
     std::int64_t activeAtNs = 0;  // the last event or input, on the steady clock
     base::Xid playing;

@@ -30,6 +30,7 @@ class Navigator : public QObject {
     void openCause(const QString& cause) { emit causeRequested(cause); }  // by its key: its payments together, on the Desk
 
   signals:
+    void incidentReportRequested(std::int64_t fromHlc, std::int64_t untilHlc);
     void openRequested(const QString& place);
     void paymentRequested(const QString& place, const base::Xid& xid);
     void filterRequested(const QString& place, const QString& filter);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <unordered_set>
 
+#include "alerts/rules/built_in.h"
 #include "client/batch/next_step.h"
 #include "client/batch/prospects.h"
 #include "client/batch/summary.h"
@@ -285,7 +286,9 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
     // Its log entry says what the rule read when it began to ring. The rule's own row says what it reads now.
     const QString read = Causes::tr("%1, at %2", "what an alert rule read, and when").arg(localized(cause.said), since);
     QString sentence = cause.kind == Kind::rule ? Causes::tr("%1: %2").arg(ruleTitle(cause.rule), read) : localized(view::text(view, cause));
-    if (!sentence.isEmpty() && cause.kind != Kind::rule) sentence[0] = sentence[0].toUpper();  // a rule's name stays as it was typed
+    const bool builtIn = !rules::built_in_name(cause.rule).subject.empty();
+    if (builtIn) sentence = read;
+    if (!sentence.isEmpty() && (cause.kind != Kind::rule || builtIn)) sentence[0] = sentence[0].toUpper();  // a rule's name stays as it was typed
     words.sentence = cause.over() ? Causes::tr("%1, since %2.", "what is over, since when").arg(sentence, since) : Causes::tr("%1 (%2).", "what is wrong, for how long").arg(sentence, begin == view::CauseBegin::not_known ? Causes::tr("start time unknown") : words.age);
     words.detail = prospectsText(prospects);
     words.setRemark(remarkOn(prospects), CauseDraft::Remark::Prospects);
@@ -391,6 +394,10 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             words.setRemark({});
             words.steps = {SafeStep{Causes::tr("List payments"), {}}, SafeStep{Causes::tr("Open rule"), QStringLiteral("watch.rules")}};
             if (cause.rule == events::arrears_alert_rule) words.steps.pop_back();  // It has no rule to open.
+            if (builtIn) {
+                words.title = sentence;
+                words.steps = {SafeStep{Causes::tr("Open alerts"), QStringLiteral("watch.alerts")}};
+            }
             if (events::is_subscription_alert(cause.rule)) {
                 words.steps = {SafeStep{Causes::tr("Open subscriptions"), QStringLiteral("watch.subscriptions")}};
             }

@@ -26,6 +26,11 @@ class FaultWords {
         return (after ? tr("%1 crashes after sending %2") : tr("%1 crashes before sending %2")).arg(node, what);
     }
 
+    static QString disk(const QRegularExpressionMatch& rule) {
+        const QString node = rule.captured(QStringLiteral("at")), delay = rule.captured(QStringLiteral("delay"));
+        return delay.isEmpty() ? tr("the disk of %1 is full").arg(node) : tr("each disk sync of %1 takes %2 longer").arg(node, delay);
+    }
+
     static QString cut(const QRegularExpressionMatch& rule) {
         const QString from = rule.captured(QStringLiteral("from")), to = rule.captured(QStringLiteral("to"));
         return (rule.captured(QStringLiteral("how")) == QLatin1String("and") ? tr("the link between %1 and %2 is cut")
@@ -93,6 +98,7 @@ QString faultText(const QString& rule) {
     static const QRegularExpression message(
         QStringLiteral("^(?<act>drop|hold|duplicate|delay (?<delay>\\d+)(?<unit>ms|s)) %1(?: from (?<from>%2))?(?: to (?<to>%2))?%3")
             .arg(what, node, tail));
+    static const QRegularExpression disk(QStringLiteral("^(?:full disk|slow disk (?<delay>\\d+m?s)) at (?<at>%1)").arg(node));
     QString sentence;
     auto found = crash.match(rule);
     if (found.hasMatch())
@@ -103,6 +109,8 @@ QString faultText(const QString& rule) {
         sentence = FaultWords::partition(found);
     else if (found = message.match(rule); found.hasMatch())
         sentence = FaultWords::message(found);
+    else if (found = disk.match(rule); found.hasMatch())
+        return FaultWords::disk(found);
     if (sentence.isEmpty()) return sentence;
     // Chinese text has spaces only next to Latin letters, and an argument may be in either script.
     static const QRegularExpression between(QStringLiteral("(?<=[\\x{4e00}-\\x{9fff}]) (?=[\\x{4e00}-\\x{9fff}])"));

@@ -155,7 +155,7 @@ QWidget* FaultsPane::makeComposer() {
     };
     m_what = combo(tr("Fault"), {QStringLiteral("drop"), QStringLiteral("hold"), QStringLiteral("delay 500ms"), QStringLiteral("duplicate"), QStringLiteral("crash before send"),
                                  QStringLiteral("crash after send"), QStringLiteral("crash before receive"), QStringLiteral("crash after receive"), QStringLiteral("crash before force"), QStringLiteral("crash after force"),
-                                 QStringLiteral("partition")});
+                                 QStringLiteral("partition"), QStringLiteral("slow disk 500ms"), QStringLiteral("full disk")});
     m_what->setObjectName(QStringLiteral("faultKind"));
     m_what->setMaxVisibleItems(m_what->count());
     m_message = combo(tr("Message or record"), {});
@@ -206,10 +206,15 @@ void FaultsPane::compose() {
     fill(m_message, force ? records : messages);
     const QString any = tr("any");
     const bool partition = what == QLatin1String("partition");
-    fill(m_from, crash || partition ? nodes : QStringList{any} + nodes);
+    const bool disk = what.contains(QLatin1String("disk"));
+    fill(m_from, crash || partition || disk ? nodes : QStringList{any} + nodes);
     fill(m_to, QStringList{any} + nodes);
-    m_to->setVisible(!crash && !partition);
-    m_message->setVisible(!partition);
+    m_to->setVisible(!crash && !partition && !disk);
+    m_message->setVisible(!partition && !disk);
+    if (disk) {
+        m_problem->setText(tr("It lasts until you remove it. A full disk stops the node, which then needs a restart."));
+        return m_rule->setText(what + QStringLiteral(" at ") + m_from->currentText());
+    }
     m_problem->setText(partition ? tr("Unlike a cut link, a partition makes each side suspect that the other has failed.") : tr("Optional suffixes: times N, always, for XID."));
     if (partition) {
         nodes.removeAll(m_from->currentText());

@@ -88,7 +88,8 @@ BytesPane::BytesPane(bool full, QWidget* parent) : QWidget(parent), m_full(full)
     m_form = new widgets::SegmentedControl({tr("Hex"), tr("Text"), tr("Both")}, this);
     m_form->setObjectName(QStringLiteral("bytesForm"));
     m_form->setAccessibleName(tr("Display format"));
-    m_form->setCurrentIndex(2);
+    m_form->setCurrentIndex(1);
+    m_hex->hide();
     m_head->addRight(m_form);
     auto* copy = widgets::secondaryButton(tr("Copy"), this, true);
     copy->setAccessibleName(tr("Copy the bytes"));
@@ -96,7 +97,6 @@ BytesPane::BytesPane(bool full, QWidget* parent) : QWidget(parent), m_full(full)
     connect(copy, &QPushButton::clicked, this,
             [this] { widgets::copyText(m_form->currentIndex() == 1 ? m_text->asText() : m_hex->selectedHex()); });
     connect(m_form, &widgets::SegmentedControl::currentChanged, this, [this](int form) {
-        m_form->setProperty("chosenByHand", true);
         m_hex->setVisible(form != 1);
         m_text->setVisible(form != 0);
     });
@@ -104,6 +104,7 @@ BytesPane::BytesPane(bool full, QWidget* parent) : QWidget(parent), m_full(full)
     m_foot->hide();
     layout->addWidget(m_foot);
     m_hex->setMinimumWidth(280);
+    setMinimumWidth(280);
     divide();
 }
 
@@ -114,12 +115,8 @@ void BytesPane::divide() {
 
 void BytesPane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    constexpr int both_width = 860, roomy_width = 940;
+    constexpr int roomy_width = 940;
     const bool roomy = m_full && event->size().width() >= roomy_width;
-    if (m_form && !m_form->property("chosenByHand").toBool()) {  // Side by side in a narrow pane, the text would be cut.
-        m_form->setCurrentIndex(event->size().width() >= both_width ? 2 : 0);
-        m_form->setProperty("chosenByHand", false);
-    }
     if (std::exchange(m_roomy, roomy) != roomy) m_hex->setRoomy(roomy);
     if (!m_split->property("dividedByHand").toBool()) divide();
 }

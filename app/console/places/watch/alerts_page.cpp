@@ -49,7 +49,6 @@ AlertsPage::AlertsPage(const feed::Context& context, QWidget* parent) : QWidget(
                            2);
     m_acknowledge = addButton(m_alerts, "alerts.acknowledge", tr("Acknowledge..."), &AlertsPage::askAcknowledge);
     m_silence = addButton(m_alerts, "alerts.silence", tr("Add silence..."), &AlertsPage::askSilence);
-    addButton(m_alerts, "alerts.back", tr("Back to rules"), &AlertsPage::closed);
     m_endSilence = addButton(m_silences, "alerts.endSilence", tr("End silence..."), &AlertsPage::askEndSilence);
 }
 
@@ -184,13 +183,14 @@ void AlertsPage::askSilence() {
         if (!name.empty() && target->findData(feed::exact(name)) < 0) target->addItem(feed::qs(name), feed::exact(name));
     };
     for (const client::RuleState& state : m_list.rules) offer(state.rule.name);
-    for (const rules::BuiltInRule& rule : rules::built_in_rules) {
+    for (const rules::BuiltInRule& rule : rules::built_in_rules()) {
         offer(rule.name());
+        if (rule.effect != rules::Effect::outage) continue;  // Planned work causes these.
         for (const view::NodeRow& row : m_context.feed->newest().nodes()) offer(rule.name() + "." + row.node.name());
     }
     offer(events::schedule_alert_rule);
     offer(events::arrears_alert_rule);
-    for (const view::Cause& cause : m_context.feed->newestCauses()) offer(cause.rule);
+    for (const view::Cause& cause : m_context.feed->newestCauses()) offer(rules::alert_name(cause));
     target->addItem(tr("All alerts"), feed::exact(rules::all_alerts));
     target->setCurrentIndex(target->findData(m_alerts.selected()));
 

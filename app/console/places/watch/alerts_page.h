@@ -29,7 +29,6 @@ class AlertsPage : public QWidget {
 
   signals:
     void changed();
-    void closed();
 
   private:
     struct Section {

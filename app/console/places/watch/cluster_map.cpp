@@ -22,7 +22,7 @@ namespace indoubt::console::watch {
 namespace {
 constexpr int full_max = 3;  // cards with two lines of figures; more participants get small ones
 constexpr int named_max = 9;  // participants whose cards have room for a name
-constexpr int design_width = 328;
+constexpr int design_width = 328, low_height = 200;
 constexpr int stacked_height = 54;  // of a narrow card, which has its name below the plate
 }  // namespace
 
@@ -130,7 +130,7 @@ void ClusterMap::layOut() {
     const qreal needed = std::accumulate(needs.begin(), needs.end(), 0.0);
     qreal managerX = left + (w - managersRoom - (m_managers - 1) * gap) / 2;
     for (const qreal need : std::as_const(needs)) {
-        m_boxes << QRectF(std::floor(managerX), 18, std::floor(managersRoom * need / needed), m_managers <= full_max ? cardHeight : 32);
+        m_boxes << QRectF(std::floor(managerX), height() < low_height ? 6 : 18, std::floor(managersRoom * need / needed), m_managers <= full_max ? cardHeight : 32);
         managerX += managersRoom * need / needed + gap;
     }
     if (participants == 0) return;
@@ -140,7 +140,7 @@ void ClusterMap::layOut() {
     const bool stacked = participants == 4;
     const qreal cardH = full ? cardHeight : stacked ? stacked_height : 32;
     const qreal total = rows * cardH + (rows - 1) * gap;
-    const qreal top = std::max(m_boxes[0].bottom() + 40, std::min<qreal>(height() - 28 - total, 182.0 + (full ? 0 : -20)));
+    const qreal top = std::max(m_boxes[0].bottom() + (height() < low_height ? 28 : 40), std::min<qreal>(height() - 28 - total, 182.0 + (full ? 0 : -20)));
     for (int row = 0; row < rows; ++row) {
         const int inRow = std::min(columns, participants - row * columns);
         const qreal room = std::min(112.0 * inRow, w - gap * (inRow - 1));
@@ -160,6 +160,16 @@ void ClusterMap::layOut() {
 int ClusterMap::at(QPoint pos) const {
     for (int i = 0; i < m_boxes.size(); ++i)
         if (m_boxes[i].contains(pos)) return i;
+    return -1;
+}
+
+int ClusterMap::linkAt(QPoint pos) const {
+    constexpr qreal reach = 10;
+    for (int i = m_managers; i < m_boxes.size(); ++i) {
+        const QLineF link(m_boxes[m_leader].center().x(), m_boxes[m_leader].bottom(), m_boxes[i].center().x(), m_boxes[i].top());
+        const qreal along = (pos.y() - link.y1()) / link.dy();
+        if (along >= 0 && along <= 1 && std::abs(link.pointAt(along).x() - pos.x()) <= reach) return i;
+    }
     return -1;
 }
 
@@ -185,9 +195,9 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     const bool down = node.state == view::NodeState::down, suspended = node.state == view::NodeState::suspended;
     const bool unknown = node.state == view::NodeState::unknown || node.state == view::NodeState::unreachable;
     const bool selected = node.node == m_selected;
-    painter.setBrush(selected ? tokens.selection : tokens.panel);
+    painter.setBrush(down || node.troubled ? tokens.blockedTint : selected ? tokens.selection : tokens.panel);
     const bool first = m_managers > 1 && node.leads;
-    QPen edge(down || node.accountsFail ? tokens.blocked : selected ? tokens.accent : unknown ? tokens.muted : first ? tokens.text : tokens.border, down || first ? 1.5 : 1);
+    QPen edge(down || node.accountsFail || node.troubled ? tokens.blocked : selected ? tokens.accent : unknown ? tokens.muted : first ? tokens.text : tokens.border, node.troubled ? 2 : down || first ? 1.5 : 1);
     if (down || unknown) edge.setDashPattern({3, 2});
     painter.setPen(edge);
     painter.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), theme::grid::radius, theme::grid::radius);
@@ -213,7 +223,7 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
     }
     if (box.height() <= stacked_height) return;
     painter.setFont(theme::font(theme::TextRole::Axis));
-    painter.setPen(tokens.muted);
+    painter.setPen(down || node.troubled ? tokens.text : tokens.muted);
     const int width = static_cast<int>(box.width()) - 12;
     const QString& second = !node.apart.isEmpty() ? node.apart : node.age.isEmpty() ? node.second : node.age;
     theme::drawTabular(painter, QRectF(box.left() + 6, box.top() + 29, width, 14), Qt::AlignLeft | Qt::AlignVCenter, painter.fontMetrics().elidedText(node.word.isEmpty() ? node.first : node.word, Qt::ElideRight, width));
@@ -241,6 +251,7 @@ void ClusterMap::mousePressEvent(QMouseEvent* event) {
 
 void ClusterMap::contextMenuEvent(QContextMenuEvent* event) {
     int i = at(event->pos());
+    if (i < 0) i = linkAt(event->pos());
     if (event->reason() == QContextMenuEvent::Keyboard) {
         const auto selected = std::find_if(m_nodes.begin(), m_nodes.end(), [this](const MapNode& n) { return n.node == m_selected; });
         i = selected == m_nodes.end() ? -1 : static_cast<int>(selected - m_nodes.begin());
@@ -281,7 +292,8 @@ bool ClusterMap::event(QEvent* event) {
     const int i = at(help->pos());
     if (i < 0) QToolTip::hideText();
     else {
-        QStringList lines{m_nodes[i].id + u' ' + m_nodes[i].name, m_nodes[i].first, m_nodes[i].second, cutText(m_nodes[i]), m_nodes[i].apart};
+        QStringList lines{m_nodes[i].id + u' ' + m_nodes[i].name, m_nodes[i].first, m_nodes[i].second, cutText(m_nodes[i]), m_nodes[i].apart,
+                          m_nodes[i].problem, m_nodes[i].disk};
         lines.removeAll(QString());
         QToolTip::showText(help->globalPos(), lines.join(u'\n'), this);
     }

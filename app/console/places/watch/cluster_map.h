@@ -24,6 +24,8 @@ struct MapNode {
     QString link;              // "168": messages a second with the coordinator; "asks 2/s" when it does not answer
     enum class Cut { None, NotHeard, Deaf, Both } cut = Cut::None;  // of the link: what it sends is lost, what is sent to it, or either
     QString apart;             // "B → C cut": what else a fault cuts here, between nodes that no line joins; may be empty
+    QString disk, problem;     // for the tooltip: the free space, and the failure that stopped the node
+    bool troubled = false;      // it is up, but a cause names it
     bool accountsFail = false;  // it is up, but cannot use its external accounts
 };
 
@@ -55,6 +57,7 @@ class ClusterMap : public QWidget {
   private:
     void layOut();
     int at(QPoint pos) const;
+    int linkAt(QPoint pos) const;  // the participant at its end; -1: none
     QString cutText(const MapNode& node) const;
     void paintLink(QPainter& painter, const theme::Tokens& tokens, const MapNode& node, const QRectF& from, const QRectF& to) const;
     void paintNode(QPainter& painter, const theme::Tokens& tokens, const MapNode& node, const QRectF& box) const;

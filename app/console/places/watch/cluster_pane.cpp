@@ -7,12 +7,14 @@
 #include <chrono>
 #include <cmath>
 
+#include "alerts/rules/findings.h"
 #include "engine/commit/declared.h"
 #include "feed/invariants/invariants_badge.h"
 #include "feed/stream/nodes_shown.h"
 #include "feed/text/localized.h"
 #include "feed/session/steady.h"
 #include "feed/text/wording.h"
+#include "places/watch/fault_menu.h"
 #include "ui/theme/metrics.h"
 #include "places/watch/cluster_map.h"
 #include "ui/widgets/pane_head.h"
@@ -51,6 +53,13 @@ base::NodeId leaderOf(const view::View& view, const commit::Declared& declared) 
         if (up.empty() && (declared.acceptors || declared.uses_store) && row.state != view::NodeState::down) up = row.node;
     }
     return up.empty() && view.shape() ? view.shape()->coordinator : up;
+}
+
+// The node at which an operator should look. Of a cut link, that is the end that is not a coordinator.
+base::NodeId troubledNode(const view::View& view, const view::Cause& cause) {
+    if (cause.kind == view::Cause::Kind::not_known || cause.kind == view::Cause::Kind::heuristic) return {};
+    const view::NodeRow* row = view.node(cause.node);
+    return !cause.peer.empty() && row && row->coordinator ? cause.peer : cause.node;
 }
 
 // On the line that joins it with where the links begin, or in words where no line is drawn.
@@ -106,6 +115,8 @@ ClusterPane::ClusterPane(const feed::Context& context, QWidget* parent) : QWidge
     connect(m_map, &ClusterMap::menuRequested, this, [this](base::NodeId node, QPoint pos) {
         QMenu menu(this);
         fillNodeMenu(&menu, m_context, node);
+        const view::View& view = m_context.feed->newest();
+        if (view.shape()) addFaultEntries(menu, m_context, node, leaderOf(view, commit::declared_of(view.shape()->protocol.name)));
         menu.exec(pos);
     });
     connect(context.selection, &feed::Selection::nodeChanged, this, [this] { m_map->setSelected(m_context.selection->node()); });
@@ -175,6 +186,7 @@ void ClusterPane::refresh() {
     const bool replicates = managers > 1 && declared.replicates;
     const base::NodeId leader = leaderOf(view, declared);
     const bool coordinatorDown = view.node(leader) && view.node(leader)->state == view::NodeState::down;
+    const auto causes = lost || partly ? std::vector<view::Cause>() : m_context.feed->causes();
     QList<MapNode> nodes;
     for (const auto& row : rows) {
         MapNode node;
@@ -214,6 +226,10 @@ void ClusterPane::refresh() {
             else if (declared.uses_store) node.first = row.store_problem.empty() ? tr("active") : tr("no etcd");
             else if (row.node == rows.front().node) node.first = tr("%1 started/s").arg(std::lround(begunPerSecond(view, now)));
             else node.first = declared.acceptors ? tr("acceptor") : tr("standby");
+            const auto cause = std::ranges::find_if(causes, [&](const view::Cause& one) { return one.repaired_hlc == 0 && troubledNode(view, one) == row.node; });
+            node.troubled = cause != causes.end();
+            // While payments are stuck, the locks matter more than the votes of those that finished.
+            if (!row.coordinator && row.vote_ns != 0 && (causes.empty() || !causes.front().said.empty())) node.first = tr("vote %1").arg(feed::ageText(row.vote_ns));
             node.second = syncText(row);
             if (!row.accounts_problem.empty()) {
                 node.accountsFail = true;
@@ -228,6 +244,11 @@ void ClusterPane::refresh() {
                 const QString text = rate > 0 && rate < 9.95 ? QString::number(rate, 'f', 1) : feed::countText(static_cast<std::uint64_t>(std::lround(rate)));
                 node.link = !coordinatorDown ? text : rate > 0 ? tr("%1 queries/s").arg(text) : QString();
             }
+        }
+        for (const view::NodeFacts& facts : m_context.feed->hostedNodes()) {
+            if (facts.node != row.node || past || lost || facts.unreachable_since_ns != 0) continue;
+            node.disk = tr("Disk: %1").arg(feed::localized(rules::disk_text(facts.disk)));
+            node.problem = feed::localized(facts.problem);
         }
         showCuts(node, view.cuts(), leader);
         nodes << node;

@@ -18,7 +18,7 @@ FiringAlerts::FiringAlerts(const feed::Context& context, QWidget* parent)
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto* column = theme::tight<QVBoxLayout>(this);
     column->addWidget(m_head);
-    constexpr int max_rows = 3;  // The Rules page lists all of them.
+    constexpr int max_rows = 3;  // The Alerts page lists all of them.
     for (int i = 0; i < max_rows; ++i) {
         auto* row = new widgets::CountRow(theme::Glyph::Bell, {}, this);
         row->setObjectName(QStringLiteral("firingAlert.%1").arg(i));

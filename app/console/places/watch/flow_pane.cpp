@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/watch/flow_pane.h"
 
-#include <QHBoxLayout>
+#include <QComboBox>
 #include <QSettings>
+#include <QStackedLayout>
+#include <QTimer>
 #include <QVBoxLayout>
 #include <cmath>
 
@@ -43,10 +45,16 @@ FlowPane::FlowPane(const feed::Context& context, QWidget* parent) : QWidget(pare
     m_range = new widgets::SegmentedControl({tr("1 min"), tr("15 min"), tr("1 h"), tr("24 h")}, this);
     m_range->setAccessibleName(tr("Time shown by the charts"));
     m_range->setCurrentIndex(QSettings().value(QStringLiteral("watch/flow"), 0).toInt());
+    auto* chart = new QComboBox(this);
+    chart->addItems({tr("Outcomes"), tr("Latency"), tr("In doubt")});
+    chart->setObjectName(QStringLiteral("flowChart"));
+    chart->setAccessibleName(tr("Chart"));
+    m_head->addRight(chart);
     m_head->addRight(m_range);
     m_throughput = new plots::TimeSeriesPlot(tr("Throughput"), this);
-    m_commit = m_throughput->addSeries({tr("commit"), plots::SeriesInk::Committed, true, false});
-    m_abort = m_throughput->addSeries({tr("abort"), plots::SeriesInk::Aborted, false, false});
+    m_commit = m_throughput->addSeries({tr("committed"), plots::SeriesInk::Committed, true, false});
+    m_abort = m_throughput->addSeries({tr("aborted"), plots::SeriesInk::Aborted, false, false});
+    m_rejected = m_throughput->addSeries({tr("rejected"), plots::SeriesInk::Rejected, true, false});
     m_latency = new plots::TimeSeriesPlot(tr("Latency"), this);
     m_latency->setDurations(true);
     m_p99 = m_latency->addSeries({tr("p99"), plots::SeriesInk::Muted, false, true});
@@ -60,16 +68,16 @@ FlowPane::FlowPane(const feed::Context& context, QWidget* parent) : QWidget(pare
 
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(m_head);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(0);
-    for (auto* plot : {m_throughput, m_latency, m_oldest}) {
-        if (plot != m_throughput) row->addWidget(new widgets::Rule(Qt::Vertical, false, this));
-        row->addWidget(plot, 1);
-    }
-    outer->addLayout(row, 1);
+    auto* charts = new QStackedLayout;
+    outer->addLayout(charts, 1);
+    for (auto* plot : {m_throughput, m_latency, m_oldest}) charts->addWidget(plot);
+    connect(chart, &QComboBox::currentIndexChanged, charts, &QStackedLayout::setCurrentIndex);
     connect(m_range, &widgets::SegmentedControl::currentChanged, this, [this](int index) {
         QSettings().setValue(QStringLiteral("watch/flow"), index);
         refresh();
+    });
+    connect(context.feed, &feed::Feed::advanced, this, [this](const feed::FeedDelta& delta) {
+        if (delta.restarted) m_liveSince = 0;
     });
     connect(context.feed, &feed::Feed::secondPassed, this, &FlowPane::refresh);
     connect(context.feed, &feed::Feed::timeChanged, this, &FlowPane::refresh);
@@ -82,19 +90,42 @@ FlowPane::Known FlowPane::knownSince() const {
     const feed::Feed& feed = *m_context.feed;
     const std::int64_t first = feed.firstHlc() / second_ns;
     std::int64_t since = feed.wholeHlc() / second_ns + 1;
-    if (m_begun && m_begun->before()) since = m_begun->before()->since;
     if (feed.isFar()) since = feed.view().flow_since() != 0 ? feed.view().flow_since() : feed.stretch().fromHlc / second_ns + 1;
+    if (m_past) since = std::min(since, m_past->from_s);
     const bool more = feed.span().first_hlc != 0 && since > first + 1;
     return {more ? since : first, more};
+}
+
+// A restarted daemon replays only its logs, which lack rejections and presumed aborts.
+void FlowPane::readPast() {
+    constexpr std::int64_t second_ns = 1'000'000'000, settled_s = 2;
+    const feed::Feed& feed = *m_context.feed;
+    if (m_asking || !m_context.executor->hasClient() || !feed.connected() || feed.reading()) return;
+    if (m_liveSince == 0) m_liveSince = feed.liveHlc() / second_ns + 1;
+    const std::int64_t until = std::min(m_liveSince, feed.nowHlc() / second_ns + 1);
+    const std::pair range(until - window().spanSeconds, until);
+    if (range == m_pastAsked || feed.liveHlc() / second_ns < until + settled_s) return;
+    m_asking = true;
+    const summary::Span span{range.first * second_ns, until * second_ns - 1};
+    m_context.executor->run(
+        this, {}, [span](client::OperatorClient& client) { return client.summarise({span}, {}); },
+        [this, range](const base::Result<summary::RangeSummary>& found) {
+            m_asking = false;
+            m_pastAsked = range;
+            // Where the read model is incomplete, the chart says that the time is not loaded.
+            m_past = found && found->complete_until.exact() ? std::make_shared<const summary::Flow>(found->flow) : nullptr;
+            if (!m_past) QTimer::singleShot(std::chrono::seconds(30), this, [this] { m_pastAsked = {}; });
+            refresh();
+        });
 }
 
 void FlowPane::refresh() {
     if (m_counting || !isVisible()) return;
     m_counting = true;
+    readPast();
     const Known since = knownSince();
     const std::int64_t then = m_context.feed->pastHlc();
-    auto before = m_begun && !m_context.feed->isFar() ? m_begun->before() : nullptr;
-    auto work = [view = m_context.feed->view(), now = m_context.feed->nowHlc(), window = window(), since, before = std::move(before)] {
+    auto work = [view = m_context.feed->view(), now = m_context.feed->nowHlc(), window = window(), since, before = m_past] {
         return flowSeries(view, now, window, since.second, since.more, before.get());
     };
     m_context.executor->background(this, {}, work, [this, since, then](const FlowSeries& series) {
@@ -110,12 +141,13 @@ void FlowPane::show(const FlowSeries& counted, const Known& since) {
     const std::int64_t now = m_context.feed->nowHlc();
     const auto& range = window();
     const QString until = !m_context.feed->actable() ? feed::timeText(now, m_context.session->zone(), feed::Precision::Seconds) : QString();
-    const QString length = m_range->label(m_range->currentIndex()).toLower(), bucket = feed::ageText(range.bucketSeconds * 1'000'000'000);
-    m_head->setRemark(until.isEmpty() ? tr("last %1, worst value per %2").arg(length, bucket) : tr("%1 up to %2, worst value per %3").arg(length, until, bucket));
+    m_head->setRemark(until.isEmpty() ? QString() : tr("up to %1").arg(until));
     const double to = static_cast<double>(now) / 1e6, from = to - static_cast<double>(range.spanSeconds) * 1000.0;
     QList<plots::Marker> markers;
-    for (const auto& mark : m_context.feed->marks())
-        if (const double at = static_cast<double>(mark.hlc) / 1e6; at >= from && at <= to) markers.push_back({at, markerOf(mark.kind), mark.text});
+    for (const auto* marks : {&m_context.feed->oldMarks(), &m_context.feed->marks()})
+        for (const auto& mark : *marks)
+            if (const double at = static_cast<double>(mark.hlc) / 1e6; at >= from && at <= to && std::ranges::count(markers, at, &plots::Marker::atMs) == 0)
+                markers.push_back({at, markerOf(mark.kind), mark.text});
     for (auto* plot : {m_throughput, m_latency, m_oldest}) {
         plot->setOffsetMinutes(feed::offsetMinutes(now, m_context.session->zone()));
         plot->setWindow(from, to);
@@ -127,6 +159,7 @@ void FlowPane::show(const FlowSeries& counted, const Known& since) {
     }
     m_throughput->setData(m_commit, series.times, series.commits);
     m_throughput->setData(m_abort, series.times, series.aborts);
+    m_throughput->setData(m_rejected, series.times, series.rejections);
     m_latency->setData(m_p50, series.times, series.p50);
     m_latency->setData(m_p99, series.times, series.p99);
     m_latency->setData(m_abortP50, series.times, series.abortP50);

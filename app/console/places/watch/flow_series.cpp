@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <iterator>
 #include <limits>
 
 #include "view/export/flow_points.h"
@@ -16,10 +15,25 @@ constexpr double nothing = std::numeric_limits<double>::quiet_NaN();
 
 double orGap(double ms) { return ms < 0 ? nothing : ms; }
 
+void addBars(std::vector<view::FlowPoint>& points, const summary::Flow& flow, std::int64_t width) {
+    for (std::size_t i = 0; i < flow.bars.size() && !points.empty(); ++i) {
+        const std::int64_t offset = flow.from_s + static_cast<std::int64_t>(i) * flow.bucket_s - points.front().second;
+        if (offset < 0 || offset / width >= std::ssize(points)) continue;
+        const summary::Bar& bar = flow.bars[i];
+        view::FlowPoint& point = points[static_cast<std::size_t>(offset / width)];
+        point.committed += static_cast<std::uint32_t>(bar.committed);
+        point.aborted += static_cast<std::uint32_t>(bar.aborted);
+        point.rejected += static_cast<std::uint32_t>(bar.rejected);
+        if (bar.p50_us < 0) continue;
+        point.p50_ms = std::max(point.p50_ms, static_cast<double>(bar.p50_us) / 1000);
+        point.p99_ms = std::max(point.p99_ms, static_cast<double>(bar.p99_us) / 1000);
+    }
+}
+
 }  // namespace
 
 FlowSeries flowSeries(const view::View& view, std::int64_t nowHlc, const FlowWindow& window, std::int64_t begunSecond, bool more,
-                      const feed::PaidBefore* before) {
+                      const summary::Flow* before) {
     FlowSeries series;
     const std::int64_t now = nowHlc / 1'000'000'000, width = window.bucketSeconds;
     // Buckets stand on multiples of their width, so that a line does not crawl while time goes on.
@@ -28,18 +42,15 @@ FlowSeries flowSeries(const view::View& view, std::int64_t nowHlc, const FlowWin
     constexpr std::int64_t before_seconds = 10, back_most = 3600;  // a stop of long ago is not worth reading a day
     series.lastSettledSecond = series.lastCommitSecond;
     const std::int64_t from = std::min(first * width, std::max(series.lastCommitSecond - before_seconds + 1, first * width - back_most));
-    auto flow = view.flow(before ? std::max(from, before->until) : from);
-    if (before) {
-        std::vector<view::FlowBucket> all;
-        std::copy_if(before->flow.begin(), before->flow.end(), std::back_inserter(all), [&](const auto& one) { return one.second >= from && one.second < before->until; });
-        all.insert(all.end(), std::make_move_iterator(flow.begin()), std::make_move_iterator(flow.end()));
-        flow = std::move(all);
-    }
+    auto flow = view.flow(from);
     const std::int64_t begun = begunSecond ? begunSecond : now;
     constexpr std::int64_t recent_seconds = 5;
     const std::int64_t counted = more ? std::clamp<std::int64_t>(now - begun, 0, recent_seconds) : recent_seconds;
     std::erase_if(flow, [now](const auto& second) { return second.second > now; });
-    const auto points = view::flow_points(flow, first * width, last * width, width);
+    auto later = flow;
+    if (before) std::erase_if(later, [before](const auto& second) { return second.second < before->until_s; });
+    auto points = view::flow_points(later, first * width, last * width, width);
+    if (before) addBars(points, *before, width);
     std::vector<std::uint32_t> recent, recentAborts;
     std::int64_t beganBefore = 0;  // of those ten seconds the first in which anything was committed
     for (const auto& second : flow) {
@@ -68,6 +79,7 @@ FlowSeries flowSeries(const view::View& view, std::int64_t nowHlc, const FlowWin
         series.times.push_back(static_cast<double>((i * width + width / 2) * 1000));
         series.commits.push_back(point.committed / seconds);
         series.aborts.push_back(point.aborted / seconds);
+        series.rejections.push_back(point.rejected / seconds);
         series.p50.push_back(orGap(point.p50_ms));
         series.p99.push_back(orGap(point.p99_ms));
         series.abortP50.push_back(orGap(point.abort_p50_ms));
@@ -79,7 +91,7 @@ FlowSeries flowSeries(const view::View& view, std::int64_t nowHlc, const FlowWin
     // The second under way counts only half; the one before it is whole.
     if (series.commits.size() > 1 && width == 1) {
         series.times.pop_back();
-        for (auto* line : {&series.commits, &series.aborts, &series.p50, &series.p99, &series.abortP50, &series.oldest}) line->pop_back();
+        for (auto* line : {&series.commits, &series.aborts, &series.rejections, &series.p50, &series.p99, &series.abortP50, &series.oldest}) line->pop_back();
     }
     series.oldestNow = static_cast<double>(waiting) / 1e6;
     return series;

@@ -4,8 +4,8 @@
 #include <QVector>
 #include <cstdint>
 
-#include "feed/queries/payments_begun.h"
 #include "view/fold/view.h"
+#include "view/summary/range_summary.h"
 
 namespace indoubt::console::watch {
 
@@ -17,7 +17,7 @@ inline constexpr FlowWindow flowWindows[] = {{60, 1}, {900, 6}, {3600, 24}, {864
 
 struct FlowSeries {
     QVector<double> times;                       // ms, middle of the bucket
-    QVector<double> commits, aborts;             // per second
+    QVector<double> commits, aborts, rejections; // per second
     QVector<double> p50, p99, abortP50;          // ms from begin to decision; NaN without one. p50 and p99 are of commits
     QVector<double> oldest;                      // ms; NaN when nothing was in doubt
     double commitsNow = 0, commitsBefore = 0;    // per second, last 5 s (below 0: not known); the ten seconds up to the last commit
@@ -27,8 +27,8 @@ struct FlowSeries {
     std::int64_t lastSettledSecond = 0;          // when the last commit had reached all its branches, as the latencies count it
 };
 // `begunSecond`: of the cluster's first event; before it there is no line. `more`: there was something before, and nobody has a whole second of
-// it. `before`: null, or what the view was not told of.
+// it. `before`: null, or the read model's figures, which replace the view's up to their end. Their bars are as wide as the window's.
 FlowSeries flowSeries(const view::View& view, std::int64_t nowHlc, const FlowWindow& window, std::int64_t begunSecond, bool more = false,
-                      const feed::PaidBefore* before = nullptr);
+                      const summary::Flow* before = nullptr);
 
 }  // namespace indoubt::console::watch

@@ -195,7 +195,7 @@ QString LastIncident::words(std::int64_t nowHlc, feed::Zone zone) const {
         form.arg(feed::listed(names), feed::beginText(m_causes.front().begin, time(m_causes.front().cause.since_hlc)), time(until()))};
     const std::size_t waited = m_countedHlc == 0 ? m_listed->size() : m_waited.payments;
     if (waited == 0) return said.front();
-    said << tr("%1 affected.").arg(feed::counted(waited, tr("1 payment"), tr("%1 payments")));
+    said << tr("%1 had to wait.").arg(feed::counted(waited, tr("1 payment"), tr("%1 payments")));
     if (m_waited.whole && m_waited.open == 0)
         said << (m_waited.aborted == 0 ? tr("None was aborted.")
                  : waited == 1         ? tr("It was aborted.")

@@ -30,7 +30,6 @@ class PaymentsPane : public QWidget {
     feed::CsvTable asTable() const;  // all that match, over the whole history
     widgets::DataTable* table() const { return m_table; }
     PaymentsModel* model() const { return m_model; }
-    const feed::PaymentsBegun* begun() const { return m_begun; }
 
   signals:
     void tearOffRequested();

@@ -46,7 +46,6 @@ RulesPage::RulesPage(const feed::Context& context, QWidget* parent) : QWidget(pa
         choose(rule.name);
     });
     connect(m_alerts, &AlertsPage::changed, this, &RulesPage::refresh);
-    connect(m_alerts, &AlertsPage::closed, this, [this] { showAlerts(false); });
     connect(m_channels, &ChannelsPane::changed, this, &RulesPage::refresh);
     connect(context.feed, &feed::Feed::secondPassed, this, [this] {
         if (isVisible()) refresh();
@@ -66,16 +65,13 @@ RulesPage::RulesPage(const feed::Context& context, QWidget* parent) : QWidget(pa
 QWidget* RulesPage::makeList() {
     auto* page = new QWidget(this);
     m_head = new widgets::PaneHead(tr("Rules"), page);
-    auto* alerts = widgets::secondaryButton(tr("Alerts and silences"), page, true);
-    alerts->setObjectName(QStringLiteral("rules.alerts"));
-    connect(alerts, &QPushButton::clicked, this, [this] { showAlerts(true); });
     m_remove = widgets::secondaryButton(tr("Remove..."), page, true);
     m_remove->setObjectName(QStringLiteral("rules.remove"));
     m_edit = widgets::secondaryButton(tr("Edit"), page, true);
     m_edit->setObjectName(QStringLiteral("rules.edit"));
     m_new = widgets::secondaryButton(tr("New rule"), page, true);
     m_new->setObjectName(QStringLiteral("rules.new"));
-    for (auto* button : {alerts, m_remove, m_edit, m_new}) m_head->addRight(button);
+    for (auto* button : {m_remove, m_edit, m_new}) m_head->addRight(button);
     makeTable();
     m_suggested = new SuggestedRules(page);
     m_channels = new ChannelsPane(m_context, page);
@@ -108,6 +104,7 @@ void RulesPage::makeTable() {
     m_table->setStretchMinimum(220);
     m_table->setGivingWay({m_table->columnOf("ways"), m_table->columnOf("of"), m_table->columnOf("severity")});
     m_table->sortByHead();
+    m_table->setMinimumHeight(130);
     m_empty = new widgets::EmptyState(m_table->viewport());
     m_empty->setObjectName(QStringLiteral("rules.empty"));
     m_empty->followParent(8, 130);
@@ -226,9 +223,9 @@ void RulesPage::write(const rules::Rule& rule, bool isKept) {
 
 void RulesPage::showAlerts(bool shown) {
     if (shown == (m_stack->currentWidget() == m_alerts)) return;
-    m_stack->setCurrentIndex(shown ? m_stack->indexOf(m_alerts) : 0);
+    if (shown) m_beforeAlerts = m_stack->currentIndex();
+    m_stack->setCurrentIndex(shown ? m_stack->indexOf(m_alerts) : m_beforeAlerts);
     showList();
-    regions().constFirst()->setFocus();
 }
 
 void RulesPage::writeNew() {

@@ -49,6 +49,7 @@ class RulesPage : public QWidget {
     std::string m_chosen;
     bool m_asks = false, m_again = false;
     QStackedWidget* m_stack;
+    int m_beforeAlerts = 0;  // the list or the editor
     widgets::PaneHead* m_head;
     widgets::CellsModel* m_rows;
     widgets::DataTable* m_table;

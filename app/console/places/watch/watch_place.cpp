@@ -15,6 +15,8 @@
 #include "feed/text/sentences.h"
 #include "places/imports/file_page.h"
 #include "places/imports/file_run.h"
+#include "places/watch/impact_pane.h"
+#include "places/watch/incidents_page.h"
 #include "ui/theme/metrics.h"
 #include "view/fold/causes/rejections.h"
 #include "places/watch/acknowledgements.h"
@@ -35,8 +37,10 @@
 namespace indoubt::console::watch {
 
 namespace {
-constexpr int half_least = 648, charts_from = 900;  // in between the charts give way to causes and nodes
-constexpr int top_height = 300, top_least = 240, causes_width = 320, causes_width_small = 296, map_width = 328, map_width_small = 300;
+constexpr int half_least = 648, charts_from = 940;  // in between the charts give way to causes and nodes
+constexpr int column_from = 1100;  // from this width on, the causes have a column of their own
+constexpr int top_height = 300, top_least = 200, list_least = 10 * theme::grid::row + theme::grid::paneHead + theme::grid::filterRow + theme::grid::tableHead + 8;
+constexpr int top_least_with_causes = 240, causes_width = 320, causes_width_small = 296, map_width = 328, map_width_small = 300;
 }
 
 WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::FileRun* file) : Place(context, parent), m_file(file) {
@@ -46,38 +50,16 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
     m_alert = new widgets::AlertBar(this);
     m_alert->setObjectName(QStringLiteral("alertBar"));
     m_alert->setCalm({});
-    m_causes = new CausesPane(context, this);
-    m_flow = new FlowPane(context, this);
-    m_cluster = new ClusterPane(context, this);
-    m_payments = new PaymentsPane(context, this);
-    m_flow->setBegun(m_payments->begun());
-    m_causes->setFixedWidth(causes_width);
-    m_cluster->setFixedWidth(map_width);
-
-    auto* split = new QSplitter(Qt::Vertical, this);
-    split->setObjectName(QStringLiteral("watchSplit"));
-    split->setChildrenCollapsible(false);
-    auto* top = new QWidget(split);
-    top->setMinimumHeight(top_least);
-    auto* row = theme::tight<QHBoxLayout>(top);
-    row->addWidget(m_causes);
-    row->addWidget(new widgets::Rule(Qt::Vertical, false, top));
-    row->addWidget(m_flow, 3);
-    row->addWidget(new widgets::Rule(Qt::Vertical, false, top));
-    row->addWidget(m_cluster, 1);
-    auto* outer = theme::tight<QVBoxLayout>(this);
-    m_pages = new widgets::SegmentedControl({tr("Payments"), tr("Rules"), QString(), tr("Day"), QString()}, m_alert);
+    auto* tabs = new widgets::Surface(this);
+    m_pages = new widgets::SegmentedControl({tr("Payments"), tr("Alerts"), tr("Incidents"), tr("Rules"), tr("Day"), QString(), QString()}, tabs);
     m_pages->setObjectName(QStringLiteral("watchPages"));
     m_pages->setAccessibleName(tr("Watch page"));
-    m_alert->addRight(m_pages);
+    theme::padded<QHBoxLayout>(tabs, {theme::grid::pad, 2, theme::grid::pad, 2}, 0)->addWidget(m_pages, 0, Qt::AlignLeft);
+    auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(m_alert);
+    outer->addWidget(tabs);
     m_stack = new QStackedWidget(this);
-    split->addWidget(top);
-    split->addWidget(m_payments);
-    split->setStretchFactor(0, 0);
-    split->setStretchFactor(1, 1);
-    split->setSizes({top_height, 540});
-    m_stack->addWidget(split);
+    m_stack->addWidget(m_overview = makeOverview());
     m_rules = new RulesPage(context, this);
     m_stack->addWidget(m_rules);
     outer->addWidget(m_stack, 1);
@@ -121,6 +103,42 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
     });
 }
 
+QWidget* WatchPlace::makeOverview() {
+    auto* page = new QWidget(this);
+    m_trouble = new QWidget(page);
+    m_causes = new CausesPane(context(), m_trouble);
+    m_impact = new ImpactPane(context(), m_trouble);
+    auto* troubleRow = theme::tight<QHBoxLayout>(m_trouble);
+    auto* troubleColumn = new QVBoxLayout;
+    troubleColumn->addWidget(m_causes, 1);
+    troubleColumn->addWidget(m_impact);
+    troubleRow->addLayout(troubleColumn);
+    troubleRow->addWidget(new widgets::Rule(Qt::Vertical, false, m_trouble));
+    m_causes->setFixedWidth(causes_width);
+
+    m_split = new QSplitter(Qt::Vertical, page);
+    m_split->setObjectName(QStringLiteral("watchSplit"));
+    m_split->setChildrenCollapsible(false);
+    m_top = new QWidget(m_split);
+    m_flow = new FlowPane(context(), m_top);
+    m_cluster = new ClusterPane(context(), m_top);
+    m_cluster->setFixedWidth(map_width);
+    auto* row = theme::tight<QHBoxLayout>(m_top);
+    row->addWidget(m_flow, 3);
+    row->addWidget(new widgets::Rule(Qt::Vertical, false, m_top));
+    row->addWidget(m_cluster, 1);
+    m_split->addWidget(m_top);
+    m_split->addWidget(m_payments = new PaymentsPane(context(), this));
+    m_split->setStretchFactor(0, 0);
+    m_split->setStretchFactor(1, 1);
+    connect(m_split, &QSplitter::splitterMoved, this, [this] { m_split->setProperty("movedByHand", true); });
+
+    auto* columns = theme::tight<QHBoxLayout>(page);
+    columns->addWidget(m_trouble);
+    columns->addWidget(m_split, 1);
+    return page;
+}
+
 bool WatchPlace::acknowledged(const view::Cause& cause) { return m_acknowledgements->has(cause); }
 const LastIncident& WatchPlace::lastIncident() const { return m_causes->lastIncident(); }
 void WatchPlace::goOnWith(const LastIncident& last) { m_causes->goOnWith(last); }
@@ -130,7 +148,16 @@ WatchPlace::Page WatchPlace::page() const { return static_cast<Page>(m_pages->cu
 
 QWidget* WatchPlace::widgetOf(Page page) {
     if (page == Subscriptions) return m_subscriptions;
-    if (page != Day) return m_stack->widget(page);
+    if (page == Payments) return m_overview;
+    if (page == File) return m_filePage;
+    if (page == Alerts || page == Rules) {
+        m_rules->showAlerts(page == Alerts);
+        return m_rules;
+    }
+    if (page == Incidents) {
+        if (!m_incidents) m_stack->addWidget(m_incidents = new IncidentsPage(context(), this));
+        return m_incidents;
+    }
     if (!m_day) {
         m_day = new DayPage(context(), this);
         m_stack->addWidget(m_day);
@@ -150,11 +177,13 @@ void WatchPlace::addRules() {
     const auto openRules = [this] {
         this->context().navigator->open(id());
         openPage(Rules);
-        m_rules->showAlerts(false);
     };
-    const auto openAlerts = [this, openRules] {
-        openRules();
-        m_rules->showAlerts(true);
+    const auto opener = [this](Page page) {
+        return [this, page] {
+            this->context().navigator->open(id());
+            openPage(page);
+            regions().at(1)->setFocus();
+        };
     };
     feed::Command rules{QStringLiteral("watch.rules"), tr("Alert rules and notification channels"), tr("Watch, Rules"), {}, theme::Glyph::Bell, openRules, {}};
     feed::Command added{QStringLiteral("rule.new"), tr("New alert rule"), tr("Watch, Rules"), {}, theme::Glyph::Bell,
@@ -165,7 +194,8 @@ void WatchPlace::addRules() {
                         [this] { return feed::whyNotNow(this->context()); }};
     context().commands->add(this, std::move(rules));
     context().commands->add(this, std::move(added));
-    context().commands->add(this, {QStringLiteral("watch.alerts"), tr("Alerts and silences"), tr("Watch, Rules"), {}, theme::Glyph::Bell, openAlerts, {}});
+    context().commands->add(this, {QStringLiteral("watch.alerts"), tr("Alerts and silences"), tr("Watch"), {}, theme::Glyph::Bell, opener(Alerts), {}});
+    context().commands->add(this, {QStringLiteral("watch.incidents"), tr("Incidents and their impact"), tr("Watch"), {}, theme::Glyph::Watch, opener(Incidents), {}});
     connect(context().navigator, &feed::Navigator::remedyRequested, this, [this](const QString& command, const QString& cause) {
         if (command != QLatin1String("watch.rules")) return;
         for (const auto& one : feed().newestCauses())
@@ -294,21 +324,35 @@ void WatchPlace::resizeEvent(QResizeEvent* event) {
     const bool charts = width >= charts_from;
     m_flow->setVisible(charts);
     m_causes->setFixedWidth(!charts ? std::max(causes_width_small, width - map_width_small - 2) : width >= 1200 ? causes_width : causes_width_small);
+    const bool column = width >= column_from;
+    QWidget* holder = column ? m_overview : m_top;
+    if (m_trouble->parentWidget() != holder) {
+        qobject_cast<QHBoxLayout*>(holder->layout())->insertWidget(0, m_trouble);
+        m_trouble->show();
+    }
+    m_impact->setRoomy(column);
     fitCauses();
-    m_flow->parentWidget()->layout()->activate();  // now: the next turn of the event loop comes after the picture
+    if (!m_split->property("movedByHand").toBool()) {
+        layout()->activate();
+        const int room = m_stack->height(), top = std::clamp(room - list_least, top_least, top_height);
+        m_split->setSizes({top, room - top});
+    }
+    m_top->layout()->activate();  // now: the next turn of the event loop comes after the picture
 }
 
-// In an incident, the upper panes grow to show every cause, but leave room for the payments.
+// In a narrow window, the upper panes grow to show every cause, but leave room for the payments.
 void WatchPlace::fitCauses() {
     constexpr int max_percent = 55;
-    m_causes->parentWidget()->setMinimumHeight(std::max(top_least, std::min(m_causes->neededHeight(), height() * max_percent / 100)));
+    const int withCauses = std::max(top_least_with_causes, std::min(m_causes->neededHeight(), height() * max_percent / 100));
+    m_top->setMinimumHeight(m_trouble->parentWidget() == m_top ? withCauses : top_least);
 }
 
 void WatchPlace::activate() {
     showAlert();
     if (page() == File) return;
     if (page() == Day) return m_day->refresh();
-    if (page() == Rules) return m_rules->refresh();
+    if (page() == Incidents) return m_incidents->refresh();
+    if (page() == Rules || page() == Alerts) return m_rules->refresh();
     if (page() == Subscriptions) return m_subscriptions->refresh();
     m_causes->refresh();
     m_flow->refresh();
@@ -330,7 +374,8 @@ void WatchPlace::setFilter(const QString& filter) {
 QList<QWidget*> WatchPlace::regions() const {
     if (page() == File) return QList<QWidget*>{m_pages} + m_filePage->regions();
     if (page() == Day) return QList<QWidget*>{m_pages} + m_day->regions();
-    if (page() == Rules) return QList<QWidget*>{m_pages} + m_rules->regions();
+    if (page() == Incidents) return QList<QWidget*>{m_pages} + m_incidents->regions();
+    if (page() == Rules || page() == Alerts) return QList<QWidget*>{m_pages} + m_rules->regions();
     if (page() == Subscriptions) return QList<QWidget*>{m_pages} + m_subscriptions->regions();
     return {m_causes, m_flow, m_cluster->map(), m_payments->table()};
 }

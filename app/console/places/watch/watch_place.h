@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Watch: what is wrong, by cause; how payments flow; the cluster; the live list. Rules are a page of their own, and so is a payment file
-// while it is open: chosen beside the alert, which stands above all of them.
+// Watch: what is wrong, by cause; how payments flow; the cluster; the live list. Alerts, incidents, rules and an open payment file
+// are further pages. The alert bar stands above all of them.
 #pragma once
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
 
+class QSplitter;
 class QStackedWidget;
 
 namespace indoubt::console::imports {
@@ -19,6 +20,8 @@ class CausesPane;
 class ClusterPane;
 class DayPage;
 class FlowPane;
+class ImpactPane;
+class IncidentsPage;
 class LastIncident;
 class PaymentsPane;
 class RulesPage;
@@ -44,7 +47,7 @@ class WatchPlace : public feed::Place {
     const LastIncident& lastIncident() const;
     void goOnWith(const LastIncident& last);
 
-    enum Page { Payments, Rules, File, Day, Subscriptions };
+    enum Page { Payments, Alerts, Incidents, Rules, Day, Subscriptions, File };
     void openPage(Page page);
     Page page() const;
 
@@ -57,6 +60,7 @@ class WatchPlace : public feed::Place {
     std::vector<view::Cause>::iterator shownFirst(std::vector<view::Cause>& open) const;
     void showPages();
     void fitCauses();
+    QWidget* makeOverview();
     void addRules();
     void addDayCommand();
     void addSubscriptions();
@@ -67,6 +71,10 @@ class WatchPlace : public feed::Place {
     imports::FileRun* m_file;
     imports::FilePage* m_filePage = nullptr;
     CausesPane* m_causes;
+    ImpactPane* m_impact;
+    QWidget *m_overview, *m_trouble, *m_top;  // the first page, its causes with their impact, and its chart with the map
+    QSplitter* m_split;
+    IncidentsPage* m_incidents = nullptr;
     FlowPane* m_flow;
     ClusterPane* m_cluster;
     PaymentsPane* m_payments;

@@ -4,6 +4,7 @@
 #include <QDateTime>
 #include <algorithm>
 
+#include "alerts/rules/built_in.h"
 #include "base/time_zone.h"
 #include "feed/stream/nodes_shown.h"
 #include "feed/text/cause_words.h"
@@ -99,7 +100,14 @@ QString ClusterStatus::answersText() const {
 }
 
 void ClusterStatus::showHealth() {
-    m_band->setNotice(answersText());
+    const bool current = m_cluster.live() && m_feed.actable() && !m_feed.partly() && !m_feed.behind();
+    auto causes = current ? m_feed.newestCauses() : std::vector<view::Cause>();
+    std::erase_if(causes, [](const view::Cause& cause) { return cause.over(); });
+    const auto worst = std::ranges::max_element(causes, {}, [](const view::Cause& cause) { return rules::severity_of(cause); });
+    // Nodes that are up say nothing about a cut link, a slow disk or etcd.
+    const bool hidden = worst != causes.end() && feed::silentNodes(m_feed).empty();
+    m_band->setNotice(hidden ? feed::headOf(m_feed.newest(), *worst, m_feed.liveHlc(), m_session).title : answersText(), !causes.empty());
+    m_rail->setBadge(QStringLiteral("watch"), std::ssize(causes));
     const bool live = m_cluster.live(), attached = live && !m_cluster.closing();
     if (attached) nameWindows();
     const bool lost = attached && m_feed.outOfTouch();

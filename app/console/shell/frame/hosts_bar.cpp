@@ -4,7 +4,7 @@
 #include <QMessageBox>
 #include <QPushButton>
 
-#include "client/api/host_problems.h"
+#include "alerts/rules/findings.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/labels.h"
@@ -28,11 +28,11 @@ void HostsBar::refresh() {
     m_problems.clear();
     if (m_feed.connected() && !m_feed.hosts().empty()) {
         const std::int64_t now = m_feed.liveHlc();
-        const auto time = [&](std::int64_t ns) {
-            return feed::momentText(ns, now, m_session.zone(), feed::Precision::Seconds).toStdString();
-        };
-        for (const Text& problem : client::host_problems(m_feed.hosts(), m_feed.hostedNodes(), now, time))
-            m_problems << feed::localized(problem);
+        for (const rules::Finding& finding : rules::findings_of_hosts(m_feed.hosts(), m_feed.hostedNodes(), now)) {
+            const QString text = feed::localized(finding.text);
+            const QString since = feed::momentText(finding.since_ns, now, m_session.zone(), feed::Precision::Seconds);
+            m_problems << (finding.since_ns == 0 ? text : tr("%1 (since %2)").arg(text, since));
+        }
     }
     if (!m_problems.isEmpty())
         setText(tr("Hosts:"), m_problems.first(), m_problems.size() > 1 ? tr("%1 more").arg(m_problems.size() - 1) : QString(),

@@ -20,7 +20,7 @@ namespace {
 // Below it a place scrolls. One that says more in words than in lists needs more height, and tells it; in a window of 1024 points it does with
 // the width that the bar at its side leaves, or a second bar would come below. One that does with half of a screen tells that, too.
 QSize leastRoom(const feed::Place* place) {
-    constexpr int beside_card = 590, alone = 952, beside_bar = 940, height = 460;
+    constexpr int beside_card = 590, alone = 952, beside_bar = 940, height = 436;
     const int own = place->property("leastHeight").toInt();
     if (const int width = place->property("leastWidth").toInt()) return {width, std::max(height, own)};
     return {place->id() == QLatin1String("story") ? beside_card : own > height ? beside_bar : alone, std::max(height, own)};

@@ -49,6 +49,9 @@ ReportCommands::ReportCommands(const feed::Context& context, TimeBarLink* bar, s
     };
     add("report.list", tr("Past incidents"), tr("select one to open its report"), list, live);
     connect(context.navigator, &feed::Navigator::reportRequested, this, &ReportCommands::ofPayment);
+    connect(context.navigator, &feed::Navigator::incidentReportRequested, this, [this](std::int64_t from, std::int64_t until) {
+        ofSpan(ReportOf::Incident, {from, until});
+    });
     connect(bar, &TimeBarLink::spanChosen, this, [this](std::int64_t from, std::int64_t until) {
         if (m_report) m_report->showSpan(m_of, {from, until});
     });

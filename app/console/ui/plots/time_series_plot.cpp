@@ -36,6 +36,7 @@ QColor inkOf(SeriesInk ink, const theme::Tokens& t) {
     switch (ink) {
         case SeriesInk::Committed: return t.committed;
         case SeriesInk::Aborted: return t.aborted;
+        case SeriesInk::Rejected: return t.blocked;
         case SeriesInk::InDoubt: return t.inDoubt;
         case SeriesInk::Text: return t.text;
         case SeriesInk::Muted: return t.muted;

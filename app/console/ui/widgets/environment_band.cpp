@@ -220,7 +220,8 @@ void EnvironmentBand::setCluster(const QString& name, const QString& detail) {
     update();
 }
 
-void EnvironmentBand::setNotice(const QString& text) {
+void EnvironmentBand::setNotice(const QString& text, bool alarm) {
+    m_alarm = alarm;
     m_notice = text;
     setAccessibleDescription(text);
     update();
@@ -295,7 +296,18 @@ void EnvironmentBand::paintEvent(QPaintEvent*) {
 
     const int right = m_notifications->isVisibleTo(this) ? m_notifications->x() - 8 : m_person->isVisibleTo(this) ? m_person->x() - 12 : width() - rightInset() - 4;
     QRect notice(m_search->geometry().right() + 12, 0, right - m_search->geometry().right() - 12, height() - line);
-    p.drawText(notice, Qt::AlignVCenter | Qt::AlignRight, QFontMetrics(p.font()).elidedText(m_notice, Qt::ElideRight, notice.width()));
+    constexpr int padding = 8;
+    const int pill = QFontMetrics(theme::font(TextRole::Strong)).horizontalAdvance(m_notice) + 2 * padding;
+    if (!m_alarm || m_notice.isEmpty() || pill > notice.width())
+        return p.drawText(notice, Qt::AlignVCenter | Qt::AlignRight, metrics.elidedText(m_notice, Qt::ElideRight, notice.width()));
+    p.setFont(theme::font(TextRole::Strong));
+    notice.setLeft(notice.right() - pill);
+    p.setRenderHint(QPainter::Antialiasing);
+    p.setPen(Qt::NoPen);
+    p.setBrush(t.blocked);
+    p.drawRoundedRect(notice.adjusted(0, 4, 0, -4), theme::grid::radius, theme::grid::radius);
+    p.setPen(t.surface);
+    p.drawText(notice, Qt::AlignCenter, m_notice);
 }
 
 }  // namespace indoubt::console::widgets

@@ -21,7 +21,7 @@ class EnvironmentBand : public QWidget {
     void setSearchVisible(bool visible);
     theme::Environment environment() const { return m_environment; }
     void setCluster(const QString& name, const QString& detail);  // "Local sandbox", "4 nodes · presumed abort"
-    void setNotice(const QString& text);                          // "T does not answer", right of the search field
+    void setNotice(const QString& text, bool alarm = false);                       // "T does not answer", right of the search field
     void setPerson(const QString& name, const QString& role);     // "Ana Ruiz", "owner"
     void setPersonMenu(QMenu* menu);                              // not owned; nullptr: no chevron
     void setNotificationsVisible(bool visible);                            // a bell before the person
@@ -40,6 +40,7 @@ class EnvironmentBand : public QWidget {
     void resizeEvent(QResizeEvent*) override;
 
   private:
+    bool m_alarm = false;
     void place();
     void nameIt();
     int rightInset() const;

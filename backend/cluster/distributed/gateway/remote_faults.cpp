@@ -16,7 +16,7 @@ base::Result<view::FaultFacts> RemoteFaults::add(const std::string& text, const 
     const auto rule = checked_fault(text, m_roster, list().size() >= runtime::fault_rules_max);
     if (!rule) return rule.error();
     // Where it acts, if that is a single node. A hold acts at the recipient, and other faults of messages at the sender.
-    const base::NodeId at = rule->act == runtime::FaultAct::crash  ? rule->at
+    const base::NodeId at = !rule->at.empty()                      ? rule->at
                             : rule->act == runtime::FaultAct::hold ? rule->to
                             : rule->act == runtime::FaultAct::cut  ? base::NodeId()
                                                                    : rule->from;

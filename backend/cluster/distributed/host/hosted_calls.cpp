@@ -87,6 +87,7 @@ base::Result<> HostedNodes::change_fault(const FaultChange& change) {
     auto rules = m_faults.clear(change.id);
     switch (change.kind) {
         case FaultChange::Kind::clear:
+            for (const auto& rule : rules) apply_to_disk(m_members, rule);
             release_held(m_members, m_faults, change.id);
             break;
         case FaultChange::Kind::spend:
@@ -100,6 +101,7 @@ base::Result<> HostedNodes::change_fault(const FaultChange& change) {
             if (!rule) return rule.error();
             m_last_fault = rule->id = change.id;
             m_faults.add(*rule);
+            apply_to_disk(m_members, *rule);
         }
     }
     return base::Ok{};

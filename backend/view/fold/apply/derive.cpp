@@ -131,7 +131,7 @@ void PaymentLifecycle::close(Transaction& tx, Slot slot, std::int64_t hlc) {
     for (const Branch& branch : tx.branches) tx.ended_hlc = std::max(tx.ended_hlc, branch.decided_hlc);
     if (tx.decision != Outcome::none) m_flow.count_end(tx);
     if (tx.state == PaymentState::committed) m_causes.answered(tx);
-    if (!m_locks.finish(slot)) m_pace.observe(tx, m_nodes, m_causes);  // A lock wait says nothing about the speed of a node.
+    m_pace.observe(tx, m_locks.finish(slot), m_nodes, m_causes);
 }
 
 void PaymentLifecycle::decided(Transaction& tx, Outcome outcome, std::int64_t hlc) {

@@ -123,6 +123,7 @@ void TraceFold::fold_message(const Event& event, FoldedTransaction& tx, Slot slo
             if (kind == MessageKind::vote_yes || kind == MessageKind::vote_no || kind == MessageKind::vote_read_only) {
                 Branch& branch = branch_of(tx, event.peer);
                 branch.vote_received = true;
+                m_lifecycle.vote_arrived(tx, event.peer, event.hlc);
                 // A NO waits for no disk, and overtakes the YES to an earlier payment: that one is late, and not lost.
                 if (kind != MessageKind::vote_no) m_nodes.heard_from(event.peer, tx);
                 if (tx.decision == Outcome::none && tx.in_doubt_hlc != 0 && event.hlc - tx.in_doubt_hlc > stuck_after_ns / 2) m_causes.add_late_vote(slot, event.hlc);

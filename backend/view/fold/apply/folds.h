@@ -32,6 +32,7 @@ class PaymentLifecycle {
           m_changed(changed) {}
     void derive(Transaction& tx, Slot slot, std::int64_t hlc);
     void decided(Transaction& tx, Outcome outcome, std::int64_t hlc);
+    void vote_arrived(const Transaction& tx, NodeId id, std::int64_t hlc) { m_pace.vote_arrived(tx, id, hlc); }
     void never_began(Transaction& tx, std::int64_t hlc);  // Its coordinator restarted without a record of it.
     void end_if_abandoned(Slot slot, std::int64_t hlc);   // This may drop the payment (abandoned.cpp).
     void node_changed(NodeId id, std::int64_t hlc);       // Open payments may have become blocked or unblocked.

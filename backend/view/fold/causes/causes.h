@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The time limits that determine how long a cause lasts. Include it from backend/view/*.cpp only.
+// The time limits that determine how long a cause lasts. Include it from source files only.
 #pragma once
 #include <cstdint>
 

@@ -11,11 +11,16 @@ namespace indoubt::view {
 
 class PaceMonitor {
   public:
-    // Takes a payment that has just finished without waiting for a lock, and reports sustained slowness to `causes`.
-    void observe(const Transaction& tx, const NodeTable& nodes, CauseHistory& causes);
+    // The coordinator has received a vote. Only traced payments report this, and a payment is traced as soon as it is slow.
+    void vote_arrived(const Transaction& tx, NodeId node, std::int64_t hlc);
+    // Takes a payment that has just finished, updates the vote latencies, and reports sustained slowness to `causes`. A lock wait says
+    // nothing about the speed of a node.
+    void observe(const Transaction& tx, bool waited_for_lock, NodeTable& nodes, CauseHistory& causes);
+    using Arrivals = std::map<NodeId, std::int64_t>;
     void end_runs() {
         m_by_branch.clear();
         m_by_coordinator.clear();
+        m_late_votes.clear();
     }
 
   private:
@@ -27,6 +32,7 @@ class PaceMonitor {
     void extend(CauseHistory& causes, Cause::Kind kind, NodeId id, SlowRun& run, const Transaction& tx) const;
 
     std::map<NodeId, SlowRun> m_by_branch, m_by_coordinator;  // Payments that one branch delayed, and all slow ones of a coordinator.
+    std::map<Xid, Arrivals> m_late_votes;                     // Of open payments.
     std::int64_t m_usual_ns = 0;                              // The moving average of normal commits; 0 if unknown.
 };
 

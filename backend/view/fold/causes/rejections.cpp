@@ -2,6 +2,7 @@
 #include "view/fold/causes/rejections.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <utility>
 
@@ -23,8 +24,20 @@ Text text_at_the_door(const View& view, const Cause& cause) {
     return turns_payments_away(view, cause) ? msg("%1; new payments are rejected", text(view, cause)) : text(view, cause);
 }
 
-events::Event rejected_at(NodeId node, std::uint64_t payments, const Text& why, std::int64_t hlc) {
-    return synthetic_event(events::EventKind::refuse, node, hlc, why, {}, payments);
+bool is_failure(events::Refusal refusal) {
+    using enum events::Refusal;
+    constexpr std::array failures{none,       lock_timeout,  wrong_incarnation, already_finished,    asked_to_refuse,  injected,
+                                  timeout,    deposed,       operator_order,    coordinator_restart, too_many_waiters, not_leader,
+                                  terminated, accounts_error};
+    return std::ranges::count(failures, refusal) > 0;
+}
+
+events::Event rejected_at(NodeId node, std::uint64_t payments, const Text& why, std::int64_t hlc, events::Amount sum) {
+    events::Event event = synthetic_event(events::EventKind::refuse, node, hlc, why, {}, payments);
+    auto note = std::make_shared<events::Note>(*event.note());
+    note->amount = sum;
+    event.payload = std::shared_ptr<const events::Note>(std::move(note));
+    return event;
 }
 
 std::uint64_t turned_away(const events::Event& event) {
@@ -68,6 +81,7 @@ void join_rejected(std::vector<events::Event>& marks, std::size_t most) {
         }
         auto sum = std::make_shared<events::Note>(*run.last->note());
         sum->count += mark->note()->count;
+        sum->amount = {};
         run.last->payload = std::shared_ptr<const events::Note>(std::move(sum));
         mark->payload = {};  // marks it for removal
     }

@@ -15,8 +15,12 @@ bool turns_payments_away(const View& view, const Cause& cause);
 // text(), followed by the fact that new payments are rejected.
 Text text_at_the_door(const View& view, const Cause& cause);
 
+// A failure of the cluster caused the abort, and not the payment's content or an account.
+bool is_failure(events::Refusal refusal);
+
 // `node` should have accepted the payments, but was unavailable for the reason `why`.
-events::Event rejected_at(NodeId node, std::uint64_t payments, const Text& why, std::int64_t hlc);
+// `sum` is their amount, which released versions did not record.
+events::Event rejected_at(NodeId node, std::uint64_t payments, const Text& why, std::int64_t hlc, events::Amount sum = {});
 std::uint64_t turned_away(const events::Event& event);  // the number of rejected payments; 0 for any other event
 // A rejected payment in the form that filters test: aborted before it began. `node` would have assigned its XID, and its legs name the
 // participants, none of which has voted.

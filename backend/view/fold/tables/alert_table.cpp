@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "events/alert_names.h"
 #include "events/notes.h"
 
 namespace indoubt::view {
@@ -10,7 +11,7 @@ namespace indoubt::view {
 // The rule and the start time identify an alert. It may be recorded again after a restart, or by another node while one disk is stalled.
 void AlertTable::take(NodeId id, const events::RecordPtr& record, std::int64_t hlc) {
     const auto alert = record->order ? events::alert_of(*record->order) : nullptr;
-    if (!alert) return;
+    if (!alert || events::repeats_a_cause(*alert)) return;
     const auto known =
         std::ranges::find_if(m_firing, [&](const AlertRow& row) { return events::alert_of(*row.record->order)->rule == alert->rule; });
     const auto over = std::ranges::find_if(m_resolved, [&](const auto& one) { return one.first == alert->rule; });

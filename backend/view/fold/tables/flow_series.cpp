@@ -95,6 +95,10 @@ void FlowSeries::count_begin(std::int64_t hlc) {
     if (FlowBucket* now = bucket(hlc)) ++now->begun;
 }
 
+void FlowSeries::count_rejected(std::uint64_t payments, std::int64_t hlc) {
+    if (FlowBucket* now = payments == 0 ? nullptr : bucket(hlc)) now->rejected += static_cast<std::uint32_t>(payments);
+}
+
 void FlowSeries::count_decision(Outcome outcome, TransactionKind kind, std::int64_t hlc) {
     if (outcome == Outcome::commit) m_last_commit_hlc = std::max(m_last_commit_hlc, hlc);
     if (kind == TransactionKind::xa) return;

@@ -16,6 +16,7 @@ class FlowSeries {
     void uncount_begin() { --m_begun; }  // The BEGIN record was lost in a crash.
     // An XA transaction is counted when it ends, because its decision has no effect until the database servers apply it.
     void count_decision(Outcome outcome, TransactionKind kind, std::int64_t hlc);
+    void count_rejected(std::uint64_t payments, std::int64_t hlc);
     void count_end(const Transaction& tx);
     void count_doubt(std::int64_t since_hlc, std::int64_t until_hlc);
     // Closes the seconds before `second`. The oldest payment in doubt has been so from `since` on; 0 if there is none.

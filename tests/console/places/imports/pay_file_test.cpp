@@ -224,7 +224,7 @@ class PayFileTest : public QObject {
         QVERIFY2(!tests::dropOn(console.window(), {QUrl(QStringLiteral("https://example.org/wages.csv"))}), "no file of this computer");
         QVERIFY(console.press(QStringLiteral("file.close")));
         QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("filePage")));
-        QVERIFY(console.find<console::widgets::SegmentedControl>(QStringLiteral("watchPages"))->label(2).isEmpty());
+        QVERIFY(console.find<console::widgets::SegmentedControl>(QStringLiteral("watchPages"))->label(6).isEmpty());
     }
 
     void several_files_are_previewed_one_after_another() {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The charts' figures, against payments whose times are known: rates, percentiles, what is in doubt; and what the pane shows of them.
+#include <QStackedLayout>
+
 #include <cmath>
 
 #include "console/places/timeline/timeline_scenes.h"
@@ -143,8 +145,10 @@ class WatchFlowTest : public QObject {
         pane.resize(1100, 220);
         static_cast<QWidget&>(pane).show();
         pane.refresh();
-        const auto plots = pane.findChildren<plots::TimeSeriesPlot*>();
-        QCOMPARE(plots.size(), 3);
+        const auto* charts = pane.findChild<QStackedLayout*>();
+        QCOMPARE(charts->count(), 3);
+        QList<plots::TimeSeriesPlot*> plots;
+        for (int i = 0; i < charts->count(); ++i) plots << qobject_cast<plots::TimeSeriesPlot*>(charts->widget(i));
         QTRY_VERIFY2(plots[0]->asText().contains(QStringLiteral("20.0 commits/s")), qPrintable(plots[0]->asText()));
         QVERIFY2(plots[1]->asText().contains(QStringLiteral("22 ms p50 of commits")), qPrintable(plots[1]->asText()));
         QVERIFY2(plots[2]->asText().contains(QStringLiteral("0 ms")), qPrintable(plots[2]->asText()));

@@ -263,7 +263,7 @@ class WatchPlaceTest : public QObject {
         show(all, *made);
         const auto opened = [&] {
             auto place = std::make_unique<watch::WatchPlace>(all.context());
-            place->resize(1368, 828);
+            place->resize(1688, 828);
             place->show();
             place->activate();
             return place;
@@ -285,7 +285,7 @@ class WatchPlaceTest : public QObject {
         QTRY_COMPARE(table->model()->rowCount(), 1);
         QVERIFY(!table->model()->index(0, PaymentsModel::DebtorAccount).data().toString().isEmpty());
         QVERIFY(choose(QStringLiteral("waiting")));
-        place->resize(1208, 648);
+        place->resize(1528, 648);
         QTest::qWait(0);
         QCOMPARE(said->text(), shown(11));  // no room for the xid there
         QVERIFY(choose(QStringLiteral("XID (does not fit)")));            // asked for all the same: it scrolls
@@ -316,7 +316,7 @@ class WatchPlaceTest : public QObject {
         Surroundings all;
         show(all, *made);
         watch::WatchPlace place(all.context());
-        place.resize(1368, 828);
+        place.resize(1688, 828);
         place.show();
         place.activate();
         auto* table = place.payments()->table();

@@ -28,7 +28,7 @@ class WatchRulesTest : public QObject {
             return false;
         pages->setFocus();
         while (pages->currentIndex() > 0) QTest::keyClick(pages, Qt::Key_Left);
-        QTest::keyClick(pages, Qt::Key_Right);
+        for (int i = 0; i < 3; ++i) QTest::keyClick(pages, Qt::Key_Right);
         return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("rulesPage")) != nullptr; }, 5000);
     }
     // Half of these payments exceed the available funds and are rejected.

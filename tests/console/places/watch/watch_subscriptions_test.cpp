@@ -30,7 +30,7 @@ class WatchSubscriptionsTest : public QObject {
         console.go(1);
         QTRY_VERIFY_WITH_TIMEOUT(console.find<QAbstractButton>("firingAlert.0"), patience_ms);
         auto* pages = console.find<console::widgets::SegmentedControl>("watchPages");
-        QTRY_COMPARE_WITH_TIMEOUT(pages->label(4), "Subscriptions", patience_ms);
+        QTRY_COMPARE_WITH_TIMEOUT(pages->label(5), "Subscriptions", patience_ms);
         auto* alert = console.find<console::widgets::AlertBar>("alertBar");
         QTRY_VERIFY_WITH_TIMEOUT(alert->text().contains("check the subscription"), patience_ms);
         QVERIFY(console.press("firingAlert.0"));
@@ -46,7 +46,7 @@ class WatchSubscriptionsTest : public QObject {
         QVERIFY(calls.change({outbox::SubscriptionAction::remove, "books"}, {"Mara"}).ok());
         QTRY_VERIFY_WITH_TIMEOUT(console.find<QWidget>("subscriptions.empty"), patience_ms);
         pages->setCurrentIndex(0);
-        QCOMPARE(pages->label(4), QString());
+        QCOMPARE(pages->label(5), QString());
     }
 };
 

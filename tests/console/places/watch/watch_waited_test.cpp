@@ -105,7 +105,7 @@ class WatchWaitedTest : public QObject {
         s.commit(s.xid(5), s.payment("INV-5"));
         all.show(Trace{{s.log.begin() + heard, s.log.end()}, {}, 0});
         pane->refresh();
-        QTRY_VERIFY2(said(pane).contains(QStringLiteral("3 payments affected.")), qPrintable(said(pane)));
+        QTRY_VERIFY2(said(pane).contains(QStringLiteral("3 payments had to wait.")), qPrintable(said(pane)));
 
         ScriptedCluster cluster(s.log);
         const auto report = report::of_incident(cluster, {began, s.now}, report::Reader{s.now});
@@ -152,7 +152,7 @@ class WatchWaitedTest : public QObject {
         QTRY_COMPARE(pane->causes(), 0);
         auto* open = pane->findChild<QPushButton*>(QStringLiteral("openLastCause"));
         QTRY_VERIFY(open && open->isVisible());
-        QTRY_VERIFY2(said(pane).contains(QStringLiteral("14 payments affected. 14 of them were aborted.")), qPrintable(said(pane)));
+        QTRY_VERIFY2(said(pane).contains(QStringLiteral("14 payments had to wait. 14 of them were aborted.")), qPrintable(said(pane)));
         open->click();
         auto* model = place.payments()->model();
         QTRY_VERIFY2(model->matching() == many,
@@ -202,7 +202,7 @@ class WatchWaitedTest : public QObject {
         look();
         QTRY_COMPARE(pane->causes(), 0);
         QTRY_VERIFY2(said(pane).contains(QStringLiteral("Last causes: B suspended, C down, from ")), qPrintable(said(pane)));
-        QTRY_VERIFY2(said(pane).contains(QStringLiteral("2 payments affected. 1 of them was aborted.")), qPrintable(said(pane)));
+        QTRY_VERIFY2(said(pane).contains(QStringLiteral("2 payments had to wait. 1 of them was aborted.")), qPrintable(said(pane)));
 
         s.suspend(s.B);
         ask_all(s, 4);
@@ -217,7 +217,7 @@ class WatchWaitedTest : public QObject {
         look();
         QTRY_COMPARE(pane->causes(), 0);
         QTRY_VERIFY2(said(pane).contains(QStringLiteral("Last cause: B suspended from ")), qPrintable(said(pane)));
-        QTRY_VERIFY2(said(pane).contains(QStringLiteral("1 payment affected. None was aborted.")), qPrintable(said(pane)));
+        QTRY_VERIFY2(said(pane).contains(QStringLiteral("1 payment had to wait. None was aborted.")), qPrintable(said(pane)));
     }
 };
 

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "alerts/rules/node_alerts.h"
+#include "alerts/rules/built_in_alerts.h"
 
 #include "alerts/rules/book.h"
+#include "cluster/node/disk_gauge.h"
 #include "support/test_main.h"
 #include "view/fold/causes/reachability.h"
 
 using namespace indoubt;
 
-class NodeAlertsTest : public QObject {
+class BuiltInAlertsTest : public QObject {
     Q_OBJECT
 
     struct Node {
         const base::NodeId id = base::NodeId::of("B");
         view::View view;
-        rules::NodeAlerts alerts;
+        rules::BuiltInAlerts alerts;
         base::Clock::Time now;
         std::int64_t hlc = 1'700'000'000'000'000'000;
         base::Incarnation incarnation = 0;
@@ -28,10 +29,16 @@ class NodeAlertsTest : public QObject {
             event.hlc = event.at_ns = ++hlc;
             view.fold(event);
         }
+        rules::Findings others = {};
+        rules::Findings findings() const {
+            auto all = rules::findings_of_causes(view, hlc);
+            all.insert(all.end(), others.begin(), others.end());
+            return all;
+        }
         QString run(int seconds) {
             QString changes;
             for (int i = 0; i < seconds; ++i)
-                for (const auto& alert : alerts.update(view, now += std::chrono::seconds(1)))
+                for (const auto& [kind, alert] : alerts.update(findings(), view, now += std::chrono::seconds(1), hlc))
                     changes += QString::fromStdString((alert.firing ? "+" : "-") + alert.rule);
             return changes;
         }
@@ -75,6 +82,47 @@ class NodeAlertsTest : public QObject {
         QCOMPARE(node.run(60), "-node-down.B");
     }
 
+    void an_alert_becomes_critical_once_when_it_stops_payments() {
+        Node node;
+        node.others = {{rules::checks::clock, "h1", "it differs"}};
+        QCOMPARE(node.run(60), "+clock.h1");
+        QCOMPARE(node.alerts.severity_of("clock.h1"), rules::Severity::warning);
+        node.others.front().blocks = true;
+        QCOMPARE(node.run(60), "+clock.h1");
+        QCOMPARE(node.alerts.severity_of("clock.h1"), rules::Severity::critical);
+        node.others.clear();
+        QCOMPARE(node.run(60), "-clock.h1");
+    }
+
+    void every_kind_of_cause_has_a_rule() {
+        for (int number = 0; number < static_cast<int>(view::Cause::Kind::rule); ++number) {
+            view::Cause cause;
+            cause.kind = static_cast<view::Cause::Kind>(number);
+            cause.node = base::NodeId::of("B");
+            QCOMPARE(rules::built_in_name(cause.place()).subject, "B");
+        }
+    }
+
+    void the_free_space_is_extrapolated_to_the_reserve() {
+        using namespace std::chrono_literals;
+        constexpr std::uint64_t gigabyte = 1'000'000'000;
+        cluster::DiskGauge gauge;
+        view::NodeFacts node;
+        cluster::DiskGauge::Time now;
+        const auto measure = [&](std::chrono::minutes later, std::uint64_t free) {
+            node.disk = gauge.add(now += later, free, 100 * gigabyte);
+            const auto found = rules::findings_of_disks({node, node});
+            return rules::disk_text(node.disk).english() + (found.empty() ? "" : "; " + found.at(0).name()) +
+                   (found.size() > 1 ? " twice" : "");
+        };
+        QCOMPARE(measure(0min, 74 * gigabyte), "74.0 GB free");
+        QCOMPARE(measure(5min, 73 * gigabyte), "73.0 GB free");
+        QCOMPARE(measure(55min, 73 * gigabyte), "73.0 GB free, for about 3 days");
+        QCOMPARE(measure(60min, 62 * gigabyte), "62.0 GB free, for about 10 hours; disk-space.cluster");
+        QCOMPARE(measure(1min, 90 * gigabyte), "90.0 GB free");
+        QCOMPARE(measure(1min, gigabyte / 4), "250.0 MB free; disk-full.cluster");
+    }
+
     void a_silence_matches_whole_names_and_is_stored() {
         rules::Book book;
         book.silences = {{"node-down", 1, 5, "Ana", "a"}, {"node-down.B", 1, 9, "Ben", "b"}, {"Slow", 1, 9, "Ana", "c"}};
@@ -86,5 +134,5 @@ class NodeAlertsTest : public QObject {
     }
 };
 
-INDOUBT_TEST(NodeAlertsTest);
-#include "node_alerts_test.moc"
+INDOUBT_TEST(BuiltInAlertsTest);
+#include "built_in_alerts_test.moc"

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// `indoubtctl status`: the cluster's name, its problems, the impact of the open incident, and each node's latencies and disk.
+#include <limits>
+
+#include "alerts/rules/findings.h"
+#include "base/duration_text.h"
+#include "cli/admin/alerts_command.h"
+#include "cli/admin/summary_json.h"
+#include "cli/common/render.h"
+#include "client/report/incident.h"
+
+namespace indoubt::cli {
+namespace {
+
+struct OpenIncident {
+    summary::Incident incident;
+    summary::RangeSummary range;
+};
+
+base::Result<std::optional<OpenIncident>> open_incident(client::OperatorClient& client) {
+    const std::int64_t now = now_ns_of(client);
+    const auto listed = client.summarise({{now, std::numeric_limits<std::int64_t>::max()}, true}, {});
+    if (!listed) return listed.error();
+    if (listed->incidents.empty() || listed->incidents.back().until_hlc != 0) return std::optional<OpenIncident>();
+    auto range = client.summarise({report::span_of(listed->incidents.back(), now)}, {});
+    if (!range) return range.error();
+    return std::optional(OpenIncident{listed->incidents.back(), std::move(*range)});
+}
+
+void print_incident(const OpenIncident& open) {
+    say("\nIncident since {}: {}\n", local_time(open.incident.from_hlc), report::causes_text(open.incident));
+    Table table({{"IMPACT"}, {"PAYMENTS", Align::right}, {"AMOUNT", Align::right, 0}});
+    for (const auto& row : report::impact_table(open.range.impact).rows) table.row({row.at(0), row.at(1), row.at(2)});
+    table.print();
+    if (!open.range.complete_until.exact()) say("These figures are lower bounds, because the history is incomplete.\n");
+}
+
+void print_nodes(const client::ClusterInfo& info) {
+    const auto time = [](std::int64_t ns) { return ns == 0 ? std::string("-") : base::duration_text(ns).english(); };
+    Table table({{"NODE"}, {"NAME"}, {"STATE"}, {"VOTE", Align::right}, {"SYNC", Align::right}, {"DISK", Align::left, 0}});
+    for (const auto& node : info.nodes) {
+        const bool up = node.state == "up";
+        table.row({node.node.name(), node.title, node.state, time(up ? node.vote_ns : 0), time(up ? node.sync_ns : 0),
+                   rules::disk_text(node.unreachable_since_ns == 0 ? node.disk : view::DiskFacts())});
+    }
+    table.print_section();
+    for (const auto& node : info.nodes)
+        if (!node.problem.empty()) say("{}: {}\n", node.node.name(), node.problem.english());
+}
+
+Json node_health_json(const view::NodeFacts& node) {
+    const view::DiskFacts& disk = node.disk;
+    const Json space{{"free_bytes", disk.free_bytes},
+                     {"size_bytes", disk.size_bytes},
+                     {"reserve_bytes", disk.reserve_bytes},
+                     {"lasts_s", nullable(disk.lasts_s)}};
+    return {{"node", node.node.name()},
+            {"state", node.state},
+            {"vote_ns", nullable(node.vote_ns)},
+            {"sync_ns", nullable(node.sync_ns)},
+            {"disk", disk.size_bytes == 0 ? Json() : space}};
+}
+
+void show_status(Context& context, client::OperatorClient& client) {
+    const auto info = client.info();
+    if (!context.take(info)) return;
+    if (!context.json) say("{} ({}), {}\n\n", info->shape.name, info->shape.environment, info->shape.protocol.name);
+    const auto alerts = report_alerts(context, client, *info);
+    if (!alerts) return;
+    const auto open = open_incident(client);
+    if (!open) context.message("the open incidents are unknown: " + open.error().message);
+    const OpenIncident* incident = open && *open ? &**open : nullptr;
+    if (!context.json) {
+        if (incident) print_incident(*incident);
+        return print_nodes(*info);
+    }
+    Json incidents = open ? Json::array() : Json();
+    if (incident)
+        incidents.push_back({{"since", incident->incident.from_hlc},
+                             {"causes", report::causes_text(incident->incident)},
+                             {"impact", impact_json(incident->range.impact)},
+                             {"complete", incident->range.complete_until.exact()}});
+    context.print(with_coverage({{"cluster", info->shape.name},
+                                 {"environment", info->shape.environment},
+                                 {"healthy", context.exit_code == exit_ok},
+                                 {"alerts", *alerts},
+                                 {"incidents", incidents},
+                                 {"nodes", list_of(info->nodes, node_health_json)}},
+                                info->coverage));
+}
+
+}  // namespace
+
+void add_status_command(CLI::App& app, Context& context) {
+    app.add_subcommand("status", "show the cluster's health, the impact of an open incident, and each node's latencies and disk")
+        ->footer("Exit code 1: something is wrong.")
+        ->callback([&context] { context.connected(show_status); });
+}
+
+}  // namespace indoubt::cli

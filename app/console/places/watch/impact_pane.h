@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The impact of the current incident. It stays for a while after the incident has ended.
+#pragma once
+#include <QWidget>
+
+#include "places/watch/incident_reader.h"
+#include "ui/widgets/fwd.h"
+
+namespace indoubt::console::watch {
+
+class ImpactRows;
+
+class ImpactPane : public QWidget {
+    Q_OBJECT
+  public:
+    ImpactPane(const feed::Context& context, QWidget* parent);
+    void setRoomy(bool roomy);  // Without room, it stays hidden.
+
+  private:
+    void refresh();
+    void showReading();
+
+    feed::Context m_context;
+    IncidentReader m_reader;
+    widgets::PaneHead* m_head;
+    ImpactRows* m_rows;
+    bool m_roomy = true;
+    std::int64_t m_troubleHlc = 0;  // when the console last had a cause
+};
+
+}  // namespace indoubt::console::watch

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/impact_rows.h"
+
+#include <QVBoxLayout>
+
+#include "feed/filter/cause_filter.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cards.h"
+
+namespace indoubt::console::watch {
+
+ImpactRows::ImpactRows(const feed::Context& context, const char* name, QWidget* parent) : QWidget(parent), m_context(context) {
+    struct Kind {
+        theme::Glyph glyph;
+        const char *name, *place, *filter;
+    };
+    // Only the Desk lists rejected payments, because they have no transaction.
+    constexpr std::array<Kind, 4> kinds{{{theme::Glyph::Blocked, "stuck", "watch", "is:open"},
+                                         {theme::Glyph::Aborted, "aborted", "watch", "state:aborted"},
+                                         {theme::Glyph::Lost, "rejected", "desk", "state:rejected"},
+                                         {theme::Glyph::Clock, "delayed", "watch", "state:committed age>2s"}}};
+    setObjectName(QLatin1String(name));
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    auto* column = theme::tight<QVBoxLayout>(this);
+    for (std::size_t i = 0; i < kinds.size(); ++i) {
+        auto* row = m_rows.at(i) = new widgets::CountRow(kinds.at(i).glyph, {}, this);
+        row->setObjectName(objectName() + u'.' + QLatin1String(kinds.at(i).name));
+        row->setCheckable(false);
+        column->addWidget(row);
+        connect(row, &QAbstractButton::clicked, this, [this, kind = kinds.at(i)] {
+            const QString times = feed::timeRangeText(m_span.from_hlc, m_span.until_hlc + 1'000'000'000, m_context.feed->liveHlc(),
+                                                      m_context.session->zone());
+            m_context.navigator->openFiltered(QLatin1String(kind.place), QStringLiteral("%1 at:%2").arg(QLatin1String(kind.filter), times));
+        });
+    }
+}
+
+void ImpactRows::setFigures(const report::Figures& figures) {
+    m_span = figures.span;
+    const summary::Impact& impact = figures.range.impact;
+    const std::array<std::pair<QString, const summary::Figure*>, 4> shown{{{tr("%1 stuck"), &impact.stuck},
+                                                                           {tr("%1 aborted"), &impact.aborted},
+                                                                           {tr("%1 rejected"), &impact.rejected},
+                                                                           {tr("%1 committed late"), &impact.delayed}}};
+    const QString atLeast = figures.range.complete_until.exact() ? QString() : QStringLiteral("≥ ");
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+        const auto& [words, figure] = shown.at(i);
+        QStringList sums;
+        for (const summary::Sum& sum : figure->money) sums << feed::qs(summary::sums_text({sum}));
+        m_rows.at(i)->setText(words.arg(atLeast + feed::countText(figure->count)));
+        m_rows.at(i)->setValue(sums.size() > 1 ? tr("%1 and more").arg(sums.first()) : sums.value(0), true);
+        m_rows.at(i)->setToolTip(sums.join(u'\n'));
+    }
+}
+
+}  // namespace indoubt::console::watch

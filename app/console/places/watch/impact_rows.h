@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The payments that an incident has left stuck, aborted, rejected or delayed, with their amounts. A row lists its payments.
+#pragma once
+#include <QWidget>
+#include <array>
+
+#include "client/report/incident.h"
+#include "feed/stream/place.h"
+
+namespace indoubt::console::widgets {
+class CountRow;
+}
+
+namespace indoubt::console::watch {
+
+class ImpactRows : public QWidget {
+    Q_OBJECT
+  public:
+    ImpactRows(const feed::Context& context, const char* name, QWidget* parent);
+    void setFigures(const report::Figures& figures);
+
+  private:
+    feed::Context m_context;
+    std::array<widgets::CountRow*, 4> m_rows{};
+    summary::Span m_span;
+};
+
+}  // namespace indoubt::console::watch

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/incidents_page.h"
+
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <array>
+
+#include "feed/actions/reports.h"
+#include "feed/text/localized.h"
+#include "feed/text/wording.h"
+#include "places/watch/impact_rows.h"
+#include "ui/plots/time_series_plot.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+#include "view/summary/summarise.h"
+
+namespace indoubt::console::watch {
+
+IncidentsPage::IncidentsPage(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context), m_reader(context, this) {
+    setObjectName(QStringLiteral("incidentsPage"));
+    auto* row = theme::tight<QHBoxLayout>(this);
+    m_list =
+        addTable(row, "incidentsTable", tr("Incidents"), {{"start", tr("start"), -1}, {"duration", tr("duration"), 100, Qt::AlignRight}});
+    m_list.view->parentWidget()->setFixedWidth(250);
+    row->addWidget(new widgets::Rule(Qt::Vertical, false, this));
+    row->addWidget(m_detail = makeDetail(), 1);
+    m_empty = new widgets::EmptyState(this);
+    m_empty->setObjectName(QStringLiteral("incidents.empty"));
+    row->addWidget(m_empty, 1, Qt::AlignTop);
+    connect(m_list.view, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        if (index.isValid()) m_reader.choose(m_list.rows->keyAt(index.row()).toLongLong());
+    });
+    connect(&m_reader, &IncidentReader::changed, this, &IncidentsPage::showReading);
+    connect(context.feed, &feed::Feed::secondPassed, this, [this] {
+        if (isVisible()) refresh();
+    });
+    showReading();
+}
+
+IncidentsPage::Table IncidentsPage::addTable(QLayout* row, const char* name, const QString& title, const QList<widgets::Column>& columns) {
+    auto* box = new QWidget(this);
+    Table table{new widgets::PaneHead(title, box), new widgets::CellsModel(columns, this), nullptr};
+    table.view = new widgets::DataTable(name, title, table.rows, box);
+    table.view->setStretchMinimum(110);
+    table.view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    auto* column = theme::tight<QVBoxLayout>(box);
+    column->addWidget(table.head);
+    column->addWidget(table.view, 1);
+    row->addWidget(box);
+    return table;
+}
+
+QWidget* IncidentsPage::makeDetail() {
+    auto* detail = new QWidget(this);
+    auto* column = theme::tight<QVBoxLayout>(detail);
+    column->addWidget(m_head = new widgets::PaneHead(tr("Incident"), detail));
+    m_report = widgets::secondaryButton(tr("Open the report"), detail, true);
+    m_report->setObjectName(QStringLiteral("incident.report"));
+    m_head->addRight(m_report);
+    connect(m_report, &QPushButton::clicked, this, [this] {
+        if (const auto& reading = m_reader.reading())
+            emit m_context.navigator->incidentReportRequested(reading->figures.span.from_hlc, reading->figures.span.until_hlc);
+    });
+    auto* top = new QHBoxLayout;
+    m_causes = widgets::wrappedLabel("incident.causes", theme::TextRole::Strong, widgets::Ink::Text, detail);
+    m_causes->setAlignment(Qt::AlignTop);
+    m_causes->setContentsMargins(12, 10, 12, 8);
+    top->addWidget(m_causes, 1);
+    top->addWidget(m_impact = new ImpactRows(m_context, "incident.impact", detail), 0, Qt::AlignTop);
+    m_impact->setFixedWidth(340);
+    column->addLayout(top);
+    m_chart = new plots::TimeSeriesPlot(tr("Payments per second"), detail);
+    m_chart->addSeries({tr("committed"), plots::SeriesInk::Committed, true, false});
+    m_chart->addSeries({tr("aborted"), plots::SeriesInk::Aborted, false, false});
+    m_chart->addSeries({tr("rejected"), plots::SeriesInk::Rejected, true, false});
+    m_chart->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);  // Else the window would scroll to give it its preferred height.
+    m_chart->setMinimumHeight(150);
+    column->addWidget(m_chart, 1);
+    auto* bottom = new QHBoxLayout;
+    m_actions = addTable(bottom, "incidentActions", tr("Actions"),
+                         {{"time", tr("time"), 80}, {"user", tr("user"), 90}, {"action", tr("action"), -1}});
+    bottom->addWidget(new widgets::Rule(Qt::Vertical, false, detail));
+    m_payments = addTable(bottom, "incidentPayments", tr("Affected payments"),
+                          {{"payment", tr("reference"), -1, Qt::AlignLeft, widgets::Tone::Reference},
+                           {"amount", tr("amount"), 120, Qt::AlignRight},
+                           {"state", tr("state"), 130}});
+    connect(m_payments.view, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (const auto xid = base::Xid::parse(m_payments.rows->keyAt(index.row()).toStdString()))
+            m_context.navigator->openPayment(QStringLiteral("desk"), *xid);
+    });
+    column->addLayout(bottom, 1);
+    return detail;
+}
+
+QString IncidentsPage::moment(std::int64_t hlc) const {
+    return feed::momentText(hlc, m_context.feed->liveHlc(), m_context.session->zone(), feed::Precision::Seconds);
+}
+
+void IncidentsPage::showReading() {
+    const auto& reading = m_reader.reading();
+    const bool any = reading && !reading->incidents.empty() && m_reader.problem().isEmpty();
+    m_detail->setVisible(any);
+    m_empty->setVisible(!any);
+    if (!m_reader.problem().isEmpty())
+        return m_empty->setText(tr("The incidents cannot be read."), m_reader.problem(), theme::Glyph::Undetermined);
+    if (!reading) return m_empty->setText(tr("Loading..."), {}, theme::Glyph::Undetermined);
+    QList<widgets::CellRow> rows;
+    for (const summary::Incident& one : reading->incidents) {
+        const bool lasts = one.until_hlc == 0;
+        rows << widgets::CellRow{{{moment(one.from_hlc)}, {lasts ? tr("ongoing") : feed::ageText(one.until_hlc - one.from_hlc)}},
+                                 lasts ? widgets::RowTint::Blocked : widgets::RowTint::None,
+                                 QString::number(one.from_hlc)};
+    }
+    m_list.rows->setRows(rows);
+    if (!any) return m_empty->setText(tr("No incidents."), tr("Outages, slow nodes and injected faults appear here."), theme::Glyph::Check);
+    if (!m_list.view->currentIndex().isValid()) m_list.view->selectRow(static_cast<int>(reading->chosen));
+    const summary::Incident& incident = reading->incidents.at(reading->chosen);
+    const QString start = moment(incident.from_hlc), causes = feed::localized(report::causes_text(incident));
+    m_head->setRemark(incident.until_hlc == 0 ? tr("since %1").arg(start) : tr("%1 to %2").arg(start, moment(incident.until_hlc)));
+    m_causes->setText(causes.left(1).toUpper() + causes.mid(1));
+    m_impact->setFigures(reading->figures);
+    showChart(reading->figures);
+    showTables(reading->figures);
+}
+
+void IncidentsPage::showChart(const report::Figures& figures) {
+    const summary::Flow& flow = figures.range.flow;
+    const auto width = static_cast<double>(flow.bucket_s);
+    QVector<double> times;
+    std::array<QVector<double>, 3> rates;
+    for (const summary::Bar& bar : flow.bars) {
+        times << (static_cast<double>(flow.from_s) + static_cast<double>(times.size()) * width) * 1000;
+        rates[0] << static_cast<double>(bar.committed) / width;
+        rates[1] << static_cast<double>(bar.aborted) / width;
+        rates[2] << static_cast<double>(bar.rejected) / width;
+    }
+    // The range ends within the last bar, which would look like a drop.
+    const qsizetype whole = std::max<qsizetype>(times.size() - 1, 0);
+    for (std::size_t i = 0; i < rates.size(); ++i) m_chart->setData(static_cast<int>(i), times.first(whole), rates.at(i).first(whole));
+    m_chart->setBigNumber(feed::countText(flow.all.committed), tr("committed in this time"));
+    m_chart->setOffsetMinutes(feed::offsetMinutes(figures.span.until_hlc, m_context.session->zone()));
+    m_chart->setWindow(static_cast<double>(figures.span.from_hlc) / 1e6, static_cast<double>(figures.span.until_hlc) / 1e6);
+    m_chart->setEndLabel(feed::timeText(figures.span.until_hlc, m_context.session->zone(), feed::Precision::Seconds));
+}
+
+void IncidentsPage::showTables(const report::Figures& figures) {
+    QList<widgets::CellRow> actions, payments;
+    for (const summary::ActionLine& line : figures.range.actions.lines) {
+        const view::GivenOrder& note = line.order;
+        const QString time = feed::timeText(line.order.hlc, m_context.session->zone(), feed::Precision::Seconds);
+        actions << widgets::CellRow{
+            {{time}, {feed::qs(note.actor)}, {.text = feed::localized(note.action), .tail = feed::localized(note.reason)}}};
+    }
+    m_actions.rows->setRows(actions);
+    for (const view::Transaction& one : figures.range.first)
+        payments << widgets::CellRow{{{feed::referenceText(one)},
+                                      {one.payment ? feed::amountText(one.payment->amount.minor, one.payment->amount.currency) : QString()},
+                                      {feed::localized(summary::state_text(one, {}))}},
+                                     widgets::RowTint::None,
+                                     feed::exact(one.xid.text())};
+    m_payments.rows->setRows(payments);
+    m_payments.head->setRemark(tr("the first that waited"));
+}
+
+QList<QWidget*> IncidentsPage::regions() const { return {m_list.view, m_report, m_actions.view, m_payments.view}; }
+
+}  // namespace indoubt::console::watch

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The current and past incidents. The selected one is shown with its causes, its impact, a chart, the actions taken and its payments.
+#pragma once
+#include <QWidget>
+
+#include "places/watch/incident_reader.h"
+#include "ui/widgets/column.h"
+#include "ui/widgets/fwd.h"
+
+class QPushButton;
+
+namespace indoubt::console::plots {
+class TimeSeriesPlot;
+}
+
+namespace indoubt::console::watch {
+
+class ImpactRows;
+
+class IncidentsPage : public QWidget {
+    Q_OBJECT
+  public:
+    IncidentsPage(const feed::Context& context, QWidget* parent);
+    void refresh() { m_reader.read(); }
+    QList<QWidget*> regions() const;
+
+  private:
+    struct Table {
+        widgets::PaneHead* head;
+        widgets::CellsModel* rows;
+        widgets::DataTable* view;
+    };
+    Table addTable(QLayout* row, const char* name, const QString& title, const QList<widgets::Column>& columns);
+    QWidget* makeDetail();
+    QString moment(std::int64_t hlc) const;
+    void showReading();
+    void showChart(const report::Figures& figures);
+    void showTables(const report::Figures& figures);
+
+    feed::Context m_context;
+    IncidentReader m_reader;
+    Table m_list{}, m_actions{}, m_payments{};
+    QWidget* m_detail = nullptr;
+    widgets::EmptyState* m_empty = nullptr;
+    widgets::PaneHead* m_head = nullptr;
+    widgets::TextLabel* m_causes = nullptr;
+    QPushButton* m_report = nullptr;
+    ImpactRows* m_impact = nullptr;
+    plots::TimeSeriesPlot* m_chart = nullptr;
+};
+
+}  // namespace indoubt::console::watch

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The part of AlertEvaluator that gathers the findings of the health model, and fires their alerts.
+#include <algorithm>
+
+#include "base/duration_text.h"
+#include "service/alerts/alert_evaluator.h"
+#include "service/history/payment_history.h"
+
+namespace indoubt::operators {
+
+rules::Findings AlertEvaluator::find_problems() {
+    constexpr std::int64_t history_lag_max_ns = 10'000'000'000;
+    const auto nodes = m_host.nodes();
+    rules::Findings found = rules::findings_of_hosts(m_host.hosts(), nodes, m_host.now_ns());
+    // The standby reports a missing primary (primary_watch.h), and an unreachable host with nodes has an alert for each of them.
+    std::erase_if(found, [&](const rules::Finding& one) {
+        const auto is_lost = [&](const NodeFacts& node) { return node.host == one.host && node.state == "unreachable"; };
+        return one.rule == rules::checks::no_primary || (one.rule == rules::checks::host && std::ranges::any_of(nodes, is_lost));
+    });
+    std::ranges::move(rules::findings_of_disks(nodes), std::back_inserter(found));
+    if (const auto lag_ns = m_host.history().lag_ns(); lag_ns && *lag_ns > history_lag_max_ns)
+        found.push_back({rules::checks::history_lag, rules::whole_cluster,
+                         msg("the payment history is %1 behind, so searches and reports are incomplete", base::duration_text(*lag_ns))});
+    if (Text failure = m_alert_notifier.failing(); !failure.empty())
+        found.push_back({rules::checks::notifications, rules::whole_cluster, std::move(failure)});
+    return found;
+}
+
+void AlertEvaluator::judge_health() {
+    const std::int64_t watermark = m_host.hub().watermark();
+    const view::View view = m_host.hub().snapshot();
+    const std::int64_t now_hlc = std::max(watermark, view.last_hlc());
+    rules::Findings found = rules::findings_of_causes(view, now_hlc);
+    for (const NodeFacts& node : m_host.nodes()) {
+        const auto down = std::ranges::find(found, "node-down." + node.node.name(), &rules::Finding::name);
+        if (down != found.end() && !node.problem.empty()) down->text = msg("%1: %2", down->text, node.problem);
+    }
+    std::ranges::move(find_problems(), std::back_inserter(found));
+    std::lock_guard lock(m_mutex);
+    if (m_built_in.explains_failures()) m_failures.clear();
+    std::ranges::move(m_failures.findings(now_hlc), std::back_inserter(found));
+    // A rule may have had such a name before it was reserved.
+    std::erase_if(found, [this](const rules::Finding& one) { return m_gauges.contains(one.name()); });
+    using Kind = rules::BuiltInAlerts::Change::Kind;
+    for (auto& [kind, alert] : m_built_in.update(found, view, m_host.clock().now(), now_hlc)) {
+        if (kind == Kind::escalated) escalate(alert);
+        if (kind == Kind::resumed) notify(alert, configured_channels());
+        if (kind == Kind::escalated || kind == Kind::resumed) continue;
+        // Damage is dated by the forced outcome, so damage that is found later can be older than this alert's acknowledgement.
+        if (kind == Kind::resolved && rules::built_in_name(alert.rule).rule->word == view::word(view::Cause::Kind::damage)) {
+            rules::Book book = m_book;
+            const auto is_its = [&name = alert.rule](const rules::Acknowledgement& one) { return one.cause == name; };
+            if (std::erase_if(book.acknowledgements, is_its) > 0) (void)keep(std::move(book));
+        }
+        m_turns.push_back({std::move(alert), configured_channels()});
+    }
+}
+
+void AlertEvaluator::escalate(const events::Alert& alert) {
+    const auto firing = m_firing.find(alert.rule);
+    if (firing == m_firing.end()) return;
+    firing->second.message = message_of(alert);
+    if (!firing->second.silenced) m_alert_notifier.dispatch(firing->second.message, firing->second.notify_via);
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,353 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Causes each kind of trouble, and compares what the cluster reports with what its client has seen."""
+import http.client
+import http.server
+import itertools
+import os
+import random
+import signal
+import sqlite3
+import ssl
+import subprocess
+import sys
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass
+from decimal import Decimal
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from hosts.harness import Cluster
+from hosts.network import Namespaces
+from hosts.workload import DAEMON_OPTIONS, Transfer
+from service.subscriptions.end_to_end_test import MonitoredDaemon
+from support.cases import report, run_parts
+from support.checks import equal, eventually, matches
+from support.requirements import require, skip
+from support.webhook import Webhook
+
+OPTIONS = (*DAEMON_OPTIONS, "--prepare-timeout-ms", 4000)
+
+
+class Site(MonitoredDaemon):
+    fixed_options = *MonitoredDaemon.fixed_options, *OPTIONS
+
+    def set_up(self):
+        self.start()
+        self.webhook = Webhook()
+        self.ctl("channel", "set", "--webhook", self.webhook.url)
+
+    def payer(self):
+        return self.client
+
+    def restart_all(self):
+        self.restart()
+
+
+class SmallDisk(Site):
+    def set_up(self):
+        if os.environ.get("INDOUBT_ISOLATED_PID") != str(os.getpid()):
+            unshare = ["unshare", "--mount", *([] if os.geteuid() == 0 else ["--map-root-user"])]
+            if subprocess.run([*unshare, "true"], check=False).returncode != 0:
+                skip("this test needs mount namespaces")
+            self.close()
+            os.execvpe("unshare", [*unshare, sys.executable, "-B", *sys.argv], os.environ | {"INDOUBT_ISOLATED_PID": str(os.getpid())})
+        self.disk = self.directory / "disk"
+        self.disk.mkdir()
+        subprocess.run(["mount", "-t", "tmpfs", "-o", "size=400m", "tmpfs", self.disk], check=True)
+        self.data = self.disk / "data"
+        super().set_up()
+
+    def close(self):
+        if os.path.ismount(self.directory / "disk"):
+            subprocess.run(["umount", "--lazy", self.disk], check=True)
+        super().close()
+
+
+class Hosts(Cluster):
+    def __init__(self, programs, **options):
+        super().__init__(programs, daemon_options=DAEMON_OPTIONS, **options)
+
+    def __enter__(self):
+        super().__enter__()
+        self.start()
+        self.webhook = Webhook()
+        self.retry("channel", "set", "--webhook", self.webhook.url)
+        return self
+
+    def json(self, *arguments, codes=(0,)):
+        reply = self.ctl(*arguments)
+        assert reply.exit_code in codes, reply
+        return reply.json
+
+    def payer(self):
+        return next(host for host in [self.first_primary, *self.gateways] if host.running()).client
+
+    def start(self):
+        super().start()
+        self.first_primary = self.primary()
+
+    def restart_all(self):
+        for host in self.hosts.values():
+            host.stop()
+            host.start()
+        self.wait_until_healthy()
+
+
+@contextmanager
+def payments(site, transfers, interval_s=0.1, share=None):
+    """Submits a payment from A to B and C at each interval, without waiting for the previous one."""
+    done, rng = threading.Event(), random.Random(len(transfers))
+
+    def submit():
+        with ThreadPoolExecutor(200) as pool:
+            while not done.wait(interval_s):
+                transfers.append(Transfer.between(f"p{len(transfers)}", "ABC", rng, share and share(rng)))
+                pool.submit(transfers[-1].submit, site.payer(), 120)
+
+    thread = threading.Thread(target=submit)
+    thread.start()
+    try:
+        yield done.set
+    finally:
+        done.set()
+        thread.join()
+
+
+def tally(transfers, outcome):
+    chosen = [one for one in transfers if one.answers[-1].outcome == outcome]
+    minor = sum(amount for one in chosen for amount in one.legs.values() if amount > 0)
+    return {"payments": len(chosen), "amounts": {"EUR": str(Decimal(minor).scaleb(-2))} if chosen else {}}
+
+
+def fault(rule, *repair):
+    @contextmanager
+    def cause(site):
+        site.json("fault", "add", rule)
+        yield
+        site.json("fault", "clear")
+        if repair:
+            site.json(*repair)
+    return cause
+
+
+def node(action, name, repair):
+    @contextmanager
+    def cause(site):
+        site.json("node", action, name)
+        yield
+        site.json("node", repair, name)
+    return cause
+
+
+@contextmanager
+def a_filled_disk(site):
+    space, filler = os.statvfs(site.disk), site.disk / "filler"
+    with open(filler, "wb") as file:
+        os.posix_fallocate(file.fileno(), 0, space.f_bavail * space.f_frsize - 30_000_000)
+    eventually(lambda: site.json("status", codes=(0, 1))["nodes"][0]["disk"]["free_bytes"] < 35_000_000)
+    yield
+    equal({row["state"] for row in site.json("status", codes=(1,))["nodes"]}, {"up"})
+    filler.unlink()
+
+
+@contextmanager
+def a_locked_history(site):
+    database = sqlite3.connect(site.data / "payments.sqlite", timeout=60, isolation_level=None)
+    database.execute("BEGIN IMMEDIATE")
+    yield
+    database.close()
+
+
+def frozen(processes):
+    @contextmanager
+    def cause(cluster):
+        chosen = processes(cluster)
+        for process in chosen:
+            os.kill(process.pid, signal.SIGSTOP)
+        yield
+        for process in chosen:
+            os.kill(process.pid, signal.SIGCONT)
+    return cause
+
+
+@contextmanager
+def a_killed_primary(cluster):
+    cluster.first_primary.kill()
+    yield
+    cluster.first_primary.start()
+
+
+@contextmanager
+def dropped_packets(cluster):
+    """The gateways still reach B's host, but the coordinator's packets to the nodes' ports there are lost."""
+    far = next(host for host in cluster.hosts.values() if "B" in host.nodes)
+    cluster.network.drop(next(host for host in cluster.hosts.values() if "T" in host.nodes), far, "7404-7430")
+    yield
+    cluster.network.heal()
+
+
+@contextmanager
+def a_short_certificate(cluster):
+    cluster.json("cluster", "renew", cluster.folder, "--days", 10)
+    yield
+    cluster.json("cluster", "renew", cluster.folder, "--days", 100)
+
+
+@dataclass
+class Trouble:
+    __name__ = property(lambda self: self.name)
+    name: str
+    cause: object
+    alert: str
+    text: str
+    severity: str = "critical"
+    harm: str = ""  # what the client must have seen; "none" is no incident
+    interval_s: float = 0.1
+    exact: bool = True  # False where the client cannot know each outcome, or a standby rejects the payments
+    also: tuple = ()  # the rules of other alerts that are true as well
+
+    def __call__(self, site):
+        transfers = []
+        with payments(site, transfers):
+            eventually(lambda: len(transfers) >= 20)
+        equal(site.json("status")["healthy"], True)
+        with ExitStack() as load, self.cause(site):
+            stop = load.enter_context(payments(site, transfers, self.interval_s))
+            fired = eventually(lambda: site.webhook.of(self.alert) or self.fail(site))[0]
+            stop()
+            matches(self.text, fired["detail"])
+            equal(fired["severity"], self.severity)
+            status = eventually(lambda: (one := site.json("status", codes=(1,))) and self.alert in str(one["alerts"]) and one)
+            equal(next(row for row in status["alerts"] if row["name"] == self.alert)["severity"] in ("critical", self.severity), True)
+        site.webhook.expect(self.alert, "firing", "resolved")
+        eventually(lambda: site.json("status", codes=(0, 1))["healthy"])
+        equal({one["cause"] for one in site.webhook.received} - {self.alert.split(".")[0], *self.also}, set())
+        eventually(lambda: equal(sum(row["actor"] == f"rule {self.alert}" for row in site.json("audit")["orders"]), 2))
+        if self.harm == "none":
+            return equal(site.json("report", "list")["incidents"], [])
+        incident, = eventually(lambda: (rows := site.json("report", "list")["incidents"]) and rows[0]["until"] and rows)
+        time.sleep(1)  # The period ends on a whole second.
+        period = "--since", incident["from"], "--until", time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+        impact = site.json("report", "incident", *period)["impact"]
+        report(f"{fired['detail']}: {impact}")
+        equal(impact["stuck"]["payments"], 0)
+        assert not self.harm or impact[self.harm]["payments"] > 0, impact
+        if self.exact:
+            equal([impact["aborted"], impact["rejected"]], [tally(transfers, "abort"), tally(transfers, "unknown")])
+        site.restart_all()
+        if site.__class__ is Hosts:
+            site.first_primary = site.primary()
+        after = eventually(lambda: site.json("report", "incident", *period))["impact"]
+        equal(after if self.exact else after["aborted"], impact if self.exact else impact["aborted"])
+
+    @staticmethod
+    def fail(site):
+        raise AssertionError(site.webhook.received)
+
+
+def a_trace_survives_a_kill(site):
+    site.ctl("fault", "add", "drop COMMIT from T to B always")
+    site.ctl("submit", "--demo", "--reference", "STUCK")
+    count = lambda: len(site.json("tx", "timeline", "STUCK")["events"])
+    site.webhook.expect("no-answer.B", "firing")
+    before = count()
+    journal = sqlite3.connect(f"file:{site.data}/journal.sqlite?mode=ro", uri=True)
+    seen_ns = time.time_ns()
+    eventually(lambda: journal.execute("SELECT count(*) FROM trace WHERE hlc > ?", (seen_ns,)).fetchone()[0])
+    journal.close()
+    site.restart()
+    assert count() > before > 40, (count(), before)
+
+
+def damage_is_listed_as_soon_as_it_alerts(site):
+    site.ctl("fault", "add", "crash after force COMMIT at T")
+    site.ctl("submit", "--demo", "--reference", "WRONG", codes=(1,))
+    site.ctl("tx", "resolve", "WRONG", "--rollback", "--branch", "A", "--reason", "practice")
+    site.webhook.expect("damage.A", "firing")
+    for name in "is:damaged", "is:uncorrected":
+        matches("WRONG", site.ctl("tx", "list", "--filter", name))
+
+
+def monitoring_follows_the_conventions(site):
+    class Refusing(http.server.BaseHTTPRequestHandler):
+        def do_POST(self):
+            self.rfile.read(int(self.headers["Content-Length"]))
+            self.send_response_only(400)
+            self.end_headers()
+            self.wfile.write(f"no such team at {self.path}".encode())
+
+    assert all(f'indoubt_refusals_total{{reason="{reason}"}} 0' in site.metrics() for reason in ("timeout", "turned away", "other"))
+    server = http.server.HTTPServer(("127.0.0.1", 0), Refusing)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    refusing = f"http://127.0.0.1:{server.server_port}"
+    site.ctl("channel", "set", "--webhook", refusing + "/hook/s3cret-token")
+    matches(r"400: no such team at /hook/\*\*\*$", site.error("channel", "test", "webhook"))
+    site.ctl("node", "crash", "C")
+    eventually(lambda: matches("no such team", [row["text"] for row in site.json("alerts", codes=(0, 1))["alerts"] if row["name"] == "notifications.cluster"]))
+
+    managers = Webhook(), Webhook()
+    site.ctl("channel", "set", "--webhook", f"{managers[0].url},{refusing},{managers[1].url}", "--webhook-format", "alertmanager")
+    for manager in managers:
+        eventually(lambda: any(alert["labels"]["alertname"] == "node-down.C" for alert in manager.received))
+    eventually(lambda: "notifications.cluster" not in site.alerts())
+    matches(f"{server.server_port}.*no such team", site.json("alert-rule", "list")["trouble"])
+
+    require("openssl")
+    site.stop()
+    identity = site.directory / "metrics.pem"
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=metrics", "-addext", "subjectAltName=IP:127.0.0.2",
+                    "-keyout", identity, "-out", identity], check=True, capture_output=True)
+    site.fixed_options = ()
+    for options, cause in [((), "need --metrics-tls"), (("--metrics-tls", "missing.pem"), "cannot read a private key")]:
+        matches(cause, site.execute([site.daemon_program, "--data", site.data, "--metrics", "127.0.0.2:0", *options]).messages)
+    site.start("--metrics", "127.0.0.2:0", "--metrics-tls", identity)
+    matches("^https://", site.ready["metrics"])
+
+    def get(path, **headers):
+        connection = http.client.HTTPSConnection(site.ready["metrics"].split("/")[2], context=ssl.create_default_context(cafile=identity))
+        connection.request("GET", path, headers=headers)
+        reply = connection.getresponse()
+        return reply.status, reply.read().decode()
+
+    equal([get("/healthz"), get("/metrics")[0]], [(200, "ok\n"), 401])
+    matches("indoubt_node_up", get("/metrics", **dict(site.client.metadata))[1])
+
+
+def ten_healthy_minutes_notify_nobody(site):
+    transfers = []
+    with payments(site, transfers, 0.005, lambda rng: rng.choice([1, 2, 10**9])):  # A third lack the funds.
+        for _ in itertools.repeat(None, 60):
+            time.sleep(10)
+            equal(site.webhook.received, [])
+    counts = [tally(transfers, outcome)["payments"] for outcome in ("commit", "abort", "unknown")]
+    report(f"committed, aborted and unknown: {counts}")
+    assert counts[0] > counts[1] > 1000 and counts[2] == 0
+    equal(site.json("report", "list")["incidents"], [])
+
+
+ETCD = lambda count: frozen(lambda cluster: [host.etcd for host in list(cluster.hosts.values())[-count:]])
+
+if __name__ == "__main__":
+    run_parts(__doc__,
+              daemon=(Site, [Trouble("cut_link", fault("cut T and B"), "cut-link.T.B", "T and B is cut", harm="aborted"),
+                             Trouble("coordinator_down", node("crash", "T", "restart"), "node-down.T", "new payments are rejected", harm="rejected"),
+                             Trouble("slow_votes", fault("delay 1500ms YES from B to T always"), "no-answer.B", "Banque du Lac is slow", "warning"),
+                             a_trace_survives_a_kill, damage_is_listed_as_soon_as_it_alerts, monitoring_follows_the_conventions]),
+              slow=(Site, [Trouble("slow_disk", fault("slow disk 500ms at C"), "no-answer.C", "Kestrel Pay is slow", "warning"),
+                           Trouble("slow_coordinator", fault("slow disk 500ms at T"), "no-answer.T", "Coordinator T is slow", "warning"),
+                           Trouble("full_disk", fault("full disk at B", "node", "restart", "B"), "node-down.B", "is down.*disk", harm="aborted"),
+                           Trouble("suspended", node("pause", "B", "resume"), "node-suspended.B", "is suspended", harm="aborted"),
+                           Trouble("lost_decisions", fault("drop COMMIT from T to B always"), "no-answer.B", "has not reached Banque du Lac", harm="delayed"),
+                           Trouble("history_lag", a_locked_history, "history-lag.cluster", "history is .* behind", "warning", "none")]),
+              disk=(SmallDisk, [Trouble("disk_reserve", a_filled_disk, "disk-full.cluster", "less than its reserve", harm="rejected", also=("disk-space",))]),
+              hosts=(Hosts, [Trouble("etcd_down", ETCD(3), "etcd.cluster", "no host can use etcd", harm="rejected", exact=False, also=("etcd", "no-answer", "node-down")),
+                             Trouble("etcd_member", ETCD(1), "etcd-member.cluster", "a member of etcd fails", "warning", "none", 3600),
+                             Trouble("certificate", a_short_certificate, "certificate.h2", "expires within", "warning", "none")]),
+              primary=(lambda programs: Hosts(programs, etcd=False),
+                       [Trouble("no_primary", a_killed_primary, "no-primary.cluster", "is unreachable, so all payments are rejected", exact=False, also=("node-unreachable", "node-down"))]),
+              links=(lambda programs: Hosts(programs, etcd=False, network=Namespaces()),
+                     [Trouble("lost_packets", dropped_packets, "link.T.B", "T has no link to B", harm="aborted", also=("no-answer",))]),
+              quiet=(Site, [ten_healthy_minutes_notify_nobody]))

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=200
+// An incident in the real window: the fault from the map, the slow node, the impact, the page, and the chart after a restart.
+#include <QMenu>
+#include <QStackedLayout>
+
+#include "console/support/desktop.h"
+#include "places/watch/cluster_map.h"
+#include "places/watch/fault_menu.h"
+#include "support/test_main.h"
+#include "ui/plots/time_series_plot.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/environment_band.h"
+
+using namespace indoubt;
+
+class WatchIncidentsTest : public QObject {
+    Q_OBJECT
+
+    static constexpr int patience_ms = 30'000;
+    static bool chooseFault(tests::ConsoleUnderTest& console, const QString& text) {
+        QMenu menu;
+        console::watch::addFaultEntries(menu, console.context(), base::NodeId::of("B"), base::NodeId::of("T"));
+        for (QAction* action : menu.actions())
+            if (action->text().contains(text) && action->isEnabled()) return action->trigger(), true;
+        return false;
+    }
+    static QString impact(tests::ConsoleUnderTest& console, const QString& name) {
+        const auto* row = console.find<QAbstractButton>(name);
+        return row ? row->accessibleName() : QString();
+    }
+    // Committed, aborted and rejected payments in the minute that the chart shows.
+    static QList<int> charted(tests::ConsoleUnderTest& console) {
+        QList<int> sums{0, 0, 0};
+        const auto* charts = console.find<QWidget>("flowPane")->findChild<QStackedLayout*>();
+        for (const auto& row : qobject_cast<console::plots::TimeSeriesPlot*>(charts->currentWidget())->asTable())
+            for (int i = 0; i < sums.size(); ++i) sums[i] += qRound(row.values.value(i).toDouble());
+        return sums;
+    }
+
+  private slots:
+    void init() {
+        QSettings().clear();
+        QSettings().setValue("story/done", true);
+    }
+
+    void a_slow_disk_is_named_in_every_view() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        console.go(1);
+        QVERIFY(chooseFault(console, "Slow down the disk of B"));
+        const auto* band = console.window().findChild<console::widgets::EnvironmentBand*>();
+        int number = 0;
+        const auto payAndLook = [&] {
+            auto payment = tests::story_payment("SLOW-" + std::to_string(++number), 100);
+            return console.client().submit(payment, std::nullopt, client::Wait::applied).ok() &&
+                   band->accessibleDescription().startsWith("B ");
+        };
+        QVERIFY2(QTest::qWaitFor(payAndLook, patience_ms), qPrintable(band->accessibleDescription()));
+        const auto* map = console.find<console::watch::ClusterMap>("clusterMap");
+        QTRY_VERIFY2(map->asText().contains(QRegularExpression("B [^;]*: vote [2-9]\\d\\d ms, fsync 5\\d\\d ms")),
+                     qPrintable(map->asText()));
+        console.shoot("watch-slow-disk");
+        console.go(5);
+        QVERIFY(band->accessibleDescription().startsWith("B "));
+        QVERIFY(chooseFault(console, "Remove the fault"));
+        QTRY_VERIFY(console.feed().newest().faults().empty() || !console.feed().newest().faults().front().active);
+    }
+
+    void the_impact_and_the_chart_survive_a_restart() {
+        const tests::EmptyHome home;
+        const QStringList options{"--data", home.file("data")};
+        for (const bool restarted : {false, true}) {
+            tests::ConsoleUnderTest console(options);
+            QVERIFY(console.untilLive());
+            console.window().resize(1280, 720);
+            console.go(1);
+            if (!restarted) {
+                QVERIFY(console.client().submit(tests::story_payment("PAID"), std::nullopt, client::Wait::applied).ok());
+                QVERIFY(console.client().add_fault("crash before force COMMIT at T", "test").ok());
+                (void)console.client().submit(tests::story_payment("STUCK"), std::nullopt, client::Wait::decided);
+                QTRY_VERIFY(console.feed().newest().is_away(base::NodeId::of("T")));
+                for (const char* reference : {"R1", "R2", "R3"})
+                    QVERIFY(!console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::decided).ok());
+                QTRY_COMPARE_WITH_TIMEOUT(impact(console, "impact.stuck"), "1 stuck: 120.00 EUR", patience_ms);
+                QTRY_COMPARE_WITH_TIMEOUT(impact(console, "impact.rejected"), "3 rejected: 360.00 EUR", patience_ms);
+                const auto* list = console.find<console::widgets::DataTable>("paymentsTable");
+                QVERIFY2(list->viewport()->height() >= 10 * list->rowHeight(0), qPrintable(QString::number(list->viewport()->height())));
+                QVERIFY(console.find<QWidget>("flowPane")->width() > 500);
+                QVERIFY(console.client().node(base::NodeId::of("T"), client::NodeAction::restart, "Mara").ok());
+            }
+            QTRY_COMPARE_WITH_TIMEOUT(charted(console), (QList<int>{1, 1, 3}), patience_ms);
+            QVERIFY(console.context().commands->run("watch.incidents"));
+            QTRY_COMPARE_WITH_TIMEOUT(impact(console, "incident.impact.aborted"), "1 aborted: 120.00 EUR", patience_ms);
+            QCOMPARE(impact(console, "incident.impact.rejected"), "3 rejected: 360.00 EUR");
+            QVERIFY2(console.text("incident.causes").contains("Coordinator T is down"), qPrintable(console.text("incident.causes")));
+            QVERIFY(console.row("incidentPayments", "STUCK").contains("aborted"));
+            QTRY_VERIFY_WITH_TIMEOUT(console.row("incidentActions", "restart node T").contains("Mara"), patience_ms);
+            QVERIFY(tests::cutTexts(console.window()).isEmpty());
+            if (!restarted) console.shoot("incident");
+            QVERIFY(console.press("incident.report") && tests::appears(console, "reportPage"));
+        }
+    }
+};
+
+INDOUBT_TEST(WatchIncidentsTest);
+#include "watch_incidents_test.moc"
