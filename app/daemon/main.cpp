@@ -85,7 +85,7 @@ int main(int argc, char** argv) {
     app.add_option("--metrics", options.metrics, "Serve Prometheus metrics, protected by a user's token, and /healthz on a loopback HOST:PORT (port 0 "
                                                  "picks a free port; default: off)")->type_name("HOST:PORT");
     app.add_option("--metrics-tls", options.metrics_tls, "Serve them over HTTPS, on any address, with the private key and the certificate "
-                                                         "in this PEM file")->type_name("FILE");
+                                                         "in this PEM file")->type_name("FILE")->needs("--metrics");
     app.add_option("--trace", trace, "The trace level: off, sampled or all")->capture_default_str();
     auto* environment = app.add_option("--environment", options.environment, "The environment: sandbox, drill, test or production (default: as stored in the data directory, or sandbox)")->check(not_empty);
     bool databases = false;

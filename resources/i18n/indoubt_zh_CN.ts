@@ -15564,6 +15564,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>To review</source>
         <translation>待核对</translation>
     </message>
+    <message>
+        <source>1 payment was rejected.</source>
+        <translation>1 笔支付被拒绝。</translation>
+    </message>
+    <message>
+        <source>%1 payments were rejected.</source>
+        <translation>%1 笔支付被拒绝。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::ChannelsPane</name>
@@ -15723,16 +15731,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>集群</translation>
     </message>
     <message>
-        <source>messages/s, forced write p99</source>
-        <translation>消息数/秒，强制写盘 p99</translation>
-    </message>
-    <message>
         <source>Invariant violated: %1. %2</source>
         <translation>违反不变量：%1。%2</translation>
-    </message>
-    <message>
-        <source>as of %1, forced write p99</source>
-        <translation>截至 %1，强制写盘 p99</translation>
     </message>
     <message>
         <source>Coordinator</source>
@@ -15837,6 +15837,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Disk: %1</source>
         <translation>磁盘：%1</translation>
+    </message>
+    <message>
+        <source>messages/s, median fsync</source>
+        <translation>消息/秒，fsync 中位数</translation>
+    </message>
+    <message>
+        <source>as of %1, median fsync</source>
+        <translation>截至 %1，fsync 中位数</translation>
     </message>
 </context>
 <context>
@@ -16131,10 +16139,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 笔滞留</translation>
     </message>
     <message>
-        <source>%1 aborted</source>
-        <translation>%1 已中止</translation>
-    </message>
-    <message>
         <source>%1 rejected</source>
         <translation>%1 笔被拒绝</translation>
     </message>
@@ -16146,16 +16150,17 @@ All views will show that point in time. The history starts at %1.</source>
         <source>%1 and more</source>
         <translation>%1 及更多</translation>
     </message>
+    <message>
+        <source>%1 aborted</source>
+        <comment>payments</comment>
+        <translation>%1 笔已中止</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::IncidentsPage</name>
     <message>
         <source>Incidents</source>
         <translation>事故</translation>
-    </message>
-    <message>
-        <source>start</source>
-        <translation>启动</translation>
     </message>
     <message>
         <source>duration</source>
@@ -16242,16 +16247,21 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 至 %2</translation>
     </message>
     <message>
-        <source>committed in this time</source>
-        <translation>此期间已提交</translation>
-    </message>
-    <message>
         <source>the first that waited</source>
         <translation>最先等待的支付</translation>
     </message>
     <message>
         <source>since %1</source>
         <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>start</source>
+        <comment>the time at which an incident began</comment>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>committed in the time shown</source>
+        <translation>所示时段内已提交</translation>
     </message>
 </context>
 <context>
@@ -17343,6 +17353,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Incidents and their impact</source>
         <translation>事故及其影响</translation>
+    </message>
+    <message>
+        <source>Reason: %1.</source>
+        <translation>原因：%1。</translation>
     </message>
 </context>
 <context>

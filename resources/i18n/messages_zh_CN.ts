@@ -620,8 +620,8 @@
         <translation>主机无法使用 etcd</translation>
     </message>
     <message>
-        <source>a member of etcd fails</source>
-        <translation>etcd 的某个成员发生故障</translation>
+        <source>an etcd member is unhealthy</source>
+        <translation>etcd 的某个成员不健康</translation>
     </message>
     <message>
         <source>a host is unreachable or cannot run its nodes</source>
@@ -708,8 +708,8 @@
         <translation>节点 %1 已恢复可达</translation>
     </message>
     <message>
-        <source>it is no longer the case that %1</source>
-        <translation>以下问题已消除：%1</translation>
+        <source>resolved for %1: %2</source>
+        <translation>%1 已恢复：%2</translation>
     </message>
     <message>
         <source>notify: %1</source>
@@ -760,8 +760,8 @@
         <translation>%1 无法使用 etcd：%2</translation>
     </message>
     <message>
-        <source>a member of etcd fails: %1</source>
-        <translation>etcd 的某个成员发生故障：%1</translation>
+        <source>an etcd member is unhealthy: %1</source>
+        <translation>etcd 的某个成员不健康：%1</translation>
     </message>
     <message>
         <source>no host can use etcd: %1</source>
@@ -792,15 +792,15 @@
         <translation>可用 %1</translation>
     </message>
     <message>
-        <source>%1 free, for less than 2 hours</source>
+        <source>%1 free, enough for less than 2 hours</source>
         <translation>可用 %1，不足以支撑 2 小时</translation>
     </message>
     <message>
-        <source>%1 free, for about %2 hours</source>
+        <source>%1 free, enough for about %2 hours</source>
         <translation>可用 %1，约可支撑 %2 小时</translation>
     </message>
     <message>
-        <source>%1 free, for about %2 days</source>
+        <source>%1 free, enough for about %2 days</source>
         <translation>可用 %1，约可支撑 %2 天</translation>
     </message>
     <message>
@@ -5160,7 +5160,7 @@
         <translation>故障规则：同步最多可延迟 5 秒</translation>
     </message>
     <message>
-        <source>fault rule: a fault of a disk affects all payments until it is removed</source>
+        <source>fault rule: a disk fault affects all payments until it is removed</source>
         <translation>故障规则：磁盘故障在移除之前会影响所有支付</translation>
     </message>
     <message>
@@ -10388,6 +10388,10 @@
         <translation>没有运行中的节点可以通知控制台</translation>
     </message>
     <message>
+        <source>the disk of %1 has less than 1 GB free</source>
+        <translation>%1 的磁盘可用空间不足 1 GB</translation>
+    </message>
+    <message>
         <source>the payment history is %1 behind, so searches and reports are incomplete</source>
         <translation>支付历史落后 %1，因此搜索和报告不完整</translation>
     </message>
@@ -13120,7 +13124,7 @@
         <translation>空闲</translation>
     </message>
     <message>
-        <source>fault rule: only a live cluster has faults of a disk</source>
+        <source>fault rule: only a live cluster has disk faults</source>
         <translation>故障规则：只有实际运行的集群才有磁盘故障</translation>
     </message>
     <message>
@@ -16138,6 +16142,38 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>a member of etcd fails</source>
+        <translation type="vanished">etcd 的某个成员发生故障</translation>
+    </message>
+    <message>
+        <source>it is no longer the case that %1</source>
+        <translation type="vanished">以下问题已消除：%1</translation>
+    </message>
+    <message>
+        <source>a member of etcd fails: %1</source>
+        <translation type="vanished">etcd 的某个成员发生故障：%1</translation>
+    </message>
+    <message>
+        <source>%1 free, for less than 2 hours</source>
+        <translation type="vanished">可用 %1，不足以支撑 2 小时</translation>
+    </message>
+    <message>
+        <source>%1 free, for about %2 hours</source>
+        <translation type="vanished">可用 %1，约可支撑 %2 小时</translation>
+    </message>
+    <message>
+        <source>%1 free, for about %2 days</source>
+        <translation type="vanished">可用 %1，约可支撑 %2 天</translation>
+    </message>
+    <message>
+        <source>fault rule: a fault of a disk affects all payments until it is removed</source>
+        <translation type="vanished">故障规则：磁盘故障在移除之前会影响所有支付</translation>
+    </message>
+    <message>
+        <source>fault rule: only a live cluster has faults of a disk</source>
+        <translation type="vanished">故障规则：只有实际运行的集群才有磁盘故障</translation>
     </message>
     <message>
         <source>a node has been down for %1 s</source>

@@ -21,7 +21,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from hosts.harness import Cluster
 from hosts.network import Namespaces
-from hosts.workload import DAEMON_OPTIONS, Transfer
+from hosts.workload import DAEMON_OPTIONS, Transfer, pay
 from service.subscriptions.end_to_end_test import MonitoredDaemon
 from support.cases import report, run_parts
 from support.checks import equal, eventually, matches
@@ -116,10 +116,13 @@ def payments(site, transfers, interval_s=0.1, share=None):
         thread.join()
 
 
+def figure(transfers):
+    minor = sum(amount for one in transfers for amount in one.legs.values() if amount > 0)
+    return {"payments": len(transfers), "amounts": {"EUR": str(Decimal(minor).scaleb(-2))} if transfers else {}}
+
+
 def tally(transfers, outcome):
-    chosen = [one for one in transfers if one.answers[-1].outcome == outcome]
-    minor = sum(amount for one in chosen for amount in one.legs.values() if amount > 0)
-    return {"payments": len(chosen), "amounts": {"EUR": str(Decimal(minor).scaleb(-2))} if chosen else {}}
+    return figure([one for one in transfers if one.answers and one.answers[-1].outcome == outcome])
 
 
 def fault(rule, *repair):
@@ -144,11 +147,13 @@ def node(action, name, repair):
 
 @contextmanager
 def a_filled_disk(site):
+    paid = pay(site.client, "before")
     space, filler = os.statvfs(site.disk), site.disk / "filler"
     with open(filler, "wb") as file:
         os.posix_fallocate(file.fileno(), 0, space.f_bavail * space.f_frsize - 30_000_000)
     eventually(lambda: site.json("status", codes=(0, 1))["nodes"][0]["disk"]["free_bytes"] < 35_000_000)
     yield
+    equal(paid.submit(site.client).outcome, "commit")
     equal({row["state"] for row in site.json("status", codes=(1,))["nodes"]}, {"up"})
     filler.unlink()
 
@@ -214,26 +219,33 @@ class Trouble:
         with payments(site, transfers):
             eventually(lambda: len(transfers) >= 20)
         equal(site.json("status")["healthy"], True)
+        healthy, earlier = len(transfers), site.json("report", "list")["incidents"]
         with ExitStack() as load, self.cause(site):
             stop = load.enter_context(payments(site, transfers, self.interval_s))
             fired = eventually(lambda: site.webhook.of(self.alert) or self.fail(site))[0]
+            eventually(lambda: self.harm == "none" or len(transfers) > healthy + 10)
             stop()
             matches(self.text, fired["detail"])
             equal(fired["severity"], self.severity)
             status = eventually(lambda: (one := site.json("status", codes=(1,))) and self.alert in str(one["alerts"]) and one)
-            equal(next(row for row in status["alerts"] if row["name"] == self.alert)["severity"] in ("critical", self.severity), True)
+            equal(next(row for row in status["alerts"] if row["name"] == self.alert)["severity"], self.severity)
+            if self.harm == "delayed":
+                stuck = lambda: site.json("status", codes=(1,))["incidents"][0]["impact"]["stuck"]
+                eventually(lambda: equal(stuck(), figure([one for one in transfers[healthy:] if tally([one], "abort")["payments"] == 0])))
         site.webhook.expect(self.alert, "firing", "resolved")
         eventually(lambda: site.json("status", codes=(0, 1))["healthy"])
         equal({one["cause"] for one in site.webhook.received} - {self.alert.split(".")[0], *self.also}, set())
         eventually(lambda: equal(sum(row["actor"] == f"rule {self.alert}" for row in site.json("audit")["orders"]), 2))
         if self.harm == "none":
-            return equal(site.json("report", "list")["incidents"], [])
+            return equal(site.json("report", "list")["incidents"], earlier)
         incident, = eventually(lambda: (rows := site.json("report", "list")["incidents"]) and rows[0]["until"] and rows)
         time.sleep(1)  # The period ends on a whole second.
         period = "--since", incident["from"], "--until", time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
         impact = site.json("report", "incident", *period)["impact"]
         report(f"{fired['detail']}: {impact}")
         equal(impact["stuck"]["payments"], 0)
+        if self.severity == "warning":
+            matches(self.text, site.ctl("report", "incident", *period))
         assert not self.harm or impact[self.harm]["payments"] > 0, impact
         if self.exact:
             equal([impact["aborted"], impact["rejected"]], [tally(transfers, "abort"), tally(transfers, "unknown")])
@@ -260,6 +272,16 @@ def a_trace_survives_a_kill(site):
     journal.close()
     site.restart()
     assert count() > before > 40, (count(), before)
+
+
+def a_timeline_keeps_its_crash(site):
+    site.ctl("fault", "add", "crash after force COMMIT at T")
+    site.ctl("submit", "--demo", "--reference", "CRASHED", codes=(1,))
+    site.ctl("node", "restart", "T")
+    eventually(lambda: matches("committed", site.ctl("tx", "show", "CRASHED")))
+    site.stop()
+    site.start()
+    matches(r"(?s)\[ COMMIT.*CRASH", site.ctl("tx", "timeline", "CRASHED"))
 
 
 def damage_is_listed_as_soon_as_it_alerts(site):
@@ -335,7 +357,7 @@ if __name__ == "__main__":
               daemon=(Site, [Trouble("cut_link", fault("cut T and B"), "cut-link.T.B", "T and B is cut", harm="aborted"),
                              Trouble("coordinator_down", node("crash", "T", "restart"), "node-down.T", "new payments are rejected", harm="rejected"),
                              Trouble("slow_votes", fault("delay 1500ms YES from B to T always"), "no-answer.B", "Banque du Lac is slow", "warning"),
-                             a_trace_survives_a_kill, damage_is_listed_as_soon_as_it_alerts, monitoring_follows_the_conventions]),
+                             a_trace_survives_a_kill, a_timeline_keeps_its_crash, damage_is_listed_as_soon_as_it_alerts, monitoring_follows_the_conventions]),
               slow=(Site, [Trouble("slow_disk", fault("slow disk 500ms at C"), "no-answer.C", "Kestrel Pay is slow", "warning"),
                            Trouble("slow_coordinator", fault("slow disk 500ms at T"), "no-answer.T", "Coordinator T is slow", "warning"),
                            Trouble("full_disk", fault("full disk at B", "node", "restart", "B"), "node-down.B", "is down.*disk", harm="aborted"),
@@ -344,9 +366,9 @@ if __name__ == "__main__":
                            Trouble("history_lag", a_locked_history, "history-lag.cluster", "history is .* behind", "warning", "none")]),
               disk=(SmallDisk, [Trouble("disk_reserve", a_filled_disk, "disk-full.cluster", "less than its reserve", harm="rejected", also=("disk-space",))]),
               hosts=(Hosts, [Trouble("etcd_down", ETCD(3), "etcd.cluster", "no host can use etcd", harm="rejected", exact=False, also=("etcd", "no-answer", "node-down")),
-                             Trouble("etcd_member", ETCD(1), "etcd-member.cluster", "a member of etcd fails", "warning", "none", 3600),
+                             Trouble("etcd_member", ETCD(1), "etcd-member.cluster", "an etcd member is unhealthy", "warning", "none", 3600),
                              Trouble("certificate", a_short_certificate, "certificate.h2", "expires within", "warning", "none")]),
-              primary=(lambda programs: Hosts(programs, etcd=False),
+              primary=(lambda programs: Hosts(programs, etcd=False, init_options=("--gateways", 2)),
                        [Trouble("no_primary", a_killed_primary, "no-primary.cluster", "is unreachable, so all payments are rejected", exact=False, also=("node-unreachable", "node-down"))]),
               links=(lambda programs: Hosts(programs, etcd=False, network=Namespaces()),
                      [Trouble("lost_packets", dropped_packets, "link.T.B", "T has no link to B", harm="aborted", also=("no-answer",))]),

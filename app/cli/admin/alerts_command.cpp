@@ -221,6 +221,8 @@ std::optional<Json> report_alerts(Context& context, client::OperatorClient& clie
     }
     (table.empty() ? alert_rules : table).print();
     if (!table.empty()) alert_rules.print_section();
+    for (const auto& node : info.nodes)
+        if (node.state == "down" && !node.problem.empty()) say("\nWhy {} is down: {}\n", node.node.name(), node.problem);
     print_alert_status(list, causes);
     return Json();
 }

@@ -44,8 +44,6 @@ void print_nodes(const client::ClusterInfo& info) {
                    rules::disk_text(node.unreachable_since_ns == 0 ? node.disk : view::DiskFacts())});
     }
     table.print_section();
-    for (const auto& node : info.nodes)
-        if (!node.problem.empty()) say("{}: {}\n", node.node.name(), node.problem.english());
 }
 
 Json node_health_json(const view::NodeFacts& node) {

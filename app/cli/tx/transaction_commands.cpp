@@ -35,6 +35,7 @@
 #include "view/fold/outcomes/forced_outcomes.h"
 #include "view/filter/filter.h"
 #include "view/queries/iso_status.h"
+#include "view/timeline/outage_marks.h"
 #include "view/timeline/timeline_model.h"
 #include "view/filter/written_due.h"
 #include "view/fold/xa.h"
@@ -258,6 +259,7 @@ void timeline(Context& context, client::OperatorClient& client, const PaymentOpt
         const auto due = commit::cost_in(shape, protocol, n, noes, readers);
         return due ? view::TimelineBill{due->messages, due->forced_writes, due->delays.value_or(0)} : view::TimelineBill{};
     };
+    if (const auto span = client.history_span()) view::add_outage_marks(*events, *xid, span->marks);
     say("{}\n", Lines{view::render_text(view::make_timeline(*xid, std::move(*events), how), terminal_width())});
     say("{}\n", Lines{checks::text(summary)});
     context.message(missing_coverage(coverage));

@@ -19,11 +19,12 @@ std::size_t keep_beginning(char* data, std::size_t size, std::size_t count, void
     return size * count;
 }
 
-// A server may repeat the path of the URL, which can be a secret.
+// A server may repeat the path or the password of the URL. Secrets are taken to be longer than words such as "alerts".
 Text with_answer(const Text& problem, std::string answer, const std::string& address) {
     std::string path = address.substr(std::min(address.find_first_of("/?", address.find("://") + 3), address.size()));
+    if (const auto at = address.rfind('@', address.size() - path.size()); at != std::string::npos) path += '/' + address.substr(0, at);
     std::ranges::replace_if(
-        path, [](char c) { return c == '?' || c == '&' || c == '='; }, '/');
+        path, [](char c) { return c == '?' || c == '&' || c == '=' || c == ':'; }, '/');
     std::istringstream parts(path);
     for (std::string part; std::getline(parts, part, '/');)
         for (std::size_t at = 0; part.size() > 7 && (at = answer.find(part)) != std::string::npos;) answer.replace(at, part.size(), "***");

@@ -27,7 +27,7 @@ std::span<const BuiltInRule> built_in_rules() {
         {checks::failing_commits, critical, 5s, interrupts, translatable("a fifth of the payments fail, and no other alert explains it")},
         {checks::no_primary, critical, 10s, interrupts, translatable("no gateway is the primary")},
         {checks::etcd, critical, 5s, interrupts, translatable("a host cannot use etcd")},
-        {checks::etcd_member, warning, 15s, none, translatable("a member of etcd fails")},
+        {checks::etcd_member, warning, 15s, none, translatable("an etcd member is unhealthy")},
         {checks::host, warning, 10s, none, translatable("a host is unreachable or cannot run its nodes")},
         {checks::link, critical, 10s, interrupts, translatable("two running nodes cannot connect")},
         {checks::clock, warning, 10s, none, translatable("a host's clock differs by more than 1 s")},

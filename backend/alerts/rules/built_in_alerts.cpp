@@ -23,7 +23,7 @@ Text resolved_text(const BuiltInName& alert) {
     if (rule == view::word(Kind::damage)) return msg("no heuristic damage remains at node %1", alert.subject);
     if (rule == view::word(Kind::node_down)) return msg("node %1 is no longer down", alert.subject);
     if (rule == view::word(Kind::node_unreachable)) return msg("node %1 is reachable again", alert.subject);
-    return msg("it is no longer the case that %1", base::term(alert.rule->problem));
+    return msg("resolved for %1: %2", alert.subject, base::term(alert.rule->problem));
 }
 
 }  // namespace
@@ -44,8 +44,9 @@ std::vector<BuiltInAlerts::Change> BuiltInAlerts::update(const Findings& finding
         Entry& entry =
             m_entries.try_emplace(name, Entry{finding.since_ns > 0 ? finding.since_ns : now_ns, Stage::pending, now}).first->second;
         entry.clear_since.reset();
-        const bool escalates = finding.blocks && !entry.blocks && rule->severity != Severity::critical;
-        entry.blocks = entry.blocks || finding.blocks;
+        const bool blocks = finding.blocks && rule->is_cause();  // Clients derive the same severity from the cause's payments.
+        const bool escalates = blocks && !entry.blocks && rule->severity != Severity::critical;
+        entry.blocks = entry.blocks || blocks;
         if (entry.stage == Stage::pending ? now - entry.first_seen < rule->delay : entry.stage == Stage::firing && !escalates) continue;
         using enum Change::Kind;
         changes.push_back({entry.stage == Stage::pending   ? fired
@@ -88,8 +89,9 @@ Severity BuiltInAlerts::severity_of(const std::string& name) const {
 bool BuiltInAlerts::explains_failures() const {
     return std::ranges::any_of(m_entries, [](const auto& one) {
         const BuiltInRule& rule = *built_in_name(one.first).rule;
-        // Lock waits alert late, and the timeouts that they cause are worse than they are.
-        return rule.effect != Effect::none && rule.word != checks::failing_commits && rule.word != view::word(view::Cause::Kind::lock_wait);
+        // A warning about a slow node or a lock wait understates payments that fail.
+        const bool is_critical = rule.severity == Severity::critical || one.second.blocks;
+        return rule.effect != Effect::none && rule.word != checks::failing_commits && (is_critical || rule.effect == Effect::outage);
     });
 }
 

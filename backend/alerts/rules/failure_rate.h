@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Notices that many payments fail for reasons of the cluster, such as timeouts. A lack of funds is no failure. One thread at a time.
+// Notices that many payments fail for reasons of the cluster, such as timeouts. A lack of funds or an operator's rollback is no failure.
+// One thread at a time.
 #pragma once
 #include <algorithm>
 #include <map>
@@ -12,7 +13,9 @@ namespace indoubt::rules {
 class FailureRate {
   public:
     void add(const view::Transaction& finished) {
-        const bool failed = finished.state == view::PaymentState::aborted && view::is_failure(finished.refusal);
+        if (finished.begun_hlc < m_explained_hlc) return;  // It may time out long after the repair.
+        const bool failed = finished.state == view::PaymentState::aborted && view::is_failure(finished.refusal) &&
+                            finished.refusal != events::Refusal::operator_order;
         add(finished.ended_hlc, 1, failed);
     }
     void add(std::int64_t hlc, std::uint64_t payments, bool failed) {
@@ -20,7 +23,11 @@ class FailureRate {
         second.all += payments;
         second.failed += failed ? payments : 0;
     }
-    void clear() { m_seconds.clear(); }
+    // Another alert explains the failures of the payments that have begun so far.
+    void explained(std::int64_t now_hlc) {
+        m_seconds.clear();
+        m_explained_hlc = now_hlc;
+    }
 
     Findings findings(std::int64_t now_hlc) {
         m_seconds.erase(m_seconds.begin(), m_seconds.lower_bound(now_hlc / ns_per_s - window_s));
@@ -44,6 +51,7 @@ class FailureRate {
         std::uint64_t all = 0, failed = 0;
     };
     std::map<std::int64_t, Second> m_seconds;
+    std::int64_t m_explained_hlc = 0;
 };
 
 }  // namespace indoubt::rules

@@ -55,7 +55,7 @@ void add_etcd(Findings& found, const std::vector<view::HostFacts>& all) {
             failing.push_back({checks::etcd, host.name, msg("%1 cannot use etcd: %2", host.name, host.etcd_problem), 0, host.name});
     }
     if (failing.empty() && !members.empty())
-        found.push_back({checks::etcd_member, whole_cluster, msg("a member of etcd fails: %1", members)});
+        found.push_back({checks::etcd_member, whole_cluster, msg("an etcd member is unhealthy: %1", members)});
     if (failing.size() < 2 || failing.size() < reachable) return void(found.insert(found.end(), failing.begin(), failing.end()));
     found.push_back({checks::etcd, whole_cluster,
                      msg("no host can use etcd: %1", std::ranges::find_if(all, &view::HostFacts::reachable)->etcd_problem)});
@@ -130,9 +130,9 @@ Text disk_text(const view::DiskFacts& disk) {
     if (disk.size_bytes == 0) return msg("unknown");
     const std::string free = size_text(disk.free_bytes);
     if (disk.lasts_s == 0) return msg("%1 free", free);
-    if (disk.lasts_s < 2 * hour_s) return msg("%1 free, for less than 2 hours", free);
-    if (disk.lasts_s < 2 * day_s) return msg("%1 free, for about %2 hours", free, disk.lasts_s / hour_s);
-    return msg("%1 free, for about %2 days", free, disk.lasts_s / day_s);
+    if (disk.lasts_s < 2 * hour_s) return msg("%1 free, enough for less than 2 hours", free);
+    if (disk.lasts_s < 2 * day_s) return msg("%1 free, enough for about %2 hours", free, disk.lasts_s / hour_s);
+    return msg("%1 free, enough for about %2 days", free, disk.lasts_s / day_s);
 }
 
 Findings findings_of_disks(const std::vector<view::NodeFacts>& nodes) {

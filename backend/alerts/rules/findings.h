@@ -29,7 +29,7 @@ Findings findings_of_causes(const view::View& view, std::int64_t now_hlc);
 Findings findings_of_hosts(const std::vector<view::HostFacts>& all, const std::vector<view::NodeFacts>& nodes, std::int64_t now_ns);
 // One finding for each host. The nodes of a host share a data directory.
 Findings findings_of_disks(const std::vector<view::NodeFacts>& nodes);
-Text disk_text(const view::DiskFacts& disk);  // "12.5 GB free, for about 3 days"
+Text disk_text(const view::DiskFacts& disk);  // "12.5 GB free, enough for about 3 days"
 
 // Without a primary or without etcd, an alert may not reach a log. Clients therefore add these two to the causes themselves.
 void add_unlogged_causes(std::vector<view::Cause>& causes, const Findings& of_hosts);

@@ -249,7 +249,9 @@ std::vector<std::string> webhook_urls(const ChannelSettings& settings) {
 std::string server_of(const std::string& address) {
     const auto scheme = address.find("://");
     if (scheme == std::string::npos) return {};
-    const std::string rest = address.substr(scheme + 3), server = rest.substr(0, std::min(rest.find_first_of("/?#"), rest.find(",http")));
+    if (const auto comma = std::min(address.find(",http://"), address.find(",https://")); comma != std::string::npos)
+        return server_of(address.substr(0, comma)) + ", " + server_of(address.substr(comma + 1));
+    const std::string rest = address.substr(scheme + 3), server = rest.substr(0, rest.find_first_of("/?#"));
     return address.substr(0, scheme + 3) + server.substr(server.rfind('@') + 1) + "/...";
 }
 

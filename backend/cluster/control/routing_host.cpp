@@ -52,11 +52,16 @@ base::NodeId RoutingHost::node_below_reserve(const events::Payment& payment) {
     constexpr std::int64_t recheck_ns = 100'000'000;
     const std::int64_t now = now_ns();
     if (now < m_disks_fine_until_ns) return {};
+    const auto& shape = m_roster.shape();
+    const bool has_one_starter = !m_roster.replicated(shape.protocol.name);
     bool fine = true;
+    std::size_t full_managers = 0;  // A group continues without a minority.
     for (const auto& member : m_roster) {
         const auto node = member->facts();
         if (!node.disk.below_reserve() || node.state != "up") continue;
-        if (m_roster.shape().manages(node.node) || std::ranges::count(payment.legs, node.node, &events::Leg::node) > 0) return node.node;
+        if (std::ranges::count(payment.legs, node.node, &events::Leg::node) > 0 || (has_one_starter && node.node == shape.coordinator) ||
+            (shape.manages(node.node) && 2 * ++full_managers > m_roster.managers().size()))
+            return node.node;
         fine = false;
     }
     if (fine) m_disks_fine_until_ns = now + recheck_ns;
@@ -66,8 +71,10 @@ base::NodeId RoutingHost::node_below_reserve(const events::Payment& payment) {
 base::Result<> RoutingHost::begin_or_count(Submission submission) {
     const events::PaymentPtr asked = submission.payment;
     const auto asked_for = submission.protocol;
+    // A retry must get the result of the first attempt. Admission has looked up its key already.
+    const auto is_new = [&] { return m_admission ? !submission.paid && !submission.is_scheduled : key_is_unused(asked->idempotency_key); };
     // The reserve lets prepared payments finish. A full disk would stop the node, and leave them in doubt.
-    if (const base::NodeId full = node_below_reserve(*asked); !full.empty()) {
+    if (const base::NodeId full = node_below_reserve(*asked); !full.empty() && is_new()) {
         if (!asked->queued)
             m_rejections.add(full, msg("the disk of %1 was nearly full", full.name()), asked,
                              asked_for.value_or(m_roster.shape().protocol));

@@ -148,7 +148,7 @@ base::Result<> disk(Words& words, FaultRule& rule, FaultAct act) {
     if (!words.take("at")) return words.expected(base::verbatim("\"at NODE\""));
     if (auto named = node(words, rule.at); !named) return named;
     words.take("always");
-    return words.done() ? base::Result<>(base::Ok{}) : base::invalid_argument(msg("fault rule: a fault of a disk affects all payments until it is removed"));
+    return words.done() ? base::Result<>(base::Ok{}) : base::invalid_argument(msg("fault rule: a disk fault affects all payments until it is removed"));
 }
 
 base::Result<> message_rule(Words& words, FaultRule& rule, const std::string& act) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of AlertEvaluator that gathers the findings of the health model, and fires their alerts.
 #include <algorithm>
+#include <filesystem>
 
 #include "base/duration_text.h"
 #include "service/alerts/alert_evaluator.h"
@@ -11,13 +12,22 @@ namespace indoubt::operators {
 rules::Findings AlertEvaluator::find_problems() {
     constexpr std::int64_t history_lag_max_ns = 10'000'000'000;
     const auto nodes = m_host.nodes();
-    rules::Findings found = rules::findings_of_hosts(m_host.hosts(), nodes, m_host.now_ns());
+    const auto hosts = m_host.hosts();
+    rules::Findings found = rules::findings_of_hosts(hosts, nodes, m_host.now_ns());
     // The standby reports a missing primary (primary_watch.h), and an unreachable host with nodes has an alert for each of them.
     std::erase_if(found, [&](const rules::Finding& one) {
         const auto is_lost = [&](const NodeFacts& node) { return node.host == one.host && node.state == "unreachable"; };
         return one.rule == rules::checks::no_primary || (one.rule == rules::checks::host && std::ranges::any_of(nodes, is_lost));
     });
     std::ranges::move(rules::findings_of_disks(nodes), std::back_inserter(found));
+    // A gateway without nodes still stores the mirrors and the history.
+    if (const auto own = std::ranges::find_if(hosts, &HostFacts::serving);
+        own != hosts.end() && std::ranges::count(nodes, own->name, &NodeFacts::host) == 0) {
+        constexpr std::uint64_t free_bytes_min = 1'000'000'000;
+        std::error_code error;
+        if (const auto space = std::filesystem::space(m_host.facts().data_directory, error); !error && space.available < free_bytes_min)
+            found.push_back({rules::checks::disk_space, own->name, msg("the disk of %1 has less than 1 GB free", own->name)});
+    }
     if (const auto lag_ns = m_host.history().lag_ns(); lag_ns && *lag_ns > history_lag_max_ns)
         found.push_back({rules::checks::history_lag, rules::whole_cluster,
                          msg("the payment history is %1 behind, so searches and reports are incomplete", base::duration_text(*lag_ns))});
@@ -37,7 +47,7 @@ void AlertEvaluator::judge_health() {
     }
     std::ranges::move(find_problems(), std::back_inserter(found));
     std::lock_guard lock(m_mutex);
-    if (m_built_in.explains_failures()) m_failures.clear();
+    if (m_built_in.explains_failures()) m_failures.explained(now_hlc);
     std::ranges::move(m_failures.findings(now_hlc), std::back_inserter(found));
     // A rule may have had such a name before it was reserved.
     std::erase_if(found, [this](const rules::Finding& one) { return m_gauges.contains(one.name()); });

@@ -63,7 +63,7 @@ void tell_payments(Page& page, const rules::Totals& totals) {
                 "Aborted and rejected payments by reason. Rejected payments never reached a coordinator.");
     // Every reason starts at zero, because Prometheus cannot see the increase of a counter that did not exist.
     std::map<std::string_view, std::uint64_t> reasons;
-    for (int number = 0; number <= static_cast<int>(events::Refusal::risk_control); ++number) {
+    for (int number = 0; number < events::refusal_kinds; ++number) {
         const auto refusal = static_cast<events::Refusal>(number);
         const auto counted = totals.refusals.find(refusal);
         const std::string_view word = events::word(refusal);

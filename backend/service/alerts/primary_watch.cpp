@@ -26,8 +26,7 @@ void PrimaryWatch::run() {
         notify(change.alert);
         m_unlogged.push_back(std::move(change.alert));
     }
-    const bool is_primary = std::ranges::any_of(hosts, [](const HostFacts& one) { return one.serving && one.primary; });
-    if (found.empty() && !m_unlogged.empty() && !m_unlogged.back().firing && is_primary) log_alerts();
+    if (!m_unlogged.empty()) log_alerts();
 }
 
 // The settings are those that this gateway last received.

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Only the primary gateway evaluates alerts, so a standby notifies when there is none. The watch outlives a promotion, and then logs the
-// outage for the audit.
+// Only the primary gateway evaluates alerts, so a standby notifies and logs when there is none. The watch outlives a promotion.
 #pragma once
 #include <deque>
 

@@ -34,6 +34,7 @@ Result<GatewayServer::Addresses> GatewayServer::serve(const GatewayRole& role) {
 }
 
 Result<> GatewayServer::restart() {
+    const bool changes_role = m_server != nullptr;
     m_server.reset();
     if (m_options.settings) {
         report(m_options.settings->refresh(m_role.primary));  // Without the store, the gateway starts with the files that it has.
@@ -51,8 +52,12 @@ Result<> GatewayServer::restart() {
     if (const Text why = (*server)->rules_unreadable(); !why.empty()) m_options.warn(why);
     if (!listen.metrics.empty()) {
         auto metrics = (*server)->serve_metrics(listen.metrics, m_options.metrics_identity);
-        if (!metrics) return metrics.error();
-        listen.metrics = std::move(metrics).value();
+        if (metrics)
+            listen.metrics = std::move(metrics).value();
+        else if (changes_role)
+            m_options.warn(metrics.error().message);  // A failover must not depend on the metrics.
+        else
+            return metrics.error();
     }
     m_server = std::move(server).value();
     return base::Ok{};

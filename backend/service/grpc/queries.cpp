@@ -106,7 +106,7 @@ Status get_timeline(Host& host, const v1::GetTimelineRequest& request, v1::GetTi
     host.hub().catch_up();
     auto events = host.hub().events_of(*xid);
     if (!tells_beginning(events)) events = merged(host.past_payment(*xid, true).events, std::move(events));
-    events = merged(host.journal().trace_of(*xid), std::move(events));
+    events = merged(std::move(events), host.journal().trace_of(*xid));  // A log does not say which records were forced.
     if (events.empty())
         if (const auto heard = require_reachable(host, xid->coordinator); !heard) return to_status(heard.error());
     if (events.empty()) return to_status(base::not_found(msg("no events of payment %1 are available", xid->short_text())));

@@ -131,7 +131,8 @@ Result<summary::RangeSummary> summarise_history(Host& host, const summary::Reque
     if (request.incidents) {
         const auto alerts = interrupting_alerts(host, cancelled);
         summary::RangeSummary listed = summary::list_incidents(cluster, span, alerts ? *alerts : std::vector<summary::CauseTotal>());
-        listed.complete_until = journal_bound(host.journal(), span.from_hlc);
+        listed.complete_until = alerts ? journal_bound(host.journal(), span.from_hlc)
+                                       : view::CompleteUntil{0, view::CompleteUntil::Reason::behind, 0, alerts.error().message};
         return listed;
     }
     auto reading = host.history().read(PaymentHistory::Needs::actions, cancelled);

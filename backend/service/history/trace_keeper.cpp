@@ -6,7 +6,6 @@
 namespace indoubt::operators {
 
 std::vector<events::Event> merged(std::vector<events::Event> older, std::vector<events::Event> newer) {
-    if (older.empty()) return newer;
     std::map<events::Position, events::Event> all;
     for (auto* list : {&older, &newer})
         for (auto& event : *list) all.insert_or_assign(events::position(event), std::move(event));
@@ -43,10 +42,12 @@ std::vector<storage::JournalFile::Trace> TraceKeeper::take(Hub& hub, const stora
     std::ranges::stable_sort(due, {}, [](const auto& one) { return one.first; });
     due.resize(std::min(due.size(), traces_max));
     std::vector<storage::JournalFile::Trace> traces;
+    if (due.empty()) return traces;
+    const History history = hub.history();  // a copy, so that the searches do not delay the hub
     for (const auto& [saved_hlc, payment] : due) {
         Watched& watched = m_watched.at(payment->xid);
         watched = {watched.important, now, payment->changed_hlc()};
-        auto events = merged(file.trace_of(payment->xid), hub.events_of(payment->xid));
+        auto events = merged(history.of(payment->xid), file.trace_of(payment->xid));
         // A long wait fills its middle with repeated inquiries.
         if (std::ssize(events) > events_max) events.erase(events.begin() + events_max / 2, events.end() - events_max / 2);
         traces.push_back({payment->xid, watched.important, std::move(events)});

@@ -234,7 +234,7 @@ class Planner {
             case Step::kFault: {
                 auto rule = runtime::parse_fault(step.fault());
                 if (!rule) return rule.error();
-                if (rule->of_disk()) return base::invalid_argument(msg("fault rule: only a live cluster has faults of a disk"));
+                if (rule->of_disk()) return base::invalid_argument(msg("fault rule: only a live cluster has disk faults"));
                 for (const NodeId node : rule->nodes())
                     if (const auto known = member(node.name()); !known) return in("fault", known.error());
                 return Act(std::move(rule).value());

@@ -70,7 +70,10 @@ class PaymentPass {
         if (auto read = m_source.tallies(m_span, each_tally); !read) return read;
         if (auto read = look_around(); !read) return read;
         if (auto read = m_source.rejections(m_span, [this](const events::Event& event) { add_rejected(event); }); !read) return read;
-        auto alerts = alerts_in(m_source, m_span, [](const events::Alert& alert) { return !events::repeats_a_cause(alert); });
+        // Only its alert shows a slow node for which no payment waited long.
+        auto alerts = alerts_in(m_source, m_span, [](const events::Alert& alert) {
+            return !events::repeats_a_cause(alert) || alert.rule.starts_with("no-answer.") || alert.rule.starts_with("not-known.");
+        });
         if (!alerts) return alerts.error();
         add_causes(std::move(*alerts));
         for (const auto& [key, state] : m_states)

@@ -2,6 +2,7 @@
 #include "alerts/rules/built_in_alerts.h"
 
 #include "alerts/rules/book.h"
+#include "alerts/rules/failure_rate.h"
 #include "cluster/node/disk_gauge.h"
 #include "support/test_main.h"
 #include "view/fold/causes/reachability.h"
@@ -103,6 +104,27 @@ class BuiltInAlertsTest : public QObject {
         }
     }
 
+    void a_fifth_of_failures_is_a_finding_but_refusals_are_none() {
+        constexpr std::int64_t now = 1'700'000'000'000'000'000;
+        rules::FailureRate rate;
+        const auto end = [&](int count, events::Refusal refusal) {
+            view::Transaction payment;
+            payment.state = view::PaymentState::aborted;
+            payment.refusal = refusal;
+            payment.ended_hlc = now;
+            for (int i = 0; i < count; ++i) rate.add(payment);
+            const auto found = rate.findings(now);
+            return found.empty() ? std::string() : found.front().text.english();
+        };
+        QCOMPARE(end(40, events::Refusal::insufficient_funds), "");
+        QCOMPARE(end(40, events::Refusal::operator_order), "");
+        QCOMPARE(end(19, events::Refusal::lock_timeout), "");
+        QCOMPARE(end(1, events::Refusal::timeout), "20 of 100 payments failed within 15 s");
+        QVERIFY(rate.findings(now + 16'000'000'000).empty());
+        rate.explained(now);
+        QCOMPARE(end(50, events::Refusal::timeout), "");
+    }
+
     void the_free_space_is_extrapolated_to_the_reserve() {
         using namespace std::chrono_literals;
         constexpr std::uint64_t gigabyte = 1'000'000'000;
@@ -117,8 +139,8 @@ class BuiltInAlertsTest : public QObject {
         };
         QCOMPARE(measure(0min, 74 * gigabyte), "74.0 GB free");
         QCOMPARE(measure(5min, 73 * gigabyte), "73.0 GB free");
-        QCOMPARE(measure(55min, 73 * gigabyte), "73.0 GB free, for about 3 days");
-        QCOMPARE(measure(60min, 62 * gigabyte), "62.0 GB free, for about 10 hours; disk-space.cluster");
+        QCOMPARE(measure(55min, 73 * gigabyte), "73.0 GB free, enough for about 3 days");
+        QCOMPARE(measure(60min, 62 * gigabyte), "62.0 GB free, enough for about 10 hours; disk-space.cluster");
         QCOMPARE(measure(1min, 90 * gigabyte), "90.0 GB free");
         QCOMPARE(measure(1min, gigabyte / 4), "250.0 MB free; disk-full.cluster");
     }

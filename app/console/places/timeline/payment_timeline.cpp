@@ -4,6 +4,7 @@
 #include "engine/commit/cost.h"
 #include "feed/stream/feed.h"
 #include "places/timeline/scene_builder.h"
+#include "view/timeline/outage_marks.h"
 
 namespace indoubt::console::timeline {
 
@@ -65,6 +66,7 @@ void PaymentTimeline::rebuild() {
         const feed::Feed& feed = *m_context.feed;
         const view::EventRows& rows = feed.rows();
         std::vector<events::Event> events = view::timeline_events(rows, m_xid);
+        view::add_outage_marks(events, m_xid, feed.span().marks);
         view::TimelineOptions options;
         for (const view::NodeRow& node : feed.view().nodes()) options.titles.emplace_back(node.node, node.title);
         if (feed.isPast()) {

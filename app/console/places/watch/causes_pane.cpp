@@ -376,6 +376,7 @@ void CausesPane::showNothing(std::int64_t now) {
     if (m_context.feed->actable()) countLast(now);
     const bool delivered = m_last.wasOver(now);
     if (delivered) words += u'\n' + m_last.words(m_context.feed->liveHlc(), m_context.session->zone());
+    if (delivered && m_rejected > 0) words += u' ' + feed::counted(m_rejected, tr("1 payment was rejected."), tr("%1 payments were rejected."));
     const bool opens = delivered && !m_last.filter(m_context.feed->liveHlc(), m_context.session->zone()).isEmpty();
     if (!opens) widgets::restFocus(m_open);
     m_open->setVisible(opens);

@@ -35,6 +35,7 @@ class CausesPane : public QWidget {
     int neededHeight() const { return m_neededHeight; }
     const LastIncident& lastIncident() const { return m_last; }
     void goOnWith(const LastIncident& last) { m_last = last; }
+    void setRejected(quint64 payments) { m_rejected = payments; }  // in the last incident
 
   signals:
     void filterWanted(const QString& filter);
@@ -74,6 +75,7 @@ class CausesPane : public QWidget {
     std::map<QString, Entry> m_entries;
     int m_neededHeight = 0;
     QString m_selected, m_alerted;
+    quint64 m_rejected = 0;
     LastIncident m_last;
     std::stop_source m_scan;
     std::optional<std::uint64_t> m_counting;  // the version of `m_last` whose payments are being counted

@@ -30,10 +30,7 @@ namespace {
 QString syncText(const view::NodeRow& row) {
     // A log tells what was written, and not how long that took.
     if (row.recent_sync_ns.empty()) return row.synced_lsn > 0 ? ClusterPane::tr("fsync ?") : ClusterPane::tr("no fsync yet");
-    auto sorted = row.recent_sync_ns;
-    const auto at = static_cast<std::ptrdiff_t>(std::min(sorted.size() - 1, static_cast<std::size_t>(std::ceil(static_cast<double>(sorted.size()) * 0.99)) - 1));
-    std::nth_element(sorted.begin(), sorted.begin() + at, sorted.end());
-    return ClusterPane::tr("fsync %1").arg(feed::ageText(sorted[static_cast<std::size_t>(at)]));
+    return ClusterPane::tr("fsync %1").arg(feed::ageText(row.sync_ns()));
 }
 
 double begunPerSecond(const view::View& view, std::int64_t nowHlc) {
@@ -93,7 +90,7 @@ void fillNodeMenu(QMenu* menu, const feed::Context& context, base::NodeId node) 
 ClusterPane::ClusterPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("clusterPane"));
     m_head = new widgets::PaneHead(tr("Cluster"), this);
-    m_head->setRight(tr("messages/s, forced write p99"));
+    m_head->setRight(tr("messages/s, median fsync"));
     m_map = new ClusterMap(this);
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(m_head);
@@ -178,7 +175,7 @@ void ClusterPane::refresh() {
     const std::int64_t now = m_context.feed->nowHlc();
     const auto zone = m_context.session->zone();
     const bool past = m_context.feed->isPast(), lost = !past && m_context.feed->outOfTouch(), partly = m_context.feed->partly();
-    m_head->setRight(past || lost ? tr("as of %1, forced write p99").arg(feed::timeText(now, zone, feed::Precision::Seconds)) : tr("messages/s, forced write p99"));
+    m_head->setRight(past || lost ? tr("as of %1, median fsync").arg(feed::timeText(now, zone, feed::Precision::Seconds)) : tr("messages/s, median fsync"));
     m_badge->setOfNow(past);  // it judges what has come to rest since this console connected
     const auto rows = feed::nodesShown(*m_context.feed);
     const auto managers = std::count_if(rows.begin(), rows.end(), [](const view::NodeRow& row) { return row.coordinator; });

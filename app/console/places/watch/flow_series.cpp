@@ -48,7 +48,8 @@ FlowSeries flowSeries(const view::View& view, std::int64_t nowHlc, const FlowWin
     const std::int64_t counted = more ? std::clamp<std::int64_t>(now - begun, 0, recent_seconds) : recent_seconds;
     std::erase_if(flow, [now](const auto& second) { return second.second > now; });
     auto later = flow;
-    if (before) std::erase_if(later, [before](const auto& second) { return second.second < before->until_s; });
+    for (auto& second : later)
+        if (before && second.second < before->until_s) second.committed = second.aborted = second.rejected = 0;  // The bars count them.
     auto points = view::flow_points(later, first * width, last * width, width);
     if (before) addBars(points, *before, width);
     std::vector<std::uint32_t> recent, recentAborts;

@@ -3,6 +3,7 @@
 
 #include <QVBoxLayout>
 
+#include "alerts/rules/built_in.h"
 #include "feed/text/wording.h"
 #include "places/watch/impact_rows.h"
 #include "ui/theme/metrics.h"
@@ -36,7 +37,10 @@ void ImpactPane::setRoomy(bool roomy) {
 void ImpactPane::refresh() {
     constexpr std::int64_t settling_ns = 30'000'000'000;
     const std::int64_t now = m_context.feed->liveHlc();
-    if (!m_context.feed->newestCauses().empty()) m_troubleHlc = now;
+    for (const view::Cause& cause : m_context.feed->newestCauses()) {
+        const rules::BuiltInRule* rule = rules::built_in_name(rules::alert_name(cause)).rule;
+        if (rule && rule->effect != rules::Effect::none) m_troubleHlc = now;
+    }
     const auto& reading = m_reader.reading();
     const bool lasts = reading && !reading->incidents.empty() && reading->incidents.front().until_hlc == 0;
     if (m_roomy && parentWidget()->isVisible() && (lasts || now - m_troubleHlc < settling_ns)) m_reader.read();
@@ -55,6 +59,7 @@ void ImpactPane::showReading() {
                       : last->until_hlc == 0        ? tr("since %1").arg(time(last->from_hlc))
                                                     : tr("%1 to %2").arg(time(last->from_hlc), time(last->until_hlc)));
     m_rows->setFigures(reading->figures);
+    emit rejectedCounted(reading->figures.range.impact.rejected.count);
 }
 
 }  // namespace indoubt::console::watch

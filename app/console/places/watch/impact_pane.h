@@ -16,6 +16,9 @@ class ImpactPane : public QWidget {
     ImpactPane(const feed::Context& context, QWidget* parent);
     void setRoomy(bool roomy);  // Without room, it stays hidden.
 
+  signals:
+    void rejectedCounted(quint64 payments);
+
   private:
     void refresh();
     void showReading();

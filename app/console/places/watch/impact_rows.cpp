@@ -40,7 +40,7 @@ void ImpactRows::setFigures(const report::Figures& figures) {
     m_span = figures.span;
     const summary::Impact& impact = figures.range.impact;
     const std::array<std::pair<QString, const summary::Figure*>, 4> shown{{{tr("%1 stuck"), &impact.stuck},
-                                                                           {tr("%1 aborted"), &impact.aborted},
+                                                                           {tr("%1 aborted", "payments"), &impact.aborted},
                                                                            {tr("%1 rejected"), &impact.rejected},
                                                                            {tr("%1 committed late"), &impact.delayed}}};
     const QString atLeast = figures.range.complete_until.exact() ? QString() : QStringLiteral("≥ ");

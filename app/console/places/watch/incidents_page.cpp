@@ -24,7 +24,8 @@ IncidentsPage::IncidentsPage(const feed::Context& context, QWidget* parent) : QW
     setObjectName(QStringLiteral("incidentsPage"));
     auto* row = theme::tight<QHBoxLayout>(this);
     m_list =
-        addTable(row, "incidentsTable", tr("Incidents"), {{"start", tr("start"), -1}, {"duration", tr("duration"), 100, Qt::AlignRight}});
+        addTable(row, "incidentsTable", tr("Incidents"),
+                 {{"start", tr("start", "the time at which an incident began"), -1}, {"duration", tr("duration"), 100, Qt::AlignRight}});
     m_list.view->parentWidget()->setFixedWidth(250);
     row->addWidget(new widgets::Rule(Qt::Vertical, false, this));
     row->addWidget(m_detail = makeDetail(), 1);
@@ -82,7 +83,7 @@ QWidget* IncidentsPage::makeDetail() {
     column->addWidget(m_chart, 1);
     auto* bottom = new QHBoxLayout;
     m_actions = addTable(bottom, "incidentActions", tr("Actions"),
-                         {{"time", tr("time"), 80}, {"user", tr("user"), 90}, {"action", tr("action"), -1}});
+                         {{"time", tr("time"), 80}, {"user", tr("user"), 130}, {"action", tr("action"), -1}});
     bottom->addWidget(new widgets::Rule(Qt::Vertical, false, detail));
     m_payments = addTable(bottom, "incidentPayments", tr("Affected payments"),
                           {{"payment", tr("reference"), -1, Qt::AlignLeft, widgets::Tone::Reference},
@@ -124,6 +125,9 @@ void IncidentsPage::showReading() {
     m_causes->setText(causes.left(1).toUpper() + causes.mid(1));
     m_impact->setFigures(reading->figures);
     showChart(reading->figures);
+    QList<plots::Marker> bounds{{static_cast<double>(incident.from_hlc) / 1e6, plots::MarkerKind::Fault, {}}};
+    if (incident.until_hlc != 0) bounds.push_back({static_cast<double>(incident.until_hlc) / 1e6, plots::MarkerKind::Restart, {}});
+    m_chart->setMarkers(bounds);
     showTables(reading->figures);
 }
 
@@ -141,7 +145,7 @@ void IncidentsPage::showChart(const report::Figures& figures) {
     // The range ends within the last bar, which would look like a drop.
     const qsizetype whole = std::max<qsizetype>(times.size() - 1, 0);
     for (std::size_t i = 0; i < rates.size(); ++i) m_chart->setData(static_cast<int>(i), times.first(whole), rates.at(i).first(whole));
-    m_chart->setBigNumber(feed::countText(flow.all.committed), tr("committed in this time"));
+    m_chart->setBigNumber(feed::countText(flow.all.committed), tr("committed in the time shown"));
     m_chart->setOffsetMinutes(feed::offsetMinutes(figures.span.until_hlc, m_context.session->zone()));
     m_chart->setWindow(static_cast<double>(figures.span.from_hlc) / 1e6, static_cast<double>(figures.span.until_hlc) / 1e6);
     m_chart->setEndLabel(feed::timeText(figures.span.until_hlc, m_context.session->zone(), feed::Precision::Seconds));

@@ -108,6 +108,7 @@ QWidget* WatchPlace::makeOverview() {
     m_trouble = new QWidget(page);
     m_causes = new CausesPane(context(), m_trouble);
     m_impact = new ImpactPane(context(), m_trouble);
+    connect(m_impact, &ImpactPane::rejectedCounted, m_causes, &CausesPane::setRejected);
     auto* troubleRow = theme::tight<QHBoxLayout>(m_trouble);
     auto* troubleColumn = new QVBoxLayout;
     troubleColumn->addWidget(m_causes, 1);
@@ -279,6 +280,9 @@ void WatchPlace::showAlert() {
     told = feed::ended(told);
     // The bar cuts off what has no room: what goes on harming people comes first.
     if (count > 0 && view::turns_payments_away(view, *alerted)) told = tr("New payments are rejected.") + u' ' + told;
+    for (const view::NodeFacts& node : feed().hostedNodes())
+        if (alerted->kind == Kind::node_down && node.node == alerted->node && !node.problem.empty())
+            told += u' ' + tr("Reason: %1.").arg(feed::localized(node.problem));
     // The Stuck pane names the others.
     const auto rules = static_cast<std::uint64_t>(std::count_if(open.begin() + 1, open.end(), [](const auto& cause) { return cause.kind == Kind::rule; }));
     const std::uint64_t causes = open.size() - 1 - rules;

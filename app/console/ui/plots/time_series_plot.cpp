@@ -307,12 +307,13 @@ void TimeSeriesPlot::Impl::placeLabels() {
         QString text;
         double y;
         bool strong;
+        SeriesInk ink = SeriesInk::Text;
     };
     std::vector<Label> labels;
     for (const Series& s : series) {
         double last = std::numeric_limits<double>::quiet_NaN();
         for (qsizetype i = s.values.size() - 1; i >= 0 && !std::isfinite(last); --i) last = s.values[i];
-        if (!s.style.name.isEmpty() && std::isfinite(last)) labels.push_back({s.style.name, pixelOf(last), false});
+        if (!s.style.name.isEmpty() && std::isfinite(last)) labels.push_back({s.style.name, pixelOf(last), false, s.style.ink});
     }
     if (std::isfinite(threshold) && !thresholdName.isEmpty()) labels.push_back({thresholdName, pixelOf(threshold), true});
     std::stable_sort(labels.begin(), labels.end(), [](const Label& a, const Label& b) { return a.y < b.y; });
@@ -322,7 +323,7 @@ void TimeSeriesPlot::Impl::placeLabels() {
     for (size_t i = labels.size(); i-- > 0; limit = labels[i].y - labelGap) labels[i].y = std::min(labels[i].y, limit);
     const theme::Tokens& t = theme::tokensOf(self);
     for (const Label& label : labels)
-        words(label.text, theme::font(label.strong ? TextRole::AxisStrong : TextRole::Axis), t.text, Qt::AlignLeft | Qt::AlignVCenter)
+        words(label.text, theme::font(label.strong ? TextRole::AxisStrong : TextRole::Axis), inkOf(label.ink, t), Qt::AlignLeft | Qt::AlignVCenter)
             ->position->setCoords(box.right() + 5, label.y);
 }
 

@@ -298,16 +298,17 @@ void EnvironmentBand::paintEvent(QPaintEvent*) {
     QRect notice(m_search->geometry().right() + 12, 0, right - m_search->geometry().right() - 12, height() - line);
     constexpr int padding = 8;
     const int pill = QFontMetrics(theme::font(TextRole::Strong)).horizontalAdvance(m_notice) + 2 * padding;
-    if (!m_alarm || m_notice.isEmpty() || pill > notice.width())
+    const bool onlyPlainFits = pill > notice.width() && metrics.horizontalAdvance(m_notice) <= notice.width();
+    if (!m_alarm || m_notice.isEmpty() || onlyPlainFits)
         return p.drawText(notice, Qt::AlignVCenter | Qt::AlignRight, metrics.elidedText(m_notice, Qt::ElideRight, notice.width()));
     p.setFont(theme::font(TextRole::Strong));
-    notice.setLeft(notice.right() - pill);
+    notice.setLeft(std::max(notice.left(), notice.right() - pill));
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(Qt::NoPen);
     p.setBrush(t.blocked);
     p.drawRoundedRect(notice.adjusted(0, 4, 0, -4), theme::grid::radius, theme::grid::radius);
     p.setPen(t.surface);
-    p.drawText(notice, Qt::AlignCenter, m_notice);
+    p.drawText(notice, Qt::AlignCenter, p.fontMetrics().elidedText(m_notice, Qt::ElideRight, notice.width() - padding));
 }
 
 }  // namespace indoubt::console::widgets

@@ -4,6 +4,7 @@
 #include <condition_variable>
 #include <thread>
 
+#include "events/notes.h"
 #include "wire/codec.h"
 
 namespace indoubt::cluster {
@@ -130,6 +131,13 @@ void send_events(const SessionContext& context, std::uint64_t cursor, SessionOut
     }
 }
 
+// This alert is the only record that a standby may write.
+bool reports_no_primary(const HostCall& call) {
+    const auto* order = std::get_if<runtime::AuditOrder>(std::get_if<NodeRequest>(&call.body));
+    const auto* alert = order && order->note ? events::alert_of(*order->note) : nullptr;
+    return alert && alert->rule == "no-primary.cluster";
+}
+
 void execute_calls(const SessionContext& context, GatewayMessage message, const std::shared_ptr<SessionOutbox>& outbox) {
     context.nodes.clock().start_after(message.hlc);
     const Primacy primacy = context.terms.observe(message.primacy);
@@ -146,7 +154,7 @@ void execute_calls(const SessionContext& context, GatewayMessage message, const 
             }
             base::Turn::at_end(outbox.get(), [outbox] { outbox->changed.notify_one(); });
         };
-        if ((is_primary && is_recent) || std::holds_alternative<runtime::KeepTrace>(call.body) ||
+        if (((is_primary || reports_no_primary(call)) && is_recent) || std::holds_alternative<runtime::KeepTrace>(call.body) ||
             std::holds_alternative<LogVerdict>(call.body)) {
             context.nodes.execute(context.gateway, std::move(call), reply);
             continue;

@@ -104,7 +104,8 @@ void PaceMonitor::observe(const Transaction& tx, bool waited_for_lock, NodeTable
     const std::int64_t took = tx.ended_hlc - tx.begun_hlc;
     if (took > stuck_after_ns) return;  // It was stuck, and its cause has been recorded.
     if (took < slow_ns || (m_usual_ns != 0 && took < times_usual * m_usual_ns)) {
-        m_usual_ns = m_usual_ns == 0 ? took : m_usual_ns + (took - m_usual_ns) / 16;
+        // It falls faster than it rises, so that a slow start does not hide a slow node.
+        m_usual_ns = m_usual_ns == 0 ? took : m_usual_ns + (took - m_usual_ns) / (took < m_usual_ns ? 2 : 16);
         const auto end = [&](std::map<NodeId, SlowRun>& runs, NodeId id) {
             if (const auto run = runs.find(id); run != runs.end() && tx.begun_hlc > run->second.since_hlc) runs.erase(run);
         };
