@@ -5,6 +5,7 @@ import http.server
 import itertools
 import os
 import random
+import shutil
 import signal
 import sqlite3
 import ssl
@@ -73,7 +74,7 @@ class Hosts(Cluster):
     def __enter__(self):
         super().__enter__()
         self.start()
-        self.webhook = Webhook()
+        self.webhook = Webhook(self.network.address)
         self.retry("channel", "set", "--webhook", self.webhook.url)
         return self
 
@@ -180,6 +181,7 @@ def frozen(processes):
 
 @contextmanager
 def a_killed_primary(cluster):
+    shutil.copy(cluster.first_primary.data / "gateway/rules.json", cluster.standby().data / "gateway")  # No etcd shares it.
     cluster.first_primary.kill()
     yield
     cluster.first_primary.start()
@@ -277,6 +279,7 @@ def a_trace_survives_a_kill(site):
 def a_timeline_keeps_its_crash(site):
     site.ctl("fault", "add", "crash after force COMMIT at T")
     site.ctl("submit", "--demo", "--reference", "CRASHED", codes=(1,))
+    site.webhook.expect("node-down.T", "firing")
     site.ctl("node", "restart", "T")
     eventually(lambda: matches("committed", site.ctl("tx", "show", "CRASHED")))
     site.stop()

@@ -115,7 +115,8 @@ class TotalsTest : public QObject {
         const Answer accounts = daemon.ctl({"account", "list"});
         QVERIFY2(accounts.out.contains("Total 120,000,000,000,000,000.00 CHF: matches the opening balances"), accounts.text());
         const Answer verified = daemon.ctl({"log", "verify"});
-        QVERIFY2(verified.code == 0 && verified.out.contains("120,000,000,000,000,000.00 CHF in the built-in ledger: balanced"), verified.text());
+        QVERIFY2(verified.code == 0 && verified.out.contains("120,000,000,000,000,000.00 CHF in the built-in ledger: balanced"),
+                 verified.text());
         for (const QStringList& command : {QStringList{"account", "list"}, QStringList{"log", "verify"}}) {
             const QJsonObject sum = francs_in(daemon.json(command).json().value("sums"));
             QVERIFY(sum.value("posted_minor").isNull() && sum.value("agrees").toBool());

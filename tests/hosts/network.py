@@ -36,11 +36,12 @@ def isolate():
 
 class Namespaces:
     """Joins three namespaces with a bridge in the test's own. They have no names, so they disappear with their processes."""
+    address = "192.0.2.100"  # of the test itself
 
     def __init__(self):
         isolate()
         self.holders = [Process(["unshare", "--net", "sleep", "infinity"], os.devnull) for _ in range(3)]
-        self._ip([], "link set lo up", "link add name hosts type bridge", "address add 192.0.2.100/24 dev hosts", "link set hosts up")
+        self._ip([], "link set lo up", "link add name hosts type bridge", f"address add {self.address}/24 dev hosts", "link set hosts up")
         for index, holder in enumerate(self.holders):
             eventually(lambda: Path(f"/proc/{holder.pid}/ns/net").readlink() != Path("/proc/self/ns/net").readlink())
             self._ip([], f"link add name port{index} type veth peer name eth0 netns {holder.pid}", f"link set port{index} master hosts up")

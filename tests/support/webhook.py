@@ -9,7 +9,7 @@ from support.checks import equal, eventually
 
 
 class Webhook:
-    def __init__(self):
+    def __init__(self, address="127.0.0.1"):
         self.received = received = []
 
         class Handler(http.server.BaseHTTPRequestHandler):
@@ -19,9 +19,9 @@ class Webhook:
                 self.send_response_only(204)
                 self.end_headers()
 
-        server = http.server.HTTPServer(("127.0.0.1", 0), Handler)
+        server = http.server.HTTPServer((address, 0), Handler)
         threading.Thread(target=server.serve_forever, daemon=True).start()
-        self.url = f"http://127.0.0.1:{server.server_port}/"
+        self.url = f"http://{address}:{server.server_port}/"
 
     def of(self, rule):
         return [one for one in self.received if one["rule"] == rule]

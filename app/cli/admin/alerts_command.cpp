@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "alerts/rules/built_in.h"
 #include "alerts/rules/findings.h"
 #include "cli/admin/silence_commands.h"
 #include "cli/common/event_queue.h"
@@ -131,7 +132,7 @@ Json acknowledgement_json(const rules::Acknowledgement& acknowledgement) {
 }
 
 std::string severity_text(const base::Result<client::RuleList>& list, const view::Cause& cause) {
-    if (!list && cause.kind == view::Cause::Kind::rule) return "unknown";
+    if (!list && cause.kind == view::Cause::Kind::rule && rules::built_in_name(cause.rule).subject.empty()) return "unknown";
     return std::string(rules::word(list ? list->severity_of(cause) : client::RuleList().severity_of(cause)));
 }
 

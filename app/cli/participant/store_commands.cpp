@@ -84,7 +84,8 @@ void compare_with_store(Context& context, client::OperatorClient& client, const 
     if (state == StoreState::behind)
         say("Check a balance first, because a journal that was pruned too early looks the same.\n"
             "If the payments are missing: indoubtctl participant rebook {0} --reason TEXT [--skip PAYMENT]\n"
-            "If the balances include them: indoubtctl participant accept {0} --reason TEXT\n", options.node);
+            "If the balances include them: indoubtctl participant accept {0} --reason TEXT\n",
+            options.node);
     if (state == StoreState::foreign)
         say("Only if it is the right store after all: indoubtctl participant accept {} --reason TEXT\n", options.node);
     if (state == StoreState::ahead) say("After you have reconciled them: indoubtctl participant accept {} --reason TEXT\n", options.node);
@@ -102,7 +103,8 @@ base::Result<> mark_skipped(client::StoreRepair& repair, const std::string& name
         repair.skipped.insert(entry.id);
     }
     if (named.size() == 1) return base::Ok{};
-    return base::invalid_argument(named.empty() ? "--skip: no missing payment is named " + name + "; if an earlier run has skipped it, leave out only this --skip"
+    return base::invalid_argument(named.empty() ? "--skip: no missing payment is named " + name +
+                                                      "; if an earlier run has skipped it, leave out only this --skip"
                                                 : "--skip: several missing payments are named " + name + "; give their XIDs");
 }
 
@@ -123,13 +125,15 @@ void rebook_confirmed(Context& context, client::OperatorClient& client, const cl
     std::size_t booked = 0, skipped = 0;
     std::string skips;
     for (const events::StoreEntry& entry : repair.preview.entries) {
-        if (!missing.contains(entry.id)) ++(repair.skipped.contains(entry.id) ? skipped : booked);
-        else if (repair.skipped.contains(entry.id)) skips += " --skip " + entry.id;
+        if (!missing.contains(entry.id))
+            ++(repair.skipped.contains(entry.id) ? skipped : booked);
+        else if (repair.skipped.contains(entry.id))
+            skips += " --skip " + entry.id;
     }
     say("Booked {}, and skipped {}.\n", counted(booked, "payment"), count_text(skipped));
     if (!missing.empty())
-        say("Still missing: {}, beginning with {}. To continue: indoubtctl participant rebook {} --reason TEXT{}\n", count_text(missing.size()),
-            events::best_reference(*left->entries.front().payment), repair.node.name(), skips);
+        say("Still missing: {}, beginning with {}. To continue: indoubtctl participant rebook {} --reason TEXT{}\n",
+            count_text(missing.size()), events::best_reference(*left->entries.front().payment), repair.node.name(), skips);
 }
 
 void rebook_payments(Context& context, client::OperatorClient& client, const StoreOptions& options) {
@@ -145,8 +149,7 @@ void rebook_payments(Context& context, client::OperatorClient& client, const Sto
     const std::string intention =
         fmt::format("Book {} again at {}, and skip {}", counted(repair->preview.entries.size() - skipped, "payment"), options.node,
                     count_text(skipped));
-    if (!options.dry_run && confirmed(context, options.yes, intention))
-        return rebook_confirmed(context, client, *repair);
+    if (!options.dry_run && confirmed(context, options.yes, intention)) return rebook_confirmed(context, client, *repair);
     if (context.json) context.print({{"preview", store_json(*repair, repair->preview)}, {"after", nullptr}});
 }
 

@@ -139,7 +139,7 @@ class RemoteAccounts final : public ports::Accounts {
                                          .text = std::move(text),
                                          .mismatch = rpc.status.error_code() == grpc::DATA_LOSS && !rpc.call.required.empty(),
                                          .unsupported = rpc.status.error_code() == grpc::UNIMPLEMENTED,
- .denied = rpc.status.error_code() == grpc::PERMISSION_DENIED};
+                                         .denied = rpc.status.error_code() == grpc::PERMISSION_DENIED};
         };
         const std::string method = method_name(rpc.call.method);
         if (!rpc.status.ok()) return failure(describe(method, rpc.status));

@@ -42,7 +42,8 @@ class PostgresSession final : public Session {
         m_settings = "SELECT set_config('lock_timeout', '" + std::to_string(std::max<std::int64_t>(1, settings.lock_timeout_ms)) + "'" +
                      scope + ", set_config('statement_timeout', '" + std::to_string(settings.call_timeout_ms) + "'" + scope +
                      ", set_config('client_min_messages', 'warning'" + scope +
-                     ", CASE WHEN current_setting('synchronous_commit') IN ('off', 'local') THEN set_config('synchronous_commit', 'on'" + scope + " END";
+                     ", CASE WHEN current_setting('synchronous_commit') IN ('off', 'local') THEN set_config('synchronous_commit', 'on'" +
+                     scope + " END";
         if (!m_pooled)
             if (const auto set = m_connection.pipeline({{m_settings}}); !set) return set.error();
         if (auto checked = check_server(); !checked || !install) return checked;

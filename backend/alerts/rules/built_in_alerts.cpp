@@ -60,7 +60,9 @@ std::vector<BuiltInAlerts::Change> BuiltInAlerts::update(const Findings& finding
         const BuiltInName alert = built_in_name(name);
         const bool unknown = entry.stage != Stage::pending && !alert.node().empty() && !node_state_known(view, alert.node());
         entry.clear_since = present.contains(name) || unknown ? std::nullopt : std::optional(entry.clear_since.value_or(now));
-        if (!entry.clear_since || now - *entry.clear_since < resolve_delay(*alert.rule)) {
+        // The standby that has reported a missing primary gets time to resolve that alert itself.
+        const bool is_standbys = entry.stage == Stage::resumed && alert.rule->word == checks::no_primary;
+        if (!entry.clear_since || now - *entry.clear_since < (is_standbys ? std::chrono::seconds(30) : resolve_delay(*alert.rule))) {
             ++next;
             continue;
         }

@@ -13,7 +13,8 @@ using databases::Judgement;
 // A copy of a cluster presumes that a payment has aborted, although the original may have committed it since. A copy that was not made by
 // a restore shows only by its detached accounts.
 bool may_be_a_copy(const client::ClusterInfo& info, const view::Transaction& payment) {
-    return info.restored || std::ranges::any_of(info.nodes, [&](const auto& node) { return payment.branch(node.node) && !node.accounts_problem.empty(); });
+    return info.restored ||
+           std::ranges::any_of(info.nodes, [&](const auto& node) { return payment.branch(node.node) && !node.accounts_problem.empty(); });
 }
 
 Judgement judgement_of(const view::Transaction& payment, const client::ClusterInfo& info) {
@@ -27,7 +28,9 @@ Judgement judgement_of(const view::Transaction& payment, const client::ClusterIn
     if (commits)
         return {Judgement::Sure::certain, databases::Resolution::commit, msg("its cluster decided to commit: %1", cluster), false, cluster};
     if (aborts && may_be_a_copy(info, payment))
-        return {Judgement::Sure::unknown, {}, msg("its cluster has aborted it, but may be a copy that does not know what the original decided")};
+        return {Judgement::Sure::unknown,
+                {},
+                msg("its cluster has aborted it, but may be a copy that does not know what the original decided")};
     if (aborts)
         return {Judgement::Sure::certain, databases::Resolution::rollback, msg("its cluster decided to roll back: %1", cluster), false,
                 cluster};
@@ -44,8 +47,8 @@ void ask_cluster(const std::vector<client::Connection>& targets, const std::vect
         if (!xid || xid->cluster != info->shape.tag()) continue;
         const auto payment = (*client)->show(*xid);
         if (!payment && payment.error().code != base::ErrorCode::not_found) return;
-        const Judgement judgement = payment ? judgement_of(**payment, *info)
-                                            : Judgement{Judgement::Sure::unknown, {}, msg("its cluster has no record of it")};
+        const Judgement judgement =
+            payment ? judgement_of(**payment, *info) : Judgement{Judgement::Sure::unknown, {}, msg("its cluster has no record of it")};
         // A restored copy has the identity of its original, and may have aborted what that has committed since.
         const auto [known, added] = found.emplace(global, judgement);
         if (!added && known->second.resolution != judgement.resolution)

@@ -101,7 +101,8 @@ void GuardedAccounts::note_ended(std::vector<ports::AccountsBranch>& branches) {
     for (const ports::AccountsBranch& branch : branches) {
         if (branch.outcome == events::Outcome::none) continue;
         const auto checked = m_checked.extract(branch.xid);
-        if (m_trusted && branch.outcome == events::Outcome::commit) note_commit(m_settings.ids.id(branch.xid), checked ? checked.mapped() : StoreIds());
+        if (m_trusted && branch.outcome == events::Outcome::commit)
+            note_commit(m_settings.ids.id(branch.xid), checked ? checked.mapped() : StoreIds());
     }
 }
 
@@ -115,7 +116,10 @@ void GuardedAccounts::answered(ports::AccountsAnswer answer) {
     if (answer.mismatch && std::exchange(m_trusted, false)) m_newest.clear();
     // The address may lead to an old copy of the store, while the real one still has the branch prepared.
     if (!m_trusted && !answer.failed && answer.method == AccountsMethod::commit && answer.outcome == events::Outcome::abort)
-        answer = {.method = answer.method, .xid = answer.xid, .failed = true, .text = msg("the store differs from the log, and lacks this branch")};
+        answer = {.method = answer.method,
+                  .xid = answer.xid,
+                  .failed = true,
+                  .text = msg("the store differs from the log, and lacks this branch")};
     const bool accepted = !answer.failed && answer.refusal == events::Refusal::none;
     if (answer.method != AccountsMethod::prepare || !accepted) {
         const auto checked = m_checked.extract(answer.xid);
@@ -130,7 +134,7 @@ void GuardedAccounts::answered(ports::AccountsAnswer answer) {
 }
 
 ports::AccountsAnswer GuardedAccounts::ask(ports::AccountsCall call) {
-    const ports::AccountsAnswer closed{.method = call.method, .failed = true, .text = msg("the node is stopping")};
+    ports::AccountsAnswer closed{.method = call.method, .failed = true, .text = msg("the node is stopping")};
     if (m_closing) return closed;
     {
         const std::lock_guard lock(m_call_mutex);
@@ -215,8 +219,9 @@ void GuardedAccounts::mark_if_idle(bool stopping) {
     constexpr std::int64_t spare_marks = 10;
     constexpr std::chrono::seconds idle_after{5};
     std::unique_lock lock(m_mutex);
-    const bool due = stopping ? m_checked.empty()
-                              : Clock::now() - m_last_commit >= idle_after && m_marks < spare_marks + (Clock::now() - m_started) / std::chrono::hours(1);
+    const bool due =
+        stopping ? m_checked.empty()
+                 : Clock::now() - m_last_commit >= idle_after && m_marks < spare_marks + (Clock::now() - m_started) / std::chrono::hours(1);
     if (!due || m_identity.empty() || m_newest.empty() || is_mark(m_newest.back())) return;
     const StoreIds covered = m_newest, all = required(true);
     lock.unlock();

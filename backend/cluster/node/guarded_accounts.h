@@ -46,7 +46,7 @@ class GuardedAccounts final : public ports::Accounts {
     void fail(const ports::AccountsCall& call, Text why);
     void answered(ports::AccountsAnswer answer);
     void note_commit(const std::string& id, const StoreIds& superseded);  // with m_mutex
-    void note_ended(std::vector<ports::AccountsBranch>& branches);  // with m_mutex
+    void note_ended(std::vector<ports::AccountsBranch>& branches);        // with m_mutex
     StoreIds required(bool with_newest) const;                            // with m_mutex
 
     // These run on the worker.

@@ -107,7 +107,9 @@ Text StoreCheck::describe() const {
             return msg("this is not the store that the participant has used, so nothing is changed in it; check the address");
         case StoreState::behind:
             if (m_found.newest.empty())
-                return msg("the journal has none of the commits of the log (%1), so the store has either lost them or was pruned completely", total());
+                return msg(
+                    "the journal has none of the commits of the log (%1), so the store has either lost them or was pruned completely",
+                    total());
             return total() == 1 ? msg("the store has lost 1 committed payment") : msg("the store has lost %1 committed payments", total());
         case StoreState::ahead:
             return total() == 1 ? msg("the store has 1 payment that this copy of the cluster does not know")

@@ -47,7 +47,9 @@ class Scan {
         const bool ends = decides || record->kind == RecordKind::heuristic, compensates = events::compensates(*record);
         const bool books = compensates || (ends && record->outcome == Outcome::commit);
         if (ends) m_ended[record->xid] = books ? std::optional(m_bookings.size()) : std::nullopt;
-        if (books) m_bookings.push_back({record->xid, event.lsn, 0, compensates && record->outcome == Outcome::abort, record->kind == RecordKind::heuristic});
+        if (books)
+            m_bookings.push_back(
+                {record->xid, event.lsn, 0, compensates && record->outcome == Outcome::abort, record->kind == RecordKind::heuristic});
     }
 
     base::Result<> look_up_new(const LookUp& look_up) {
@@ -80,7 +82,8 @@ class Scan {
             // Pruning leaves no gap. One appears if a branch that the store still had prepared is committed after the loss.
             const bool is_newest = booking->lsn > m_proven_lsn, in_gap = oldest_present_lsn < booking->prepared_lsn;
             if (booking->present && is_newest) found.newest.push_back(id_of(*booking));
-            if (!booking->present && (is_newest || in_gap) && (booking->forced || !recoverable.contains(booking->xid))) found.lost.push_back(*booking);
+            if (!booking->present && (is_newest || in_gap) && (booking->forced || !recoverable.contains(booking->xid)))
+                found.lost.push_back(*booking);
         }
         return found;
     }

@@ -75,7 +75,9 @@ Result<view::AccountRow> account_named(const view::View& view, const std::string
     }
     if (found.empty() && shape && std::ranges::any_of(shape->members, [](const auto& member) { return !member.accounts.empty(); }))
         return base::not_found(
-            msg("account '%1' not found in the built-in ledger; Indoubt cannot show or change external accounts, but `account history NAME@BIC` lists its own postings to one", account));
+            msg("account '%1' not found in the built-in ledger; Indoubt cannot show or change external accounts, but `account history "
+                "NAME@BIC` lists its own postings to one",
+                account));
     if (found.empty()) return base::not_found(msg("account '%1' not found", account));
     if (found.size() > 1)
         return base::invalid_argument(

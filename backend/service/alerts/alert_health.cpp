@@ -56,6 +56,10 @@ void AlertEvaluator::judge_health() {
         if (kind == Kind::escalated) escalate(alert);
         if (kind == Kind::resumed) notify(alert, configured_channels());
         if (kind == Kind::escalated || kind == Kind::resumed) continue;
+        const auto is_firing = [&view](const std::string& name) {
+            return std::ranges::count(view.causes(view.last_hlc()), name, &view::Cause::rule) > 0;
+        };
+        if (rules::built_in_name(alert.rule).rule->word == rules::checks::no_primary && !is_firing(alert.rule)) continue;
         // Damage is dated by the forced outcome, so damage that is found later can be older than this alert's acknowledgement.
         if (kind == Kind::resolved && rules::built_in_name(alert.rule).rule->word == view::word(view::Cause::Kind::damage)) {
             rules::Book book = m_book;

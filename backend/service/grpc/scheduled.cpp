@@ -41,7 +41,8 @@ Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::List
     const auto filter = view::Filter::parse(request.filter(), view::Scope::payments);
     if (!filter) return to_status(filter.error());
     if (!filter->empty() && asks_for_outcome(*filter->root()))
-        return to_status(base::invalid_argument(msg("state: this list does not know how a payment ended; use state:started, or `indoubtctl payment list`")));
+        return to_status(base::invalid_argument(
+            msg("state: this list does not know how a payment ended; use state:started, or `indoubtctl payment list`")));
     const view::View view = host.hub().snapshot();
     const view::FilterContext context = filter_context(&view, host.now_ns());
     const std::size_t limit = page_rows(request.limit());

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/grpc/store_calls.h"
 
+#include <algorithm>
+#include <span>
 #include "service/grpc/coverage.h"
 #include "service/host/act_parts.h"
 #include "service/host/operator_notes.h"
 #include "wire/by_fields.h"
-#include <algorithm>
-#include <span>
 
 namespace indoubt::operators {
 namespace {

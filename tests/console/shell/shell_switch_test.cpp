@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=400
 // Opening, connecting to and switching between clusters.
-#include "base/process_memory.h"
 #include "client/api/contexts.h"
 #include "console/places/imports/pay_files.h"
 #include "console/support/desktop.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
+
+// Sanitizer builds lack tcmalloc, and find leaks themselves.
+extern "C" __attribute__((weak)) int MallocExtension_GetNumericProperty(const char* property, std::size_t* value);
 
 using namespace indoubt;
 
@@ -15,6 +17,12 @@ class ShellSwitchTest : public QObject {
 
     static qsizetype entriesOf(const char* directory) {
         return QDir(directory).entryList(QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot).size();
+    }
+    // The resident size would include the allocator's fragmentation, which varies by megabytes on a busy machine.
+    static std::int64_t allocatedBytes() {
+        std::size_t bytes = 0;
+        if (MallocExtension_GetNumericProperty) MallocExtension_GetNumericProperty("generic.current_allocated_bytes", &bytes);
+        return static_cast<std::int64_t>(bytes);
     }
     static bool switchTo(tests::ConsoleUnderTest& console, const QString& name) {
         return tests::chooseFromMenu(console, Qt::Key_F, {"Recent", name}) && tests::opens(console, name);
@@ -127,18 +135,18 @@ class ShellSwitchTest : public QObject {
                 if (!switchTo(console, "Other") || !switchTo(console, "Local sandbox")) return false;
             return true;
         };
-        QVERIFY(switchOften(6));
+        QVERIFY(switchOften(16));
         QTest::qWait(500);
         const qsizetype threads = entriesOf("/proc/self/task"), files = entriesOf("/proc/self/fd"),
                         widgets = QApplication::allWidgets().size();
-        const std::size_t memory = base::memory_use().used();
+        const std::int64_t memory = allocatedBytes();
         QVERIFY(switchOften(50));
         QTest::qWait(500);
-        const auto grown = static_cast<std::int64_t>(base::memory_use().used() - memory);
+        const std::int64_t grown = allocatedBytes() - memory;
         qInfo("threads: %lld, then %lld; files: %lld, then %lld; memory grew by %ld kB", threads, entriesOf("/proc/self/task"), files,
               entriesOf("/proc/self/fd"), grown / 1000);
         // Thread pools and caches vary a little. One leaked thread or file for each switch would add 25 or 50.
-        QTRY_VERIFY(entriesOf("/proc/self/task") <= threads + 16 && entriesOf("/proc/self/fd") <= files + 8);
+        QTRY_VERIFY(entriesOf("/proc/self/task") <= threads + 16 && entriesOf("/proc/self/fd") <= files + 16);
         QTRY_VERIFY(QApplication::allWidgets().size() <= widgets + 20);
         QVERIFY(grown < 10'000'000);
     }

@@ -75,7 +75,10 @@ class OwnClusterTest : public QObject {
         QVERIFY(console.type("newCluster.B.accounts", m_server->uris().first()) && console.press("newCluster.test"));
         QCOMPARE(tests::resultOf(console), QString("All connections work. Nothing was changed."));
         QCOMPARE(sql("SELECT count(*) FROM pg_tables WHERE tablename LIKE 'indoubt%'"), 0);
+        auto* directory = console.find<QLineEdit>("newCluster.directory");
+        directory->setText("/srv/indoubt/rhein");  // The manual shows this picture.
         console.shoot("new-cluster");
+        directory->setText(m_home.file("rhein"));
         QVERIFY(tests::confirm(console, "newCluster") && tests::opens(console, "Rhein"));
         QStringList shown;
         for (const auto& node : console.window().host()->info().shape.members) shown << QString::fromStdString(node.title);

@@ -20,7 +20,7 @@ struct FaultMenu {
 };
 
 template <class Call>
-void addFaultEntry(QMenu& menu, const feed::Context& context, const QString& text, Call call) {
+void addFaultEntry(QMenu& menu, const feed::Context& context, const QString& text, const Call& call) {
     QAction* action = menu.addAction(widgets::buttonText(text));
     const QString why = feed::whyNoOrder(context);
     action->setEnabled(why.isEmpty());

@@ -25,7 +25,8 @@ namespace indoubt::console::xa {
 using feed::countText;
 using recovery::Resolution;
 
-ResolveDialog::ResolveDialog(Monitor& monitor, const std::vector<const recovery::Transaction*>& transactions, QWidget* parent, bool byFilter)
+ResolveDialog::ResolveDialog(Monitor& monitor, const std::vector<const recovery::Transaction*>& transactions, QWidget* parent,
+                             bool byFilter)
     : DialogFrame(monitor.session().environment(), monitor.session().cluster(),
                   feed::counted(transactions.size(), tr("Resolve 1 transaction"), tr("Resolve %1 transactions")), parent),
       m_monitor(monitor),

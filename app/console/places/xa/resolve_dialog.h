@@ -25,7 +25,8 @@ class FactList;
 class ResolveDialog : public widgets::DialogFrame {
     Q_OBJECT
   public:
-    ResolveDialog(Monitor& monitor, const std::vector<const recovery::Transaction*>& transactions, QWidget* parent, bool byFilter = false);  // deletes itself
+    ResolveDialog(Monitor& monitor, const std::vector<const recovery::Transaction*>& transactions, QWidget* parent,
+                  bool byFilter = false);  // deletes itself
     ~ResolveDialog() override;
     void reject() override;  // while it is resolving, this only stops it
 

@@ -8,6 +8,7 @@
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
 
@@ -78,7 +79,9 @@ QString StoreDialog::adviceText() const {
         report.total > report.entries.size() ? u' ' + tr("The first %1 are listed.").arg(report.entries.size()) : QString();
     switch (report.state) {
         case StoreState::behind:
-            return tr("Payments with this bank abort until the store is repaired. Check the balances first, and skip the payments that they include.") + part;
+            return tr("Payments with this bank abort until the store is repaired. Check the balances first, and skip the payments that "
+                      "they include.") +
+                   part;
         case StoreState::ahead:
             return tr("Reconcile them before you accept the store, because a retry of one of them would pay again.") + part;
         case StoreState::foreign:

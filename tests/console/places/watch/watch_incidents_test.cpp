@@ -7,6 +7,7 @@
 #include "console/support/desktop.h"
 #include "places/watch/cluster_map.h"
 #include "places/watch/fault_menu.h"
+#include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/plots/time_series_plot.h"
 #include "ui/widgets/data_table.h"
