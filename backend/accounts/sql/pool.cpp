@@ -374,7 +374,7 @@ void Pool::watch_deadlines(Worker& self, Lock& lock) {
             if (!worker.job || !expire(*worker.job) || worker.socket < 0) continue;
             ::shutdown(worker.socket, SHUT_RDWR);
             m_detaching[worker.job->call.xid] = now;
-            m_abandoned.numbers.insert(worker.session_number);
+            m_abandoned.numbers[worker.session_number] = now;
             ++m_abandoned.sessions;
         }
         std::erase_if(m_detaching, [&](const auto& entry) { return entry.second + detach_time < now; });
@@ -397,6 +397,8 @@ void Pool::watch_server(Worker& self, Lock& lock) {
 }
 
 void Pool::count_abandoned(Worker& self, Lock& lock) {
+    constexpr auto start_time_max = 1s;  // A loaded server may not have started the last statement of a session yet.
+    const auto asked = Clock::now();
     const Abandoned before = m_abandoned;
     auto busy = unlocked(lock, [&] { return self.session->busy_sessions(m_settings.ids); });
     if (!busy) return disconnect(self, lock);
@@ -404,9 +406,15 @@ void Pool::count_abandoned(Worker& self, Lock& lock) {
         const bool in_use = std::ranges::count(m_workers, session.number, &Worker::session_number) > 0;
         return !before.numbers.contains(session.number) && (in_use || !session.names_branch);
     });
-    for (const std::int64_t number : before.numbers)
-        if (std::ranges::count(*busy, number, &BusySession::number) == 0) m_abandoned.numbers.erase(number);
-    m_abandoned.sessions += busy->size() - before.sessions;
+    std::size_t sessions = busy->size();
+    for (const auto& [number, since] : before.numbers) {
+        if (std::ranges::count(*busy, number, &BusySession::number) > 0) continue;
+        if (asked < since + start_time_max)
+            ++sessions;
+        else
+            m_abandoned.numbers.erase(number);
+    }
+    m_abandoned.sessions += sessions - before.sessions;
     m_abandoned.awaits_standby = std::ranges::any_of(*busy, &BusySession::awaits_standby);
 }
 

@@ -93,7 +93,7 @@ class Pool : public std::enable_shared_from_this<Pool> {
     std::uint64_t m_prepared_count = 0;
     // A server may keep a session after its client has given up, for example while it waits for a standby. These count as connections.
     struct Abandoned {
-        std::set<std::int64_t> numbers;
+        std::map<std::int64_t, Clock::time_point> numbers;  // with the time at which each was given up
         std::size_t sessions = 0;
         bool awaits_standby = false;
     } m_abandoned;

@@ -266,14 +266,14 @@ def a_missing_standby_costs_no_more_connections(site):
         threading.Timer(17, done.set).start()  # three call timeouts
         for number in range(10**6):
             site.submit(f"during-{number}", 1, f"a{number % 200}", "shop", operator.WAIT_NONE)
-            counts.append(site.server.sessions())
+            counts.append(site.server.sessions(site.b.name))
             if done.wait(0.02):
                 break
         site.alerts("synchronous standby")
     finally:
         site.server.await_missing_standby(False)
     most = max(map(min, counts, counts[1:], counts[2:]))  # The server lists a closed connection for a moment longer.
-    assert most <= 29 + 2, most  # C has two of its own.
+    assert 0 < most <= 29, most
     site.pay("after", 1, "alice", "shop")
     eventually(lambda: equal(site.b.prepared(), []), 60)
     paid = sum(OPENING - balance for balance in site.b.balances().values())

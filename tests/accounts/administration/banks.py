@@ -40,8 +40,8 @@ class PostgresServer(PostgresStore):
     def await_missing_standby(self, waits):
         self.sql(f"ALTER SYSTEM SET synchronous_standby_names = '{'absent' if waits else ''}'", "SELECT pg_reload_conf()")
 
-    def sessions(self):
-        return self.sql("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'indoubt'")[0][0]
+    def sessions(self, database):
+        return self.sql(f"SELECT count(*) FROM pg_stat_activity WHERE application_name = 'indoubt' AND datname = '{database}'")[0][0]
 
 
 class MysqlServer(MariadbStore):
@@ -77,8 +77,8 @@ class MysqlServer(MariadbStore):
     def await_missing_standby(self, waits):
         self.sql(f"SET GLOBAL rpl_semi_sync_{self.source}_timeout = 3600000, GLOBAL rpl_semi_sync_{self.source}_enabled = {int(waits)}")
 
-    def sessions(self):
-        return self.sql("SELECT count(*) FROM information_schema.processlist WHERE user = 'bank'")[0][0]
+    def sessions(self, database):
+        return self.sql(f"SELECT count(*) FROM information_schema.processlist WHERE user = 'bank' AND db = '{database}'")[0][0]
 
 
 def start_server(stack, kind):
