@@ -331,7 +331,8 @@ class Run:
             payments = [p for p in self.payments if p.state == state]
             expect(f"the report's {state} payments", (totals[state][0], dict(totals[state][1])), (len(payments), money(payments)))
         charted = {series["name"]: sum(series["values"]) for series in report["plots"][0]["series"]}
-        expect("the report's chart", charted, {state: totals[state][0] for state in ("committed", "aborted")})
+        expect("the report's chart", charted,
+               {state: totals[state][0] for state in ("committed", "aborted")} | ({"rejected": self.rejected} if self.rejected else {}))
         expect("the report's count of actions", report["action_records"], len(self.cluster.audit()))
         expect("the report's rejected submissions", report["rejected"], self.rejected)
         self.compare_outages([cause for cause in report["causes"] if cause["kind"] == "daemon-failed"])

@@ -85,14 +85,14 @@ class BuiltInAlertsTest : public QObject {
 
     void an_alert_becomes_critical_once_when_it_stops_payments() {
         Node node;
-        node.others = {{rules::checks::clock, "h1", "it differs"}};
-        QCOMPARE(node.run(60), "+clock.h1");
-        QCOMPARE(node.alerts.severity_of("clock.h1"), rules::Severity::warning);
+        node.others = {{"no-answer", "B", "it is slow"}};
+        QCOMPARE(node.run(60), "+no-answer.B");
+        QCOMPARE(node.alerts.severity_of("no-answer.B"), rules::Severity::warning);
         node.others.front().blocks = true;
-        QCOMPARE(node.run(60), "+clock.h1");
-        QCOMPARE(node.alerts.severity_of("clock.h1"), rules::Severity::critical);
+        QCOMPARE(node.run(60), "+no-answer.B");
+        QCOMPARE(node.alerts.severity_of("no-answer.B"), rules::Severity::critical);
         node.others.clear();
-        QCOMPARE(node.run(60), "-clock.h1");
+        QCOMPARE(node.run(60), "-no-answer.B");
     }
 
     void every_kind_of_cause_has_a_rule() {
