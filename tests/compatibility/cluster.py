@@ -4,6 +4,7 @@
 Commands use the names of release f1b8ada6, which later versions accept as aliases.
 """
 import json
+import re
 import shlex
 import subprocess
 
@@ -60,6 +61,11 @@ def decode(data):
     return fields
 
 
+def without_built_in_alerts(rows):
+    """The releases did not log these alerts, and whether one has fired yet depends on the speed of the machine."""
+    return [row for row in rows if not re.fullmatch(r"rule [a-z-]+\.[\w.]+", row["actor"])]
+
+
 class Cluster(Daemon):
     actor, fixed_options = "owner", ("--prepare-timeout-ms", 600_000)
     starts_on_entry, connects_explicitly = False, True
@@ -81,6 +87,8 @@ class Cluster(Daemon):
             reply.json = json.loads(reply.output) if reply.output.strip() else None
         except json.JSONDecodeError:
             raise AssertionError(f"{command}: the output is not one JSON document: {reply.output[:500]}") from None
+        if words[0] == "audit" and reply.exit_code == 0 and reply.json:
+            reply.json["orders"] = without_built_in_alerts(reply.json["orders"])
         return reply
 
     def do(self, command, exit_code=0):

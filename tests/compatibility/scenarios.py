@@ -7,7 +7,7 @@ import subprocess
 from contextlib import closing
 from pathlib import Path
 
-from cluster import MARA, TIMEOUT_S, VELO, decode
+from cluster import MARA, TIMEOUT_S, VELO, decode, without_built_in_alerts
 from golden import RUN_TIME_NS
 
 NOTES = Path(__file__).resolve().parents[1] / "formats" / "6" / "notes"
@@ -36,7 +36,7 @@ def notes_on_the_wire(cluster, node):
 
 def audit_on_the_wire(cluster):
     status, _, reply = cluster.call("ListOrders", {2: 1000})
-    return {"status": status, "orders": [strings(decode(order), AUDIT_FIELDS) for order in reply.get(1, [])]}
+    return {"status": status, "orders": without_built_in_alerts([strings(decode(order), AUDIT_FIELDS) for order in reply.get(1, [])])}
 
 
 def references(document):
@@ -263,10 +263,9 @@ def actions(check, cluster):
 
     def new_notes():
         """Rejections are written asynchronously, so the order varies. So does the number of Ben's early attempts to take over. The record
-        that begins STUCK is not forced, so it survives the coordinator's crash only if another write has flushed it. The built-in
-        alert about that crash is logged only if the restart takes over 5 s."""
+        that begins STUCK is not forced, so it survives the coordinator's crash only if another write has flushed it."""
         rows = [row for row in audit_on_the_wire(cluster)["orders"] if (row["actor"], row["action"]) != ("Ben", "refused: claim")
-                and (row["action"], row["payment"]) != ("pay", "STUCK") and row["actor"] != "rule node-down.T"]
+                and (row["action"], row["payment"]) != ("pay", "STUCK")]
         return sorted(rows, key=lambda row: (row["action"], row["actor"], row["payment"], row["reason"]))
 
     check.check("gRPC ListOrders: new notes", new_notes, repeatable=True)
