@@ -87,8 +87,6 @@ class Cluster(Daemon):
             reply.json = json.loads(reply.output) if reply.output.strip() else None
         except json.JSONDecodeError:
             raise AssertionError(f"{command}: the output is not one JSON document: {reply.output[:500]}") from None
-        if words[0] == "audit" and reply.exit_code == 0 and reply.json:
-            reply.json["orders"] = without_built_in_alerts(reply.json["orders"])
         return reply
 
     def do(self, command, exit_code=0):
@@ -141,3 +139,13 @@ class Cluster(Daemon):
         """Waits until the text occurs in so many rows of the audit log, written as "actor: action: reason"."""
         wait_for(f'"{text}" in the audit log', lambda: count <= sum(
             text in f"{row['actor']}: {row['action']}: {row['reason']}" for row in self.audit()), patience_s=timeout_s)
+
+
+class ComparedCluster(Cluster):
+    """A cluster whose answers are compared with those of a release."""
+
+    def run(self, command):
+        reply = super().run(command)
+        if command.startswith("audit") and reply.exit_code == 0:
+            reply.json["orders"] = without_built_in_alerts(reply.json["orders"])
+        return reply

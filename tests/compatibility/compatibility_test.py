@@ -11,7 +11,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 import golden
-from cluster import Cluster
+from cluster import ComparedCluster
 from scenarios import SCENARIOS
 from support.cases import argument_parser
 from support.checks import PATIENCE_S, attempts
@@ -80,7 +80,7 @@ class Checker:
 
 
 def run_scenario(name, arguments):
-    with Cluster(arguments.bin) as cluster:
+    with ComparedCluster(arguments.bin) as cluster:
         if arguments.ctl:
             cluster.ctl_program = arguments.ctl.resolve()
         cluster.environment["TZ"] = early_zone()  # Settlement windows close by themselves at fixed local times.

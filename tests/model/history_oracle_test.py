@@ -321,7 +321,11 @@ class Run:
         expect("the audit log", dict(actions), {p.xid: p.actions for p in self.payments if p.actions})
 
     def compare_report(self):
-        report = self.do("report shift")
+        def between_equal_audits():  # An alert may resolve at any time, which adds a record.
+            actions, report = len(self.cluster.audit()), self.do("report shift")
+            return (actions, report) if actions == len(self.cluster.audit()) else between_equal_audits()
+
+        actions, report = between_equal_audits()
         expect("the report's bound", report["complete_until"]["reason"], None)
         totals = collections.defaultdict(lambda: (0, collections.Counter()))
         for label, count, amounts in report["tables"][0]["rows"]:
@@ -333,7 +337,7 @@ class Run:
         charted = {series["name"]: sum(series["values"]) for series in report["plots"][0]["series"]}
         expect("the report's chart", charted,
                {state: totals[state][0] for state in ("committed", "aborted")} | ({"rejected": self.rejected} if self.rejected else {}))
-        expect("the report's count of actions", report["action_records"], len(self.cluster.audit()))
+        expect("the report's count of actions", report["action_records"], actions)
         expect("the report's rejected submissions", report["rejected"], self.rejected)
         self.compare_outages([cause for cause in report["causes"] if cause["kind"] == "daemon-failed"])
 
