@@ -50,7 +50,9 @@ class MysqlServer(MariadbStore):
         self.number, self.source = next(NUMBERS), "master" if kind == "mariadb" else "source"
 
     def command(self):
-        own = [] if self.kind == "mariadb" else ["--sync-binlog=1", "--plugin-load-add=semisync_source.so"]
+        # With GTIDs, which are the default of MySQL 9, the server itself refuses the writes to MyISAM that Indoubt must notice.
+        no_gtids = "--gtid-mode=OFF", "--enforce-gtid-consistency=OFF"
+        own = [] if self.kind == "mariadb" else ["--sync-binlog=1", "--plugin-load-add=semisync_source.so", *no_gtids]
         return [*super().command(), "--log-bin=binlog", f"--server-id={self.number}", *own]
 
     def standby(self, stack):
