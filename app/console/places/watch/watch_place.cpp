@@ -37,7 +37,7 @@
 namespace indoubt::console::watch {
 
 namespace {
-constexpr int half_least = 648, charts_from = 940;  // in between the charts give way to causes and nodes
+constexpr int half_least = 648, charts_from = 940;  // Between these widths, the chart is hidden.
 constexpr int column_from = 1100;  // from this width on, the causes have a column of their own
 constexpr int top_height = 300, top_least = 200, list_least = 10 * theme::grid::row + theme::grid::paneHead + theme::grid::filterRow + theme::grid::tableHead + 8;
 constexpr int top_least_with_causes = 240, causes_width = 320, causes_width_small = 296, map_width = 328, map_width_small = 300;
