@@ -18,16 +18,29 @@ using tests::wrong_with;
 
 namespace {
 
-struct StartLines {
-    std::mutex mutex;
-    std::string trouble, all;
-    void listen(cluster::ClusterOptions& options) {
-        options.log_line = [this](cluster::Remark remark, const std::string& line) {
-            std::lock_guard lock(mutex);
-            all += line + "\n";
-            if (remark == cluster::Remark::trouble) trouble += line + "\n";
+// A cluster may log after this object is gone, so they share the lines.
+class StartLines {
+  public:
+    void listen(cluster::ClusterOptions& options) const {
+        options.log_line = [lines = m_lines](cluster::Remark remark, const std::string& line) {
+            const std::lock_guard lock(lines->mutex);
+            lines->all += line + "\n";
+            if (remark == cluster::Remark::trouble) lines->trouble += line + "\n";
         };
     }
+    std::string all() const { return read(m_lines->all); }
+    std::string trouble() const { return read(m_lines->trouble); }
+
+  private:
+    struct Lines {
+        std::mutex mutex;
+        std::string trouble, all;
+    };
+    std::string read(const std::string& text) const {
+        const std::lock_guard lock(m_lines->mutex);
+        return text;
+    }
+    const std::shared_ptr<Lines> m_lines = std::make_shared<Lines>();
 };
 
 cluster::ClusterOptions copies_under_load(const LiveCluster& live, const QString& protocol, int faults) {
@@ -158,9 +171,9 @@ class BackupTest : public QObject {
             auto options = copy.options();
             said.listen(options);
             QVERIFY(copy.start(options).ok());
-            QVERIFY2(said.trouble.find("restored copy of \"Local sandbox\"") != std::string::npos, said.trouble.c_str());
+            QVERIFY2(said.trouble().find("restored copy of \"Local sandbox\"") != std::string::npos, said.trouble().c_str());
             if (round == 0)  // once, not once per node
-                QVERIFY2(QString::fromStdString(said.all).count("New payments may be slower") == 1, said.all.c_str());
+                QVERIFY2(QString::fromStdString(said.all()).count("New payments may be slower") == 1, said.all().c_str());
             QCOMPARE(paid_in(copy, "BEFORE"), before);  // it was paid, in both
             for (LiveCluster* one : {&live, &copy}) xids.insert(QString::fromStdString(paid_in(*one, "ROUND-" + std::to_string(round))));
             live.stop();
@@ -224,15 +237,15 @@ class BackupTest : public QObject {
         said.listen(options);
         const auto started = copy.start(options);
         QVERIFY2(started.ok(), started.ok() ? "" : started.error().message.c_str());
-        QVERIFY2(said.trouble.find("were copied while their cluster was running") != std::string::npos &&
-                     said.trouble.find("They are inconsistent") != std::string::npos,
-                 said.all.c_str());
-        QVERIFY2(said.trouble.find("node T has lost records") != std::string::npos, said.all.c_str());
+        QVERIFY2(said.trouble().find("were copied while their cluster was running") != std::string::npos &&
+                     said.trouble().find("They are inconsistent") != std::string::npos,
+                 said.all().c_str());
+        QVERIFY2(said.trouble().find("node T has lost records") != std::string::npos, said.all().c_str());
         copy.stop();
         StartLines again;
         again.listen(options);
         QVERIFY(copy.start(options).ok());
-        QVERIFY2(again.all.find("were copied while") == std::string::npos, again.all.c_str());
+        QVERIFY2(again.all().find("were copied while") == std::string::npos, again.all().c_str());
     }
 
     void a_copy_whose_companion_files_are_ahead_of_the_logs_is_rejected_and_names_every_node() {
@@ -266,9 +279,9 @@ class BackupTest : public QObject {
         said.listen(options);
         const auto started = copy.start(options);
         QVERIFY2(started.ok(), started.ok() ? "" : started.error().message.c_str());
-        QVERIFY2(said.all.find("copy") == std::string::npos && said.all.find("copied") == std::string::npos &&
-                     said.all.find("lost") == std::string::npos,
-                 said.all.c_str());
+        QVERIFY2(said.all().find("copy") == std::string::npos && said.all().find("copied") == std::string::npos &&
+                     said.all().find("lost") == std::string::npos,
+                 said.all().c_str());
     }
 };
 

@@ -65,6 +65,8 @@ class DamagedTest : public QObject {
     }
     void a_damaged_participant_stays_down_and_the_others_serve() {
         QFETCH(int, damage);
+        std::mutex mutex;  // These two outlive the cluster, which may log until it stops.
+        std::string said;
         tests::LiveCluster live;
         QVERIFY(live.start().ok());
         const auto before = live.client().submit(tests::story_payment("BEFORE"), std::nullopt, Wait::applied);
@@ -76,8 +78,6 @@ class DamagedTest : public QObject {
         damages()[static_cast<std::size_t>(damage)].break_it(live.path());
 
         auto options = live.options();
-        std::mutex mutex;
-        std::string said;
         options.log_line = [&](cluster::Remark remark, const std::string& line) {
             std::lock_guard lock(mutex);
             if (remark == cluster::Remark::trouble) said += line + "\n";
@@ -86,7 +86,11 @@ class DamagedTest : public QObject {
         QVERIFY2(started.ok(), started.ok() ? "" : started.error().message.c_str());
         QCOMPARE(tests::node_status(live, "B").state, std::string("down"));
         QVERIFY2(tests::node_status(live, "B").problem.find("B.db") != std::string::npos, tests::node_status(live, "B").problem.c_str());
-        QVERIFY2(said.find("node B stays down") != std::string::npos, said.c_str());
+        const std::string at_start = [&] {
+            const std::lock_guard lock(mutex);
+            return said;
+        }();
+        QVERIFY2(at_start.find("node B stays down") != std::string::npos, at_start.c_str());
         for (const char* other : {"T", "A", "C"}) QCOMPARE(tests::node_status(live, other).state, std::string("up"));
         const auto paid = live.client().submit(without_b("MEANWHILE"), std::nullopt, Wait::applied);
         QVERIFY2(paid.ok(), paid.ok() ? "" : paid.error().message.c_str());

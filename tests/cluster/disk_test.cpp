@@ -105,6 +105,7 @@ class DiskTest : public QObject {
     }
 
     void a_full_disk_at_the_coordinator_loses_nothing() {
+        std::atomic<int> troubles{0};
         tests::LiveCluster live;
         std::shared_ptr<storage::VfsShim> disk;
         auto options = live.options();
@@ -113,7 +114,6 @@ class DiskTest : public QObject {
             if (node == NodeId::of("T")) disk = shim;
             return shim;
         };
-        std::atomic<int> troubles{0};
         options.log_line = [&](cluster::Remark remark, const std::string& line) { troubles += remark == cluster::Remark::trouble && line.find("disk is full") != std::string::npos; };
         QVERIFY(live.start(options).ok());
         disk->set_full(true);
