@@ -269,6 +269,7 @@ class ShellKeysTest : public QObject {
         press(Qt::Key_Return);
         QTRY_COMPARE(focused(), QStringLiteral("refuseReason"));
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return, Qt::ControlModifier);
+        QTRY_VERIFY_WITH_TIMEOUT(!QApplication::activeModalWidget(), 10'000);
         console.window().activateWindow();                                      // There is no window manager to do so.
         QTRY_COMPARE_WITH_TIMEOUT(focused(), QStringLiteral("act.4"), 10'000);  // deliver the decision that the refusal proves
         const auto* focusFrame = console.window().findChild<QFocusFrame*>();

@@ -435,9 +435,10 @@ void AdvicePane::fillActions(const AdviceWords& words, bool off) {
     m_placed = actions;
     const auto nameOf = [](const QPushButton* button) { return button->objectName() + button->property("node").toString(); };
     QString focused;
+    const QWidget* focus = window()->focusWidget();  // Unlike hasFocus(), this also holds while a dialog is active.
     for (auto* button : findChildren<QPushButton*>())
-        if (button->hasFocus() && m_actions->indexOf(button) >= 0) focused = nameOf(button);
-    const bool awaited = std::exchange(m_awaits, false) && same && m_result->hasFocus();
+        if (button == focus && m_actions->indexOf(button) >= 0) focused = nameOf(button);
+    const bool awaited = std::exchange(m_awaits, false) && same && m_result == focus;
     const auto* focusFrame = window()->findChild<QFocusFrame*>();
     const bool focusFrameShown = focusFrame && focusFrame->isVisible() && focusFrame->widget() == QApplication::focusWidget();
     clear(m_actions);
