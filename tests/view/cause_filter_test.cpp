@@ -176,12 +176,13 @@ class CauseFilterTest : public QObject {
                 if (filter->matches(*view.find(s.xid(i)), context)) numbers += QString::number(i);
             return numbers;
         };
-        QCOMPARE(found("cause:" + view::ended_id(cause, until)), QStringLiteral("2"));
-        QCOMPARE(found("cause:" + view::ended_id(cause, s.now)), QStringLiteral("23"));
+        const auto ended = [&](std::int64_t until_hlc) { return "cause:" + cause.id() + "." + std::to_string(until_hlc); };
+        QCOMPARE(found(ended(until)), QStringLiteral("2"));
+        QCOMPARE(found(ended(s.now)), QStringLiteral("23"));
         cause.node = base::NodeId::of("D");
-        QCOMPARE(found("cause:" + view::ended_id(cause, s.now)), QString());
+        QCOMPARE(found(ended(s.now)), QString());
         cause.kind = view::Cause::Kind::lock_wait;  // a lock wait leaves no trace in a finished payment
-        QVERIFY(found("cause:" + view::ended_id(cause, s.now)).contains(QStringLiteral("unknown cause")));
+        QVERIFY(found(ended(s.now)).contains(QStringLiteral("unknown cause")));
     }
 
     void completion_offers_the_current_causes() {

@@ -4,7 +4,6 @@
 #include <QAbstractButton>
 #include <QButtonGroup>
 
-#include "places/watch/watch_place.h"
 #include "shell/frame/place_stack.h"
 #include "shell/frame/time_bar_link.h"
 #include "ui/widgets/filter_field.h"
@@ -60,12 +59,10 @@ ViewSnapshot::ViewSnapshot(Workspace& workspace)
     for (const auto* button : window->findChildren<QAbstractButton*>())
         if (isExclusive(button) && button->isChecked()) m_pages.insert(qualifiedName(button), 1);
     for (const auto* field : window->findChildren<widgets::FilterField*>()) m_filters.insert(field->objectName(), field->text());
-    m_incident = workspace.watchPlace()->lastIncident();
     m_together = deskOf(workspace)->together();
 }
 
 void ViewSnapshot::restore(Workspace& workspace, ClusterConnection& cluster, const feed::Context& context) const {
-    workspace.watchPlace()->goOnWith(m_incident);
     workspace.restoreLayout();
     if (!cluster.live()) return cluster.showProgress();
     cluster.nameCluster();

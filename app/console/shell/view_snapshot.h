@@ -5,7 +5,6 @@
 #include <QHash>
 
 #include "places/desk/desk_place.h"
-#include "places/watch/last_incident.h"
 #include "shell/tour/first_run.h"
 #include "shell/workspace.h"
 
@@ -23,7 +22,6 @@ class ViewSnapshot {
     int m_range;
     QHash<QString, int> m_pages;  // the open pages, tabs and queues
     QHash<QString, QString> m_filters;
-    watch::LastIncident m_incident;
     std::shared_ptr<const desk::DeskPlace::Together> m_together;
 };
 

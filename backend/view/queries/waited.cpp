@@ -39,8 +39,6 @@ bool waited_for(const Transaction& payment, const Cause& cause, std::int64_t unt
            has_part(payment, cause.peer, cause.since_hlc, until_hlc);
 }
 
-std::string ended_id(const Cause& cause, std::int64_t until_hlc) { return cause.id() + "." + std::to_string(until_hlc); }
-
 std::optional<EndedCause> ended_cause(std::string_view written) {
     const auto pieces = split_at(written, '.');
     if (pieces.size() < 4 || pieces.size() > 5) return std::nullopt;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which payments had to wait, and for which cause. Watch, which observes them live, and reports, which read the history, share this rule so
-// that their counts agree. Any thread.
+// Which payments had to wait, and for which cause. Filters and reports share this rule, so that their counts agree. Any thread.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -28,7 +27,6 @@ struct EndedCause {
     Cause cause;
     std::int64_t until_hlc = 0;
 };
-std::string ended_id(const Cause& cause, std::int64_t until_hlc);
 std::optional<EndedCause> ended_cause(std::string_view written);  // empty if the text names no such cause
 
 // When a payment entered its current state, so that all screens and reports show the same duration. Blocked: when the first branch that is

@@ -159,33 +159,6 @@ class FeedReadingTest : public QObject {
                      qPrintable(others->accessibleName()));
     }
 
-    // The console stays open while its cluster restarts. Apparent causes in a partial replay must not be remembered.
-    void a_partial_replay_leaves_no_last_cause() {
-        const auto story = tests::decidedNotTold();
-        const auto half = story->takeEvents();
-        story->restart("T");
-        story->passMs(20'000);
-        const auto rest = story->takeEvents();
-        const auto cluster = std::make_shared<TellingCluster>(true);
-        console::shell::Parts parts;
-        console::watch::CausesPane pane(parts.context);
-        parts.feed.attach(cluster);
-        QTRY_VERIFY(cluster->sink != nullptr);
-        (*cluster->sink).whole(true);
-        QTRY_VERIFY(!parts.feed.reading());
-        (*cluster->sink).whole(false);
-        (*cluster->sink).events(std::vector(half));
-        QTRY_VERIFY(parts.feed.view().find(story->xid()));
-        pane.refresh();
-        (*cluster->sink).events(std::vector(rest));
-        (*cluster->sink).whole(true);
-        QTRY_VERIFY(!parts.feed.reading() && !parts.feed.view().find(story->xid())->open());
-        pane.refresh();
-        QCOMPARE(pane.causes(), 0);
-        for (const auto* label : pane.findChildren<QLabel*>())
-            QVERIFY2(!label->text().contains(QStringLiteral("Last cause")), qPrintable(label->text()));
-    }
-
     void a_cluster_without_history_is_ready_quickly() {
         for (const bool says : {true, false}) {
             const auto cluster = std::make_shared<TellingCluster>(says);

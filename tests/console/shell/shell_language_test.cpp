@@ -64,14 +64,13 @@ class ShellLanguageTest : public QObject {
             const auto labels = pane() ? pane()->findChildren<QLabel*>() : QList<QLabel*>();
             return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) { return label->isVisible() && label->text().contains(words); });
         };
-        QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Last cause: T down from")) && says(QStringLiteral("1 payment had to wait. It was aborted.")), 30000);
+        QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Last incident, ")) && says(QStringLiteral("Coordinator T is down")), 30000);
 
         console.window().speak(Language::Chinese);
         const auto english = qScopeGuard([&] { console.window().speak(Language::English); });
-        QTRY_VERIFY(says(QStringLiteral("T 宕机")));
-        QVERIFY(console.press(QStringLiteral("openLastCause")));
-        auto* payments = console.find<console::watch::PaymentsPane>(QStringLiteral("paymentsPane"));
-        QTRY_VERIFY(payments->model()->matching() == 1 && payments->model()->rowOf(stuck->xid) >= 0);
+        QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("最近一次事故")) && says(QStringLiteral("宕机")), 30000);
+        QVERIFY(console.press(QStringLiteral("openLastIncident")));
+        QTRY_VERIFY_WITH_TIMEOUT(!console.row("incidentPayments", "INV-2042").isEmpty(), 30000);
     }
 
     void payments_of_a_cause_stay_together_with_what_became_of_them() {

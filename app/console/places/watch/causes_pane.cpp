@@ -41,11 +41,11 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_empty = new widgets::EmptyState(m_body);
     m_empty->setObjectName(QStringLiteral("nothingStuck"));
     m_open = m_empty->setAction(tr("Open"));
-    m_open->setObjectName(QStringLiteral("openLastCause"));
-    m_open->setAccessibleName(tr("Show the payments affected by the last cause"));
+    m_open->setObjectName(QStringLiteral("openLastIncident"));
+    m_open->setAccessibleName(tr("Open the last incident"));
     theme::setButtonKind(m_open, theme::ButtonKind::Link);
     m_open->hide();
-    connect(m_open, &QPushButton::clicked, this, [this] { emit filterWanted(m_last.filter(m_context.feed->liveHlc(), m_context.session->zone())); });
+    connect(m_open, &QPushButton::clicked, this, [this] { m_context.commands->run(QStringLiteral("watch.incidents")); });
     bodyLayout->addWidget(m_empty);
     m_list = new QVBoxLayout;
     m_list->setSpacing(0);
@@ -125,8 +125,6 @@ void CausesPane::refresh() {
     m_alerts->setAlerts(alerts);
     const auto isForced = [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::heuristic || cause.kind == view::Cause::Kind::damage; };
     m_head->setTitle(!causes.empty() && counters.stuck == 0 && std::ranges::all_of(causes, isForced) ? tr("To review") : tr("Stuck"));
-    // A look into the past is no end of a cause, and half of a past looks like many of them after a start.
-    if (m_context.feed->actable() && !m_context.feed->reading()) m_last.see(view, causes, now);
     m_stuck->setText(feed::stuckText(view, causes, now));
     showCards(causes, now);
     if (causes.empty()) showNothing(now);
@@ -354,18 +352,9 @@ void CausesPane::leaveStanding(Entry& entry, bool last) {
     }
 }
 
-// Most payments come and go between two looks at the card: all that there are tell whether they waited.
-void CausesPane::countLast(std::int64_t now) {
-    if (!m_last.toCount()) return;
-    if (m_counting == m_last.version() && !m_scan.stop_requested()) return;  // on a busy machine it takes longer than from one look to the next
-    m_scan.request_stop();
-    m_counting = m_last.version();
-    m_scan = m_context.executor->scan<WhoWaited>(
-        this, [count = m_last.counting(m_context.feed->view(), now)](const std::stop_token& stop, const auto& tell) { tell(count(stop)); },
-        [this, now, version = m_last.version()](WhoWaited waited) {
-            m_counting.reset();
-            if (m_last.version() == version && m_last.take(std::move(waited), now)) refresh();
-        });
+void CausesPane::setLastIncident(const QString& sentence, std::int64_t untilHlc) {
+    m_lastIncidentEndHlc = untilHlc;
+    if (std::exchange(m_lastIncident, sentence) != sentence) refresh();
 }
 
 void CausesPane::showNothing(std::int64_t now) {
@@ -373,11 +362,8 @@ void CausesPane::showNothing(std::int64_t now) {
     const std::int64_t oldest = view.oldest_in_doubt_ns(now);
     const bool past = m_context.feed->isPast();
     QString words = oldest > 0 ? tr("Oldest in doubt: %1.").arg(feed::ageText(oldest)) : past ? tr("No payments were in doubt.") : tr("No payments are in doubt.");
-    if (m_context.feed->actable()) countLast(now);
-    const bool delivered = m_last.wasOver(now);
-    if (delivered) words += u'\n' + m_last.words(m_context.feed->liveHlc(), m_context.session->zone());
-    if (delivered && m_rejected > 0) words += u' ' + feed::counted(m_rejected, tr("1 payment was rejected."), tr("%1 payments were rejected."));
-    const bool opens = delivered && !m_last.filter(m_context.feed->liveHlc(), m_context.session->zone()).isEmpty();
+    const bool opens = !m_lastIncident.isEmpty() && m_lastIncidentEndHlc <= now;
+    if (opens) words += u'\n' + m_lastIncident;
     if (!opens) widgets::restFocus(m_open);
     m_open->setVisible(opens);
     if (const QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty()) {

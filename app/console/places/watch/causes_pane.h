@@ -6,12 +6,9 @@
 #include <QWidget>
 #include <map>
 #include <memory>
-#include <optional>
-#include <stop_token>
 #include <vector>
 
 #include "feed/stream/place.h"
-#include "places/watch/last_incident.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/fwd.h"
 
@@ -27,15 +24,12 @@ class CausesPane : public QWidget {
     Q_OBJECT
   public:
     explicit CausesPane(const feed::Context& context, QWidget* parent = nullptr);
-    ~CausesPane() override { m_scan.request_stop(); }
     void refresh();
     void setAlerted(const QString& key);  // the cause in the alert bar; its card is expanded unless the operator selects another
     int causes() const { return static_cast<int>(m_entries.size()); }
     // The height that shows every cause. It does not shrink during an incident, so the panes below do not move back and forth.
     int neededHeight() const { return m_neededHeight; }
-    const LastIncident& lastIncident() const { return m_last; }
-    void goOnWith(const LastIncident& last) { m_last = last; }
-    void setRejected(quint64 payments) { m_rejected = payments; }  // in the last incident
+    void setLastIncident(const QString& sentence, std::int64_t untilHlc);  // It is shown while nothing is stuck.
 
   signals:
     void filterWanted(const QString& filter);
@@ -63,22 +57,19 @@ class CausesPane : public QWidget {
     static void leaveStanding(Entry& entry, bool last);
     void showNothing(std::int64_t now);
     widgets::CountRow* addCounter(theme::Glyph glyph, const QString& words, const QString& filter);
-    void countLast(std::int64_t now);
     feed::Context m_context;
     widgets::PaneHead* m_head;
     widgets::EmptyState* m_empty;
     QScrollArea* m_scroll;
     QWidget *m_body, *m_counters;
-    QPushButton* m_open;      // the last cause's payments
+    QPushButton* m_open;
     QVBoxLayout *m_list, *m_rows;
     FiringAlerts* m_alerts;
     std::map<QString, Entry> m_entries;
     int m_neededHeight = 0;
     QString m_selected, m_alerted;
-    quint64 m_rejected = 0;
-    LastIncident m_last;
-    std::stop_source m_scan;
-    std::optional<std::uint64_t> m_counting;  // the version of `m_last` whose payments are being counted
+    QString m_lastIncident;
+    std::int64_t m_lastIncidentEndHlc = 0;
     widgets::CountRow *m_stuck, *m_waiting, *m_undelivered, *m_pastDue;
 };
 

@@ -4,6 +4,7 @@
 #include <QVBoxLayout>
 
 #include "alerts/rules/built_in.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/watch/impact_rows.h"
 #include "ui/theme/metrics.h"
@@ -33,7 +34,7 @@ void ImpactPane::setRoomy(bool roomy) {
     showReading();
 }
 
-// A healthy cluster is not asked, except for the last payments of an incident that has just ended.
+// A healthy cluster is asked only once, and for the last payments of an incident that has just ended.
 void ImpactPane::refresh() {
     constexpr std::int64_t settling_ns = 30'000'000'000;
     const std::int64_t now = m_context.feed->liveHlc();
@@ -43,7 +44,8 @@ void ImpactPane::refresh() {
     }
     const auto& reading = m_reader.reading();
     const bool lasts = reading && !reading->incidents.empty() && reading->incidents.front().until_hlc == 0;
-    if (m_roomy && parentWidget()->isVisible() && (lasts || now - m_troubleHlc < settling_ns)) m_reader.read();
+    const bool first = !reading && m_reader.problem().isEmpty();
+    if (parentWidget()->isVisible() && (first || lasts || now - m_troubleHlc < settling_ns)) m_reader.read();
     showReading();
 }
 
@@ -59,7 +61,9 @@ void ImpactPane::showReading() {
                       : last->until_hlc == 0        ? tr("since %1").arg(time(last->from_hlc))
                                                     : tr("%1 to %2").arg(time(last->from_hlc), time(last->until_hlc)));
     m_rows->setFigures(reading->figures);
-    emit rejectedCounted(reading->figures.range.impact.rejected.count);
+    const QString causes = feed::localized(report::causes_text(*last));
+    const QString sentence = tr("Last incident, %1 to %2: %3.").arg(time(last->from_hlc), time(last->until_hlc), causes);
+    emit lastIncidentRead(last->until_hlc == 0 ? QString() : sentence, last->until_hlc);
 }
 
 }  // namespace indoubt::console::watch

@@ -17,7 +17,7 @@ class ImpactPane : public QWidget {
     void setRoomy(bool roomy);  // Without room, it stays hidden.
 
   signals:
-    void rejectedCounted(quint64 payments);
+    void lastIncidentRead(const QString& sentence, std::int64_t untilHlc);  // The sentence is empty unless the incident has ended.
 
   private:
     void refresh();

@@ -108,7 +108,7 @@ QWidget* WatchPlace::makeOverview() {
     m_trouble = new QWidget(page);
     m_causes = new CausesPane(context(), m_trouble);
     m_impact = new ImpactPane(context(), m_trouble);
-    connect(m_impact, &ImpactPane::rejectedCounted, m_causes, &CausesPane::setRejected);
+    connect(m_impact, &ImpactPane::lastIncidentRead, m_causes, &CausesPane::setLastIncident);
     auto* troubleRow = theme::tight<QHBoxLayout>(m_trouble);
     auto* troubleColumn = new QVBoxLayout;
     troubleColumn->addWidget(m_causes, 1);
@@ -141,8 +141,6 @@ QWidget* WatchPlace::makeOverview() {
 }
 
 bool WatchPlace::acknowledged(const view::Cause& cause) { return m_acknowledgements->has(cause); }
-const LastIncident& WatchPlace::lastIncident() const { return m_causes->lastIncident(); }
-void WatchPlace::goOnWith(const LastIncident& last) { m_causes->goOnWith(last); }
 
 void WatchPlace::openPage(Page page) { m_pages->setCurrentIndex(page); }
 WatchPlace::Page WatchPlace::page() const { return static_cast<Page>(m_pages->currentIndex()); }

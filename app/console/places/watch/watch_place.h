@@ -22,7 +22,6 @@ class DayPage;
 class FlowPane;
 class ImpactPane;
 class IncidentsPage;
-class LastIncident;
 class PaymentsPane;
 class RulesPage;
 class SubscriptionsPage;
@@ -44,8 +43,6 @@ class WatchPlace : public feed::Place {
     bool acknowledged(const view::Cause& cause);
 
     // What was wrong last, as far as it was seen here: the place that comes after this one goes on with it.
-    const LastIncident& lastIncident() const;
-    void goOnWith(const LastIncident& last);
 
     enum Page { Payments, Alerts, Incidents, Rules, Day, Subscriptions, File };
     void openPage(Page page);

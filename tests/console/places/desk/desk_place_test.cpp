@@ -152,25 +152,6 @@ class DeskPlaceTest : public QObject {
         QCOMPARE(other.feed->view().counters(other.feed->nowHlc()).not_delivered, 0u);
     }
 
-    void a_look_into_the_past_is_not_remembered_as_the_end_of_a_cause() {
-        auto made = undetermined();
-        Fed fed(*made);
-        watch::CausesPane pane(fed.context(), nullptr);
-        fed.feed->pause();
-        QTRY_VERIFY(fed.feed->isPast());
-        pane.refresh();
-        QCOMPARE(pane.causes(), 1);
-        made->restart("T");
-        made->passMs(3000);
-        fed.feed->inject(made->takeEvents());
-        QTRY_VERIFY(!fed.feed->newest().find(made->xid())->open());
-        fed.feed->setLive();
-        QTRY_VERIFY(!fed.payment()->open());
-        pane.refresh();
-        QCOMPARE(pane.causes(), 0);
-        for (const auto* label : pane.findChildren<QLabel*>()) QVERIFY2(!label->text().contains(QStringLiteral("Last cause")), qPrintable(label->text()));
-    }
-
     // The diagram's head, the tab and the list count the same events, those of a node that befell the payment included.
     void head_and_tab_say_one_number_of_events() {
         auto made = undetermined();
@@ -237,7 +218,7 @@ class DeskPlaceTest : public QObject {
         QTRY_COMPARE(cards(), 0);
         for (auto* pane : {static_cast<QWidget*>(&watching), static_cast<QWidget*>(&place)})
             for (const auto* label : pane->findChildren<QLabel*>())
-                QVERIFY2(!label->text().contains(QStringLiteral("down since")) && !label->text().contains(QStringLiteral("Last cause")), qPrintable(label->text()));
+                QVERIFY2(!label->text().contains(QStringLiteral("down since")), qPrintable(label->text()));
         fed.feed->setLive();
         QTRY_VERIFY(fed.feed->isLive() && fed.payment());
         watching.refresh();

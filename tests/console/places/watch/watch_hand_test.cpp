@@ -12,7 +12,6 @@
 #include "places/watch/payments_model.h"
 #include "places/watch/payments_pane.h"
 #include "places/watch/watch_place.h"
-#include "service/alike.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/alert_bar.h"
@@ -110,30 +109,6 @@ class WatchHandTest : public QObject {
         QCOMPARE(model->xidAt(0), s.xid(3));
         QVERIFY(!more->isVisible());
         QCOMPARE(head->remark(), QStringLiteral("live, newest first"));
-    }
-
-    void open_finds_the_payment_that_is_meant_where_short_ids_are_alike() {
-        const auto alike = alike_when_short(2);
-        Script s = today();
-        s.commit(s.xid(alike[0]), s.payment("INV-1"));
-        const auto pay = s.payment("INV-2");
-        const base::Xid stuck = s.xid(alike[1]);
-        crashUndecided(s, stuck, pay);
-        Open watch(s);
-        QTRY_COMPARE(watch.pane->causes(), 1);
-        s.wait_ns(20 * second);  // longer than the test has run, because the console's clock advances from the last event
-        s.restart(s.T);
-        for (const auto node : {s.A, s.B, s.C})
-            s.take_abort(stuck, pay, node, s.send_decision(stuck, node, MessageKind::abort, false, true));
-        watch.hear();
-        watch.look();
-        QCOMPARE(watch.pane->causes(), 0);
-        auto* open = watch.place.findChild<QAbstractButton*>(QStringLiteral("openLastCause"));
-        QVERIFY(open && open->isVisible());
-        QTest::mouseClick(open, Qt::LeftButton);
-        auto* model = watch.place.payments()->model();
-        QTRY_COMPARE(model->rowCount(), 1);
-        QCOMPARE(model->xidAt(0), stuck);
     }
 
     // A slow node has recovered, so no action is needed.

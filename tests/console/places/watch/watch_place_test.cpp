@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Watch as a person meets it in an incident: the counters stay whole, the last cause opens its payments, hidden columns are said.
+// Watch as a person meets it in an incident: the counters stay whole, hidden columns are said.
 #include <QAbstractButton>
 #include <QMenu>
 #include <QScrollArea>
@@ -99,43 +99,6 @@ class WatchPlaceTest : public QObject {
         QTRY_COMPARE(alert->text().trimmed(), QStringLiteral("No alerts."));
         tests::drainEvents();
         QCOMPARE(top("watchSplit"), before);
-    }
-
-    void the_last_cause_opens_its_payments() {
-        auto made = std::make_unique<DeskCase>();
-        made->pay("INV-2040");
-        made->fault("T", "crash before force COMMIT at T");
-        made->pay("INV-2041");
-        made->passMs(3000);
-        const base::Xid stuck = made->xid();
-        Surroundings all;
-        show(all, *made);
-        watch::WatchPlace place(all.context());
-        place.resize(1368, 828);
-        place.show();
-        place.activate();
-        auto* pane = place.findChild<watch::CausesPane*>();
-        auto* open = place.findChild<QAbstractButton*>(QStringLiteral("openLastCause"));
-        QTRY_COMPARE(pane->causes(), 1);
-        QVERIFY(!open->isVisible());
-        made->passMs(20'000);  // longer than this took to look at: the console's clock runs on from the last event
-        made->restart("T");
-        made->passMs(3000);
-        show(all, *made);
-        QTRY_VERIFY(!all.feed->newest().find(stuck)->open());
-        pane->refresh();
-        QCOMPARE(pane->causes(), 0);
-        QVERIFY(open->isVisible());
-        QCOMPARE(open->visibleRegion().boundingRect(), open->rect());
-        QTest::mouseClick(open, Qt::LeftButton);
-        auto* model = place.payments()->model();
-        QTRY_COMPARE(model->rowCount(), 1);
-        QCOMPARE(model->xidAt(0), stuck);
-        place.payments()->setFilter({});
-        QTRY_COMPARE(model->rowCount(), 2);
-        open->setFocus();
-        QTest::keyClick(open, Qt::Key_Space);
-        QTRY_COMPARE(model->rowCount(), 1);
     }
 
     // A number that opens another number of payments is no number: each counter and each card, whatever goes wrong beside it.
