@@ -20,12 +20,15 @@ from decimal import Decimal
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
+from accounts.end_to_end.stores import ServiceStore
+from hosts.guards_test import fake_time, replace_text
 from hosts.harness import Cluster
 from hosts.network import Namespaces
 from hosts.workload import DAEMON_OPTIONS, Transfer, pay
 from service.subscriptions.end_to_end_test import MonitoredDaemon
 from support.cases import report, run_parts
 from support.checks import equal, eventually, matches
+from support.ports import free_port
 from support.requirements import require, skip
 from support.webhook import Webhook
 
@@ -47,6 +50,11 @@ class Site(MonitoredDaemon):
         self.restart()
 
 
+class ShortTimeout(Site):
+    """Payments abort before they count as stuck."""
+    fixed_options = *MonitoredDaemon.fixed_options, *DAEMON_OPTIONS, "--prepare-timeout-ms", 1200
+
+
 class SmallDisk(Site):
     def set_up(self):
         if os.environ.get("INDOUBT_ISOLATED_PID") != str(os.getpid()):
@@ -64,6 +72,19 @@ class SmallDisk(Site):
     def close(self):
         if os.path.ismount(self.directory / "disk"):
             subprocess.run(["umount", "--lazy", self.disk], check=True)
+        super().close()
+
+
+class ExternalBank(Site):
+    def set_up(self):
+        self.store = ServiceStore("B", self.directory / "accounts.sqlite", free_port())
+        self.store.start()
+        self.store.open_accounts()
+        self.options = ("--accounts", f"B=grpc://127.0.0.1:{self.store.port}")
+        super().set_up()
+
+    def close(self):
+        self.store.kill()
         super().close()
 
 
@@ -94,6 +115,17 @@ class Hosts(Cluster):
         for host in self.hosts.values():
             host.stop()
             host.start()
+        self.wait_until_healthy()
+
+
+class AdjustableClock(Hosts):
+    def start(self):
+        require("faketime")
+        super().start()
+        self.offset = self.directory / "offset"
+        self.offset.write_text("+0\n")
+        self.hosts["h3"].stop()
+        self.hosts["h3"].start(environment=fake_time(FAKETIME_TIMESTAMP_FILE=str(self.offset), FAKETIME_CACHE_DURATION="1"))
         self.wait_until_healthy()
 
 
@@ -203,6 +235,20 @@ def a_short_certificate(cluster):
     cluster.json("cluster", "renew", cluster.folder, "--days", 100)
 
 
+@contextmanager
+def a_fast_clock(cluster):
+    replace_text(cluster.offset, "+1.5\n")
+    yield
+    replace_text(cluster.offset, "+0\n")
+
+
+@contextmanager
+def a_killed_service(site):
+    site.store.kill()
+    yield
+    site.store.start()
+
+
 @dataclass
 class Trouble:
     __name__ = property(lambda self: self.name)
@@ -242,7 +288,7 @@ class Trouble:
             return equal(site.json("report", "list")["incidents"], earlier)
         incident, = eventually(lambda: (rows := site.json("report", "list")["incidents"]) and rows[0]["until"] and rows)
         time.sleep(1)  # The period ends on a whole second.
-        period = "--since", incident["from"], "--until", time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+        period = "--since", incident["report_since"], "--until", time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
         impact = site.json("report", "incident", *period)["impact"]
         report(f"{fired['detail']}: {impact}")
         equal(impact["stuck"]["payments"], 0)
@@ -366,8 +412,12 @@ if __name__ == "__main__":
                            Trouble("full_disk", fault("full disk at B", "node", "restart", "B"), "node-down.B", "is down.*disk", harm="aborted"),
                            Trouble("suspended", node("pause", "B", "resume"), "node-suspended.B", "is suspended", harm="aborted"),
                            Trouble("lost_decisions", fault("drop COMMIT from T to B always"), "no-answer.B", "has not reached Banque du Lac", harm="delayed"),
+                           Trouble("silent_link", fault("drop ANY from T to B always"), "no-answer.B", "Banque du Lac", harm="aborted"),
                            Trouble("history_lag", a_locked_history, "history-lag.cluster", "history is .* behind", "warning", "none")]),
               disk=(SmallDisk, [Trouble("disk_reserve", a_filled_disk, "disk-full.cluster", "less than its reserve", harm="rejected", also=("disk-space",))]),
+              timeouts=(ShortTimeout, [Trouble("failing_commits", fault("drop PREPARE from T to C always"), "failing-commits.cluster", "payments failed", harm="aborted")]),
+              accounts=(ExternalBank, [Trouble("external_accounts", a_killed_service, "external-accounts.B", "accounts", harm="aborted")]),
+              clock=(AdjustableClock, [Trouble("wrong_clock", a_fast_clock, "clock.h3", r"clock that differs .* by 1\d{3} ms", "warning", "none")]),
               hosts=(Hosts, [Trouble("etcd_down", ETCD(3), "etcd.cluster", "no host can use etcd", harm="rejected", exact=False, also=("etcd", "no-answer", "node-down")),
                              Trouble("etcd_member", ETCD(1), "etcd-member.cluster", "an etcd member is unhealthy", "warning", "none", 3600),
                              Trouble("certificate", a_short_certificate, "certificate.h2", "expires within", "warning", "none")]),

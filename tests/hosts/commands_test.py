@@ -84,7 +84,7 @@ def demo_survives_a_renewal_and_a_killed_host(cluster):
     os.kill(ready["hosts"][2]["pid"], signal.SIGKILL)
     demo.wait_for_line("h3 has stopped")
     demo.wait_for_line("Restarted h3")
-    expect(cluster, file, 0, {("h1", "certificate"): "warning: expires on", ("h3", "nodes"): "ok:", ("h3", "links"): "ok:"})
+    expect(cluster, file, 0, {("h1", "certificate"): "warning: h1 has a certificate that expires within 10 days", ("h3", "nodes"): "ok:", ("h3", "links"): "ok:"})
 
     assert demo.stop() == 0
     assert not processes_in(file.parent) and not file.parent.exists()

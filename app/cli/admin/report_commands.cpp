@@ -16,6 +16,7 @@
 #include "cli/common/json.h"
 #include "cli/common/report_file.h"
 #include "cli/common/time_given.h"
+#include "view/fold/written_time.h"
 
 namespace indoubt::cli {
 
@@ -145,6 +146,9 @@ void print_incidents(const summary::RangeSummary& found) {
     if (found.incident_count > found.incidents.size())
         say("Showing the newest {} of {}. Use --until for older ones.\n", count_text(found.incidents.size()),
             count_text(found.incident_count));
+    const summary::Span newest = report::span_of(found.incidents.back(), std::numeric_limits<std::int64_t>::max());
+    say("\nThe report on the newest: indoubtctl report incident --since {}{}\n", view::utc_text(newest.from_hlc),
+        found.incidents.back().until_hlc == 0 ? "" : " --until " + view::utc_text(newest.until_hlc));
 }
 
 void list_past_incidents(Context& context, const ReportOptions& options) {

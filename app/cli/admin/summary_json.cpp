@@ -7,6 +7,7 @@
 #include "cli/common/completeness.h"
 #include "cli/common/json.h"
 #include "client/report/day_document.h"
+#include "client/report/incident.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::cli {
@@ -138,6 +139,7 @@ Json incidents_json(const summary::RangeSummary& found) {
     for (auto one = found.incidents.rbegin(); one != found.incidents.rend(); ++one)
         incidents.push_back({{"from", instant_or_null(one->from_hlc)},
                              {"until", instant_or_null(one->until_hlc)},
+                             {"report_since", instant_or_null(report::span_of(*one, 0).from_hlc)},
                              {"causes", list_of(one->causes, past_cause_json)},
                              {"cause_count", one->cause_count}});
     return {{"incidents", incidents}, {"matched", found.incident_count}, {"complete_until", to_json(found.complete_until)}};

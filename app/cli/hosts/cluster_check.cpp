@@ -3,10 +3,12 @@
 #include <array>
 #include <future>
 
+#include "alerts/rules/built_in.h"
 #include "cli/common/render.h"
 #include "cli/hosts/cluster_commands.h"
 #include "cli/hosts/findings.h"
 #include "net/hosts/file_names.h"
+#include "view/fold/causes/rejections.h"
 
 namespace indoubt::cli {
 namespace health {
@@ -71,6 +73,9 @@ Observations observe(Context& context, const hosts::ClusterFile& cluster, const 
     if (const auto info = client ? (*client)->info() : client.error()) {
         seen.hosts = info->hosts;
         seen.nodes = info->nodes;
+        if (const auto wrong = (*client)->rules().what_is_wrong())
+            for (const view::Cause& cause : wrong->causes)
+                if (!cause.over()) seen.alerts[rules::alert_name(cause)] = view::text_at_the_door(wrong->known, cause);
     } else {
         seen.status_problem = info.error().message;
     }

@@ -13,11 +13,26 @@
 namespace indoubt::cli::health {
 namespace {
 
+Status status_of(const rules::Finding& found) { return found.blocks ? Status::failed : Status::warning; }
+
+// A probe sees a renewed certificate before the gateway does, and also sees it without a gateway.
+rules::Findings model_findings(const hosts::ClusterFile& cluster, const Observations& seen) {
+    std::vector<view::HostFacts> all = seen.hosts;
+    for (const hosts::HostEntry& host : cluster.hosts) {
+        auto facts = std::ranges::find(all, host.name, &view::HostFacts::name);
+        if (facts == all.end()) facts = all.insert(all.end(), {.name = host.name});
+        const security::TlsProbe& probe = seen.probes.at(host.service_address());
+        if (probe.expires_ns != 0 || !facts->reachable) facts->certificate_expires_ns = probe.expires_ns;
+        if (!facts->reachable && facts->problem.empty()) facts->problem = probe.problem;
+    }
+    return rules::findings_of_hosts(all, seen.nodes, seen.now_ns);
+}
+
 // The findings about one host.
 class HostFindings {
   public:
-    HostFindings(const hosts::HostEntry& host, const Observations& seen, std::vector<Finding>& findings)
-        : m_host(host), m_seen(seen), m_probe(seen.probes.at(host.service_address())), m_findings(findings) {
+    HostFindings(const hosts::HostEntry& host, const Observations& seen, const rules::Findings& model, std::vector<Finding>& findings)
+        : m_host(host), m_seen(seen), m_model(model), m_probe(seen.probes.at(host.service_address())), m_findings(findings) {
         const auto found = std::ranges::find(seen.hosts, host.name, &view::HostFacts::name);
         if (found != seen.hosts.end()) m_facts = &*found;
     }
@@ -38,7 +53,7 @@ class HostFindings {
         const auto lag = m_facts->mirror_lag_records;
         from_model("mirrors", rules::checks::mirror_lag,
                    lag == 0 ? "up to date" : fmt::format("{} record{} behind", lag, lag == 1 ? "" : "s"));
-        if (uses_etcd) verdict("etcd", m_facts->etcd_problem, "connected");
+        if (uses_etcd) from_model("etcd", rules::checks::etcd, "connected");
     }
 
   private:
@@ -50,14 +65,7 @@ class HostFindings {
 
     void connection() {
         if (!m_facts && !m_seen.status_problem) return add("host", Status::failed, "it is not in the gateway's cluster file");
-        if (m_facts && !m_facts->reachable) {
-            const Text& cause = m_facts->problem.empty() ? m_probe.problem : m_facts->problem;
-            const auto since = m_facts->unreachable_since_ns;
-            return add("host", Status::failed,
-                       "unreachable from the gateway" + (since == 0 ? "" : " since " + security::validity_text(since)) +
-                           (cause.empty() ? "" : ": " + cause.english()));
-        }
-        if (m_facts && !m_facts->problem.empty()) return add("host", Status::failed, m_facts->problem);
+        if (m_facts && add_found("host", rules::checks::host)) return;
         // A firewall may let this machine reach only the gateways.
         if (m_facts && !m_probe.problem.empty() && m_probe.expires_ns == 0)
             return add("host", Status::warning, "the gateway reaches it, but this machine does not: " + m_probe.problem.english());
@@ -67,12 +75,9 @@ class HostFindings {
     void certificate() {
         const std::int64_t expires_ns = m_probe.expires_ns == 0 && reported() ? m_facts->certificate_expires_ns : m_probe.expires_ns;
         if (expires_ns == 0) return add("certificate", Status::unknown, "the host did not present it");
-        const std::string date = security::validity_text(expires_ns), advice = "; replace it with `indoubtctl cluster renew`";
-        if (expires_ns <= m_seen.now_ns) return add("certificate", Status::failed, "expired on " + date + advice);
-        if (m_probe.expires_ns != 0 && !m_probe.problem.empty()) return add("certificate", Status::failed, m_probe.problem);
-        if (expires_ns - m_seen.now_ns < hosts::certificate_warning_ns)
-            return add("certificate", Status::warning, "expires on " + date + advice);
-        add("certificate", Status::ok, "valid until " + date);
+        if (expires_ns > m_seen.now_ns && m_probe.expires_ns != 0 && !m_probe.problem.empty())
+            return add("certificate", Status::failed, m_probe.problem);
+        from_model("certificate", rules::checks::certificate, "valid until " + security::validity_text(expires_ns));
     }
 
     void gateway() {
@@ -92,27 +97,32 @@ class HostFindings {
         if (m_findings.size() == before) add("nodes", Status::ok, "all up");
     }
 
-    // Reports what the health model has found at this host under one rule.
-    void from_model(const char* check, std::string_view rule, const std::string& otherwise) {
+    // Reports what the health model has found under one rule, at this host or at all of them. False if that is nothing.
+    bool add_found(const char* check, std::string_view rule) {
         const auto before = m_findings.size();
-        for (const rules::Finding& found : rules::findings_of_hosts(m_seen.hosts, m_seen.nodes, m_seen.now_ns))
-            if (found.rule == rule && found.host == m_host.name) add(check, found.blocks ? Status::failed : Status::warning, found.text);
-        if (m_findings.size() == before) add(check, Status::ok, otherwise);
+        for (const rules::Finding& found : m_model)
+            if (found.rule == rule && (found.host == m_host.name || found.host.empty())) add(check, status_of(found), found.text);
+        return m_findings.size() > before;
+    }
+    void from_model(const char* check, std::string_view rule, const std::string& otherwise) {
+        if (!add_found(check, rule)) add(check, Status::ok, otherwise);
     }
 
     const hosts::HostEntry& m_host;
     const Observations& m_seen;
+    const rules::Findings& m_model;
     const security::TlsProbe& m_probe;
     const view::HostFacts* m_facts = nullptr;
     std::vector<Finding>& m_findings;
 };
 
-Finding primary_finding(const Observations& seen) {
+Finding primary_finding(const Observations& seen, const rules::Findings& model) {
     if (seen.status_problem)
         return {"primary", "cluster", Status::failed, "no gateway reported the cluster's state: " + seen.status_problem->english()};
-    for (const view::HostFacts& host : seen.hosts)
-        if (host.primary && host.reachable) return {"primary", "cluster", Status::ok, host.name + " is the primary gateway"};
-    return {"primary", "cluster", Status::failed, "no primary gateway is reachable"};
+    if (const auto missing = std::ranges::find(model, rules::checks::no_primary, &rules::Finding::rule); missing != model.end())
+        return {"primary", "cluster", status_of(*missing), missing->text};
+    return {"primary", "cluster", Status::ok,
+            std::ranges::find_if(seen.hosts, &view::HostFacts::primary)->name + " is the primary gateway"};
 }
 
 Finding member_finding(const std::string& endpoint, const Observations& seen) {
@@ -128,11 +138,13 @@ Finding member_finding(const std::string& endpoint, const Observations& seen) {
 }  // namespace
 
 std::vector<Finding> evaluate(const hosts::ClusterFile& cluster, const Observations& seen) {
-    std::vector<Finding> findings{primary_finding(seen)};
-    for (const auto& host : cluster.hosts) HostFindings(host, seen, findings).add_all(!cluster.etcd_endpoints.empty());
+    const rules::Findings model = model_findings(cluster, seen);
+    std::vector<Finding> findings{primary_finding(seen, model)};
+    for (const auto& host : cluster.hosts) HostFindings(host, seen, model, findings).add_all(!cluster.etcd_endpoints.empty());
     for (const std::string& endpoint : cluster.etcd_endpoints) findings.push_back(member_finding(endpoint, seen));
     for (const rules::Finding& disk : rules::findings_of_disks(seen.nodes))
         findings.push_back({"disk", disk.subject, disk.rule == rules::checks::disk_full ? Status::failed : Status::warning, disk.text});
+    for (const auto& [name, text] : seen.alerts) findings.push_back({"alerts", name, Status::warning, text});
     return findings;
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Turns what `cluster check` observed into findings. No I/O.
+// Lists the findings of the health model by host and check, and adds what only the probes of `cluster check` can see. No I/O.
 #pragma once
 #include <map>
 #include <optional>
@@ -25,6 +25,7 @@ struct Observations {
     std::optional<Text> status_problem;                            // why no gateway reported the facts below
     std::vector<view::HostFacts> hosts;
     std::vector<view::NodeFacts> nodes;
+    std::map<std::string, Text> alerts;  // by name; all that `alerts` lists
 };
 
 std::vector<Finding> evaluate(const hosts::ClusterFile& cluster, const Observations& seen);

@@ -35,11 +35,14 @@ void add_primary(Findings& found, const std::vector<view::HostFacts>& all) {
     const auto primary = std::ranges::find_if(all, &view::HostFacts::primary);
     if (all.empty() || (primary != all.end() && primary->reachable)) return;
     if (primary == all.end())
-        found.push_back({checks::no_primary, whole_cluster, msg("no gateway is the primary, so all payments are rejected")});
+        found.push_back({checks::no_primary, whole_cluster, msg("no gateway is the primary, so all payments are rejected"), 0, {}, true});
     else
-        found.push_back({checks::no_primary, whole_cluster,
+        found.push_back({checks::no_primary,
+                         whole_cluster,
                          msg("the primary gateway %1 is unreachable, so all payments are rejected", primary->name),
-                         primary->unreachable_since_ns});
+                         primary->unreachable_since_ns,
+                         {},
+                         true});
 }
 
 // A failure of etcd itself is one finding, and not one for each host.
@@ -52,13 +55,17 @@ void add_etcd(Findings& found, const std::vector<view::HostFacts>& all) {
         ++reachable;
         if (members.empty()) members = host.etcd_members_problem;
         if (!host.etcd_problem.empty())
-            failing.push_back({checks::etcd, host.name, msg("%1 cannot use etcd: %2", host.name, host.etcd_problem), 0, host.name});
+            failing.push_back({checks::etcd, host.name, msg("%1 cannot use etcd: %2", host.name, host.etcd_problem), 0, host.name, true});
     }
     if (failing.empty() && !members.empty())
         found.push_back({checks::etcd_member, whole_cluster, msg("an etcd member is unhealthy: %1", members)});
     if (failing.size() < 2 || failing.size() < reachable) return void(found.insert(found.end(), failing.begin(), failing.end()));
-    found.push_back({checks::etcd, whole_cluster,
-                     msg("no host can use etcd: %1", std::ranges::find_if(all, &view::HostFacts::reachable)->etcd_problem)});
+    found.push_back({checks::etcd,
+                     whole_cluster,
+                     msg("no host can use etcd: %1", std::ranges::find_if(all, &view::HostFacts::reachable)->etcd_problem),
+                     0,
+                     {},
+                     true});
 }
 
 void add_host(Findings& found, const view::HostFacts& host, const std::vector<view::NodeFacts>& nodes, std::int64_t now_ns) {
@@ -66,7 +73,7 @@ void add_host(Findings& found, const view::HostFacts& host, const std::vector<vi
     const auto add = [&](std::string_view rule, Text text, bool blocks = false) {
         if (!text.empty()) found.push_back({rule, host.name, std::move(text), 0, host.name, blocks});
     };
-    add(checks::certificate, certificate_warning(host, now_ns));
+    add(checks::certificate, certificate_warning(host, now_ns), host.certificate_expires_ns <= now_ns);
     if (!host.reachable) return;
     if (const std::int64_t offset = std::abs(host.clock_offset_ns); offset > hosts::clock_offset_max_ns / 2)
         add(checks::clock, msg("%1 has a clock that differs from the gateway's by %2 ms", host.name, offset / 1'000'000),
@@ -118,7 +125,7 @@ Findings findings_of_hosts(const std::vector<view::HostFacts>& all, const std::v
         if (host.reachable) continue;
         const Text text = unreachable_host_text(host, nodes);
         found.push_back({checks::host, host.name, host.problem.empty() ? text : msg("%1: %2", text, host.problem),
-                         host.unreachable_since_ns, host.name});
+                         host.unreachable_since_ns, host.name, true});
     }
     add_etcd(found, all);
     for (const auto& host : all) add_host(found, host, nodes, now_ns);
