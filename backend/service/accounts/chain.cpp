@@ -26,15 +26,20 @@ bool aborted(const view::Transaction& payment) { return outcome_of(payment) == e
 
 using PaymentFits = std::function<bool(const events::Payment&)>;
 
-// The matching payments, oldest first. The filter must select at least those.
-Result<std::vector<view::TransactionPtr>> in_the_history(Host& host, const view::Filter& filter, const PaymentFits& fits) {
+// The matching payments, oldest first. The filter must select at least those, and each of them moves money at one of `banks`. Without
+// `banks`, the search is for the one payment that is not aborted, so the banks of that payment suffice once it is found.
+Result<std::vector<view::TransactionPtr>> in_the_history(Host& host, const view::Filter& filter, const PaymentFits& fits,
+                                                         std::set<NodeId> banks) {
     std::vector<view::TransactionPtr> found;
     const auto until = host.clock().now() + chain_most;
     const auto too_late = [&] { return host.clock().now() >= until; };
-    const auto searched = search_history(host, filter, too_late, [&](view::TransactionPtr one) {
-        if (one->payment && !one->duplicates_another() && fits(*one->payment)) found.push_back(std::move(one));
+    const auto take = [&](view::TransactionPtr one) {
+        if (!one->payment || one->duplicates_another() || !fits(*one->payment)) return true;
+        if (banks.empty() && !aborted(*one)) banks = chain_banks(*one->payment);
+        found.push_back(std::move(one));
         return true;
-    });
+    };
+    const auto searched = search_history(host, filter, too_late, take, banks);
     if (!searched) return searched.error();
     std::ranges::reverse(found);
     return found;
@@ -55,12 +60,13 @@ std::int64_t follow_ups_since(const view::Transaction& payment, std::int64_t fro
 }
 
 // The follow-ups of the payments with these keys, oldest first. The hub answers if it has every payment from `since_hlc` on.
-Result<std::vector<view::TransactionPtr>> continuing(Host& host, const std::set<std::string>& keys, std::int64_t since_hlc) {
+Result<std::vector<view::TransactionPtr>> continuing(Host& host, const std::set<std::string>& keys, const std::set<NodeId>& banks,
+                                                     std::int64_t since_hlc) {
     if (keys.empty()) return std::vector<view::TransactionPtr>();
     const auto follows = [&](const events::Payment& payment) { return !payment.follows.empty() && keys.contains(payment.follows); };
     if (const view::View seen = host.hub().snapshot(); seen.omitted_hlc() < since_hlc && seen.gaps() == 0)
         return in_the_view(seen, follows);
-    return in_the_history(host, view::following(keys), follows);
+    return in_the_history(host, view::following(keys), follows, banks);
 }
 
 Result<view::TransactionPtr> payment_by_xid(Host& host, const Xid& xid) {
@@ -82,6 +88,17 @@ events::Outcome outcome_of(const view::Transaction& payment) {
         default:
             return payment.decision_durable ? payment.decision : events::Outcome::none;  // a crash may still undo it
     }
+}
+
+std::set<NodeId> chain_banks(const events::Payment& payment) {
+    std::set<NodeId> all, of_parties;
+    for (const events::Leg& leg : payment.legs) {
+        if (!leg.moves_money()) continue;
+        all.insert(leg.node);
+        if (leg.account == payment.debtor.account || leg.account == payment.creditor.account || types::is_reserved(leg))
+            of_parties.insert(leg.node);
+    }
+    return of_parties.empty() ? all : of_parties;
 }
 
 bool is_misbooked(const events::ClusterShape& shape, const view::Transaction& payment) {
@@ -120,7 +137,7 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
     const view::View now = host.hub().snapshot();
     auto found = in_the_view(now, has_key);
     if (std::ranges::all_of(found, [&](const auto& one) { return aborted(*one) || !now.seen_records(one->xid).begin; })) {
-        auto all = in_the_history(host, view::with_reference(key), has_key);
+        auto all = in_the_history(host, view::with_reference(key), has_key, {});
         if (!all) return all.error();
         found = std::move(all).value();
     }
@@ -131,13 +148,14 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
 
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::Transaction& payment, std::int64_t from_ns) {
     const std::int64_t since_hlc = follow_ups_since(payment, from_ns);
-    auto found = continuing(host, {payment.payment->idempotency_key}, since_hlc);
+    const std::set<NodeId> banks = chain_banks(*payment.payment);
+    auto found = continuing(host, {payment.payment->idempotency_key}, banks, since_hlc);
     if (!found) return found;
     std::set<std::string> returnable;
     for (const auto& one : *found)
         if (!aborted(*one) && one->payment->type != types::return_type && std::ranges::none_of(one->payment->legs, types::is_reserved))
             returnable.insert(one->payment->idempotency_key);
-    const auto returns = continuing(host, returnable, since_hlc);
+    const auto returns = continuing(host, returnable, banks, since_hlc);
     if (!returns) return returns.error();
     found->insert(found->end(), returns->begin(), returns->end());
     return found;
@@ -158,12 +176,14 @@ Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::Transact
     for (std::size_t first = 0; first < authorisations.size(); first += chained_at_once) {
         const auto some = std::span(authorisations).subspan(first, std::min(chained_at_once, authorisations.size() - first));
         std::set<std::string> keys;
+        std::set<NodeId> banks;
         std::int64_t since_hlc = std::numeric_limits<std::int64_t>::max();
         for (const auto& one : some) {
             keys.insert(one->payment->idempotency_key);
+            banks.merge(chain_banks(*one->payment));
             since_hlc = std::min(since_hlc, follow_ups_since(*one, from_ns));
         }
-        auto follow_ups = continuing(host, keys, since_hlc);
+        auto follow_ups = continuing(host, keys, banks, since_hlc);
         if (!follow_ups) return follow_ups.error();
         std::erase_if(*follow_ups, [](const auto& next) { return outcome_of(*next) != events::Outcome::commit; });
         for (const auto& one : some)
@@ -189,7 +209,8 @@ Result<std::vector<ChainLink>> open_authorisations(Host& host, const view::Accou
     });
     // Without reserved money, only an authorisation that is not booked yet can be open, and the hub has it.
     if (!any_reserved) return still_open(host, in_the_view(seen, authorises), from_ns);
-    auto found = in_the_history(host, view::with_account(base::parts_of(account.account).number).with(reserving_filter()), authorises);
+    auto found = in_the_history(host, view::with_account(base::parts_of(account.account).number).with(reserving_filter()), authorises,
+                                {account.node});
     if (!found) return found.error();
     return still_open(host, std::move(found).value(), from_ns);
 }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Chains of related payments: an authorisation, its capture, and refunds. Every answer is exact, or UNAVAILABLE while the history is
-// incomplete. Recent payments are answered from the hub alone, so they do not depend on the read model. Call these on a worker. Internal to
-// operator.
+// Chains of related payments: an authorisation, its capture, and refunds. Every answer is exact, or UNAVAILABLE while the history of the
+// chain's banks is incomplete. Recent payments are answered from the hub alone, so they do not depend on the read model. Call these on a
+// worker. Internal to operator.
 #pragma once
+#include <set>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,9 @@ struct ChainLink {
 };
 
 events::Outcome outcome_of(const view::Transaction& payment);  // none: not decided yet
+
+// The banks whose logs show the payment's follow-ups: those at which it moves money of the payer, of the payee or of a reservation.
+std::set<NodeId> chain_banks(const events::Payment& payment);
 
 // A branch was forced against the decision and has not been compensated, so the accounts do not show what was decided.
 // In external accounts, forgetting the branch declares that it was corrected by hand.

@@ -38,7 +38,8 @@ Result<StatementCursor> statement_cursor(Host& host, const view::AccountRow& row
         return StatementCursor{view.last_hlc() + 1, view.account(row.node, row.account).value_or(row).posted_minor, 0,
                                node ? node->synced_lsn : 0};
     });
-    // The view also has records that are not on disk yet.
+    // The view also has records that are not on disk yet. A gateway waits for them in past_account(), which needs no other host.
+    if (!host.hosts().empty()) return cursor;
     if (const auto flushed = host.cut_logs(); !flushed) return flushed.error();
     return cursor;
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/history/past.h"
+#include "service/host/barrier.h"
 
 #include <algorithm>
 #include <utility>
@@ -86,7 +87,8 @@ PastTransaction find_payment(Host& host, const Xid& xid) {
     return past;
 }
 
-Result<> search_history(Host& host, const view::Filter& filter, const GivenUp& given_up, const read_model::VisitPayment& visit) {
+Result<> search_history(Host& host, const view::Filter& filter, const GivenUp& given_up, const read_model::VisitPayment& visit,
+                        const std::set<NodeId>& banks) {
     const auto failure = [&](const base::Error& error) {
         const bool late = given_up && given_up();
         return base::unavailable(late ? msg("the history search timed out; try again") : error.message);
@@ -95,7 +97,9 @@ Result<> search_history(Host& host, const view::Filter& filter, const GivenUp& g
     if (!reading) return failure(reading.error());
     const auto scanned = reading->scan({filter, filter_context(&reading->view(), reading->now_hlc())}, read_model::no_limit, visit);
     if (!scanned) return failure(scanned.error());
-    if (reading->has_every_payment()) return base::Ok{};
+    if (reading->has_every_payment() || (!banks.empty() && reading->has_payments_at(banks))) return base::Ok{};
+    for (const view::NodeRow& node : reading->view().nodes())
+        if (node.state == view::NodeState::unreachable && banks.contains(node.node)) return unreachable_error(node);
     if (reading->caught_up() && reading->complete_until().reason == view::CompleteUntil::Reason::unreadable_log)
         return base::unavailable(msg("the payment is not in memory, and %1; repair or restore that log", view::cause_text(reading->complete_until())));
     return base::unavailable(msg("the payment is not in memory, and %1; try again in a few seconds", view::cause_text(reading->complete_until())));

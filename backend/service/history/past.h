@@ -2,6 +2,7 @@
 // Lookups of payments that the hub may no longer have, in the logs and in the read model. On a worker.
 #pragma once
 #include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,6 +38,8 @@ inline view::FilterContext filter_context(const view::View* view, std::int64_t n
 using GivenUp = read_model::Cancelled;  // the caller no longer waits for the answer
 
 // Visits the matches in the whole history, newest first, until `visit` returns false. An error means that matches may have been missed.
-Result<> search_history(Host& host, const view::Filter& filter, const GivenUp& given_up, const read_model::VisitPayment& visit);
+// Unless `banks` is empty, only matches that move money at one of them count as missed. `visit` may add to that set.
+Result<> search_history(Host& host, const view::Filter& filter, const GivenUp& given_up, const read_model::VisitPayment& visit,
+                        const std::set<NodeId>& banks = {});
 
 }  // namespace indoubt::operators

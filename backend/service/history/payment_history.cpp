@@ -255,7 +255,9 @@ Result<> HistoryReading::open(const FollowerStatus& status, bool needs_actions, 
     else if (needs_actions && m_file_hlc < m_now_hlc - 1)
         m_complete_until = lag_of(status, m_file_hlc);
     m_caught_up = m_complete_until.exact();
-    m_has_every_payment = m_caught_up && status.coordinators_readable;
+    m_coordinators_readable = std::ranges::none_of(m_coordinators, [&](NodeId node) { return status.unreadable_logs.contains(node); });
+    m_has_every_payment = m_caught_up && m_coordinators_readable;
+    m_incomplete_nodes = status.unreadable_logs;
     if (!status.unreadable.exact()) m_complete_until = view::earlier_of(m_complete_until, status.unreadable);
     for (const view::NodeRow& node : m_view.nodes()) {
         if (node.state != view::NodeState::unreachable) continue;
@@ -263,8 +265,15 @@ Result<> HistoryReading::open(const FollowerStatus& status, bool needs_actions, 
                                         view::unreachable_text(node)};
         m_complete_until = view::earlier_of(m_complete_until, stale);
         m_has_every_payment = m_has_every_payment && !node.coordinator;
+        m_incomplete_nodes.insert(node.node);
     }
+    if (m_has_every_payment) m_incomplete_nodes.clear();  // The coordinators' logs make up for those of the banks.
     return base::Ok{};
+}
+
+bool HistoryReading::has_payments_at(const std::set<NodeId>& banks) const {
+    return m_caught_up && m_coordinators_readable &&
+           std::ranges::none_of(banks, [this](NodeId bank) { return m_incomplete_nodes.contains(bank); });
 }
 
 PaymentHistory::PaymentHistory(Host& host) : m_host(host) {}
@@ -308,6 +317,7 @@ Result<HistoryReading> PaymentHistory::read(Needs needs, const read_model::Cance
     HistoryReading reading;
     reading.m_now_hlc = hub.watermark();
     reading.m_view = hub.snapshot();
+    reading.m_coordinators = m_host.facts().shape.managers();
     reading.m_run = current();
     HistoryRun* const run = reading.m_run.get();
     const bool needs_actions = needs == Needs::actions;
@@ -346,6 +356,7 @@ Result<HistoryReading> PaymentHistory::read(Needs needs, const read_model::Cance
                                        msg("the service has not received the latest events yet")};
         reading.m_complete_until = view::earlier_of(reading.m_complete_until, late);
         reading.m_has_every_payment = false;
+        for (const auto& member : m_host.facts().shape.members) reading.m_incomplete_nodes.insert(member.node);
     }
     return reading;
 }

@@ -6,6 +6,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "storage/read_model/snapshot.h"
@@ -27,6 +28,10 @@ class HistoryReading {
     bool caught_up() const { return m_caught_up; }  // it lacks only what cannot be read from the logs
     // Every payment and its decision are known. Records of participants may be unreadable.
     bool has_every_payment() const { return m_has_every_payment; }
+    // Every payment that has moved money at one of these banks, or is prepared to, is known. A coordinator may be unreachable.
+    bool has_payments_at(const std::set<base::NodeId>& banks) const;
+    // If caught_up(): the nodes that are unreachable or whose logs cannot be read, unless every payment is known all the same.
+    const std::set<base::NodeId>& incomplete_nodes() const { return m_incomplete_nodes; }
 
     // From now on the live set has the facts of its payments, and scan() and count() list the rows of `scope`. Requests have no live set,
     // so the reading must have been made with Needs::actions.
@@ -55,6 +60,7 @@ class HistoryReading {
     base::Result<> open(const FollowerStatus& status, bool needs_actions, const read_model::Cancelled& cancelled);
     void report(const base::Error& error) const;
 
+    std::vector<base::NodeId> m_coordinators;
     std::shared_ptr<HistoryRun> m_run;  // null: the follower was never started
     std::uint64_t m_generation = 0;
     view::View m_view;
@@ -63,7 +69,8 @@ class HistoryReading {
     view::CompleteUntil m_complete_until;
     view::Scope m_scope = view::Scope::attempts;
     bool m_caught_up = false;
-    bool m_has_every_payment = false;
+    bool m_has_every_payment = false, m_coordinators_readable = false;
+    std::set<base::NodeId> m_incomplete_nodes;
     std::vector<view::TransactionPtr> m_live;
     std::optional<read_model::Snapshot> m_file;
 };

@@ -253,9 +253,9 @@ Result<bool> RowFollower::advance(std::uint64_t most) {
     m_status.records_read = 0;
     for (const LogPlace& place : m_cursor->places()) m_status.records_read += place.lsn - 1;
     m_status.unreadable = unreadable();
-    const auto coordinates = [this](NodeId node) { return std::ranges::count(m_host.facts().shape.managers(), node) > 0; };
-    m_status.coordinators_readable =
-        std::ranges::none_of(m_cursor->unread(), coordinates) && std::ranges::none_of(m_state->gaps, coordinates, &Gap::node);
+    m_status.unreadable_logs.clear();
+    for (const NodeId node : m_cursor->unread()) m_status.unreadable_logs.insert(node);
+    for (const Gap& gap : m_state->gaps) m_status.unreadable_logs.insert(gap.node);
     return done;
 }
 

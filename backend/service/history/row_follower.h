@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <utility>
@@ -25,7 +26,7 @@ struct FollowerStatus {
     std::uint64_t records_read = 0, records_written = 0;
     Text unwritable = {};                 // why the last commit failed
     view::CompleteUntil unreadable = {};  // the earliest record that cannot be read
-    bool coordinators_readable = true;    // all such records are in the logs of participants
+    std::set<NodeId> unreadable_logs = {};
 };
 
 class RowFollower {

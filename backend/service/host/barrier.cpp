@@ -13,14 +13,17 @@ Result<> await_barrier(Host& host) {
     return base::unavailable(msg("the gateway has not received the latest events of all hosts; try again"));
 }
 
+base::Error unreachable_error(const view::NodeRow& node) {
+    return base::unavailable(
+        msg("%1, and this request depends on its latest records; try again when it is reachable", view::unreachable_text(node)));
+}
+
 Result<> require_reachable(Host& host, const std::function<bool(const view::NodeRow&)>& concerned) {
     if (host.hosts().empty()) return base::Ok{};
     if (auto current = await_barrier(host); !current) return current;
     return host.hub().with_view([&](const view::View& view) -> Result<> {
         for (const view::NodeRow& row : view.nodes())
-            if (row.state == view::NodeState::unreachable && concerned(row))
-                return base::unavailable(
-                    msg("%1, and this request depends on its latest records; try again when it is reachable", view::unreachable_text(row)));
+            if (row.state == view::NodeState::unreachable && concerned(row)) return unreachable_error(row);
         return base::Ok{};
     });
 }

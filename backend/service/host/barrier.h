@@ -15,5 +15,6 @@ Result<> await_barrier(Host& host);
 // Fails unless the view is up to date for all concerned nodes. It does nothing in a single process.
 Result<> require_reachable(Host& host, const std::function<bool(const view::NodeRow&)>& concerned);
 Result<> require_reachable(Host& host, NodeId node);
+base::Error unreachable_error(const view::NodeRow& node);  // the error of these two
 
 }  // namespace indoubt::operators

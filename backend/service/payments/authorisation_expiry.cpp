@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -69,22 +70,24 @@ void AuthorisationExpiry::run() {
 
 bool AuthorisationExpiry::load() {
     bool complete = true;
-    std::vector<view::TransactionPtr> batch;
-    const auto schedule_batch = [&] {
+    std::map<std::set<NodeId>, std::vector<view::TransactionPtr>> batches;  // An unreachable bank fails only its own.
+    const auto schedule = [&](std::vector<view::TransactionPtr>& batch) {
         const auto open = still_open(m_host, std::exchange(batch, {}), m_started_ns);
         complete = complete && open.ok();
         if (open)
             for (const ChainLink& link : *open) add(*link.transaction->payment);
     };
     const auto take = [&](view::TransactionPtr one) {
-        if (one->payment && one->payment->expires_at_ns != 0) batch.push_back(std::move(one));
-        if (batch.size() == expiry_batch) schedule_batch();
+        if (!one->payment || one->payment->expires_at_ns == 0) return true;
+        auto& batch = batches[chain_banks(*one->payment)];
+        batch.push_back(std::move(one));
+        if (batch.size() == expiry_batch) schedule(batch);
         return true;
     };
     m_host.hub().catch_up();
     const auto stopping = [this] { return m_task.stopping(); };
     const bool searched = search_history(m_host, reserving_filter(), stopping, take).ok();
-    schedule_batch();
+    for (auto& [banks, batch] : batches) schedule(batch);
     return searched && complete;
 }
 

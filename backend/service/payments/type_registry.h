@@ -40,8 +40,10 @@ class TypeRegistry {
     Result<> pay(const events::Payment& payment, types::Type type, types::Asked asked, std::optional<events::ProtocolChoice> protocol,
                  const ProgressCallback& progress);
     // Wraps `progress`, calls `start` with it, and waits briefly for the first answer, so that the next follow-up counts this one.
-    Result<> start_follow_up(const std::string& follows, const ProgressCallback& progress,
+    Result<> start_follow_up(const std::string& follows, bool numbered, const ProgressCallback& progress,
                              const std::function<Result<>(const ProgressCallback&)>& start);
+    // Fails if an unreachable node may know of a follow-up that the view lacks.
+    Result<> require_follow_ups_known(const view::Transaction& original, bool numbered);
     void release_expired(const ChainLink& authorisation);
     Result<types::Book> read();  // requires m_mutex
 
@@ -54,6 +56,13 @@ class TypeRegistry {
     // Follow-ups that the coordinator had not yet accepted when the wait ended, by the key of the original payment. Only m_follow_ups uses
     // it.
     std::map<std::string, std::future<void>> m_unaccepted;
+    // The follow-ups whose outcome has not been reported, by the key of the original payment. Only m_follow_ups uses it.
+    struct Unanswered {
+        bool numbered = false;
+        enum class State : std::uint8_t { running, interrupted, decided };
+        std::shared_ptr<std::atomic<State>> state;
+    };
+    std::multimap<std::string, Unanswered> m_unanswered;
     // Follow-ups run one at a time and search the logs. They have their own thread so that they delay no new payment.
     Worker m_worker{"operator-type"};
     Worker m_follow_ups{"operator-after"};
