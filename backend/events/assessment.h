@@ -29,6 +29,7 @@ struct Assessment {
     std::vector<RuleHit> hits = {};
     std::vector<RuleHit> unknown = {};  // these rules gave no points because the history that they need was unavailable
     std::int64_t at_ns = 0;
+    bool awaits_history = false;  // It is held because an outage hides history that could change the verdict.
     friend bool operator==(const Assessment&, const Assessment&) = default;
 };
 

@@ -141,6 +141,7 @@ constexpr void visit_fields(V& v, In<V, Assessment>& x) {
     v.list(4, "hits", x.hits, causes_most);
     v.list(5, "unknown", x.unknown, causes_most);
     v.fixed(6, "at_ns", x.at_ns);
+    v.flag(7, "awaits_history", x.awaits_history);
 }
 
 template <class V>

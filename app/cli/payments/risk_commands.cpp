@@ -198,7 +198,8 @@ std::string risk_summary(const events::Assessment& assessment) {
     for (const auto& hit : assessment.unknown) rules.push_back(hit.rule + " unknown");
     const std::string shadow =
         assessment.shadow_verdict == assessment.verdict ? "" : fmt::format(" ({} with the shadow rules)", word(assessment.shadow_verdict));
-    return fmt::format("score {}, {}{}{}{}", assessment.score, word(assessment.verdict), shadow, rules.empty() ? "" : ": ",
+    return fmt::format("score {}, {}{}{}{}", assessment.score,
+                       assessment.awaits_history ? "held for missing history" : word(assessment.verdict), shadow, rules.empty() ? "" : ": ",
                        join(rules, ", "));
 }
 

@@ -11,7 +11,7 @@ std::span<const BuiltInRule> built_in_rules() {
     using namespace std::chrono_literals;
     using enum Severity;
     using enum Effect;
-    static const std::array<BuiltInRule, 25> all{{
+    static const std::array<BuiltInRule, 26> all{{
         {"damage", critical, 0s, none, translatable("a forced outcome contradicts the decision")},
         {"node-down", critical, 5s, outage, translatable("a node is down")},
         {"node-unreachable", critical, 10s, outage, translatable("a node is unreachable")},
@@ -36,6 +36,7 @@ std::span<const BuiltInRule> built_in_rules() {
         {checks::disk_full, critical, 0s, interrupts, translatable("less than the reserve is free on a disk")},
         {checks::disk_space, warning, 10s, none, translatable("a disk will reach its reserve soon")},
         {checks::history_lag, warning, 10s, none, translatable("the payment history is over 10 s behind")},
+        {checks::risk_history, warning, 0s, none, translatable("payments are held because the risk rules lack history")},
         {checks::notifications, warning, 10s, none, translatable("a notification cannot be delivered")},
     }};
     return all;
@@ -85,6 +86,7 @@ Text next_step_of(std::string_view alert) {
     if (rule == checks::clock) return msg("synchronize the clocks");
     if (rule == checks::notifications) return msg("check the channel with `indoubtctl channel test`");
     if (rule == checks::history_lag) return msg("check the daemon's log and its disk");
+    if (rule == checks::risk_history) return msg("restore the missing host or log, or review the held payments");
     if (rule == checks::failing_commits) return msg("look at the reasons of the aborted payments");
     if (rule == checks::no_primary) return msg("start the primary's host, or restore etcd, or take over");
     return msg("run `indoubtctl cluster check`");

@@ -172,6 +172,7 @@ Truth in_range(const FilterNode& term, const Measure& measure) {
 const Measure& Subject::measure(Feature feature) {
     auto& known = m_measures.at(static_cast<std::size_t>(feature));
     if (!known) known = m_history.measure(feature, m_payment);
+    m_hidden = m_hidden || known->hidden;
     return *known;
 }
 

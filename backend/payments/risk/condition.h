@@ -6,6 +6,7 @@
 #include <optional>
 #include <string_view>
 #include <unordered_set>
+#include <utility>
 
 #include "payments/risk/history.h"
 #include "view/filter/filter.h"
@@ -21,11 +22,14 @@ class Subject {
     Subject(const Observation& payment, const History& history) : m_payment(payment), m_history(history) {}
     const Observation& payment() const { return m_payment; }
     const Measure& measure(Feature feature);
+    // Whether a measure since the last call was hidden by an outage.
+    bool take_hidden() { return std::exchange(m_hidden, false); }
 
   private:
     const Observation& m_payment;
     const History& m_history;
     std::array<std::optional<Measure>, feature_count> m_measures;
+    bool m_hidden = false;
 };
 
 using Condition = std::function<Truth(Subject&)>;

@@ -81,6 +81,7 @@ History History::excerpt(std::span<const Observation> payments) const {
     History copy;
     copy.m_complete_after_ns = m_complete_after_ns;
     copy.m_dropped_ns = m_dropped_ns;
+    copy.m_hidden_banks = m_hidden_banks;
     copy.m_entries_max = std::numeric_limits<std::size_t>::max() / 2;  // It is short-lived, so it drops nothing.
     copy.m_entries = m_entries;
     const auto take = [&](Sides History::*sides, const Account& account) {
@@ -292,7 +293,16 @@ Measure History::measure(Feature feature, const Observation& payment) const {
     const bool of_payee = feature == Feature::payers_7d || feature == Feature::payee_frauds || feature >= Feature::received_1h;
     const Account& account = of_payee ? payment.payee : payment.payer;
     if (account.id == 0) return {};
-    const Side& side = side_of(of_payee ? m_received : m_sent, account);
+    Measure known = measure_known(feature, side_of(of_payee ? m_received : m_sent, account), payment);
+    if (!hides(account) || (feature == Feature::paid_before && payment.payee.id == 0)) return known;
+    const bool only_grows = feature != Feature::times_median && feature != Feature::idle && feature != Feature::pass_through &&
+                            feature != Feature::payer_frauds && feature != Feature::payee_frauds;
+    known.kind = only_grows ? Measure::Kind::at_least : Measure::Kind::unknown;
+    known.hidden = true;
+    return known;
+}
+
+Measure History::measure_known(Feature feature, const Side& side, const Observation& payment) const {
     switch (feature) {
         case Feature::attempts_1h:
         case Feature::attempts_24h:

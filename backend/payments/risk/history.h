@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <limits>
 #include <map>
+#include <set>
 #include <span>
 #include <unordered_map>
 #include <vector>
@@ -56,6 +57,7 @@ struct Measure {
     };
     Kind kind = Kind::undefined;
     base::WideSum value = 0, divisor = 1;
+    bool hidden = false;  // Unlike a limit, an outage hides a part of the history only for a while.
 };
 
 class History {
@@ -66,6 +68,11 @@ class History {
     void set_complete_after(std::int64_t at_ns) { m_complete_after_ns = at_ns; }
     // The same, allowing for the payments that were dropped to bound the memory.
     std::int64_t complete_after() const { return std::max(m_complete_after_ns, m_dropped_ns); }
+
+    // Payments at these banks may be missing, because of an outage.
+    void set_hidden_banks(std::set<base::NodeId> banks) { m_hidden_banks = std::move(banks); }
+    const std::set<base::NodeId>& hidden_banks() const { return m_hidden_banks; }
+    bool hides(const Account& account) const { return m_hidden_banks.contains(account.bank); }
 
     // Adds the payment, with its outcome and its label if these were known at `known_ns`.
     void add(const Observation& payment, std::int64_t known_ns = after_all_ns);
@@ -108,6 +115,7 @@ class History {
     };
     using Sides = std::unordered_map<std::uint64_t, Side>;
 
+    Measure measure_known(Feature feature, const Side& side, const Observation& payment) const;
     static const Side& side_of(const Sides& sides, const Account& account);
     void add_entry(Side& side, Entry entry);
     static void add_label(Side& side, const Observation& payment);
@@ -131,6 +139,7 @@ class History {
     Measure latest_frauds(const Side& side, const Observation& payment) const;
 
     Sides m_sent, m_received;
+    std::set<base::NodeId> m_hidden_banks;
     std::unordered_map<std::uint64_t, std::vector<Observation>> m_flights;  // by key, the largest first
     std::size_t m_entries = 0, m_entries_max;
     std::int64_t m_complete_after_ns = before_all_ns, m_dropped_ns = before_all_ns;

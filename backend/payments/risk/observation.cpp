@@ -25,7 +25,7 @@ std::uint64_t account_id(const Leg& leg) {
 
 Account account_of(const Leg& leg) {
     const std::uint64_t number = name_hash(leg.account);
-    return {account_id(leg), number, leg.bank.empty() ? number : name_hash(leg.name())};
+    return {account_id(leg), number, leg.bank.empty() ? number : name_hash(leg.name()), {}, leg.node};
 }
 
 bool is_own(const Leg& leg) { return is_internal(leg.node, leg.account); }
@@ -146,8 +146,8 @@ std::optional<Observation> observe(const view::Transaction& transaction, bool co
     seen->label = transaction.label;
     seen->labelled_ns = transaction.labelled_hlc;
     const bool repeats = payment.recurrence && payment.recurrence->number > 1;
-    if (committed && !repeats && seen->label == FraudLabel::none && assessment &&
-        assessment->verdict == events::RiskVerdict::review) {  // It was released.
+    if (committed && !repeats && seen->label == FraudLabel::none && assessment && !assessment->awaits_history &&
+        assessment->verdict == events::RiskVerdict::review) {  // A reviewer has released it.
         seen->label = FraudLabel::good;
         seen->labelled_ns = transaction.begun_hlc;
     }

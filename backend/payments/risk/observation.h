@@ -21,6 +21,7 @@ struct Account {
     std::uint64_t id = 0;
     std::uint64_t number = 0, number_at_bank = 0;  // the names in its leg
     std::vector<std::uint64_t> other_names = {};   // see add_names()
+    base::NodeId bank = {};
 };
 
 // What a payment moves in one currency.

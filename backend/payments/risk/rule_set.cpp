@@ -134,17 +134,24 @@ events::Assessment RuleSet::assess(const Observation& payment, const History& hi
     parts.reserve(payment.other_currencies.size());  // The subjects refer to its elements.
     others.reserve(payment.other_currencies.size());
     for (const CurrencyPart& part : payment.other_currencies) others.emplace_back(parts.emplace_back(in_currency(payment, part)), history);
-    std::int64_t shadow_points = 0;
+    std::int64_t shadow_points = 0, hidden_points = 0;
     for (const Rule& rule : rules) {
         Truth holds = rule.condition(subject);
         for (Subject& other : others) holds = std::max(holds, rule.condition(other));
+        bool hidden = subject.take_hidden();
+        for (Subject& other : others) hidden = other.take_hidden() || hidden;
         if (holds == Truth::unknown) assessment.unknown.push_back(rule.hit);
+        if (holds == Truth::unknown && hidden && !rule.hit.shadow) hidden_points += rule.hit.points;
         if (holds != Truth::yes) continue;
         assessment.hits.push_back(rule.hit);
         (rule.hit.shadow ? shadow_points : assessment.score) += rule.hit.points;
     }
     assessment.verdict = thresholds.verdict(assessment.score);
     assessment.shadow_verdict = thresholds.verdict(assessment.score + shadow_points);
+    assessment.awaits_history = thresholds.verdict(assessment.score + hidden_points) != assessment.verdict;
+    if (!assessment.awaits_history) return assessment;
+    assessment.verdict = events::RiskVerdict::review;
+    assessment.shadow_verdict = std::max(assessment.shadow_verdict, assessment.verdict);
     return assessment;
 }
 

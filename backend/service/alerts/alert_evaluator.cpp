@@ -61,9 +61,10 @@ Text written_change(const rules::ChannelsChange& change) {
 
 }  // namespace
 
-AlertEvaluator::AlertEvaluator(Host& host, const LagMonitor* lag)
+AlertEvaluator::AlertEvaluator(Host& host, const LagMonitor* lag, RiskControl* risk)
     : m_host(host),
       m_lag(lag),
+      m_risk(risk),
       m_path(host.data_file(rules::book_file)),
       m_notified_path(host.data_file(rules::notified_file)),
       m_started_ns(host.now_ns()),

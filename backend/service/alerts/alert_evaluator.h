@@ -30,10 +30,12 @@
 
 namespace indoubt::operators {
 
+class RiskControl;
+
 class AlertEvaluator {
   public:
     // Rules are stored in the host's data directory. Without one, they are kept only in memory.
-    explicit AlertEvaluator(Host& host, const LagMonitor* lag = nullptr);
+    explicit AlertEvaluator(Host& host, const LagMonitor* lag = nullptr, RiskControl* risk = nullptr);
     ~AlertEvaluator();
     AlertEvaluator(const AlertEvaluator&) = delete;
     AlertEvaluator& operator=(const AlertEvaluator&) = delete;
@@ -119,6 +121,7 @@ class AlertEvaluator {
 
     Host& m_host;
     const LagMonitor* const m_lag;
+    RiskControl* const m_risk;
     const std::string m_path, m_notified_path;  // empty: no file
     const std::int64_t m_started_ns;
     bool m_first_run = true, m_resumed = false;  // used only by the task

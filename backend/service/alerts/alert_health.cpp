@@ -6,6 +6,7 @@
 #include "base/duration_text.h"
 #include "service/alerts/alert_evaluator.h"
 #include "service/history/payment_history.h"
+#include "service/payments/risk_control.h"
 
 namespace indoubt::operators {
 
@@ -31,6 +32,8 @@ rules::Findings AlertEvaluator::find_problems() {
     if (const auto lag_ns = m_host.history().lag_ns(); lag_ns && *lag_ns > history_lag_max_ns)
         found.push_back({rules::checks::history_lag, rules::whole_cluster,
                          msg("the payment history is %1 behind, so searches and reports are incomplete", base::duration_text(*lag_ns))});
+    if (Text held = m_risk ? m_risk->holding() : Text(); !held.empty())
+        found.push_back({rules::checks::risk_history, rules::whole_cluster, std::move(held)});
     if (Text failure = m_alert_notifier.failing(); !failure.empty())
         found.push_back({rules::checks::notifications, rules::whole_cluster, std::move(failure)});
     return found;

@@ -15,7 +15,7 @@ Components::Components(Host& cluster, const std::string& token, const std::optio
     admission.emplace(host);
     settlement.emplace(host, *admission);
     lag.emplace(host, subscriptions);
-    alerts.emplace(host, &*lag);
+    alerts.emplace(host, &*lag, &admission->risk());
     intents.start();
 }
 

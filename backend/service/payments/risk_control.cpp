@@ -44,17 +44,12 @@ void RiskControl::read_file() {
         return;
     }
     activate({*text, std::move(rules).value()});
-    if (!m_loaded->history) return;
-    ++m_queued;
-    m_queue.run([this, history = m_loaded->history] {
-        history->await_loaded();
-        --m_queued;
-    });
 }
 
 void RiskControl::stop() {
     if (std::exchange(m_stopped, true)) return;
     m_host.screening().set_listener({});
+    m_reassessor.stop();
     m_screener.stop();
     m_queue.stop();
     if (const auto history = loaded()->history) history->stop();
@@ -72,6 +67,14 @@ void RiskControl::activate(Loaded next) {
         if (previous) previous->stop();
     } else {
         next.history = previous ? previous : std::make_shared<RiskHistory>(m_host);
+    }
+    if (next.history && !previous) {
+        ++m_queued;
+        m_queue.run([this, history = next.history] {
+            history->await_loaded();
+            --m_queued;
+        });
+        m_reassessor.start();
     }
     const std::lock_guard lock(m_mutex);
     m_loaded = std::make_shared<const Loaded>(std::move(next));
@@ -113,6 +116,9 @@ Result<std::optional<events::Assessment>> RiskControl::assess(const events::Paym
     if (current->damage) return *current->damage;
     const risk::RuleSet& rules = scored || loan ? current->rules : current->block_lists;
     result = current->history->assess(rules, with_names(std::move(*seen), payment, rules), scored ? &answers : nullptr);
+    if (result->awaits_history && scored && payment.expires_at_ns != 0)
+        return base::unavailable(
+            msg("the risk rules cannot assess this authorisation now, because %1; try again", current->history->incomplete()));
     for (events::RiskVerdict* verdict : {&result->verdict, &result->shadow_verdict})  // Such an authorisation cannot wait.
         if (*verdict == events::RiskVerdict::review && payment.expires_at_ns != 0) *verdict = events::RiskVerdict::reject;
     // A loan is the bank's own decision, so only a block list, or a rule with as many points, stops it.
@@ -139,6 +145,49 @@ Result<> RiskControl::assess_and_submit(events::PaymentPtr payment, std::optiona
     auto sent = m_host.submit(std::move(payment), std::move(protocol), std::move(progress));
     if (!sent && answers) answers(failed_with(sent.error()));
     return sent;
+}
+
+void RiskControl::assess_held() {
+    const auto current = loaded();
+    std::size_t held = 0;
+    for (const std::string& key : current->history ? current->history->awaiting() : std::vector<std::string>()) {
+        if (m_reassessor.stopping()) return;
+        const auto row = m_host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });
+        if (!row) continue;  // The view shows a forced record only once it is on disk.
+        const bool awaits = row->held() && row->payment()->assessment && row->payment()->assessment->awaits_history;
+        if (awaits && !assess_again(*current, *row))
+            ++held;
+        else
+            current->history->stop_awaiting(key);
+    }
+    m_held = held;
+}
+
+// A payment that the rules now reject is cancelled, because a reviewer's rejection would label it as fraud.
+bool RiskControl::assess_again(const Loaded& current, const view::ScheduledRow& row) {
+    const auto seen = risk::observe(*row.payment(), m_host.now_ns());
+    if (!seen) return true;
+    if (current.history->hides(*seen)) return false;
+    ProgressCallback answers;
+    const auto again = current.history->assess(current.rules, with_names(*seen, *row.payment(), current.rules), &answers);
+    if (again.verdict == events::RiskVerdict::review) return true;
+    const bool release = again.verdict == events::RiskVerdict::accept;
+    auto note =
+        release ? daemon_note(msg("release held payment"), msg("the risk rules accept it with the whole history (score %1)", again.score))
+                : daemon_note(msg("withdraw parked"), msg("the bank does not permit this payment"));
+    note.facts.kind = events::NoteKind::action;
+    if (release) note.facts.action_kind = events::ActionKind::release_review;
+    auto first = first_answer();
+    auto done = m_host.withdraw_scheduled(row.key(), note, std::move(first.callback));
+    if (done) done = await_answer(first.future, row.node, order_answer_most);
+    if (!done && answers) answers(failed_with(done.error()));
+    return done || done.error().code == base::ErrorCode::failed_precondition;
+}
+
+Text RiskControl::holding() {
+    const auto history = loaded()->history;
+    const Text why = history && m_held > 0 ? history->incomplete() : Text();
+    return why.empty() ? why : msg("payments are held because the risk rules lack history: %1 (payments: %2)", why, m_held.load());
 }
 
 void RiskControl::screen_waiting() {

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The last step of payment admission: it attaches the assessment of the risk rules. The coordinator enforces the verdict after it has
 // checked the idempotency key, so a retry gets its first answer whatever its new score is. Before a stored payment starts, it is
-// compared with the block lists again (service/host/screening_queue.h). Thread-safe.
+// compared with the block lists again (service/host/screening_queue.h). A payment that is held because an outage hides
+// history is assessed again when that history returns. Thread-safe.
 #pragma once
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
 
+#include "base/periodic_task.h"
 #include "payments/risk/rule_set.h"
 #include "payments/types/type.h"
 #include "service/host/host.h"
@@ -36,6 +38,7 @@ class RiskControl {
         std::vector<Text> warnings;
     };
     Result<Status> status();
+    Text holding();  // why payments are held for missing history; empty if none is
     // These wait for a node's disk.
     Result<> load(const std::string& text, const std::optional<std::string>& replaces, events::OperatorNote by);
     Result<> mark(const Xid& xid, events::FraudLabel label, const events::OperatorNote& by);
@@ -50,6 +53,8 @@ class RiskControl {
     void activate(Loaded next);
     risk::Observation with_names(risk::Observation seen, const events::Payment& payment, const risk::RuleSet& rules);
     Result<std::optional<events::Assessment>> assess(const events::Payment& payment, ProgressCallback& answers);
+    void assess_held();
+    bool assess_again(const Loaded& current, const view::ScheduledRow& row);  // false: try again later
     runtime::Screening screen(const events::Payment& payment);
     void screen_waiting();
     Result<> assess_and_submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
@@ -63,7 +68,9 @@ class RiskControl {
     std::atomic<std::size_t> m_queued = 0;
     Worker m_queue{"operator-risk"};
     Worker m_screener{"operator-screen"};
+    std::atomic<std::size_t> m_held = 0;  // for missing history
     bool m_stopped = false;
+    base::PeriodicTask m_reassessor{m_host.clock(), "risk-held", std::chrono::seconds(1), [this] { assess_held(); }};
 };
 
 }  // namespace indoubt::operators

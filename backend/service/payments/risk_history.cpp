@@ -82,6 +82,9 @@ RiskHistory::RiskHistory(Host& host)
       m_problem(msg("the past payments are still being read")),
       m_loader(host.clock(), "risk-history", base::PeriodicTask::on_request, [this] { load(); }),
       m_flight_checker(host.clock(), "risk-flights", flight_check_interval, [this] { check_flights(); }) {
+    std::set<NodeId> all;
+    for (const auto& member : host.facts().shape.members) all.insert(member.node);
+    m_history.set_hidden_banks(std::move(all));
     m_history.set_complete_after(risk::after_all_ns);
     host.hub().set_record_observer([this](const view::View& view, const events::Event& event) { follow(view, event); });
     m_loader.wake();
@@ -96,19 +99,22 @@ void RiskHistory::stop() {
     m_flight_checker.stop();
 }
 
-// After a failover, a coordinator's log may be unavailable for long. The known payments and labels are used in the meantime, but nothing
-// is concluded from the absence of a payment.
+// After a failover, a coordinator's log may be unavailable for long. The log of a bank shows all payments of its accounts, so only the
+// banks that are unavailable too stay hidden. A bank that fails later is not hidden, because its payments have passed through here.
 Result<> RiskHistory::read_past() {
     auto reading = m_host.history().read(PaymentHistory::Needs::actions, [this] { return m_loader.stopping(); });
     if (!reading) return reading.error();
     const bool complete = reading->has_every_payment();
-    if (complete || (reading->caught_up() && !m_usable)) {
+    std::set<NodeId> hidden = m_history.hidden_banks();  // Only this thread changes it.
+    const bool has_more = std::erase_if(hidden, [&](NodeId node) { return !reading->incomplete_nodes().contains(node); }) > 0;
+    if (complete || (reading->caught_up() && has_more)) {
         const auto after_ns = scan_for_risk(*reading, m_host.now_ns() - risk::history_ns,
                                             [this](risk::Observation seen, const events::Payment&) { add(std::move(seen)); });
         if (!after_ns) return after_ns.error();
         resume_flights();
         const std::lock_guard lock(m_mutex);
-        m_history.set_complete_after(complete ? *after_ns : reading->now_hlc());
+        m_history.set_complete_after(*after_ns);
+        m_history.set_hidden_banks(std::move(hidden));
         m_usable = true;
     }
     return complete ? Result<>(base::Ok{}) : base::unavailable(view::cause_text(reading->complete_until()));
@@ -130,9 +136,38 @@ void RiskHistory::resume_flights() {
             if (one.state == view::PaymentState::committed || one.state == view::PaymentState::aborted) continue;
             if (const auto seen = risk::observe(one, false); resume(seen)) m_watched.push_back({seen->key, seen->at_ns, one.xid});
         }
-        for (const view::ScheduledRow& row : view.scheduled())
-            if (!row.over) resume(observe_accepted(*row.payment()));
+        for (const view::ScheduledRow& row : view.scheduled()) {
+            if (row.over) continue;
+            resume(observe_accepted(*row.payment()));
+            await_history(*row.scheduled, row.scheduled_hlc);
+        }
     });
+}
+
+void RiskHistory::await_history(const events::Record& scheduled, std::int64_t hlc) {
+    const auto& assessment = scheduled.payment->assessment;
+    if (assessment && assessment->awaits_history && scheduled.parking->reason == events::ParkingReason::review)
+        m_awaiting.emplace(scheduled.idempotency_key, hlc);
+}
+
+std::vector<std::string> RiskHistory::awaiting() {
+    const std::lock_guard lock(m_mutex);
+    std::vector<std::string> keys;
+    keys.reserve(m_awaiting.size());
+    for (const auto& [key, hlc] : m_awaiting) keys.push_back(key);
+    std::ranges::sort(keys, {}, [this](const std::string& key) { return m_awaiting.at(key); });
+    return keys;
+}
+
+bool RiskHistory::hides(const risk::Observation& payment) {
+    const std::lock_guard lock(m_mutex);
+    const auto hidden = [this](const auto& part) { return m_history.hides(part.payer) || m_history.hides(part.payee); };
+    return hidden(payment) || std::ranges::any_of(payment.other_currencies, hidden);
+}
+
+void RiskHistory::stop_awaiting(const std::string& key) {
+    const std::lock_guard lock(m_mutex);
+    m_awaiting.erase(key);
 }
 
 void RiskHistory::load() {
@@ -157,6 +192,7 @@ void RiskHistory::follow(const view::View& view, const events::Event& event) {
         const auto row = view.scheduled(record.idempotency_key);
         const std::lock_guard lock(m_mutex);
         if (!row || !row->over) resume(observe_accepted(*record.payment));
+        await_history(record, event.hlc);
     } else if (record.kind == events::RecordKind::scheduled_over) {
         const std::uint64_t key = risk::key_hash(record.idempotency_key);
         if (const std::lock_guard lock(m_mutex); record.outcome == events::Outcome::commit)

@@ -4,6 +4,7 @@
 #pragma once
 #include <array>
 #include <condition_variable>
+#include <map>
 #include <memory>
 #include <mutex>
 
@@ -33,6 +34,11 @@ class RiskHistory {
     void await_loaded();
     Text incomplete();  // empty: nothing is missing
 
+    // The keys of the payments that are held because history was missing (Assessment::awaits_history), in their order of entry.
+    std::vector<std::string> awaiting();
+    bool hides(const risk::Observation& payment);  // The history of its payer or payee is still missing.
+    void stop_awaiting(const std::string& key);
+
   private:
     struct Flight {
         std::uint64_t key = 0;
@@ -48,7 +54,8 @@ class RiskHistory {
     void take_answers();  // m_mutex
     void check_flights();
     void resume_flights();
-    bool resume(const std::optional<risk::Observation>& payment);  // m_mutex; false: there was nothing to add
+    void await_history(const events::Record& scheduled, std::int64_t hlc);  // m_mutex
+    bool resume(const std::optional<risk::Observation>& payment);           // m_mutex; false: there was nothing to add
     Result<> read_past();
     void load();
     void follow(const view::View& view, const events::Event& event);
@@ -59,7 +66,8 @@ class RiskHistory {
     std::condition_variable m_changed;
     risk::History m_history;
     const std::shared_ptr<Answered> m_answered = std::make_shared<Answered>();
-    std::vector<Flight> m_watched;  // flights whose end no further answer will report
+    std::vector<Flight> m_watched;                   // flights whose end no further answer will report
+    std::map<std::string, std::int64_t> m_awaiting;  // when each was stored
     std::int64_t m_assessed_ns = 0;
     Text m_problem;
     bool m_usable = false, m_stopped = false;

@@ -26,6 +26,7 @@ StoryStep assessment_step(const events::Assessment& assessment, std::int64_t hlc
         rules.push_back(hit.shadow ? msg("%1 (shadow mode)", hit.rule) : msg("%1 (%2 points)", hit.rule, hit.points));
     for (const events::RuleHit& hit : assessment.unknown) rules.push_back(msg("%1 (history unavailable)", hit.rule));
     const Text what = assessment.verdict == events::RiskVerdict::accept   ? msg("accepted by the risk rules")
+                      : assessment.awaits_history                         ? msg("held until the history for the risk rules is available")
                       : assessment.verdict == events::RiskVerdict::review ? msg("held for review")
                                                                           : msg("rejected by the risk rules");
     return {Kind::assessed, hlc, what,

@@ -35,7 +35,8 @@ def main():
         eventually(lambda: "unreachable" in ctl("risk", "list")["incomplete"])
         bank = next(row["node"] for row in ctl("node", "list")["nodes"] if row["node"] in "ABC" and row["state"] == "up")
         xid = ctl("submit", "--from", f"{bank}-000002", "--to", f"{bank}-000003", "--amount", "1", "--key", "during")["xid"]
-        equal([rule["rule"] for rule in ctl("tx", "show", xid)["assessment"]["unknown"]], ["known", "new"])
+        assessment = ctl("tx", "show", xid)["assessment"]
+        equal((assessment["score"], assessment["unknown"]), (2, []))
         primary.start()
         cluster.wait_until_healthy()
         equal(score("three"), 5)

@@ -57,6 +57,24 @@ class RiskHistoryTest : public QObject {
         QCOMPARE(assessment.unknown.size(), rules.rules.size());
     }
 
+    void only_an_outage_that_could_change_the_verdict_holds_a_payment() {
+        const auto assess = [](const char* rules, const char* hidden, std::int64_t complete_after_ns = risk::before_all_ns) {
+            risk::History history;
+            history.set_complete_after(complete_after_ns);
+            history.set_hidden_banks({base::NodeId::of(hidden)});
+            const auto payment = risk::observe(*tests::transfer("new", "A", "PAYER", "B", "PAYEE", 100), risk::day_ns).value();
+            const events::Assessment found = risk::read_rules(rules).value().assess(payment, history);
+            return std::string(events::word(found.verdict)) + (found.awaits_history ? " for now" : "");
+        };
+        QCOMPARE(assess("rule new 100 payee.paid-before:0", "A"), "review for now");
+        QCOMPARE(assess("rule new 100 payee.paid-before:0", "B"), "reject");
+        QCOMPARE(assess("rule new 100 payee.paid-before:0", "C", risk::hour_ns), "accept");
+        QCOMPARE(assess("rule new 49 payee.paid-before:0", "A"), "accept");
+        QCOMPARE(assess("rule new 100 payee.paid-before:0 amount>5", "A"), "accept");
+        QCOMPARE(assess("rule busy 50 payee.payers-7d>9", "B"), "review for now");
+        QCOMPARE(assess("rule busy 50 payee.payers-7d>9\nrule all 100 amount>0", "B"), "reject");
+    }
+
     void the_size_limit_makes_old_payments_unknown_and_keeps_their_labels() {
         risk::History history(40);
         risk::Observation first = paid(1, 1, 2);
