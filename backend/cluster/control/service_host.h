@@ -44,6 +44,8 @@ class ServiceHost : public operators::Host {
     base::Clock& clock() const override { return *m_options.service_clock; }
     base::Result<> check_settings() override;
     base::Result<> save_setting(std::string_view name, const std::string& content) override;
+    base::Result<> save_progress(std::string_view name, const std::string& content) override;
+    bool settings_outdated() const { return m_settings && m_settings->outdated(); }
 
   protected:
     // Makes the token, chooses the address and limits the hub's memory.

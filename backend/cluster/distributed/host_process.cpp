@@ -54,6 +54,9 @@ class RunningHost final : public HostProcess {
     Terms m_terms{m_directory.path(), first_primacy(m_file), m_log};
     WriteHistory m_writes{m_directory.path(), m_file.identity};
     std::vector<std::unique_ptr<PeerProbe>> m_peers;
+    // Either makes the gateway unfit as the primary. A host is isolated while it reaches no majority of the hosts.
+    std::atomic<int> m_seconds_isolated = 0;
+    std::atomic<bool> m_settings_outdated = false;
     std::unique_ptr<etcd::Coordination> m_coordination;
     std::atomic<etcd::Coordination*> m_etcd = nullptr;  // the same, for the other threads
     std::unique_ptr<HostedNodes> m_nodes;
@@ -197,7 +200,9 @@ void RunningHost::check_clock() {
     m_coordination = std::make_unique<etcd::Coordination>(
         etcd::Settings{m_file.etcd_endpoints, m_file.etcd_tls(), m_file.identity, m_directory.path(),
                        [this](const std::string& line) { m_log(Remark::trouble, line); }, known_writes},
-        etcd::Member{m_entry.name, m_entry.service_address(), m_entry.gateway}, [this](const etcd::State& state) {
+        etcd::Member{m_entry.name, m_entry.service_address(), m_entry.gateway,
+                     [this] { return m_settings_outdated || m_seconds_isolated > 2; }},
+        [this](const etcd::State& state) {
             m_terms.observe({state.term, state.primary});
         });
     m_etcd = m_coordination.get();
@@ -225,6 +230,8 @@ void RunningHost::watch_cluster() {
     // An election and --take-over can give one term to different hosts. Another election resolves that.
     const bool contested = etcd.available && primacy.term == etcd.term && !etcd.primary.empty() && primacy.host > etcd.primary;
     if (m_etcd && (contested || primacy.term > etcd.term)) m_etcd.load()->observe_term(primacy.term + (contested ? 1 : 0));
+    const auto answering = std::ranges::count_if(m_peers, [](const auto& peer) { return peer->answer().has_value(); }) + 1;
+    m_seconds_isolated = 2 * answering > std::ssize(m_file.hosts) ? 0 : m_seconds_isolated + 1;
     const Members& members = m_nodes->members();
     const bool uses_store = members.all_coordinate();
     std::set<base::NodeId> dead;
@@ -278,6 +285,7 @@ base::Result<> RunningHost::supervise_gateway() {
         m_gateway.reset();
     if (!m_gateway) return start_gateway();
     if (auto failure = m_gateway->mirror_failure()) return *failure;
+    m_settings_outdated = m_gateway->settings_outdated();
     return m_gateway->update_role(clock.trusted ? etcd_state().problem : clock.problem);
 }
 
@@ -295,7 +303,13 @@ base::Result<> RunningHost::start_gateway() {
         setup.settings = operators::SettingsStore{
             .put = [this, not_yet](const std::string& name,
                                    const std::string& bytes) { return m_etcd ? m_etcd.load()->put_setting(name, bytes) : not_yet(); },
-            .get = [this, not_yet] { return m_etcd ? m_etcd.load()->settings() : not_yet(); }};
+            .get = [this, not_yet] { return m_etcd ? m_etcd.load()->settings(operators::SettingsStore::version_file) : not_yet(); },
+            .exchange_version =
+                [this](std::uint64_t own) {
+                    m_writes.merge({.settings = own});
+                    return m_writes.latest().settings;
+                },
+            .accepts_outdated = m_options.take_over};
     }
     m_gateway = std::make_unique<Gateway>(std::move(options), std::move(directory).value(), std::move(setup));
     return m_gateway->start();

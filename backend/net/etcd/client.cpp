@@ -75,6 +75,7 @@ class Client::Endpoints {
     base::Result<> call(const std::string& method, const MessageLite& request, MessageLite& response, const std::stop_token& stop = {},
                         bool patient = false) {
         bool connected = false;
+        Text rejection;
         const std::size_t first = m_preferred;
         for (std::size_t i = 0; i < m_channels.size() && !stop.stop_requested(); ++i) {
             const std::size_t index = (first + i) % m_channels.size();
@@ -92,10 +93,14 @@ class Client::Endpoints {
                     break;
                 default:
                     if (status.error_message() == no_space_status) return full_error();
-                    return base::unavailable(msg("etcd at %1 rejected a request: %2", m_addresses[index], status.error_message()));
+                    rejection = msg("etcd at %1 rejected a request: %2", m_addresses[index], status.error_message());
+                    // These concern one member: it is a learner or is starting (since etcd 3.6), or it lags in applying the log.
+                    if (status.error_code() != grpc::FAILED_PRECONDITION && status.error_code() != grpc::RESOURCE_EXHAUSTED)
+                        return base::unavailable(rejection);
             }
         }
         if (connected) return base::unavailable(msg("etcd has no majority or is too slow to answer; check its members at %1", addresses()));
+        if (!rejection.empty()) return base::unavailable(rejection);
         if (const Text cause = diagnosis(stop); !cause.empty()) return base::unavailable(msg("etcd is unreachable: %1", cause));
         return base::unavailable(msg("etcd is unreachable at %1", addresses()));
     }

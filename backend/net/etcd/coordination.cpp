@@ -126,7 +126,9 @@ base::Result<> Coordination::put_setting(const std::string& name, const std::str
     return base::failed_precondition(msg("%1 was not saved, because %2 is no longer the primary gateway; try again", name, m_impl->host));
 }
 
-base::Result<std::map<std::string, std::string>> Coordination::settings() { return m_impl->shared_settings.read(); }
+base::Result<std::map<std::string, std::string>> Coordination::settings(const std::string& first) {
+    return m_impl->shared_settings.read(first);
+}
 
 Keyspace& Coordination::keyspace() { return m_impl->keyspace; }
 

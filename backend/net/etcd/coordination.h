@@ -14,6 +14,8 @@ class Keyspace;
 struct Member {
     std::string host = {}, address = {};
     bool gateway = false;
+    // Whether this gateway cannot work as the primary now. One that can then takes over. It is called on a thread of Coordination.
+    std::function<bool()> unfit = {};
 };
 
 // While etcd is not available, the other fields keep their last values, also across a restart.
@@ -42,8 +44,8 @@ class Coordination {
     // any other error the value may still be stored, but it never replaces that of a later successful call.
     base::Result<> put_setting(const std::string& name, const std::string& bytes);
     // A linearizable read that blocks, and transfers only the values that have changed. A missing name is unknown, not deleted: an empty
-    // etcd starts a new term, whose primary should store its own files again.
-    base::Result<std::map<std::string, std::string>> settings();
+    // etcd starts a new term, whose primary should store its own files again. No file is read before the one named `first`.
+    base::Result<std::map<std::string, std::string>> settings(const std::string& first = {});
 
     Keyspace& keyspace();
 

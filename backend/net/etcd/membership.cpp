@@ -8,7 +8,7 @@ namespace indoubt::etcd {
 namespace {
 
 constexpr std::chrono::seconds lease_lifetime{5};
-const std::string hosts_folder = "hosts/";
+const std::string hosts_folder = "hosts/", unfit_folder = "unfit/";
 
 void read_primary(const Reply& reply, State& state) {
     state.term = 0;
@@ -32,8 +32,12 @@ void Membership::leave() {
 base::Result<State> Membership::try_refresh(const State& known, const std::stop_token& stop) {
     if (auto held = hold_lease(stop); !held) return held.error();
     // Writing every time keeps the host's mark newer than any snapshot, and reveals a full etcd.
-    const auto reply =
-        m_keyspace.run({.then = {put(hosts_folder + m_member.host, m_member.address, m_lease), get(hosts_folder), get(primary_key)}}, stop);
+    const bool unfit = m_member.gateway && m_member.unfit && m_member.unfit();
+    const std::string unfit_key = unfit_folder + m_member.host;
+    const auto reply = m_keyspace.run(
+        {.then = {put(hosts_folder + m_member.host, m_member.address, m_lease), unfit ? put(unfit_key, {}, m_lease) : erase(unfit_key),
+                  get(hosts_folder), get(unfit_folder), get(primary_key)}},
+        stop);
     if (!reply) return reply.error();
 
     const auto now = std::chrono::steady_clock::now();
@@ -45,7 +49,8 @@ base::Result<State> Membership::try_refresh(const State& known, const std::stop_
     if (in_grace) found.hosts = known.hosts;
     for (const auto& [host, entry] : reply->below(hosts_folder)) found.hosts[host] = entry.value;
     read_primary(*reply, found);
-    if (!should_replace_primary(known, found, in_grace)) return found;
+    const bool is_fitter = m_member.gateway && !unfit && reply->entries.contains(unfit_folder + found.primary);
+    if (!is_fitter && !should_replace_primary(known, found, in_grace)) return found;
 
     // A primary that is no longer configured as a gateway leaves the position vacant.
     const std::string claim = primary_value(std::max(known.term, found.term) + 1, m_member.gateway ? m_member.host : "");

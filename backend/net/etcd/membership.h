@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Keeps one host in the registry, and lets it stand for election as the primary gateway. One thread uses it.
 //
-// The key of the primary has no lease, so its term is never lost. A gateway replaces it when the lease of the primary's host is gone.
+// The key of the primary has no lease, so its term is never lost. A gateway replaces it when the lease of the primary's host is gone,
+// or when the primary has declared itself unfit.
 #pragma once
 #include "net/etcd/coordination.h"
 #include "net/etcd/keyspace.h"

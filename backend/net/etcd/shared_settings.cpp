@@ -23,9 +23,11 @@ base::Result<bool> SharedSettings::write(const std::string& name, const std::str
     return false;
 }
 
-base::Result<std::map<std::string, std::string>> SharedSettings::read() {
+base::Result<std::map<std::string, std::string>> SharedSettings::read(const std::string& first) {
     const std::lock_guard lock(m_cache_mutex);
-    const auto listed = m_keyspace.run({.then = {list(settings_folder), get(epoch_key)}});
+    Transaction listing{.then = {list(settings_folder), get(epoch_key)}};
+    if (!first.empty()) listing.then.push_back(get(settings_folder + first));
+    const auto listed = m_keyspace.run(listing);
     if (!listed) return listed.error();
     if (m_cache_epoch != (*listed)[epoch_key].value) m_cache.clear();
     m_cache_epoch = (*listed)[epoch_key].value;
@@ -33,6 +35,7 @@ base::Result<std::map<std::string, std::string>> SharedSettings::read() {
     std::map<std::string, std::string> files;
     for (const auto& [name, entry] : listed->below(settings_folder)) {
         Entry& cached = m_cache[name];
+        if (name == first) cached = entry;
         if (cached.revision != entry.revision) {
             // All files together could exceed the size of a gRPC message.
             const auto fetched = m_keyspace.run({.then = {get(settings_folder + name)}});

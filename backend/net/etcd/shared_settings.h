@@ -15,7 +15,7 @@ class SharedSettings {
 
     // Writes only while `fence`, a condition on a value, holds. Returns false if it does not.
     base::Result<bool> write(const std::string& name, const std::string& bytes, const Condition& fence);
-    base::Result<std::map<std::string, std::string>> read();
+    base::Result<std::map<std::string, std::string>> read(const std::string& first);  // as Coordination::settings()
 
   private:
     Keyspace& m_keyspace;

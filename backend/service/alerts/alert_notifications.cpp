@@ -90,7 +90,7 @@ void AlertEvaluator::save_notified() {
         std::unique_lock lock(m_mutex);
         const std::string text = m_notified.written();
         lock.unlock();
-        (void)m_host.save_setting(rules::notified_file, text);  // If this fails, a restart repeats the notification.
+        (void)m_host.save_progress(rules::notified_file, text);  // If this fails, a restart repeats the notification.
     });
 }
 

@@ -108,12 +108,13 @@ Result<subscriptions::Stored> SubscriptionStore::create(const outbox::Subscripti
     return subscriptions::Stored{.types = std::move(*types), .full = change.full};
 }
 
-Result<> SubscriptionStore::save(const std::string& name, const std::optional<subscriptions::Stored>& stored) {
+Result<> SubscriptionStore::save(const std::string& name, const std::optional<subscriptions::Stored>& stored, bool only_position) {
     subscriptions::Table table = *m_table;
     table.erase(name);
     if (stored) table.emplace(name, *stored);
     if (table == *m_table) return base::Ok{};
-    auto saved = m_host.save_setting(subscriptions::file_name, subscriptions::file_text(table));
+    const std::string text = subscriptions::file_text(table);
+    auto saved = only_position ? m_host.save_progress(subscriptions::file_name, text) : m_host.save_setting(subscriptions::file_name, text);
     if (saved) m_table = std::move(table);
     return saved;
 }
@@ -220,7 +221,7 @@ Result<> SubscriptionStore::acknowledge(const outbox::Acknowledgement& acknowled
             stored->acknowledged_ns = m_host.now_ns();
         }
     stored->last_error = base::beginning(error, subscriptions::error_bytes_max);
-    return save(name, *stored);
+    return save(name, *stored, true);
 }
 
 }  // namespace indoubt::operators

@@ -50,7 +50,7 @@ class SubscriptionStore {
     Result<> load();
     Result<subscriptions::Stored> find(const std::string& name);
     Result<subscriptions::Stored> create(const outbox::SubscriptionChange& change);
-    Result<> save(const std::string& name, const std::optional<subscriptions::Stored>& stored);
+    Result<> save(const std::string& name, const std::optional<subscriptions::Stored>& stored, bool only_position = false);
     void disconnect(const std::string& name, const base::Error& why);
     bool connected(const std::string& name) const;
 

@@ -22,11 +22,17 @@ struct GatewayRole {
     Text no_primary_cause = {};
 };
 
-// Where the gateways share their settings files. Both calls block for a bounded time.
+// Where the gateways share their settings files. Its calls block for a bounded time.
 struct SettingsStore {
     using Files = std::map<std::string, std::string>;
     std::function<base::Result<>(const std::string& name, const std::string& content)> put = {};  // succeeds only for the primary
-    std::function<base::Result<Files>()> get = {};  // includes every put that was acknowledged before the call
+    // Includes every put that was acknowledged before the call. No file is read before `version_file`.
+    std::function<base::Result<Files>()> get = {};
+    // Tells the other hosts the version of this gateway's files, and returns the latest that any host has reported. It does not block.
+    std::function<std::uint64_t(std::uint64_t own)> exchange_version = [](std::uint64_t own) { return own; };
+    bool accepts_outdated = false;  // If the store lacks the latest version, this gateway's files replace it.
+
+    static constexpr const char* version_file = "settings-version";
 };
 
 }  // namespace indoubt::operators

@@ -85,6 +85,8 @@ class Host {
     virtual Result<> check_settings() { return base::Ok{}; }
     // Durably replaces a settings file of the data directory. A gateway also shares it with the other gateways.
     virtual Result<> save_setting(std::string_view name, const std::string& content);
+    // The same for a record of deliveries. If an earlier state of it returns, they are only repeated.
+    virtual Result<> save_progress(std::string_view name, const std::string& content) { return save_setting(name, content); }
 
     // Quick. An error: turned away, no callback will come. UNAVAILABLE names the node, RESOURCE_EXHAUSTED says when to try again.
     virtual Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) = 0;

@@ -91,7 +91,7 @@ class FakeGateway : public FakeHost {
     const operators::ClusterFacts& facts() const override { return m_own_facts; }
     Result<> check_settings() override { return m_settings.check(); }
     Result<> save_setting(std::string_view name, const std::string& content) override {
-        return m_settings.save(std::string(name), content);
+        return m_settings.save(std::string(name), content, now_ns());
     }
 
     std::string address;

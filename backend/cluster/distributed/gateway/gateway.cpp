@@ -80,8 +80,8 @@ std::vector<view::HostFacts> Gateway::hosts() const {
     std::vector<view::HostFacts> all;
     for (const auto& host : m_hosts) {
         view::HostFacts& facts = all.emplace_back(host->facts());
-        facts.primary = facts.name == primacy.host;
         facts.serving = facts.name == m_setup.host;
+        facts.primary = facts.name == primacy.host && !(facts.serving && settings_outdated());
     }
     return all;
 }

@@ -141,7 +141,8 @@ void Gateway::replay_mirrors() {
 base::Result<> Gateway::update_role(const Text& no_primary_cause) {
     const hosts::ClusterFile& file = m_setup.file;
     const Primacy primacy = m_setup.terms.current();
-    const bool elected = primacy.host == m_setup.host;
+    const bool outdated = primacy.host == m_setup.host && settings_outdated();
+    const bool elected = primacy.host == m_setup.host && !outdated;
     if (!elected || primacy.term != m_primary_term) {
         m_primary_term = 0;
         m_repairer.reset();
@@ -152,8 +153,13 @@ base::Result<> Gateway::update_role(const Text& no_primary_cause) {
         m_repairer = std::make_unique<LogRepairer>(m_roster, m_log);
         m_primary_term = primacy.term;
     }
-    const hosts::HostEntry* other = elected ? nullptr : file.find(primacy.host);
+    const hosts::HostEntry* other = elected || outdated ? nullptr : file.find(primacy.host);
     Text cause = no_primary_cause;
+    if (outdated && cause.empty())
+        cause =
+            msg("%1 lacks the latest change of the users or other settings; start the gateway that has it, or give the change up with "
+                "--take-over",
+                m_setup.host);
     if (other && !m_hosts[static_cast<std::size_t>(other - file.hosts.data())]->reachable()) {
         cause = file.etcd_endpoints.empty()
                     ? msg("its host %1 is unreachable; restart it, or start another gateway with --take-over", other->name)

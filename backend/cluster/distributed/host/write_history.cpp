@@ -35,6 +35,7 @@ void WriteHistory::merge(const KnownWrites& heard) {
     const std::lock_guard lock(m_mutex);
     keep_latest(m_latest.logs, heard.logs);
     keep_latest(m_latest.etcd, heard.etcd);
+    m_latest.settings = std::max(m_latest.settings, heard.settings);
 }
 
 KnownWrites WriteHistory::latest() const {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The latest durable write of each node to its log, and of each host to etcd. Hosts pass these on with their probes and keep them on disk,
-// so any other host can reveal that a disk or etcd has gone back in time. Any thread.
+// The latest durable write of each node to its log, of each host to etcd, and to the settings. Hosts pass these on with their probes and
+// keep them on disk, so any other host can reveal that a disk or etcd has gone back in time. Any thread.
 #pragma once
 #include <filesystem>
 #include <mutex>

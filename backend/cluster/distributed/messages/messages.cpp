@@ -207,6 +207,7 @@ template <class V>
 void visit_fields(V& v, In<V, cluster::KnownWrites>& x) {
     v.list(1, "logs", x.logs, any_length);
     v.list(2, "etcd", x.etcd, any_length);
+    v.number(3, "settings", x.settings);
 }
 
 template <class V>
@@ -230,6 +231,7 @@ void visit_fields(V& v, In<V, cluster::FollowRequest>& x) {
     v.fixed(2, "epoch", x.epoch);
     v.number(3, "cursor", x.cursor);
     v.list(4, "mirrors", x.mirrors, any_length);
+    v.number(5, "nodes", x.nodes);
 }
 
 template <class V>

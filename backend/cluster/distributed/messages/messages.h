@@ -7,7 +7,7 @@
 
 namespace indoubt::cluster {
 
-inline constexpr std::uint32_t host_protocol_version = 5;
+inline constexpr std::uint32_t host_protocol_version = 6;
 
 // The primary gateway and its term. The greater value wins.
 struct Primacy {
@@ -25,6 +25,7 @@ struct KnownWrite {
 struct KnownWrites {
     std::vector<KnownWrite> logs = {};  // node, incarnation and LSN
     std::vector<KnownWrite> etcd = {};  // host, epoch and revision
+    std::uint64_t settings = 0;         // the latest version of the gateways' shared settings
 };
 
 struct ProbeReply {
@@ -47,6 +48,7 @@ struct FollowRequest {
     std::uint32_t version = host_protocol_version;
     std::uint64_t epoch = 0, cursor = 0;  // in the host's event feed, as last received
     std::vector<MirrorEnd> mirrors = {};
+    std::uint64_t nodes = 0;  // of the whole cluster, by the gateway's cluster file
 };
 
 struct KeyQuestion {
