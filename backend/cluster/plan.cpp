@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/plan.h"
 
+#include <algorithm>
 #include "accounts/factory/factory.h"
 #include "base/text.h"
 #include "base/time_zone.h"
@@ -17,13 +18,16 @@ hosts::Configuration found_in(const DataDirectory& directory) {
     if (made) {
         found.faults = made->faults;
         found.colocated = made->colocated;
+        found.participants = std::max(made->participants, directory.participants_found());  // Banks may have been added since.
     }
     return found;
 }
 
-base::Result<> check_same_nodes(const hosts::Configuration& wanted, const hosts::Configuration& found, const DataDirectory& directory) {
+base::Result<> check_same_nodes(const hosts::Configuration& wanted, const hosts::Configuration& found, int stored_participants,
+                                const DataDirectory& directory) {
     const std::string path = directory.path().string();
-    if (found.participants > 0 && wanted.participants != found.participants)
+    const bool adds_banks = wanted.participants == stored_participants && stored_participants > found.participants;
+    if (found.participants > 0 && wanted.participants != found.participants && !adds_banks)
         return base::failed_precondition(
             msg("the directory %1 contains a cluster of %2 participants; start it with --participants %3, or choose another directory",
                 path, found.participants, found.participants));
@@ -62,7 +66,7 @@ base::Result<> complete(ClusterOptions& options, const DataDirectory& directory)
     }
     options.logged_accounts = found.accounts;  // Opening replaces these with the latest addresses.
     const hosts::Configuration wanted = overridden(defaults, options);
-    if (auto same = check_same_nodes(wanted, found, directory); !same) return same;
+    if (auto same = check_same_nodes(wanted, found, defaults.participants, directory); !same) return same;
     if (auto valid = wanted.validate(); !valid) return valid;
     factory::Addresses addresses = wanted.accounts;
     addresses.insert(found.accounts.begin(), found.accounts.end());

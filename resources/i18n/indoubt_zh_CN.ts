@@ -1616,102 +1616,6 @@
     </message>
 </context>
 <context>
-    <name>LastIncident</name>
-    <message>
-        <source>%1 down</source>
-        <translation>%1 宕机</translation>
-    </message>
-    <message>
-        <source>%1 suspended</source>
-        <translation>%1 挂起</translation>
-    </message>
-    <message>
-        <source>link %1 - %2 cut</source>
-        <translation>链路 %1 - %2 中断</translation>
-    </message>
-    <message>
-        <source>link %1 → %2 cut</source>
-        <translation>链路 %1 → %2 中断</translation>
-    </message>
-    <message>
-        <source>%1 slow</source>
-        <translation>%1 响应缓慢</translation>
-    </message>
-    <message>
-        <source>votes lost at %1</source>
-        <translation>%1 的投票丢失</translation>
-    </message>
-    <message>
-        <source>not delivered to %1</source>
-        <translation>未送达 %1</translation>
-    </message>
-    <message>
-        <source>message to %1 held</source>
-        <translation>发往 %1 的消息被暂扣</translation>
-    </message>
-    <message>
-        <source>lock waits at %1</source>
-        <translation>%1 出现锁等待</translation>
-    </message>
-    <message>
-        <source>log records lost at %1</source>
-        <translation>%1 的日志记录丢失</translation>
-    </message>
-    <message>
-        <source>%1 not responding</source>
-        <translation>%1 无响应</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <comment>a cause</comment>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>Last cause: %1 from %2 until %3.</source>
-        <translation>上一个原因：%1（%2 至 %3）。</translation>
-    </message>
-    <message>
-        <source>Last causes: %1, from %2 until %3.</source>
-        <translation>上一次的原因：%1（%2 至 %3）。</translation>
-    </message>
-    <message>
-        <source>1 payment</source>
-        <translation>1 笔支付</translation>
-    </message>
-    <message>
-        <source>%1 payments</source>
-        <translation>%1 笔支付</translation>
-    </message>
-    <message>
-        <source>None was aborted.</source>
-        <translation>均未中止。</translation>
-    </message>
-    <message>
-        <source>It was aborted.</source>
-        <translation>该笔已中止。</translation>
-    </message>
-    <message>
-        <source>1 of them was aborted.</source>
-        <translation>其中 1 笔已中止。</translation>
-    </message>
-    <message>
-        <source>%1 of them were aborted.</source>
-        <translation>其中 %1 笔已中止。</translation>
-    </message>
-    <message>
-        <source>%1 unreachable</source>
-        <translation>%1 不可达</translation>
-    </message>
-    <message>
-        <source>external accounts of %1 failing</source>
-        <translation>%1 的外部账户故障</translation>
-    </message>
-    <message>
-        <source>%1 had to wait.</source>
-        <translation>%1曾经等待。</translation>
-    </message>
-</context>
-<context>
     <name>ListPage</name>
     <message>
         <source>Export...</source>
@@ -10852,6 +10756,41 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::AddBankDialog</name>
+    <message>
+        <source>Add the bank %1</source>
+        <translation>添加银行 %1</translation>
+    </message>
+    <message>
+        <source>The cluster restarts, which disconnects other clients and removes injected faults. A bank cannot be removed again.</source>
+        <translation>集群将重启，其他客户端会断开连接，已注入的故障会被移除。银行添加后无法移除。</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Accounts</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>built-in ledger</source>
+        <translation>内置账本</translation>
+    </message>
+    <message>
+        <source>For your own accounts, enter a postgresql://, mysql://, mariadb:// or grpc:// address.</source>
+        <translation>如使用自己的账户，请输入 postgresql://、mysql://、mariadb:// 或 grpc:// 地址。</translation>
+    </message>
+    <message>
+        <source>Add and restart</source>
+        <translation>添加并重启</translation>
+    </message>
+    <message>
+        <source>Changing the configuration...</source>
+        <translation>正在更改配置...</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::ApprovalNotifier</name>
     <message>
         <source>%1 requests your approval to %2 for %3. Reason: %4</source>
@@ -11408,6 +11347,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Select the cluster&apos;s data directory</source>
         <translation>选择集群数据目录</translation>
+    </message>
+    <message>
+        <source>Add a bank...</source>
+        <translation>添加银行...</translation>
+    </message>
+    <message>
+        <source>this console did not start the cluster; use indoubtctl cluster apply</source>
+        <translation>该集群不是由此控制台启动的；请使用 indoubtctl cluster apply</translation>
+    </message>
+    <message>
+        <source>a cluster has at most %1 banks</source>
+        <translation>一个集群最多有 %1 家银行</translation>
     </message>
 </context>
 <context>
@@ -15485,10 +15436,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>打开</translation>
     </message>
     <message>
-        <source>Show the payments affected by the last cause</source>
-        <translation>查看受上一个原因影响的支付</translation>
-    </message>
-    <message>
         <source>overdue</source>
         <translation>已逾期</translation>
     </message>
@@ -15565,12 +15512,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>待核对</translation>
     </message>
     <message>
-        <source>1 payment was rejected.</source>
-        <translation>1 笔支付被拒绝。</translation>
-    </message>
-    <message>
-        <source>%1 payments were rejected.</source>
-        <translation>%1 笔支付被拒绝。</translation>
+        <source>Open the last incident</source>
+        <translation>打开最近一次事故</translation>
     </message>
 </context>
 <context>
@@ -16130,6 +16073,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 to %2</source>
         <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>Last incident, %1 to %2: %3.</source>
+        <translation>最近一次事故（%1 至 %2）：%3。</translation>
     </message>
 </context>
 <context>

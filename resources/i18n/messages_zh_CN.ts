@@ -656,6 +656,10 @@
         <translation>支付历史落后超过 10 秒</translation>
     </message>
     <message>
+        <source>payments are held because the risk rules lack history</source>
+        <translation>风控规则缺少历史，支付被转为待审核</translation>
+    </message>
+    <message>
         <source>a notification cannot be delivered</source>
         <translation>通知无法送达</translation>
     </message>
@@ -682,6 +686,10 @@
     <message>
         <source>check the daemon's log and its disk</source>
         <translation>检查守护进程的日志及其磁盘</translation>
+    </message>
+    <message>
+        <source>restore the missing host or log, or review the held payments</source>
+        <translation>请恢复缺失的主机或日志，或审核这些待审核的支付</translation>
     </message>
     <message>
         <source>look at the reasons of the aborted payments</source>
@@ -1942,6 +1950,18 @@
     <message>
         <source>cannot create a temporary directory for the logs; check TMPDIR: %1</source>
         <translation>无法为日志创建临时目录；请检查 TMPDIR：%1</translation>
+    </message>
+    <message>
+        <source>%1 is a backup, which cannot be changed</source>
+        <translation>%1 是备份，无法更改</translation>
+    </message>
+    <message>
+        <source>%1 belongs to one host; use the directory that `indoubtctl cluster init` created</source>
+        <translation>%1 属于单台主机；请使用 `indoubtctl cluster init` 创建的目录</translation>
+    </message>
+    <message>
+        <source>%1 has no cluster.json or configuration.json; start a cluster of an earlier version once with this one</source>
+        <translation>%1 中没有 cluster.json 或 configuration.json；旧版本的集群请先用此版本启动一次</translation>
     </message>
     <message>
         <source>"%1" is not a day; use today, yesterday or a date such as %2</source>
@@ -3476,6 +3496,10 @@
         <translation>节点 %1 的镜像出错：%2</translation>
     </message>
     <message>
+        <source>%1 lacks the latest change of the users or other settings; start the gateway that has it, or give the change up with --take-over</source>
+        <translation>%1 缺少用户或其他设置的最新更改；请启动拥有该更改的网关，或使用 --take-over 放弃该更改</translation>
+    </message>
+    <message>
         <source>its host %1 is unreachable; restart it, or start another gateway with --take-over</source>
         <translation>其主机 %1 不可达；请重启它，或用 --take-over 启动另一个网关</translation>
     </message>
@@ -3578,6 +3602,10 @@
     <message>
         <source>it runs an incompatible version of Indoubt</source>
         <translation>它运行的 Indoubt 版本不兼容</translation>
+    </message>
+    <message>
+        <source>its cluster file has other banks than the gateway's; copy the current file to all hosts, and restart them</source>
+        <translation>其集群文件中的银行与网关的不同；请将当前文件复制到所有主机并重启它们</translation>
     </message>
     <message>
         <source>the host is stopping</source>
@@ -7684,6 +7712,102 @@
         <translation>%1 有 %2 字节，但共享文件最多只能有 %3 字节</translation>
     </message>
     <message>
+        <source>participants: must be from 1 to %1</source>
+        <translation>participants：必须在 1 到 %1 之间</translation>
+    </message>
+    <message>
+        <source>bank %1: the next bank must be %2</source>
+        <translation>银行 %1：下一家银行必须是 %2</translation>
+    </message>
+    <message>
+        <source>bank %1 (%2) cannot be removed, because its accounts would be lost</source>
+        <translation>无法移除银行 %1（%2），否则其账户会丢失</translation>
+    </message>
+    <message>
+        <source>add the bank %1: %2 (%3), with external accounts</source>
+        <translation>添加银行 %1：%2（%3），使用外部账户</translation>
+    </message>
+    <message>
+        <source>add the bank %1: %2 (%3), with a demo account</source>
+        <translation>添加银行 %1：%2（%3），含一个演示账户</translation>
+    </message>
+    <message>
+        <source>add the bank %1: %2 (%3)</source>
+        <translation>添加银行 %1：%2（%3）</translation>
+    </message>
+    <message>
+        <source>the balances of bank %1 cannot move between the built-in ledger and external accounts</source>
+        <translation>银行 %1 的余额无法在内置账本与外部账户之间迁移</translation>
+    </message>
+    <message>
+        <source>change the bank %1 from %2 (%3) to %4 (%5)</source>
+        <translation>将银行 %1 从 %2（%3）改为 %4（%5）</translation>
+    </message>
+    <message>
+        <source>change the address of the external accounts of %1 to %2</source>
+        <translation>将 %1 的外部账户地址改为 %2</translation>
+    </message>
+    <message>
+        <source>%1: cannot be changed after the first start</source>
+        <translation>%1：首次启动后无法更改</translation>
+    </message>
+    <message>
+        <source>remove the setting %1</source>
+        <translation>移除设置 %1</translation>
+    </message>
+    <message>
+        <source>set %1 to %2</source>
+        <translation>将 %1 设为 %2</translation>
+    </message>
+    <message>
+        <source>protocol: cannot be changed from %1 to %2, which keeps its decisions elsewhere</source>
+        <translation>协议：无法从 %1 改为 %2，后者将决定保存在别处</translation>
+    </message>
+    <message>
+        <source>remove the host %1</source>
+        <translation>移除主机 %1</translation>
+    </message>
+    <message>
+        <source>add the host %1 at %2</source>
+        <translation>添加主机 %1，地址为 %2</translation>
+    </message>
+    <message>
+        <source>run a gateway on %1</source>
+        <translation>在 %1 上运行网关</translation>
+    </message>
+    <message>
+        <source>remove the gateway of %1</source>
+        <translation>移除 %1 的网关</translation>
+    </message>
+    <message>
+        <source>move the host %1 from %2 to %3</source>
+        <translation>将主机 %1 从 %2 迁移到 %3</translation>
+    </message>
+    <message>
+        <source>etcd: the endpoint of %1 must move too, to %2</source>
+        <translation>etcd：%1 的端点也必须改为 %2</translation>
+    </message>
+    <message>
+        <source>move the etcd member %1; before you stop it, run: etcdctl member update ID --peer-urls=https://%2</source>
+        <translation>迁移 etcd 成员 %1；停止它之前请运行：etcdctl member update ID --peer-urls=https://%2</translation>
+    </message>
+    <message>
+        <source>run the node %1 on %2, at %3</source>
+        <translation>在 %2 上运行节点 %1，地址为 %3</translation>
+    </message>
+    <message>
+        <source>move the node %1 from %2 to %3; move its files while all hosts are stopped</source>
+        <translation>将节点 %1 从 %2 迁移到 %3；请在所有主机停止后移动其文件</translation>
+    </message>
+    <message>
+        <source>a cluster in one process has no hosts</source>
+        <translation>单进程集群没有主机</translation>
+    </message>
+    <message>
+        <source>rewrite cluster.json without its comments</source>
+        <translation>重写 cluster.json，不保留其中的注释</translation>
+    </message>
+    <message>
         <source>identity: '%1' must be 16 hexadecimal digits that are not all zero</source>
         <translation>identity：“%1”必须是 16 位十六进制数字，且不能全为零</translation>
     </message>
@@ -7768,10 +7892,6 @@
         <translation>environment：“%1”不是 sandbox、drill、test 或 production</translation>
     </message>
     <message>
-        <source>participants: must be from 1 to %1</source>
-        <translation>participants：必须在 1 到 %1 之间</translation>
-    </message>
-    <message>
         <source>faults: must be from 0 to %1</source>
         <translation>faults：必须在 0 到 %1 之间</translation>
     </message>
@@ -7852,12 +7972,12 @@
         <translation>%1 不为空；请为集群选择一个新目录</translation>
     </message>
     <message>
-        <source>days: must be from 1 to %1</source>
-        <translation>days：必须在 1 到 %1 之间</translation>
-    </message>
-    <message>
         <source>the CA key %1 is missing; use the directory that `indoubtctl cluster init` created</source>
         <translation>缺少 CA 私钥 %1；请使用 `indoubtctl cluster init` 创建的目录</translation>
+    </message>
+    <message>
+        <source>days: must be from 1 to %1</source>
+        <translation>days：必须在 1 到 %1 之间</translation>
     </message>
     <message>
         <source>cooperative and colocated are not available on several hosts</source>
@@ -11256,6 +11376,18 @@
         <translation>无法读取 %1 中的风控规则；请用 `indoubtctl risk load` 加载有效的文件</translation>
     </message>
     <message>
+        <source>the risk rules cannot assess this authorisation now, because %1; try again</source>
+        <translation>风控规则现在无法评估这笔授权，原因：%1；请重试</translation>
+    </message>
+    <message>
+        <source>the risk rules accept it with the whole history (score %1)</source>
+        <translation>历史完整后，风控规则接受了该支付（评分 %1）</translation>
+    </message>
+    <message>
+        <source>payments are held because the risk rules lack history: %1 (payments: %2)</source>
+        <translation>风控规则缺少历史，支付被转为待审核：%1（支付笔数：%2）</translation>
+    </message>
+    <message>
         <source>reason: required to change the risk rules</source>
         <translation>reason：修改风控规则必须填写理由</translation>
     </message>
@@ -13554,6 +13686,10 @@
     <message>
         <source>accepted by the risk rules</source>
         <translation>风控规则已通过</translation>
+    </message>
+    <message>
+        <source>held until the history for the risk rules is available</source>
+        <translation>待审核，直到风控规则所需的历史可用</translation>
     </message>
     <message>
         <source>rejected by the risk rules</source>

@@ -54,6 +54,7 @@ const std::map<std::string, std::string>& examples() {
         {"cluster check", "cluster check --cluster pay/cluster.json"},
         {"cluster demo", "cluster demo"},
         {"cluster init", "cluster init pay --host h1=10.0.0.1 --host h2=10.0.0.2 --host h3=10.0.0.3 --etcd"},
+        {"cluster apply", "cluster apply pay --bank 'D=DONAATW1:Donau Credit' --host h4=10.0.0.4"},
         {"cluster renew", "cluster renew pay --days 90"},
         {"completion", "completion bash"},
         {"consume", "consume --from 'amqps://app@mq.example.com?queue=requests' --password-file mq.password"},

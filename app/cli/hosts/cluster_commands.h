@@ -6,6 +6,7 @@
 namespace indoubt::cli {
 
 void add_cluster_commands(CLI::App& app, Context& context);
+void add_cluster_apply(CLI::App& group, Context& context);
 void add_cluster_check(CLI::App& group, Context& context);
 void add_cluster_demo(CLI::App& group, Context& context);
 

@@ -34,6 +34,7 @@ constexpr CalledSo calledSo[] = {
     {"cluster.open.", "recent context switch cluster 最近 切换 集群"},
     {"cluster.connect", "remote server token context 连接 远程 令牌"},
     {"cluster.new", "create banks 创建 银行"},
+    {"cluster.bank", "new participant grow 新增 参与者"},
     {"backup.", "backup 备份"},
     {"statement.", "camt.053 bank reconciliation 对账"},
     {"help.manual", "help documentation docs guide 帮助 文档"},

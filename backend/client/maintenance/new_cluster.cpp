@@ -45,7 +45,28 @@ base::Result<> create_cluster(const hosts::Configuration& configuration, const s
     if (auto valid = configuration.validate(); !valid) return valid;
     if (auto works = test_accounts(configuration, stop); !works) return works;
     if (auto made = backup::make_empty(directory); !made) return made;
-    return security::write_private_file(directory / storage::configuration_file, configuration.json());
+    return store_change(configuration, directory);
+}
+
+base::Result<hosts::Plan<hosts::Configuration>> plan_change(const std::filesystem::path& directory, const hosts::Change& change) {
+    const auto has = [&](const std::filesystem::path& name) {
+        std::error_code error;
+        return std::filesystem::exists(directory / name, error);
+    };
+    if (has(storage::manifest_file)) return base::failed_precondition(msg("%1 is a backup, which cannot be changed", directory.string()));
+    if (has(storage::host_marker) || (directory.filename() == "gateway" && has(std::filesystem::path("..") / storage::host_marker)))
+        return base::failed_precondition(
+            msg("%1 belongs to one host; use the directory that `indoubtctl cluster init` created", directory.string()));
+    if (!has(storage::configuration_file))
+        return base::not_found(msg("%1 has no cluster.json or configuration.json; start a cluster of an earlier version once with this one",
+                                   directory.string()));
+    const auto before = hosts::Configuration::read(directory / storage::configuration_file);
+    if (!before) return before.error();
+    return hosts::plan_change(*before, change);
+}
+
+base::Result<> store_change(const hosts::Configuration& after, const std::filesystem::path& directory) {
+    return security::write_private_file(directory / storage::configuration_file, after.json());
 }
 
 }  // namespace indoubt::maintenance

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Prepares the data directory of a cluster that runs in one process. The calls block.
+// Prepares or changes the data directory of a cluster that runs in one process. The calls block.
 #pragma once
 #include <filesystem>
 #include <stop_token>
 
-#include "net/hosts/configuration.h"
+#include "net/hosts/change.h"
 
 namespace indoubt::maintenance {
 
@@ -14,5 +14,9 @@ base::Result<> test_accounts(const hosts::Configuration& configuration, const st
 // Validates the configuration, tests the accounts, and writes it to a new or empty directory. The first start creates the logs.
 base::Result<> create_cluster(const hosts::Configuration& configuration, const std::filesystem::path& directory,
                               const std::stop_token& stop);
+
+// The cluster may be running. It adopts the change at its next start.
+base::Result<hosts::Plan<hosts::Configuration>> plan_change(const std::filesystem::path& directory, const hosts::Change& change);
+base::Result<> store_change(const hosts::Configuration& after, const std::filesystem::path& directory);
 
 }  // namespace indoubt::maintenance

@@ -12,7 +12,7 @@ namespace indoubt::cluster {
 
 namespace {
 
-constexpr const char* host_marker = "host";
+using storage::host_marker;
 
 std::string utc(std::int64_t ns) {
     const std::string iso = view::utc_text(ns);

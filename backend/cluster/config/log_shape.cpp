@@ -48,18 +48,19 @@ base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::str
     if (commit::declared_of(cluster->protocol.name).uses_store != commit::declared_of(wanted.protocol.name).uses_store)
         return base::failed_precondition(msg("the database %1 was created with the protocol %2, which cannot be changed to %3", database,
                                              cluster->protocol.name, wanted.protocol.name));
-    for (const auto& member : cluster->members) {
+    // The latest start also has the banks that were added.
+    const events::ClusterShape& grown = latest && latest->members.size() > cluster->members.size() ? *latest : *cluster;
+    for (const auto& member : grown.members) {
         const bool kept =
             std::any_of(wanted.members.begin(), wanted.members.end(), [&](const auto& other) { return other.node == member.node; });
         if (kept) continue;
         return base::failed_precondition(
             msg("node %1 is missing: the database %2 belongs to a cluster that includes it, and its accounts would be lost; start the "
                 "cluster with --participants %3",
-                member.node.name(), database, std::count_if(cluster->members.begin(), cluster->members.end(), [&](const auto& one) {
-                    return cluster->participates(one.node);
-                })));
+                member.node.name(), database,
+                std::ranges::count_if(grown.members, [&](const auto& one) { return grown.participates(one.node); })));
     }
-    for (const auto& member : cluster->members) {
+    for (const auto& member : grown.members) {
         if (member.accounts.empty() != wanted.has_external_accounts(member.node)) continue;
         return base::failed_precondition(
             member.accounts.empty()

@@ -8,13 +8,20 @@
 
 namespace indoubt::cluster {
 
+void LostRecords::hear(Node& opened) {
+    m_witnesses.hear(opened.id(), opened.opening().recovered());
+    if (const auto shape = opened.opening().log_shape().latest)
+        for (const auto& member : shape->members) m_earlier_nodes.insert(member.node);
+}
+
 Text LostRecords::what_is_missing(Node& node) const {
     const Life& life = node.opening();
     if (life.missing()) return life.missing()->what;
     const auto& log = life.recovered();
     if (log.last_lsn == 0) {
         const bool never_wrote = life.remembered() && life.last_begun() > 0;  // it ended before its first record was on disk
-        return never_wrote || !m_witnesses.lived()
+        const bool added = !m_earlier_nodes.empty() && !m_earlier_nodes.contains(node.id()) && node.last_figures().log.synced_lsn == 0;
+        return never_wrote || added || !m_witnesses.lived()
                    ? Text()
                    : msg("its log is empty, but the other logs refer to payments, accounts or operator actions");
     }

@@ -7,6 +7,7 @@
 //
 // Call this after a node is opened and before it starts.
 #pragma once
+#include <set>
 #include <vector>
 
 #include "base/text.h"
@@ -20,7 +21,7 @@ class LostRecords {
   public:
     LostRecords(const Members& members, operators::Hub& hub, ProgramLog log) : m_members(members), m_hub(hub), m_log(std::move(log)) {}
 
-    void hear(Node& opened) { m_witnesses.hear(opened.id(), opened.opening().recovered()); }  // call first, for every node
+    void hear(Node& opened);  // call first, for every node
     // Reports in the program's log which files are copies, and whether they are consistent.
     void tell_copies(const std::vector<Node*>& opened) const;
     // Passes any loss to the node's next incarnation. `accepted` is the operator action that accepted the loss, or null.
@@ -34,7 +35,8 @@ class LostRecords {
     const Members& m_members;
     operators::Hub& m_hub;
     const ProgramLog m_log;
-    Witnesses m_witnesses;  // as of the cluster's start
+    Witnesses m_witnesses;                   // as of the cluster's start
+    std::set<base::NodeId> m_earlier_nodes;  // those of its previous start
 };
 
 }  // namespace indoubt::cluster

@@ -53,4 +53,15 @@ peer-transport-security:
                        fmt::arg("identity", cluster.identity_text()));
 }
 
+std::string with_current_addresses(const std::string& config, const ClusterFile& cluster, const HostEntry& host) {
+    const std::string current = etcd_config(cluster, host);
+    const auto line_at = [](const std::string& text, std::size_t start) { return text.substr(start, text.find('\n', start + 1) - start); };
+    std::string result = "\n" + config;
+    for (const char* key : {"\nlisten-client-urls:", "\nadvertise-client-urls:", "\nlisten-peer-urls:", "\ninitial-advertise-peer-urls:",
+                            "\ninitial-cluster:"})
+        if (const std::size_t start = result.find(key); start != std::string::npos)
+            result.replace(start, line_at(result, start).size(), line_at(current, current.find(key)));
+    return result.substr(1);
+}
+
 }  // namespace indoubt::hosts

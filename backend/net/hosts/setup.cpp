@@ -164,20 +164,28 @@ base::Result<ClusterFile> create_cluster(const Setup& setup, std::int64_t now_ns
     return written.error();
 }
 
-base::Result<std::int64_t> renew_certificates(const ClusterFile& cluster, int days, std::int64_t now_ns) {
+base::Result<> require_authority(const ClusterFile& cluster) {
+    const auto key = authority_of(cluster).key_file;
+    if (present(key)) return base::Ok{};
+    return base::not_found(msg("the CA key %1 is missing; use the directory that `indoubtctl cluster init` created", key));
+}
+
+base::Result<std::int64_t> renew_certificate(const ClusterFile& cluster, const HostEntry& host, int days, std::int64_t now_ns) {
     if (days < 1 || days > certificate_days_max) return base::invalid_argument(msg("days: must be from 1 to %1", certificate_days_max));
-    const security::Authority authority = authority_of(cluster);
-    if (!present(authority.key_file))
-        return base::not_found(
-            msg("the CA key %1 is missing; use the directory that `indoubtctl cluster init` created", authority.key_file));
     const std::int64_t expires_ns = now_ns - now_ns % 1'000'000'000 + days * day_ns;
-    for (const HostEntry& host : cluster.hosts) {
-        auto written = complete_folder(cluster, host);
-        if (written)
-            written = authority.issue(host.name, {certificate_names(cluster, host), now_ns - backdating_ns, expires_ns},
-                                      cluster.directory / host.name / file_names::identity);
-        if (!written) return written.error();
-    }
+    auto written = require_authority(cluster);
+    if (written) written = complete_folder(cluster, host);
+    if (written)
+        written = authority_of(cluster).issue(host.name, {certificate_names(cluster, host), now_ns - backdating_ns, expires_ns},
+                                              cluster.directory / host.name / file_names::identity);
+    if (!written) return written.error();
+    return expires_ns;
+}
+
+base::Result<std::int64_t> renew_certificates(const ClusterFile& cluster, int days, std::int64_t now_ns) {
+    base::Result<std::int64_t> expires_ns = std::int64_t{0};
+    for (auto host = cluster.hosts.begin(); expires_ns && host != cluster.hosts.end(); ++host)
+        expires_ns = renew_certificate(cluster, *host, days, now_ns);
     return expires_ns;
 }
 

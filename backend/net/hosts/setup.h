@@ -39,5 +39,7 @@ base::Result<ClusterFile> create_cluster(const Setup& setup, std::int64_t now_ns
 
 // Writes a new key and certificate to each host's folder, and any other file that the folder lacks. Returns the time of expiry.
 base::Result<std::int64_t> renew_certificates(const ClusterFile& cluster, int days, std::int64_t now_ns);
+base::Result<std::int64_t> renew_certificate(const ClusterFile& cluster, const HostEntry& host, int days, std::int64_t now_ns);
+base::Result<> require_authority(const ClusterFile& cluster);  // Its directory has the key of the CA.
 
 }  // namespace indoubt::hosts

@@ -140,12 +140,12 @@ Stream* earliest(const Streams& streams) {
     return first;
 }
 
-// The nodes that the logs' SHAPE records name, but that have no log here.
+// The nodes that the logs' SHAPE records name, but that have no log here. Banks that were added show only once the logs are read.
 std::set<NodeId> missing_in(const Streams& streams) {
     std::set<NodeId> missing;
     for (const auto& stream : streams)
-        if (const auto* first = stream->next(); first && first->record()->shape)
-            for (const auto& member : first->record()->shape->members) missing.insert(member.node);
+        if (const auto& shape = stream->next() ? stream->next()->record()->shape : stream->shape())
+            for (const auto& member : shape->members) missing.insert(member.node);
     for (const auto& stream : streams) missing.erase(stream->verdict().node);
     return missing;
 }
@@ -185,7 +185,7 @@ Verdict verify(const std::vector<LogFile>& logs, const VerifyOptions& options) {
     CrossCheck together;
     std::uint64_t heard = 0;
     const auto end = [&](Stream& stream) { together.ended(stream.verdict().node, stream.verdict().last_lsn, stream.verdict().readable); };
-    const std::set<NodeId> missing = missing_in(streams);
+    std::set<NodeId> missing = missing_in(streams);
     for (const NodeId node : missing) together.ended(node, 0, false);
     for (const auto& stream : streams)
         if (!stream->next()) end(*stream);
@@ -196,6 +196,8 @@ Verdict verify(const std::vector<LogFile>& logs, const VerifyOptions& options) {
         if (++heard % progress_records == 0 && options.progress && !options.progress(heard))
             return {{}, {}, {"the verification was cancelled"}};
     }
+    for (const NodeId node : missing_in(streams))
+        if (missing.insert(node).second) together.ended(node, 0, false);
     together.finish();
 
     Verdict verdict;

@@ -13,6 +13,7 @@ inline constexpr const char* users_file = "people.json";                 // user
 inline constexpr const char* types_file = "types.txt";                   // user-defined payment types (service/payments/type_registry.h)
 inline constexpr const char* risk_file = "risk.txt";                     // the risk rules (service/payments/risk_control.h)
 inline constexpr const char* manifest_file = "backup";                   // marks a backup, which is not a data directory
+inline constexpr const char* host_marker = "host";                       // marks the data directory of one of several hosts
 inline constexpr const char* restored_file = "restored";                 // the time and origin of the backup that was restored here
 inline constexpr const char* restoring_word = "unfinished";              // its contents while the restore is in progress
 

@@ -136,6 +136,18 @@ class OwnClusterTest : public QObject {
                 console.press("file.close", 60'000));
     }
 
+    void add_a_bank() {
+        auto& console = *m_console;
+        QVERIFY(tests::chooseFromMenu(console, Qt::Key_C, {"Add a bank"}) && tests::appears(console, "addBank"));
+        QVERIFY(console.type("addBank.name", "Isar Bank") && console.type("addBank.bic", "RHEIDEK1") && tests::confirm(console, "addBank"));
+        QVERIFY2(tests::resultOf(console).contains("have the same BIC"), qPrintable(tests::resultOf(console)));
+        QVERIFY(console.type("addBank.bic", "ISARDEM1") && tests::confirm(console, "addBank"));
+        QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().node(base::NodeId::of("E")), 60'000);
+        QVERIFY(tests::opens(console, "Rhein"));
+        QCOMPARE(console.window().host()->info().shape.members.back().title, std::string("Isar Bank"));
+        QTRY_COMPARE(alicesBalance(), 88'000);
+    }
+
     void back_up_and_restore() {
         auto& console = *m_console;
         QVERIFY(tests::chooseFromMenu(console, Qt::Key_C, {"Back up"}) && tests::appears(console, "backup"));

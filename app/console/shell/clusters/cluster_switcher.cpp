@@ -3,7 +3,10 @@
 
 #include <QFileDialog>
 
+#include "feed/actions/may_order.h"
 #include "feed/text/wording.h"
+#include "net/hosts/configuration.h"
+#include "shell/clusters/add_bank_dialog.h"
 #include "shell/clusters/backup_dialogs.h"
 #include "shell/clusters/connect_dialog.h"
 #include "shell/clusters/new_cluster_dialog.h"
@@ -33,6 +36,8 @@ ClusterSwitcher::ClusterSwitcher(const feed::Context& context, const ClusterConn
         "cluster.close", tr("Close the cluster"), [this] { emit chosen(optionsToChoose(m_cluster.options())); },
         [this] { return m_cluster.choosing() ? tr("no cluster is open") : whyNot(); });
     add(
+        "cluster.bank", tr("Add a bank..."), [this] { addBank(); }, [this] { return whyNoBank(); });
+    add(
         "backup.make", tr("Back up the cluster..."),
         [this] { (new BackupDialog(m_context, m_cluster.host()->connection(), m_window))->open(); }, live);
     add(
@@ -46,6 +51,29 @@ ClusterSwitcher::ClusterSwitcher(const feed::Context& context, const ClusterConn
 
 QString ClusterSwitcher::whyNot() const {
     return m_cluster.host()->busy() || m_cluster.closing() ? tr("a cluster is starting or stopping") : QString();
+}
+
+base::NodeId ClusterSwitcher::nextBank() const {
+    for (const base::NodeId node : hosts::Configuration{.participants = base::limits::participants_max}.participant_ids())
+        if (!m_cluster.host()->info().shape.participates(node)) return node;
+    return {};
+}
+
+QString ClusterSwitcher::whyNoBank() const {
+    if (!m_cluster.live()) return tr("not connected");
+    if (!m_cluster.bundled()) return tr("this console did not start the cluster; use indoubtctl cluster apply");
+    if (nextBank().empty()) return tr("a cluster has at most %1 banks").arg(base::limits::participants_max);
+    return feed::insideSentence(m_context.session->whyNot(&view::Person::administer));
+}
+
+void ClusterSwitcher::addBank() {
+    auto* dialog = new AddBankDialog(m_context, feed::exact(m_cluster.host()->info().data_directory), nextBank(), m_window);
+    connect(dialog, &AddBankDialog::added, this, [this] {
+        Options options = m_cluster.options();
+        options.participantsGiven = false;
+        emit chosen(options);
+    });
+    dialog->open();
 }
 
 bool ClusterSwitcher::isOpen(const client::SavedContext& cluster) const {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The commands that create, open, close, back up and restore clusters.
+// The commands that create, open, close, extend, back up and restore clusters.
 #pragma once
 #include "shell/startup/cluster_connection.h"
 
@@ -22,6 +22,9 @@ class ClusterSwitcher : public QObject {
     QString whyNot() const;
     void choose(const client::SavedContext& cluster);
     void chooseDirectory();
+    base::NodeId nextBank() const;  // empty if there is no room for another
+    QString whyNoBank() const;
+    void addBank();
     bool isOpen(const client::SavedContext& cluster) const;
 
     feed::Context m_context;

@@ -16,11 +16,14 @@ void LogComparison::hear(const std::vector<ports::AppendPtr>& mirrored) {
 }
 
 Text LogComparison::missing_from(base::NodeId node, const LogSummary& log, std::int64_t now_ns) const {
-    // The nodes of a new cluster start within moments of each other, so a young log proves nothing about an empty one.
+    // The nodes of a new cluster start within moments of each other, so a young log proves nothing about an empty one. Nor does a
+    // log that began before this bank was added.
     constexpr std::int64_t young_ns = 60'000'000'000;
     const auto is_old = [&](Member* other) {
         const auto first = other->mirror()->log().read(1, 1);
-        return first && !first->empty() && now_ns - first->front().hlc > young_ns;
+        if (!first || first->empty() || now_ns - first->front().hlc <= young_ns) return false;
+        const auto& shape = first->front().record()->shape;
+        return !shape || std::ranges::count(shape->members, node, &events::ClusterShape::Member::node) > 0;
     };
     if (log.incarnation == 0 && m_witnesses.lived() && (m_witnesses.last_life(node) > 0 || std::ranges::any_of(m_roster, is_old)))
         return msg("its log is empty, but the other logs refer to payments, accounts or operator actions");

@@ -33,7 +33,7 @@ RemoteHost::RemoteHost(LinkContext& context, const hosts::HostEntry& entry, cons
 }
 
 FollowRequest RemoteHost::request() {
-    FollowRequest request{.epoch = m_epoch, .cursor = m_cursor};
+    FollowRequest request{.epoch = m_epoch, .cursor = m_cursor, .nodes = m_mirrors.size()};
     for (const auto& [node, follower] : m_followers) request.mirrors.push_back(follower.end());
     if (std::ranges::any_of(m_entry.nodes, [this](base::NodeId node) { return !log_of(node).unreadable.empty(); }))
         request.epoch = 0;  // The host tries to read that log again.

@@ -177,6 +177,9 @@ base::Result<> serve_gateway(const SessionContext& context, transport::HostStrea
     const auto request = decode_message<FollowRequest>(bytes);
     if (!request || request->version != host_protocol_version)
         return base::failed_precondition(msg("it runs an incompatible version of Indoubt"));
+    if (request->nodes != context.nodes.members().shape().members.size())
+        return base::failed_precondition(
+            msg("its cluster file has other banks than the gateway's; copy the current file to all hosts, and restart them"));
     const auto cursor =
         context.nodes.feed().can_resume(request->epoch, request->cursor) ? request->cursor : send_records(context, *request, stream);
     if (!cursor) return cursor.error();

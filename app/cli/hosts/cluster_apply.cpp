@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// `cluster apply` previews a change of the configuration and writes it. The cluster adopts it at its next start.
+#include "accounts/factory/factory.h"
+#include "cli/common/confirm.h"
+#include "cli/common/render.h"
+#include "cli/hosts/cluster_commands.h"
+#include "client/maintenance/new_cluster.h"
+#include "net/hosts/change.h"
+#include "net/hosts/file_names.h"
+#include "net/hosts/setup.h"
+
+namespace indoubt::cli {
+namespace {
+
+struct ClusterApplyOptions {
+    std::string directory;
+    std::vector<std::string> banks, accounts, hosts;
+    bool dry_run = false, yes = false;
+};
+
+base::Result<hosts::Change> change_of(const ClusterApplyOptions& options) {
+    const auto banks = hosts::parse_banks(options.banks);
+    if (!banks) return banks.error();
+    const auto accounts = factory::parse_options(options.accounts);
+    if (!accounts) return accounts.error();
+    hosts::Change change{*banks, *accounts};
+    for (const std::string& text : options.hosts) {
+        const auto host = hosts::parse_host(text);
+        if (!host) return host.error();
+        change.hosts.push_back(*host);
+    }
+    return change;
+}
+
+template <class File, class Write>
+void preview_and_apply(Context& context, const ClusterApplyOptions& options, const base::Result<hosts::Plan<File>>& plan,
+                       const Write& write, const char* next_step) {
+    if (!context.take(plan)) return;
+    if (!context.take(factory::check_cluster(plan->after.accounts, plan->after.participants, plan->after.protocol))) return;
+    if (!context.json) {
+        say("{}\n", plan->steps.empty() ? "Nothing is left to change." : "The changes to " + plan->after.name + ":");
+        for (const Text& step : plan->steps) say("  {}\n", step.english());
+    }
+    const bool applies = !plan->steps.empty() && !options.dry_run && confirmed(context, options.yes, "Apply these changes");
+    if (applies && !context.take(write(plan->after))) return;
+    if (context.json)
+        return context.print({{"changes", list_of(plan->steps, [](const Text& step) { return step.english(); })}, {"applied", applies}});
+    if (applies) say("Applied. {}\n", next_step);
+}
+
+void apply_to_cluster(Context& context, const ClusterApplyOptions& options) {
+    const auto change = change_of(options);
+    if (!context.take(change)) return;
+    const std::filesystem::path directory = options.directory;
+    if (std::error_code error;
+        std::filesystem::is_directory(directory, error) && !std::filesystem::exists(directory / hosts::file_names::cluster, error)) {
+        const auto write = [&](const hosts::Configuration& after) { return maintenance::store_change(after, directory); };
+        return preview_and_apply(context, options, maintenance::plan_change(directory, *change), write, "Restart the cluster.");
+    }
+    const auto stored = hosts::ClusterFile::read(directory);
+    if (!context.take(stored)) return;
+    const auto write = [](const hosts::ClusterFile& after) {
+        return hosts::apply_change(after, hosts::default_certificate_days, now_ns());
+    };
+    preview_and_apply(context, options, hosts::plan_change(*stored, *change), write,
+                      "Copy each host's folder to that host, and restart indoubtd on all of them.");
+}
+
+}  // namespace
+
+void add_cluster_apply(CLI::App& group, Context& context) {
+    auto options = std::make_shared<ClusterApplyOptions>();
+    auto* command =
+        group.add_subcommand("apply", "Add a bank or a host, change an address, or apply an edited cluster file, with a preview");
+    command->add_option("directory", options->directory, "the directory that `cluster init` created, or the data directory of one process")
+        ->required();
+    command->add_option("--bank", options->banks, "a new bank, or a new BIC and name; repeat it for each")
+        ->type_name("NODE=BIC:NAME")
+        ->allow_extra_args(false);
+    command->add_option("--accounts", options->accounts, "the external accounts of a new bank, or their new address; repeat it for each")
+        ->type_name("NODE=URI")
+        ->allow_extra_args(false);
+    command->add_option("--host", options->hosts, "a new host, or a new address and first port (default: 7400); repeat it for each")
+        ->type_name("NAME=ADDRESS[:PORT]")
+        ->allow_extra_args(false);
+    command->add_flag("--dry-run", options->dry_run, "show the preview and change nothing");
+    command->add_flag("--yes", options->yes, "do not ask for confirmation");
+    command->callback([&context, options] { apply_to_cluster(context, *options); });
+}
+
+}  // namespace indoubt::cli
