@@ -96,8 +96,12 @@ class DamagedTest : public QObject {
         QVERIFY2(paid.ok(), paid.ok() ? "" : paid.error().message.c_str());
         QCOMPARE(paid->outcome, events::Outcome::commit);
         QCOMPARE(live.posted(tests::mara_account), 248000 - 12000 - 5000);
-        QCOMPARE(live.show(before->xid)->state, view::PaymentState::committed);
-        QVERIFY(live.client().node(NodeId::of("B"), NodeAction::restart, "Ana").error().message.find("B.db") != std::string::npos);
+        const auto earlier = live.client().show(before->xid);
+        QVERIFY2(earlier.ok(), earlier.ok() ? "" : earlier.error().message.c_str());
+        QCOMPARE(earlier.value()->state, view::PaymentState::committed);
+        const auto still_damaged = live.client().node(NodeId::of("B"), NodeAction::restart, "Ana");
+        QVERIFY(!still_damaged.ok());
+        QVERIFY2(still_damaged.error().message.find("B.db") != std::string::npos, still_damaged.error().message.c_str());
 
         std::filesystem::remove_all(live.path() + "/B.db");
         std::filesystem::copy_file(safe + "/B.db", live.path() + "/B.db");
@@ -134,9 +138,11 @@ class DamagedTest : public QObject {
         // A client that folds the events sees it too. The console's alert depends on that.
         tests::FoldingSink sink;
         auto watching = live.client().watch(sink, 0);
-        const auto causes = [&] { return sink.view().causes(sink.view().last_hlc()); };
-        QTRY_VERIFY(!causes().empty());
-        QVERIFY(causes().front().kind == view::Cause::Kind::node_down && causes().front().node == NodeId::of("T"));
+        QVERIFY(QTest::qWaitFor([&] {
+            const view::View seen = sink.view();
+            const auto causes = seen.causes(seen.last_hlc());
+            return !causes.empty() && causes.front().kind == view::Cause::Kind::node_down && causes.front().node == NodeId::of("T");
+        }));
     }
 
     void where_no_log_can_be_read_nothing_starts() {
