@@ -51,12 +51,16 @@ void list_held(Context& context, client::OperatorClient& client, const ReviewOpt
             row["rules"].push_back({{"rule", hit.rule}, {"points", hit.points}, {"shadow", hit.shadow}});
             if (!hit.shadow) rules += fmt::format("{}{} {:+}", rules.empty() ? "" : ", ", hit.rule, hit.points);
         }
+        row["unknown"] = list_of(assessment.unknown, [](const events::RuleHit& hit) { return hit.rule; });
+        row["awaits_history"] = assessment.awaits_history;
+        for (const events::RuleHit& hit : assessment.unknown)
+            if (!hit.shadow) rules += fmt::format("{}{} unknown ({:+})", rules.empty() ? "" : ", ", hit.rule, hit.points);
         std::string amount = money(payment.amount.minor, payment.amount.currency);
         if (const auto& series = payment.recurrence)
             amount += fmt::format(" every {}, {}", events::word(series->every),
                                   series->count == 0 ? "until cancelled" : fmt::format("{} in all", series->count));
         table.row({events::best_reference(payment), amount, party_name(payment.debtor), party_name(payment.creditor), payment.by,
-                   last_review_day(held), std::to_string(assessment.score), rules});
+                   last_review_day(held), (assessment.awaits_history ? "at least " : "") + std::to_string(assessment.score), rules});
     }
     if (context.json)
         return context.print(

@@ -306,7 +306,8 @@ Measure History::measure_known(Feature feature, const Side& side, const Observat
     switch (feature) {
         case Feature::attempts_1h:
         case Feature::attempts_24h:
-            return count(side, payment, feature == Feature::attempts_1h ? hour_ns : day_ns, [](const Entry&) { return true; });
+            return count(side, payment, feature == Feature::attempts_1h ? hour_ns : day_ns,
+                         [&](const Entry& entry) { return entry.at_ns <= payment.at_ns; });
         case Feature::payments_90d:
             return count(side, payment, history_ns, [](const Entry& entry) { return entry.committed; });
         case Feature::paid_before:

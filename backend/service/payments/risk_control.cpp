@@ -115,14 +115,16 @@ Result<std::optional<events::Assessment>> RiskControl::assess(const events::Paym
     if (!seen) return result;
     if (current->damage) return *current->damage;
     const risk::RuleSet& rules = scored || loan ? current->rules : current->block_lists;
+    const bool hidden_loan = loan && current->history->hides(*seen);
     result = current->history->assess(rules, with_names(std::move(*seen), payment, rules), scored ? &answers : nullptr);
-    if (result->awaits_history && scored && payment.expires_at_ns != 0)
-        return base::unavailable(
-            msg("the risk rules cannot assess this authorisation now, because %1; try again", current->history->incomplete()));
-    for (events::RiskVerdict* verdict : {&result->verdict, &result->shadow_verdict})  // Such an authorisation cannot wait.
-        if (*verdict == events::RiskVerdict::review && payment.expires_at_ns != 0) *verdict = events::RiskVerdict::reject;
     // A loan is the bank's own decision, so only a block list, or a rule with as many points, stops it.
     const auto blocks = [](const events::RuleHit& hit) { return !hit.shadow && hit.points == risk::points_max; };
+    // Neither a loan nor an authorisation with an expiry can be held.
+    if (loan ? hidden_loan && std::ranges::any_of(result->unknown, blocks) : result->awaits_history && payment.expires_at_ns != 0)
+        return base::unavailable(
+            msg("the risk rules cannot assess this payment now, because %1; try again", current->history->incomplete()));
+    for (events::RiskVerdict* verdict : {&result->verdict, &result->shadow_verdict})  // Such an authorisation cannot wait.
+        if (*verdict == events::RiskVerdict::review && payment.expires_at_ns != 0) *verdict = events::RiskVerdict::reject;
     if (!scored && std::ranges::none_of(result->hits, blocks)) result.reset();
     return result;
 }
@@ -165,13 +167,24 @@ void RiskControl::assess_held() {
 
 // A payment that the rules now reject is cancelled, because a reviewer's rejection would label it as fraud.
 bool RiskControl::assess_again(const Loaded& current, const view::ScheduledRow& row) {
-    const auto seen = risk::observe(*row.payment(), m_host.now_ns());
+    const events::Assessment& earlier = *row.payment()->assessment;
+    const auto seen = risk::observe(*row.payment(), earlier.at_ns);
     if (!seen) return true;
     if (current.history->hides(*seen)) return false;
+    const bool may_release = current.rules.thresholds.verdict(earlier.score) == events::RiskVerdict::accept;
     ProgressCallback answers;
-    const auto again = current.history->assess(current.rules, with_names(*seen, *row.payment(), current.rules), &answers);
-    if (again.verdict == events::RiskVerdict::review) return true;
-    const bool release = again.verdict == events::RiskVerdict::accept;
+    const auto again =
+        current.history->assess(current.rules, with_names(*seen, *row.payment(), current.rules), may_release ? &answers : nullptr, true);
+    const bool release = may_release && again.verdict == events::RiskVerdict::accept;
+    if (!release && again.verdict != events::RiskVerdict::reject) {
+        std::vector<Text> rules;
+        for (const events::RuleHit& hit : again.hits) rules.push_back(base::verbatim(hit.rule));
+        const Text why =
+            cut_to(msg("it needs a review, with the score %1: %2", again.score, base::join(rules)), base::limits::reason_bytes_max);
+        return write_down(m_host, {}, nullptr,
+                          daemon_note(cut_to(msg("assess the held payment %1 again", row.key()), base::limits::text_bytes_max), why))
+            .ok();
+    }
     auto note =
         release ? daemon_note(msg("release held payment"), msg("the risk rules accept it with the whole history (score %1)", again.score))
                 : daemon_note(msg("withdraw parked"), msg("the bank does not permit this payment"));

@@ -207,10 +207,10 @@ void RiskHistory::follow(const view::View& view, const events::Event& event) {
     }
 }
 
-events::Assessment RiskHistory::assess(const risk::RuleSet& rules, risk::Observation payment, ProgressCallback* answers) {
+events::Assessment RiskHistory::assess(const risk::RuleSet& rules, risk::Observation payment, ProgressCallback* answers, bool again) {
     const std::lock_guard lock(m_mutex);
     take_answers();
-    payment.at_ns = m_assessed_ns = std::max(payment.at_ns, m_assessed_ns + 1);  // The time identifies a submission.
+    if (!again) payment.at_ns = m_assessed_ns = std::max(payment.at_ns, m_assessed_ns + 1);  // The time identifies a submission.
     events::Assessment assessment = rules.assess(payment, m_history);
     m_history.add(payment);
     if (!answers || assessment.verdict != events::RiskVerdict::accept) return assessment;

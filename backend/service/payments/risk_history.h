@@ -25,7 +25,8 @@ class RiskHistory {
 
     // Assesses the payment and adds it, in one step, so that concurrent payments count each other. If it is accepted and `answers` is
     // given, it counts as in flight. `answers` is then set to a callback that must receive its progress, and may outlive this object.
-    events::Assessment assess(const risk::RuleSet& rules, risk::Observation payment, ProgressCallback* answers);
+    // A payment that is assessed `again` keeps its time.
+    events::Assessment assess(const risk::RuleSet& rules, risk::Observation payment, ProgressCallback* answers, bool again = false);
     // A stored payment starts now.
     void start_stored(const events::Payment& payment);
     risk::History excerpt(std::span<const risk::Observation> payments);
