@@ -4,7 +4,7 @@
 
 # None of these packages has a system service.
 install_for_short_tests() {
-  packages+=(curl dbus-daemon faketime openssl poppler-utils python3-jsonschema python3-openpyxl python3-xlsxwriter python3-zstandard)
+  packages+=(curl dbus-daemon faketime openssl poppler-utils python3-jsonschema python3-openpyxl python3-xlsxwriter python3-zstandard strace)
   install_packages
 }
 

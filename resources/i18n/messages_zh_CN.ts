@@ -1960,8 +1960,8 @@
         <translation>%1 属于单台主机；请使用 `indoubtctl cluster init` 创建的目录</translation>
     </message>
     <message>
-        <source>%1 has no cluster.json or configuration.json; start a cluster of an earlier version once with this one</source>
-        <translation>%1 中没有 cluster.json 或 configuration.json；旧版本的集群请先用此版本启动一次</translation>
+        <source>%1 is not the directory of a cluster, or the cluster has not been started since its upgrade</source>
+        <translation>%1 不是集群的目录，或该集群升级后尚未启动过</translation>
     </message>
     <message>
         <source>"%1" is not a day; use today, yesterday or a date such as %2</source>
@@ -11376,8 +11376,16 @@
         <translation>无法读取 %1 中的风控规则；请用 `indoubtctl risk load` 加载有效的文件</translation>
     </message>
     <message>
-        <source>the risk rules cannot assess this authorisation now, because %1; try again</source>
-        <translation>风控规则现在无法评估这笔授权，原因：%1；请重试</translation>
+        <source>the risk rules cannot assess this payment now, because %1; try again</source>
+        <translation>风控规则现在无法评估这笔支付，原因：%1；请重试</translation>
+    </message>
+    <message>
+        <source>it needs a review, with the score %1: %2</source>
+        <translation>需要审核，评分为 %1：%2</translation>
+    </message>
+    <message>
+        <source>assess the held payment %1 again</source>
+        <translation>重新评估待审核的支付 %1</translation>
     </message>
     <message>
         <source>the risk rules accept it with the whole history (score %1)</source>
@@ -11554,6 +11562,22 @@
     <message>
         <source>the authorisation expired</source>
         <translation>预授权已过期</translation>
+    </message>
+    <message>
+        <source>try again when it is reachable</source>
+        <translation>请在其恢复可达后重试</translation>
+    </message>
+    <message>
+        <source>try again in a few seconds</source>
+        <translation>请几秒后重试</translation>
+    </message>
+    <message>
+        <source>try again when it is reachable, or use the payment's next numbered key</source>
+        <translation>请在其恢复可达后重试，或使用该支付的下一个编号键</translation>
+    </message>
+    <message>
+        <source>%1, and may be running another follow-up of this payment; %2</source>
+        <translation>%1，且可能正在执行该支付的另一笔后续支付；%2</translation>
     </message>
     <message>
         <source>execution_date: a follow-up is executed immediately; omit the date</source>
@@ -13688,8 +13712,8 @@
         <translation>风控规则已通过</translation>
     </message>
     <message>
-        <source>held until the history for the risk rules is available</source>
-        <translation>待审核，直到风控规则所需的历史可用</translation>
+        <source>held for missing history</source>
+        <translation>因缺少历史而待审核</translation>
     </message>
     <message>
         <source>rejected by the risk rules</source>
@@ -13754,6 +13778,10 @@
     <message>
         <source>%1, with the key %2</source>
         <translation>%1，幂等键为 %2</translation>
+    </message>
+    <message>
+        <source>Some risk rules could not be evaluated during an outage. When that ends, it is released automatically if they accept it. If it is still held then, a rule has matched: the audit log names it, and a reviewer must decide by %1.</source>
+        <translation>部分风控规则在故障期间无法评估。故障结束后，如果规则接受该支付，它会被自动放行。如果届时仍在待审核，说明有规则命中：审计日志会列出该规则，审核人必须在 %1 之前作出决定。</translation>
     </message>
     <message>
         <source>A reviewer must release or reject it. It is due on %1, and expires on %2 unless it is released.</source>

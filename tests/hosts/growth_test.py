@@ -12,7 +12,7 @@ from accounts.end_to_end.stores import ServiceStore
 from hosts.checker import Books, verify
 from hosts.harness import Host, edited_json, joined, running_cluster
 from hosts.node_log import read_log
-from hosts.workload import DAEMON_OPTIONS, pay
+from hosts.workload import DAEMON_OPTIONS, Workload, pay
 from support.cases import run_parts
 from support.checks import equal, eventually, matches
 from support.daemon import Daemon
@@ -174,6 +174,25 @@ def a_host_moves_with_its_etcd_member(cluster):
     assert cluster.retry("cluster", "check").json["ok"]
 
 
+def an_etcd_member_is_replaced(cluster):
+    host, other = cluster.hosts["h3"], cluster.hosts["h1"]
+    with Workload([gateway.client for gateway in cluster.gateways], "member", clients=2) as workload:
+        host.etcd.kill()
+        shutil.rmtree(host.folder / "etcd")
+        member = next(one["ID"] for one in other.etcdctl("member", "list").json["members"] if one["name"] == "h3")
+        eventually(lambda: matches("exit_code=0", other.etcdctl("member", "remove", f"{member:x}")))
+        eventually(lambda: matches("exit_code=0", other.etcdctl("member", "add", "h3", f"--peer-urls=https://{joined(host.address, host.port + 3)}")))
+        (host.folder / "join.yaml").write_text((host.folder / "etcd.yaml").read_text().replace("state: new", "state: existing"))
+        joining = cluster.spawn("etcd-joining", ["etcd", "--config-file", "h3/join.yaml"])
+        assert cluster.retry("cluster", "check").json["ok"]
+        joining.stop()
+        host.start_etcd()
+        assert cluster.retry("cluster", "check").json["ok"]
+        other.etcd.kill()  # The new member is now part of the majority.
+        workload.wait_for_progress(3)
+    verify(cluster, workload.history)
+
+
 def the_command_may_be_killed_at_every_step(cluster):
     require("strace")
     for host in cluster.hosts.values():
@@ -205,4 +224,5 @@ if __name__ == "__main__":
     run_parts(__doc__, daemon=(daemon, [a_bank_joins_one_process, a_bank_with_external_accounts_joins]),
               starts=(daemon, [a_start_with_a_new_bank_may_be_killed]),
               hosts=(running_cluster, [a_bank_joins_on_a_new_host]),
-              slow=(running_cluster, [a_bank_joins_an_old_cluster, a_host_moves_with_its_etcd_member, the_command_may_be_killed_at_every_step]))
+              slow=(running_cluster, [a_bank_joins_an_old_cluster, a_host_moves_with_its_etcd_member, an_etcd_member_is_replaced,
+                                      the_command_may_be_killed_at_every_step]))

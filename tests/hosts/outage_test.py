@@ -144,8 +144,31 @@ def risk_rules_stay_in_force(cluster):
     teller.move(f"{dead}-000010", known, 500)
     eventually(lambda: teller.check() and equal(held(), {new, hidden_new}))
     eventually(lambda: "risk-history.cluster" not in alerts())
+    eventually(lambda: matches(f"{hidden_new} again.*score 50: new", cluster.retry("audit").json))
     matches("cancelled", cluster.retry("payment", "show", hidden_large))
     equal(cluster.retry("risk", "try").json["all"]["good"], 0)
+
+
+def an_interrupted_follow_up_is_not_overtaken(cluster):
+    """No bank hears of the follow-up, so only its coordinator knows that it may still commit."""
+    teller, victim = Teller(cluster), cluster.hosts["h3"]
+
+    def interrupted(key):
+        """The key decides which coordinator a payment gets."""
+        cluster.retry("fault", "clear")
+        teller.transfer(key, "A-000001", "B-000001", 10)
+        cluster.retry("fault", "add", "drop PREPARE from T3 always")
+        begun = cluster.retry("submit", "--type", "return", "--of", key, "--code", "AC04", "--amount", 4, "--key", f"own-{key}", "--wait", "none").json
+        return cluster.retry("tx", "show", begun["xid"]).json["coordinator"] == "T3" and key
+
+    keys = (f"original-{number}" for number in itertools.count())
+    key = eventually(lambda: interrupted(next(keys)))
+    victim.kill()
+    eventually(lambda: not cluster.primary().client.hosts()["h3"].reachable)
+    following = "submit", "--type", "return", "--of", key, "--code", "AC04", "--amount", 1
+    matches("exit_code=1.*unreachable", cluster.ctl(*following))
+    victim.start()
+    cluster.retry(*following)
 
 
 def the_primarys_host_is_dead(cluster):
@@ -250,7 +273,8 @@ def the_client_tries_the_next_member(fixture):
 
 if __name__ == "__main__":
     DEAD_HOSTS = [the_primarys_host_is_dead, the_standbys_host_is_dead, the_third_host_is_dead, risk_rules_stay_in_force]
-    run_parts(__doc__, **{"etcd-2pc": (running, DEAD_HOSTS), "raft-2pc": (lambda programs: running(programs, "--protocol", "raft-2pc"), DEAD_HOSTS)},
+    run_parts(__doc__, **{"etcd-2pc": (running, [*DEAD_HOSTS, an_interrupted_follow_up_is_not_overtaken]),
+                           "raft-2pc": (lambda programs: running(programs, "--protocol", "raft-2pc"), DEAD_HOSTS)},
               settings=(running, [a_removed_user_stays_removed, a_takeover_gives_up_the_lost_change]),
               isolation=(lambda programs: running(programs, network=Namespaces()), [a_primary_that_reaches_only_etcd_is_replaced]),
               etcd=(etcd_behind_refusing_members, [the_client_tries_the_next_member]))

@@ -8,6 +8,7 @@
 #include "net/hosts/change.h"
 #include "net/hosts/file_names.h"
 #include "net/hosts/setup.h"
+#include "storage/disk/directory_files.h"
 
 namespace indoubt::cli {
 namespace {
@@ -51,7 +52,8 @@ void preview_and_apply(Context& context, const ClusterApplyOptions& options, con
 void apply_to_cluster(Context& context, const ClusterApplyOptions& options) {
     const auto change = change_of(options);
     if (!context.take(change)) return;
-    const std::filesystem::path directory = options.directory;
+    std::filesystem::path directory = options.directory;
+    if (directory.filename() == storage::configuration_file) directory.replace_filename(".");
     if (std::error_code error;
         std::filesystem::is_directory(directory, error) && !std::filesystem::exists(directory / hosts::file_names::cluster, error)) {
         const auto write = [&](const hosts::Configuration& after) { return maintenance::store_change(after, directory); };

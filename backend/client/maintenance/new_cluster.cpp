@@ -58,8 +58,8 @@ base::Result<hosts::Plan<hosts::Configuration>> plan_change(const std::filesyste
         return base::failed_precondition(
             msg("%1 belongs to one host; use the directory that `indoubtctl cluster init` created", directory.string()));
     if (!has(storage::configuration_file))
-        return base::not_found(msg("%1 has no cluster.json or configuration.json; start a cluster of an earlier version once with this one",
-                                   directory.string()));
+        return base::not_found(
+            msg("%1 is not the directory of a cluster, or the cluster has not been started since its upgrade", directory.string()));
     const auto before = hosts::Configuration::read(directory / storage::configuration_file);
     if (!before) return before.error();
     return hosts::plan_change(*before, change);

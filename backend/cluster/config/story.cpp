@@ -43,7 +43,7 @@ std::vector<events::AccountLine> first_accounts(const ClusterOptions& options, b
             if (name == entry.node) lines.push_back({entry.account, entry.holder, base::Currency::of(entry.currency), entry.posted_minor, -1});
         if (index >= 3) {
             const hosts::Bank bank = hosts::demo_bank(participant);
-            lines.push_back({base::made_up_iban(bank.bic, 471500 + static_cast<std::uint64_t>(index) * 100), bank.name + " customers", base::Currency::of("EUR"), 500000, -1});
+            lines.push_back({base::made_up_iban(bank.bic, 471500 + static_cast<std::uint64_t>(index) * 100), (options.banks.contains(participant) ? options.banks.at(participant) : bank).name + " customers", base::Currency::of("EUR"), 500000, -1});
         }
     }
     lines.reserve(lines.size() + options.bench_accounts);

@@ -55,8 +55,7 @@ class RunningHost final : public HostProcess {
     WriteHistory m_writes{m_directory.path(), m_file.identity};
     std::vector<std::unique_ptr<PeerProbe>> m_peers;
     // Either makes the gateway unfit as the primary. A host is isolated while it reaches no majority of the hosts.
-    std::atomic<int> m_seconds_isolated = 0;
-    std::atomic<bool> m_settings_outdated = false;
+    std::atomic<bool> m_isolated = false, m_settings_outdated = false;
     std::unique_ptr<etcd::Coordination> m_coordination;
     std::atomic<etcd::Coordination*> m_etcd = nullptr;  // the same, for the other threads
     std::unique_ptr<HostedNodes> m_nodes;
@@ -200,8 +199,7 @@ void RunningHost::check_clock() {
     m_coordination = std::make_unique<etcd::Coordination>(
         etcd::Settings{m_file.etcd_endpoints, m_file.etcd_tls(), m_file.identity, m_directory.path(),
                        [this](const std::string& line) { m_log(Remark::trouble, line); }, known_writes},
-        etcd::Member{m_entry.name, m_entry.service_address(), m_entry.gateway,
-                     [this] { return m_settings_outdated || m_seconds_isolated > 2; }},
+        etcd::Member{m_entry.name, m_entry.service_address(), m_entry.gateway, [this] { return m_settings_outdated || m_isolated; }},
         [this](const etcd::State& state) {
             m_terms.observe({state.term, state.primary});
         });
@@ -231,7 +229,7 @@ void RunningHost::watch_cluster() {
     const bool contested = etcd.available && primacy.term == etcd.term && !etcd.primary.empty() && primacy.host > etcd.primary;
     if (m_etcd && (contested || primacy.term > etcd.term)) m_etcd.load()->observe_term(primacy.term + (contested ? 1 : 0));
     const auto answering = std::ranges::count_if(m_peers, [](const auto& peer) { return peer->answer().has_value(); }) + 1;
-    m_seconds_isolated = 2 * answering > std::ssize(m_file.hosts) ? 0 : m_seconds_isolated + 1;
+    m_isolated = 2 * answering <= std::ssize(m_file.hosts);
     const Members& members = m_nodes->members();
     const bool uses_store = members.all_coordinate();
     std::set<base::NodeId> dead;

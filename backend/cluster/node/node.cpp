@@ -34,7 +34,10 @@ base::Result<> Node::open(bool accept_loss) {
 
 base::Result<> Node::begin(std::shared_ptr<const events::ClusterShape> shape) {
     const std::lock_guard log_lock(m_log_mutex);
-    m_settings.core.shape = shape;
+    {
+        const std::lock_guard lock(m_mutex);  // facts() reads it.
+        m_settings.core.shape = shape;
+    }
     auto life = std::move(m_opening);
     if (auto started = life->start(std::move(shape)); !started) return failed(started.error());
     for (const auto& remark : life->remarks()) m_settings.log_line("node " + id().name() + ": " + remark);

@@ -49,7 +49,12 @@ base::Result<State> Membership::try_refresh(const State& known, const std::stop_
     if (in_grace) found.hosts = known.hosts;
     for (const auto& [host, entry] : reply->below(hosts_folder)) found.hosts[host] = entry.value;
     read_primary(*reply, found);
-    const bool is_fitter = m_member.gateway && !unfit && reply->entries.contains(unfit_folder + found.primary);
+    // A primary that was unfit only because it was alone needs a moment to notice that this host is back.
+    if (!m_member.gateway || unfit || !reply->entries.contains(unfit_folder + found.primary))
+        m_fitter_since.reset();
+    else if (!m_fitter_since)
+        m_fitter_since = now;
+    const bool is_fitter = m_fitter_since && now - *m_fitter_since >= lease_lifetime;
     if (!is_fitter && !should_replace_primary(known, found, in_grace)) return found;
 
     // A primary that is no longer configured as a gateway leaves the position vacant.

@@ -31,6 +31,7 @@ class Membership {
     std::uint64_t m_epoch = 0, m_won_term = 0;
     // Whatever interrupted this host may have cost the others their leases. Until this time, a missing lease means nothing.
     std::optional<std::chrono::steady_clock::time_point> m_grace_ends;
+    std::optional<std::chrono::steady_clock::time_point> m_fitter_since;  // The primary has been unfit since then, and this gateway fit.
 };
 
 }  // namespace indoubt::etcd

@@ -143,7 +143,9 @@ base::Result<> update_folder(const ClusterFile& cluster, const HostEntry& host, 
     own.directory /= host.name;
     const auto copy = ClusterFile::read(own.directory);
     const HostEntry* old = copy ? copy->find(host.name) : nullptr;
-    if (!old || old->address != host.address || !check_own_certificate(own, now_ns))
+    const bool same_names =
+        old && old->address == host.address && old->gateway == host.gateway && runs_etcd(*copy, *old) == runs_etcd(cluster, host);
+    if (!same_names || !check_own_certificate(own, now_ns))
         if (const auto issued = renew_certificate(cluster, host, days, now_ns); !issued) return issued.error();
     if (runs_etcd(cluster, host)) {
         const auto file = own.directory / file_names::etcd_config;

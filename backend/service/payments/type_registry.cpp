@@ -21,6 +21,7 @@
 #include "service/host/operator_notes.h"
 #include "storage/disk/directory_files.h"
 #include "view/fold/accounts/account_identity.h"
+#include "view/fold/causes/reachability.h"
 
 namespace indoubt::operators {
 
@@ -296,7 +297,7 @@ void TypeRegistry::release_expired(const ChainLink& authorisation) {
     answered.wait_for(taken_most);  // one at a time, so that operators' follow-ups do not queue behind many releases
 }
 
-Result<> TypeRegistry::start_follow_up(const std::string& follows, bool numbered, const ProgressCallback& progress,
+Result<> TypeRegistry::start_follow_up(const std::string& follows, Number number, const ProgressCallback& progress,
                                        const std::function<Result<>(const ProgressCallback&)>& start) {
     using State = Unanswered::State;
     const auto state = std::make_shared<std::atomic<State>>(State::running);
@@ -306,14 +307,14 @@ Result<> TypeRegistry::start_follow_up(const std::string& follows, bool numbered
         progress(step);
     });
     if (auto sent = start(notify); !sent) return sent;
-    if (!m_host.hosts().empty()) m_unanswered.emplace(follows, Unanswered{numbered, state});
+    if (!m_host.hosts().empty()) m_unanswered.emplace(follows, Unanswered{number, state});
     if (answered.wait_for(taken_most) != std::future_status::ready) m_unaccepted[follows] = std::move(answered);
     return base::Ok{};
 }
 
 // A follow-up is in the logs of its banks once they have voted. Before that, only its coordinator knows it. The banks reject a second
-// follow-up with the same number, so two numbered ones never both commit.
-Result<> TypeRegistry::require_follow_ups_known(const view::Transaction& original, bool numbered) {
+// follow-up with the same number, so repeating that one is safe.
+Result<> TypeRegistry::require_follow_ups_known(const view::Transaction& original, Number number) {
     if (m_host.hosts().empty()) return base::Ok{};
     const std::set<NodeId> banks = chain_banks(*original.payment);
     using State = Unanswered::State;
@@ -321,15 +322,25 @@ Result<> TypeRegistry::require_follow_ups_known(const view::Transaction& origina
     if (interrupted && require_reachable(m_host, &view::NodeRow::coordinator)) m_unanswered.clear();  // The view has them all now.
     std::erase_if(m_unanswered, [](const auto& one) { return *one.second.state == State::decided; });
     const auto [first, last] = m_unanswered.equal_range(original.payment->idempotency_key);
-    const bool unanswered = std::any_of(first, last, [&](const auto& one) { return !numbered || !one.second.numbered; });
+    const bool unanswered = std::any_of(first, last, [&](const auto& one) { return !number || one.second.number != number; });
     const auto may_run_one = [&](const view::NodeRow& coordinator) {
         if (unanswered) return true;
-        if (original.begun_hlc >= m_started_ns || coordinator.unreachable_hlc >= m_started_ns) return false;
-        // An earlier primary may have sent it one. Few have no number, and such a one has aborted once the prepare timeout has passed.
-        return !numbered || m_host.now_ns() < coordinator.unreachable_hlc + m_host.facts().prepare_timeout_ms * 1'000'000;
+        if (original.begun_hlc >= m_started_ns || coordinator.since_hlc >= m_started_ns) return false;
+        // An earlier primary may have sent it one. That usually has the next number too, and otherwise aborts at the prepare timeout.
+        return !number || m_host.now_ns() < coordinator.since_hlc + m_host.facts().prepare_timeout_ms * 1'000'000;
     };
-    return require_reachable(m_host,
-                             [&](const view::NodeRow& row) { return banks.contains(row.node) || (row.coordinator && may_run_one(row)); });
+    if (auto heard = require_reachable(m_host, [&](const view::NodeRow& row) { return banks.contains(row.node); }); !heard) return heard;
+    return m_host.hub().with_view([&](const view::View& view) -> Result<> {
+        for (const view::NodeRow& row : view.nodes()) {
+            if (!row.coordinator || row.state != view::NodeState::unreachable || !may_run_one(row)) continue;
+            const Text remedy = unanswered ? msg("try again when it is reachable")
+                                : number   ? msg("try again in a few seconds")
+                                           : msg("try again when it is reachable, or use the payment's next numbered key");
+            return base::unavailable(
+                msg("%1, and may be running another follow-up of this payment; %2", view::unreachable_text(row), remedy));
+        }
+        return base::Ok{};
+    });
 }
 
 Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
@@ -348,7 +359,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     if (const auto& original = (*before)->payment; original && original->recurrence && original->recurrence->is_loan())
         return base::failed_precondition(
             msg("a payment of a loan cannot have a follow-up, because the schedule would no longer repay the loan"));
-    if (auto known = require_follow_ups_known(**before, number.has_value()); !known) return known;
+    if (auto known = require_follow_ups_known(**before, number); !known) return known;
     const auto follow_ups = follow_ups_of(m_host, **before, m_started_ns);
     if (!follow_ups) return follow_ups.error();
     const auto types = book();
@@ -366,7 +377,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
             answer.duplicate = answer.duplicate || answer.xid == xid;
             progress(answer);
         };
-        return start_follow_up(follows, number.has_value(), as_duplicate,
+        return start_follow_up(follows, number, as_duplicate,
                                [&](const ProgressCallback& on_progress) { return m_next(one->payment, protocol, on_progress); });
     }
     const ChainLink link = with_rest(m_host.facts().shape, *before, *follow_ups);
@@ -402,7 +413,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
         return base::Ok{};
     }
     if (!filled) return filled.error();
-    return start_follow_up(follows, number.has_value(), progress,
+    return start_follow_up(follows, number, progress,
                            [&](const ProgressCallback& on_progress) { return pay(*filled, *type, asked, protocol, on_progress); });
 }
 

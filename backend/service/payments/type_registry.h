@@ -34,16 +34,18 @@ class TypeRegistry {
     std::int64_t started_ns() const { return m_started_ns; }
 
   private:
+    using Number = std::optional<std::uint32_t>;  // in the key of a follow-up; empty if the client has chosen its own key
+
     Result<> begin(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
     Result<> go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
     // `payment` is the request as expanded by `type`. Opens the banks' internal accounts that it needs.
     Result<> pay(const events::Payment& payment, types::Type type, types::Asked asked, std::optional<events::ProtocolChoice> protocol,
                  const ProgressCallback& progress);
     // Wraps `progress`, calls `start` with it, and waits briefly for the first answer, so that the next follow-up counts this one.
-    Result<> start_follow_up(const std::string& follows, bool numbered, const ProgressCallback& progress,
+    Result<> start_follow_up(const std::string& follows, Number number, const ProgressCallback& progress,
                              const std::function<Result<>(const ProgressCallback&)>& start);
     // Fails if an unreachable node may know of a follow-up that the view lacks.
-    Result<> require_follow_ups_known(const view::Transaction& original, bool numbered);
+    Result<> require_follow_ups_known(const view::Transaction& original, Number number);
     void release_expired(const ChainLink& authorisation);
     Result<types::Book> read();  // requires m_mutex
 
@@ -58,7 +60,7 @@ class TypeRegistry {
     std::map<std::string, std::future<void>> m_unaccepted;
     // The follow-ups whose outcome has not been reported, by the key of the original payment. Only m_follow_ups uses it.
     struct Unanswered {
-        bool numbered = false;
+        Number number;
         enum class State : std::uint8_t { running, interrupted, decided };
         std::shared_ptr<std::atomic<State>> state;
     };

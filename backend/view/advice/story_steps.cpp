@@ -26,7 +26,7 @@ StoryStep assessment_step(const events::Assessment& assessment, std::int64_t hlc
         rules.push_back(hit.shadow ? msg("%1 (shadow mode)", hit.rule) : msg("%1 (%2 points)", hit.rule, hit.points));
     for (const events::RuleHit& hit : assessment.unknown) rules.push_back(msg("%1 (history unavailable)", hit.rule));
     const Text what = assessment.verdict == events::RiskVerdict::accept   ? msg("accepted by the risk rules")
-                      : assessment.awaits_history                         ? msg("held until the history for the risk rules is available")
+                      : assessment.awaits_history                         ? msg("held for missing history")
                       : assessment.verdict == events::RiskVerdict::review ? msg("held for review")
                                                                           : msg("rejected by the risk rules");
     return {Kind::assessed, hlc, what,
@@ -136,6 +136,11 @@ Text advice_on_request(const view::Transaction& row) {
             events::Day last = events::day_of(request.due).value_or(0) + events::review_days;
             if (const auto& queued = row.payment->queued; queued && queued->expires_at_ns != 0)
                 last = std::min(last, events::day_of_ns(queued->expires_at_ns));
+            if (row.payment->assessment && row.payment->assessment->awaits_history)
+                return msg(
+                    "Some risk rules could not be evaluated during an outage. When that ends, it is released automatically if they accept "
+                    "it. If it is still held then, a rule has matched: the audit log names it, and a reviewer must decide by %1.",
+                    events::date_text(last));
             return msg("A reviewer must release or reject it. It is due on %1, and expires on %2 unless it is released.", request.due,
                        events::date_text(last));
         }
