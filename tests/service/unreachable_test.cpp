@@ -220,15 +220,15 @@ class UnreachableTest : public QObject {
         refund.type = "return";
         refund.amount = original->amount;
         refund.follows = original->idempotency_key;
-        const auto is_held_back = [&](const std::string& key) {
+        const auto error_of = [&](const std::string& key) {
             refund.idempotency_key = key;
-            return mentions(submitted(host, refund), "depends on its latest records");
+            return submitted(host, refund);
         };
         host.set_reachable(s.T, false);
-        QVERIFY(is_held_back("own-key"));
-        QVERIFY(!is_held_back(refund.follows + "/after/1"));
+        QVERIFY(mentions(error_of("own-key"), "may be running another follow-up"));
+        QVERIFY(!mentions(error_of(refund.follows + "/after/1"), "unreachable"));
         host.set_reachable(s.A, false);
-        QVERIFY(is_held_back(refund.follows + "/after/1"));
+        QVERIFY(mentions(error_of(refund.follows + "/after/1"), "depends on its latest records"));
     }
 };
 

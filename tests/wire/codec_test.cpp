@@ -198,7 +198,9 @@ class CodecTest : public QObject {
             std::string batch;
             wire::add_encoded_event_to_batch(batch, bytes);
             auto shown = wire::decode_events_with_gaps(batch);
-            QVERIFY(shown.ok() && shown->size() == 1 && (shown->front().topic() == events::NoteTopic::unreadable) == !back.ok());
+            QVERIFY(shown.ok() && shown->size() == 1);
+            // Damage can also turn a note's topic into "unreadable".
+            QVERIFY(back.ok() ? events::same_content(shown->front(), *back) : shown->front().topic() == events::NoteTopic::unreadable);
             if (!back.ok()) {
                 ++refused;
                 QCOMPARE(back.error().code, base::ErrorCode::invalid_argument);

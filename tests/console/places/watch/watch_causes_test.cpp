@@ -128,17 +128,17 @@ class WatchCausesTest : public QObject {
             reported = static_cast<std::ptrdiff_t>(s.log.size());
         };
         s.note(EventKind::fault_off, s.T, {}, rule("cut T and B"));
-        const QString until = QStringLiteral("until ") + feed::timeText(s.now, watch.all.session->zone(), feed::Precision::Seconds);
+        const QString restored =
+            QStringLiteral("restored at ") + feed::timeText(s.now, watch.all.session->zone(), feed::Precision::Seconds);
         s.wait_ns(4 * second);
         s.commit(s.xid(9), s.payment("INV-9"));
         goOn();
-        QTRY_VERIFY2(texts().contains(QStringLiteral("restored at")), qPrintable(texts()));
+        QTRY_VERIFY2(texts().contains(restored), qPrintable(restored + u'\n' + texts()));
         s.decide_abort(s.xid(1), payment, events::Refusal::timeout, "no vote from B within 10000 ms");
         for (const auto node : {s.A, s.B, s.C}) s.take_abort(s.xid(1), payment, node, s.send_decision(s.xid(1), node, MessageKind::abort));
         s.wait_ns(second);
         goOn();
         QTRY_COMPARE(watch.pane->causes(), 0);
-        QVERIFY2(texts().contains(QStringLiteral("cut from")) && texts().contains(until), qPrintable(until + u'\n' + texts()));
     }
 
     // At the design window size. The earliest due time is on the last line.
