@@ -2,6 +2,7 @@
 #include "cluster/plan.h"
 
 #include <algorithm>
+
 #include "accounts/factory/factory.h"
 #include "base/text.h"
 #include "base/time_zone.h"

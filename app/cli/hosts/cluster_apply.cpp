@@ -2,6 +2,7 @@
 // `cluster apply` previews a change of the configuration and writes it. The cluster adopts it at its next start.
 #include "accounts/factory/factory.h"
 #include "cli/common/confirm.h"
+#include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/hosts/cluster_commands.h"
 #include "client/maintenance/new_cluster.h"

@@ -7,6 +7,7 @@
 #include "cli/common/render.h"
 #include "cli/hosts/cluster_commands.h"
 #include "cli/hosts/findings.h"
+#include "client/api/rule_calls.h"
 #include "net/hosts/file_names.h"
 #include "view/fold/causes/rejections.h"
 

@@ -2,11 +2,11 @@
 #include "net/hosts/change.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <set>
 
 #include "base/bounded_read.h"
 #include "engine/commit/declared.h"
+#include "net/hosts/cluster_json.h"
 #include "net/hosts/etcd_config.h"
 #include "net/hosts/file_names.h"
 #include "net/hosts/setup.h"
@@ -79,22 +79,20 @@ base::Result<> compare_banks(const Configuration& before, const Configuration& a
     return base::Ok{};
 }
 
-base::Result<> compare_settings(const std::string& before, const std::string& after, Steps& steps) {
+base::Result<> compare_settings(const ClusterFile& before, const ClusterFile& after, Steps& steps) {
     const std::set<std::string> described{"participants", "banks", "accounts", "hosts"},
         fixed{"identity", "environment", "faults", "colocated"};
-    auto old = nlohmann::json::parse(before), wanted = nlohmann::json::parse(after), both = old;
-    both.update(wanted);
-    for (const auto& item : both.items()) {
-        const std::string& key = item.key();
-        if (old[key] == wanted[key] || described.contains(key)) continue;
+    auto old = top_level_values(before.json()), wanted = top_level_values(after.json());
+    for (const auto& [key, value] : old) wanted.try_emplace(key);
+    for (const auto& [key, value] : wanted) {
+        if (old[key] == value || described.contains(key)) continue;
         if (fixed.contains(key)) return base::failed_precondition(msg("%1: cannot be changed after the first start", key));
-        steps.push_back(wanted[key].is_null() ? msg("remove the setting %1", key) : msg("set %1 to %2", key, wanted[key].dump()));
+        steps.push_back(value.empty() ? msg("remove the setting %1", key) : msg("set %1 to %2", key, value));
     }
-    const auto was = commit::declared_of(old["protocol"].get<std::string>()),
-               is = commit::declared_of(wanted["protocol"].get<std::string>());
+    const auto was = commit::declared_of(before.protocol), is = commit::declared_of(after.protocol);
     if (was.uses_store != is.uses_store || (was.replicates && !is.replicates))
-        return base::failed_precondition(msg("protocol: cannot be changed from %1 to %2, which keeps its decisions elsewhere",
-                                             old["protocol"].dump(), wanted["protocol"].dump()));
+        return base::failed_precondition(
+            msg("protocol: cannot be changed from %1 to %2, which keeps its decisions elsewhere", old["protocol"], wanted["protocol"]));
     return base::Ok{};
 }
 
@@ -181,14 +179,13 @@ base::Result<Plan<ClusterFile>> plan_change(const ClusterFile& stored, const Cha
         Steps steps;
         auto done = compare_banks(before, plan.after, steps);
         if (done) done = compare_hosts(before, plan.after, steps);
-        if (done) done = compare_settings(before.json(), plan.after.json(), steps);
+        if (done) done = compare_settings(before, plan.after, steps);
         if (!done) return done.error();
         for (Text& step : steps)
             if (std::ranges::count(plan.steps, step) == 0) plan.steps.push_back(std::move(step));
     }
     const auto text = base::read_file(stored.directory / file_names::cluster, changed_file_bytes_max);
-    if (plan.after != stored && text && !nlohmann::json::accept(*text))
-        plan.steps.push_back(msg("rewrite cluster.json without its comments"));
+    if (plan.after != stored && text && has_comments(*text)) plan.steps.push_back(msg("rewrite cluster.json without its comments"));
     return plan;
 }
 

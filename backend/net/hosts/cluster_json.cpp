@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The JSON encoding of the configuration and of the cluster file.
+#include "net/hosts/cluster_json.h"
+
 #include <algorithm>
 #include <array>
 #include <functional>
@@ -236,5 +238,14 @@ std::string ClusterFile::json() const {
     }
     return document.dump(2) + "\n";
 }
+
+std::map<std::string, std::string> top_level_values(const std::string& json) {
+    std::map<std::string, std::string> values;
+    const Json document = Json::parse(json);
+    for (const auto& item : document.items()) values[item.key()] = item.value().dump();
+    return values;
+}
+
+bool has_comments(const std::string& valid_file) { return !Json::accept(valid_file); }
 
 }  // namespace indoubt::hosts

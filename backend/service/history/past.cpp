@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/history/past.h"
-#include "service/host/barrier.h"
 
 #include <algorithm>
 #include <utility>
+
+#include "service/host/barrier.h"
 
 namespace indoubt::operators {
 

@@ -42,8 +42,6 @@ class WatchPlace : public feed::Place {
 
     bool acknowledged(const view::Cause& cause);
 
-    // What was wrong last, as far as it was seen here: the place that comes after this one goes on with it.
-
     enum Page { Payments, Alerts, Incidents, Rules, Day, Subscriptions, File };
     void openPage(Page page);
     Page page() const;
