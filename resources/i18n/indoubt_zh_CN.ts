@@ -16075,8 +16075,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 至 %2</translation>
     </message>
     <message>
-        <source>Last incident, %1 to %2: %3.</source>
-        <translation>最近一次事故（%1 至 %2）：%3。</translation>
+        <source>Last incident, %1 to %2, now over: %3.</source>
+        <translation>最近一次事故（%1 至 %2，现已结束）：%3。</translation>
     </message>
 </context>
 <context>

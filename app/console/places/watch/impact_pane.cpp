@@ -62,7 +62,7 @@ void ImpactPane::showReading() {
                                                     : tr("%1 to %2").arg(time(last->from_hlc), time(last->until_hlc)));
     m_rows->setFigures(reading->figures);
     const QString causes = feed::localized(report::causes_text(*last));
-    const QString sentence = tr("Last incident, %1 to %2: %3.").arg(time(last->from_hlc), time(last->until_hlc), causes);
+    const QString sentence = tr("Last incident, %1 to %2, now over: %3.").arg(time(last->from_hlc), time(last->until_hlc), causes);
     emit lastIncidentRead(last->until_hlc == 0 ? QString() : sentence, last->until_hlc);
 }
 
