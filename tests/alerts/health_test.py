@@ -295,13 +295,19 @@ class Trouble:
         if self.severity == "warning":
             matches(self.text, site.ctl("report", "incident", *period))
         assert not self.harm or impact[self.harm]["payments"] > 0, impact
+        if site.__class__ is Hosts and self.harm == "rejected":
+            for gateway in site.gateways:
+                there = site.ctl("report", "incident", *period, via=gateway.name).json["impact"]
+                equal([there["aborted"], there["rejected"]], [impact["aborted"], impact["rejected"]])
+                equal(site.ctl("payment", "list", "--filter", "state:rejected", via=gateway.name).json["matched"], impact["rejected"]["payments"])
         if self.exact:
             equal([impact["aborted"], impact["rejected"]], [tally(transfers, "abort"), tally(transfers, "unknown")])
         site.restart_all()
         if site.__class__ is Hosts:
             site.first_primary = site.primary()
         after = eventually(lambda: site.json("report", "incident", *period))["impact"]
-        equal(after if self.exact else after["aborted"], impact if self.exact else impact["aborted"])
+        for kind in impact if self.exact else ("aborted", "rejected"):
+            equal(after[kind], impact[kind])
 
     @staticmethod
     def fail(site):
@@ -412,7 +418,7 @@ if __name__ == "__main__":
                            Trouble("full_disk", fault("full disk at B", "node", "restart", "B"), "node-down.B", "is down.*disk", harm="aborted"),
                            Trouble("suspended", node("pause", "B", "resume"), "node-suspended.B", "is suspended", harm="aborted"),
                            Trouble("lost_decisions", fault("drop COMMIT from T to B always"), "no-answer.B", "has not reached Banque du Lac", harm="delayed"),
-                           Trouble("silent_link", fault("drop ANY from T to B always"), "no-answer.B", "Banque du Lac", harm="aborted"),
+                           Trouble("silent_link", fault("drop any from T to B always"), "no-answer.B", "Banque du Lac", harm="aborted"),
                            Trouble("history_lag", a_locked_history, "history-lag.cluster", "history is .* behind", "warning", "none")]),
               disk=(SmallDisk, [Trouble("disk_reserve", a_filled_disk, "disk-full.cluster", "less than its reserve", harm="rejected", also=("disk-space",))]),
               timeouts=(ShortTimeout, [Trouble("failing_commits", fault("drop PREPARE from T to C always"), "failing-commits.cluster", "payments failed", harm="aborted")]),

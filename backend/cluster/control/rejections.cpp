@@ -22,13 +22,19 @@ void Rejections::stop() {
 }
 
 void Rejections::add(base::NodeId node, const Text& why, events::PaymentPtr payment, const events::ProtocolChoice& protocol) {
+    Rejection rejection{node, why, std::move(payment), protocol, m_clock.host_ns()};
+    if (count(rejection) && m_share) m_share(std::move(rejection));
+}
+
+bool Rejections::count(const Rejection& rejection) {
+    const auto& [node, why, payment, protocol, at_hlc] = rejection;
     const Time now = std::chrono::steady_clock::now();
-    std::int64_t hlc = 0;
+    const std::int64_t hlc = std::min(at_hlc, m_clock.host_ns());  // The clock of another gateway may be ahead.
     bool keep = false;
     {
         const std::lock_guard lock(m_mutex);
-        if (!m_keys.add(payment->idempotency_key, now)) return;
-        hlc = m_latest_hlc = m_clock.host_ns();
+        if (!m_keys.add(payment->idempotency_key, now)) return false;
+        m_latest_hlc = std::max(m_latest_hlc, hlc);
         if (m_counts.empty()) m_task.wake(report_every);
         auto& counts = m_counts[{node, why, payment->amount.currency}];
         const std::int64_t minor = std::max<std::int64_t>(payment->amount.minor, 0);
@@ -36,10 +42,12 @@ void Rejections::add(base::NodeId node, const Text& why, events::PaymentPtr paym
         ++counts.back().payments;
         counts.back().minor += minor;
         const std::int64_t day = std::chrono::floor<std::chrono::days>(std::chrono::nanoseconds(hlc)).count();
-        if (std::exchange(m_kept_day, day) != day) m_kept = 0;
+        if (day > m_kept_day) m_kept = 0;
+        m_kept_day = std::max(m_kept_day, day);
         keep = ++m_kept <= kept_per_day;
     }
-    m_hub.turn_away(view::rejected_payment(std::move(payment), protocol, node, why, hlc), keep);
+    m_hub.turn_away(view::rejected_payment(payment, protocol, node, why, hlc), keep);
+    return true;
 }
 
 // The events carry the time of the last rejection, because the node may be back by now.

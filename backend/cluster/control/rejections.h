@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Counts the payments that were rejected because the coordinator was down or suspended, because several managers had no leader, or because
-// a disk was nearly full. There
-// may be thousands per second, so the counts go to the hub once a second. A payment that is retried within a minute counts once. The
-// payments themselves are passed on immediately, for alert rules with a filter and for the journal, from which searches find them.
+// a disk was nearly full. There may be thousands per second, so the counts go to the hub once a second. A payment that is retried within a
+// minute counts once. The payments themselves are passed on immediately, for alert rules with a filter and for the journal, from which
+// searches find them.
 #pragma once
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <mutex>
 #include <tuple>
@@ -19,14 +20,25 @@
 
 namespace indoubt::cluster {
 
+struct Rejection {
+    base::NodeId node = {};  // It should have accepted the payment.
+    Text why = {};
+    events::PaymentPtr payment = {};
+    events::ProtocolChoice protocol = {};
+    std::int64_t hlc = 0;
+};
+
 class Rejections {
   public:
     Rejections(operators::Hub& hub, const HostClock& clock);  // before the hub starts
 
     // Any thread; returns quickly. `protocol` is the one that the payment would have used.
     void add(base::NodeId node, const Text& why, events::PaymentPtr payment, const events::ProtocolChoice& protocol);
-    void report();  // pushes the counts to the hub now
-    void stop();    // reports the pending counts; call it before the hub stops
+    // No log records a rejection, so a gateway shares its own with the other gateways, which count them too.
+    void share_with(std::function<void(Rejection)> others) { m_share = std::move(others); }  // before any add()
+    bool count(const Rejection& rejection);                                                  // false: it is a retry, and was counted before
+    void report();                                                                           // pushes the counts to the hub now
+    void stop();  // reports the pending counts; call it before the hub stops
 
   private:
     // A sum that would overflow continues in another count.
@@ -39,6 +51,7 @@ class Rejections {
     operators::Hub& m_hub;
     operators::HubSource& m_source;
     const HostClock& m_clock;
+    std::function<void(Rejection)> m_share;
     std::mutex m_mutex;                                                                     // guards the members below
     std::map<std::tuple<base::NodeId, Text, base::Currency>, std::vector<Count>> m_counts;  // not reported yet, by node and reason
     RecentKeys m_keys;                                                                      // of payments that were counted

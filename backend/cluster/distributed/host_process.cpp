@@ -296,6 +296,7 @@ base::Result<> RunningHost::start_gateway() {
     if (auto stored = directory->store(m_file); !stored) return stored;  // for backups
     Gateway::Setup setup{m_file,  m_entry.name, m_nodes->members().shared_shape(),
                          m_terms, {},           [this] { return m_gateway_task.stopping() || m_options.interrupted(); }};
+    setup.share_rejection = [this](Rejection rejection) { m_nodes->feed().share(std::move(rejection)); };
     if (!m_file.etcd_endpoints.empty()) {
         const auto not_yet = [this] { return base::unavailable(m_clock.state().problem); };
         setup.settings = operators::SettingsStore{

@@ -19,6 +19,7 @@ class Gateway final : public RoutingHost {
         Terms& terms;
         std::optional<operators::SettingsStore> settings;  // with etcd
         std::function<bool()> cancelled;                   // ends the wait for a long copy in start()
+        std::function<void(Rejection)> share_rejection = {};
     };
     Gateway(ClusterOptions options, DataDirectory directory, Setup setup)
         : RoutingHost(std::move(options), std::move(directory)), m_setup(std::move(setup)) {}

@@ -24,6 +24,7 @@ base::Result<> Gateway::start() {
     if (const auto prepared = prepare_service(share_out(m_options.memory_mb, m_roster.shape().members.size())); !prepared)
         return prepared.error();
     if (m_setup.settings) share_settings(*m_setup.settings);
+    m_rejections.share_with(m_setup.share_rejection);
     // The mirrors are filled first, so that the view starts from their latest snapshots however long the gateway was away.
     if (auto opened = open_mirrors(); !opened) return opened;
     operators::Journal::Start journal{.hlc = m_clock.host_ns()};
@@ -94,6 +95,7 @@ void Gateway::connect(const std::map<std::string, std::int64_t>& watermarks) {
     for (const auto& entry : m_setup.file.hosts) {
         RemoteHost::Observers observers{&m_hub, m_log};
         observers.screening = &screening();
+        if (entry.name != m_setup.host) observers.rejections = &m_rejections;
         observers.mirrored = [this](const std::vector<ports::AppendPtr>& records) { m_comparison.hear(records); };
         observers.traced = [this, &entry](const base::Xid& xid) {
             for (const auto& other : m_hosts)

@@ -53,6 +53,8 @@ base::Result<> RemoteHost::received(HostMessage& message) {
         m_status = std::make_shared<const HostStatus>(std::move(*message.status));
     }
     for (const base::Xid& xid : message.traced) m_observers.traced(xid);
+    for (const Rejection& rejection : message.rejections)
+        if (rejection.payment && m_observers.rejections) m_observers.rejections->count(rejection);
     for (const operators::ScreeningRequest& due : message.screening)
         if (due.payment && m_observers.screening && m_observers.screening->has_listener())
             m_observers.screening->add(due.payment, [this, number = due.number](runtime::Screening result) {

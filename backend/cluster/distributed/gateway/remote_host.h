@@ -23,6 +23,7 @@ class RemoteHost final : private HostLink::Listener {
         std::function<void(const base::Xid&)> traced = [](const auto&) {};
         std::function<void()> returned = [] {};
         operators::ScreeningQueue* screening = nullptr;
+        Rejections* rejections = nullptr;  // null for the gateway's own host
     };
     // Before the hub starts. `watermark`: the mirrors were up to date at this time, a moment ago; 0 if the host did not answer.
     RemoteHost(LinkContext& context, const hosts::HostEntry& entry, const Mirrors& mirrors, Observers observers, std::int64_t watermark,

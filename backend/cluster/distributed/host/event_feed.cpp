@@ -51,8 +51,15 @@ void EventFeed::trace(const base::Xid& xid) {
     append({{}, xid});
 }
 
+void EventFeed::share(Rejection rejection) {
+    const std::size_t bytes = sizeof rejection + sizeof *rejection.payment + wire::encode_payment(*rejection.payment).size();
+    auto shared = std::make_shared<const Rejection>(std::move(rejection));
+    const std::lock_guard lock(m_mutex);
+    append({{}, {}, std::move(shared), bytes});
+}
+
 void EventFeed::append(Entry entry) {
-    const auto size_of = [](const Entry& one) { return sizeof one + one.events.capacity(); };
+    const auto size_of = [](const Entry& one) { return sizeof one + one.events.capacity() + one.rejection_bytes; };
     for (; m_bytes > m_bytes_max; ++m_first) {
         m_bytes -= size_of(m_entries.front());
         m_entries.pop_front();
@@ -86,10 +93,12 @@ bool EventFeed::read(std::uint64_t cursor, HostMessage& message) {
     message.watermark = message.hlc = m_host_ns();
     for (const auto& [id, node] : m_nodes) message.watermark = std::min(message.watermark, node.source->edge(message.hlc));
     const std::uint64_t end = m_first + m_entries.size();
-    for (; cursor < end && message.events.size() < message_bytes; ++cursor) {
+    for (std::size_t bytes = 0; cursor < end && bytes < message_bytes; ++cursor) {
         const Entry& entry = m_entries[cursor - m_first];
         message.events += entry.events;
         if (!entry.traced.empty()) message.traced.push_back(entry.traced);
+        if (entry.rejection) message.rejections.push_back(*entry.rejection);
+        bytes += entry.events.size() + entry.rejection_bytes;
     }
     if (cursor < end) message.watermark = 0;
     message.epoch = m_epoch;

@@ -19,6 +19,7 @@ class EventFeed {
     void opened(base::NodeId node, std::uint64_t last_lsn);  // before the node starts, and before any reader
     void push(std::vector<events::Event>&& events);          // of one node
     void trace(const base::Xid& xid);
+    void share(Rejection rejection);
 
     bool can_resume(std::uint64_t epoch, std::uint64_t cursor) const;
     // Where each node stands at the end of the feed, which is returned in `cursor`.
@@ -30,6 +31,8 @@ class EventFeed {
     struct Entry {
         std::string events;
         base::Xid traced;
+        std::shared_ptr<const Rejection> rejection = {};
+        std::size_t rejection_bytes = 0;
     };
     struct NodeState {
         std::unique_ptr<operators::HubSource> source;

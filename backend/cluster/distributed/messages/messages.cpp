@@ -326,6 +326,16 @@ void visit_fields(V& v, In<V, cluster::HostStatus>& x) {
 }
 
 template <class V>
+void visit_fields(V& v, In<V, cluster::Rejection>& x) {
+    v.node(1, "node", x.node);
+    v.text(2, "why", x.why);
+    v.ids(6, "why_ids", x.why);
+    v.shared(3, "payment", x.payment);
+    v.part(4, "protocol", x.protocol);
+    v.fixed(5, "hlc", x.hlc);
+}
+
+template <class V>
 void visit_fields(V& v, In<V, cluster::HostMessage>& x) {
     v.bytes(1, "records", x.records);
     v.list(2, "positions", x.positions, any_length);
@@ -339,6 +349,7 @@ void visit_fields(V& v, In<V, cluster::HostMessage>& x) {
     v.list(10, "replies", x.replies, any_length);
     v.list(11, "traced", x.traced, any_length);
     v.list(12, "screening", x.screening, any_length);
+    v.list(13, "rejections", x.rejections, any_length);
 }
 
 }  // namespace indoubt::wire

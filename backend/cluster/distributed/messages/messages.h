@@ -3,6 +3,7 @@
 #pragma once
 #include <variant>
 
+#include "cluster/control/rejections.h"
 #include "cluster/node/member.h"
 
 namespace indoubt::cluster {
@@ -147,6 +148,7 @@ struct HostMessage {
     std::vector<HostReply> replies = {};
     std::vector<base::Xid> traced = {};                       // the other hosts should keep the trace of these payments too
     std::vector<operators::ScreeningRequest> screening = {};  // for the primary; repeated until they are answered
+    std::vector<Rejection> rejections = {};                   // by the gateway of this host
 };
 
 // Defined for KnownWrites, ProbeReply, FollowRequest, GatewayMessage and HostMessage.
