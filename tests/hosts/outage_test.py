@@ -158,8 +158,9 @@ def an_interrupted_follow_up_is_not_overtaken(cluster):
         cluster.retry("fault", "clear")
         teller.transfer(key, "A-000001", "B-000001", 10)
         cluster.retry("fault", "add", "drop PREPARE from T3 always")
-        begun = cluster.retry("submit", "--type", "return", "--of", key, "--code", "AC04", "--amount", 4, "--key", f"own-{key}", "--wait", "none").json
-        return cluster.retry("tx", "show", begun["xid"]).json["coordinator"] == "T3" and key
+        cluster.retry("submit", "--type", "return", "--of", key, "--code", "AC04", "--amount", 4, "--key", f"own-{key}", "--wait", "none")
+        begun, = eventually(lambda: cluster.primary().client.rows("ListTransactions", "transactions", filter=f"ref:own-{key}"))
+        return begun.xid.coordinator == "T3" and key
 
     keys = (f"original-{number}" for number in itertools.count())
     key = eventually(lambda: interrupted(next(keys)))
