@@ -21,6 +21,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from accounts.end_to_end.stores import ServiceStore
+from hosts.checker import Books, read_logs
 from hosts.guards_test import fake_time, replace_text
 from hosts.harness import Cluster
 from hosts.network import Namespaces
@@ -158,6 +159,22 @@ def tally(transfers, outcome):
     return figure([one for one in transfers if one.answers and one.answers[-1].outcome == outcome])
 
 
+def final_tally(site, transfers):
+    """Returns the aborted and the rejected payments. If a call was interrupted, the nodes' logs say whether its payment had begun."""
+    def is_interrupted(transfer):
+        answer = transfer.answers[-1]
+        return answer.outcome == "unknown" and isinstance(site, Hosts) and (answer.xid or "unknown" in answer.detail)
+
+    answered, interrupted = [one for one in transfers if not is_interrupted(one)], list(filter(is_interrupted, transfers))
+    aborted = [one for one in answered if one.answers[-1].outcome == "abort"]
+    if interrupted:
+        books = Books(read_logs(site))
+        outcomes = {payment.idempotency_key: set().union(*books.outcomes[xid].values()) for xid, payment in books.prepared.items()}
+        aborted += [one for one in interrupted if outcomes.get(one.key) == {"abort"}]
+        report(f"{len(interrupted)} calls were interrupted")
+    return [figure(aborted), tally(answered, "unknown")]
+
+
 def fault(rule, *repair):
     @contextmanager
     def cause(site):
@@ -167,6 +184,15 @@ def fault(rule, *repair):
         if repair:
             site.json(*repair)
     return cause
+
+
+@contextmanager
+def a_silent_link_and_harmless_faults(site):
+    """The list of faults names A and C, but only B fails to answer."""
+    for rule in "cut A and C", "slow disk 1ms at C", "drop any from T to B always":
+        site.json("fault", "add", rule)
+    yield
+    site.json("fault", "clear")
 
 
 def node(action, name, repair):
@@ -259,7 +285,6 @@ class Trouble:
     severity: str = "critical"
     harm: str = ""  # what the client must have seen; "none" is no incident
     interval_s: float = 0.1
-    exact: bool = True  # False where the client cannot know each outcome, or a standby rejects the payments
     also: tuple = ()  # the rules of other alerts that are true as well
 
     def __call__(self, site):
@@ -300,13 +325,12 @@ class Trouble:
                 there = site.ctl("report", "incident", *period, via=gateway.name).json["impact"]
                 equal([there["aborted"], there["rejected"]], [impact["aborted"], impact["rejected"]])
                 equal(site.ctl("payment", "list", "--filter", "state:rejected", via=gateway.name).json["matched"], impact["rejected"]["payments"])
-        if self.exact:
-            equal([impact["aborted"], impact["rejected"]], [tally(transfers, "abort"), tally(transfers, "unknown")])
+        equal([impact["aborted"], impact["rejected"]], final_tally(site, transfers))
         site.restart_all()
         if site.__class__ is Hosts:
             site.first_primary = site.primary()
         after = eventually(lambda: site.json("report", "incident", *period))["impact"]
-        for kind in impact if self.exact else ("aborted", "rejected"):
+        for kind in ("aborted", "rejected") if site.__class__ is Hosts and self.harm == "rejected" else impact:
             equal(after[kind], impact[kind])
 
     @staticmethod
@@ -418,17 +442,17 @@ if __name__ == "__main__":
                            Trouble("full_disk", fault("full disk at B", "node", "restart", "B"), "node-down.B", "is down.*disk", harm="aborted"),
                            Trouble("suspended", node("pause", "B", "resume"), "node-suspended.B", "is suspended", harm="aborted"),
                            Trouble("lost_decisions", fault("drop COMMIT from T to B always"), "no-answer.B", "has not reached Banque du Lac", harm="delayed"),
-                           Trouble("silent_link", fault("drop any from T to B always"), "no-answer.B", "Banque du Lac", harm="aborted"),
+                           Trouble("silent_link", a_silent_link_and_harmless_faults, "no-answer.B", "Banque du Lac", harm="aborted"),
                            Trouble("history_lag", a_locked_history, "history-lag.cluster", "history is .* behind", "warning", "none")]),
               disk=(SmallDisk, [Trouble("disk_reserve", a_filled_disk, "disk-full.cluster", "less than its reserve", harm="rejected", also=("disk-space",))]),
               timeouts=(ShortTimeout, [Trouble("failing_commits", fault("drop PREPARE from T to C always"), "failing-commits.cluster", "payments failed", harm="aborted")]),
               accounts=(ExternalBank, [Trouble("external_accounts", a_killed_service, "external-accounts.B", "accounts", harm="aborted")]),
               clock=(AdjustableClock, [Trouble("wrong_clock", a_fast_clock, "clock.h3", r"clock that differs .* by 1\d{3} ms", "warning", "none")]),
-              hosts=(Hosts, [Trouble("etcd_down", ETCD(3), "etcd.cluster", "no host can use etcd", harm="rejected", exact=False, also=("etcd", "no-answer", "node-down")),
+              hosts=(Hosts, [Trouble("etcd_down", ETCD(3), "etcd.cluster", "no host can use etcd", harm="rejected", also=("etcd", "no-answer", "node-down")),
                              Trouble("etcd_member", ETCD(1), "etcd-member.cluster", "an etcd member is unhealthy", "warning", "none", 3600),
                              Trouble("certificate", a_short_certificate, "certificate.h2", "expires within", "warning", "none")]),
               primary=(lambda programs: Hosts(programs, etcd=False, init_options=("--gateways", 2)),
-                       [Trouble("no_primary", a_killed_primary, "no-primary.cluster", "is unreachable, so all payments are rejected", exact=False, also=("node-unreachable", "node-down"))]),
+                       [Trouble("no_primary", a_killed_primary, "no-primary.cluster", "is unreachable, so all payments are rejected", harm="rejected", also=("node-unreachable", "node-down"))]),
               links=(lambda programs: Hosts(programs, etcd=False, network=Namespaces()),
                      [Trouble("lost_packets", dropped_packets, "link.T.B", "T has no link to B", harm="aborted", also=("no-answer",))]),
               quiet=(Site, [ten_healthy_minutes_notify_nobody]))

@@ -11,6 +11,7 @@
 namespace indoubt::cluster {
 namespace {
 constexpr std::chrono::seconds report_every{1};
+constexpr std::int64_t ns_per_second = 1'000'000'000;
 constexpr std::uint64_t kept_per_day = 100'000;
 }  // namespace
 
@@ -36,7 +37,7 @@ bool Rejections::count(const Rejection& rejection) {
         if (!m_keys.add(payment->idempotency_key, now)) return false;
         m_latest_hlc = std::max(m_latest_hlc, hlc);
         if (m_counts.empty()) m_task.wake(report_every);
-        auto& counts = m_counts[{node, why, payment->amount.currency}];
+        auto& counts = m_counts[{hlc / ns_per_second, node, why, payment->amount.currency}];
         const std::int64_t minor = std::max<std::int64_t>(payment->amount.minor, 0);
         if (counts.empty() || counts.back().minor > INT64_MAX - minor) counts.emplace_back();
         ++counts.back().payments;
@@ -50,7 +51,7 @@ bool Rejections::count(const Rejection& rejection) {
     return true;
 }
 
-// The events carry the time of the last rejection, because the node may be back by now.
+// The events carry the time of the rejections, because the node may be back by now.
 void Rejections::report() {
     const std::lock_guard lock(m_mutex);
     if (m_counts.empty()) m_keys.forget_old(std::chrono::steady_clock::now());
@@ -58,9 +59,10 @@ void Rejections::report() {
     if (m_counts.empty()) return;
     std::vector<events::Event> reported;
     for (const auto& [key, counts] : m_counts) {
-        const auto& [node, why, currency] = key;
+        const auto& [second, node, why, currency] = key;
+        const std::int64_t hlc = std::min(m_latest_hlc, (second + 1) * ns_per_second - 1);
         for (const Count& count : counts) {
-            reported.push_back(view::rejected_at(node, count.payments, why, m_latest_hlc, {count.minor, currency}));
+            reported.push_back(view::rejected_at(node, count.payments, why, hlc, {count.minor, currency}));
             reported.back().seq = ++m_reported;
         }
     }

@@ -37,8 +37,11 @@ class Rejections {
     // No log records a rejection, so a gateway shares its own with the other gateways, which count them too.
     void share_with(std::function<void(Rejection)> others) { m_share = std::move(others); }  // before any add()
     bool count(const Rejection& rejection);                                                  // false: it is a retry, and was counted before
-    void report();                                                                           // pushes the counts to the hub now
-    void stop();  // reports the pending counts; call it before the hub stops
+    // This gateway's journal has the rejections up to this time. It asks the others for later ones.
+    void set_earlier_run_hlc(std::int64_t hlc) { m_earlier_run_hlc = hlc; }  // before it connects to them
+    std::int64_t earlier_run_hlc() const { return m_earlier_run_hlc; }
+    void report();  // pushes the counts to the hub now
+    void stop();    // reports the pending counts; call it before the hub stops
 
   private:
     // A sum that would overflow continues in another count.
@@ -52,9 +55,10 @@ class Rejections {
     operators::HubSource& m_source;
     const HostClock& m_clock;
     std::function<void(Rejection)> m_share;
-    std::mutex m_mutex;                                                                     // guards the members below
-    std::map<std::tuple<base::NodeId, Text, base::Currency>, std::vector<Count>> m_counts;  // not reported yet, by node and reason
-    RecentKeys m_keys;                                                                      // of payments that were counted
+    std::int64_t m_earlier_run_hlc = 0;
+    std::mutex m_mutex;                                                                                   // guards the members below
+    std::map<std::tuple<std::int64_t, base::NodeId, Text, base::Currency>, std::vector<Count>> m_counts;  // unreported, by their second
+    RecentKeys m_keys;                                                                                    // of payments that were counted
     std::int64_t m_latest_hlc = 0;
     std::uint64_t m_reported = 0;
     std::int64_t m_kept_day = 0;

@@ -19,6 +19,9 @@ class RoutingHost : public ServiceHost {
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                           operators::ProgressCallback progress) override;
     bool key_is_unused(const std::string& key) override;
+    void count_rejected(events::PaymentPtr payment, const Text& why) override {
+        m_rejections.add(m_roster.coordinator().id(), why, std::move(payment), m_roster.shape().protocol);
+    }
     base::Result<> withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note,
                                       operators::AnswerCallback answer) override;
     base::Result<> order(base::NodeId node, runtime::OperatorOrder order, operators::AnswerCallback answer) override;
@@ -60,10 +63,12 @@ class RoutingHost : public ServiceHost {
     void publish_pending() override { m_rejections.report(); }
     base::Result<> begin_or_count(Submission submission);  // counts it as rejected if no coordinator is up
     base::Result<> begin(Submission submission);
+    base::NodeId leader();                                            // of the Raft group, as the view showed it a moment ago; empty: none
     base::NodeId node_below_reserve(const events::Payment& payment);  // one that would have to log the payment; empty: none
 
     const LogQueries m_queries{m_roster, m_clock, m_options.index_wait_ms};
-    std::atomic<std::int64_t> m_disks_fine_until_ns = 0;
+    std::atomic<std::int64_t> m_disks_fine_until_ns = 0, m_leader_until_ns = 0;
+    std::atomic<base::NodeId> m_leader{};
     std::unique_ptr<LeaderDesk> m_leaders;  // where any of several managers may lead
 };
 

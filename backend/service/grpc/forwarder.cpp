@@ -4,6 +4,7 @@
 #include <grpcpp/client_context.h>
 #include <grpcpp/generic/generic_stub.h>
 
+#include <grpcpp/impl/codegen/proto_utils.h>
 #include <algorithm>
 #include <utility>
 
@@ -12,6 +13,7 @@
 #include "net/transport/channel.h"
 #include "net/transport/status.h"
 #include "service/grpc/reactors.h"
+#include "wire/codec.h"
 
 namespace indoubt::operators {
 namespace {
@@ -102,6 +104,45 @@ class ForwardedCall final : public grpc::ServerGenericBidiReactor {
     bool m_replies_ended = false;  // no operation may be started on m_primary any more
 };
 
+// Rejects a Submit call, or a Pay stream at its first message.
+template <class Request>
+class RejectedPayments final : public grpc::ServerGenericBidiReactor {
+  public:
+    RejectedPayments(const Gate& gate, Host& host, const grpc::GenericCallbackServerContext& context, grpc::Status status)
+        : m_gate(gate), m_host(host), m_context(context), m_status(std::move(status)) {
+        StartRead(&m_bytes);
+    }
+    void OnReadDone(bool ok) override {
+        Request request;
+        if (!ok || !grpc::SerializationTraits<Request>::Deserialize(&m_bytes, &request).ok()) return Finish(m_status);
+        const Admission admitted = m_gate.admit(m_context, request);
+        if (!admitted.status.ok()) return Finish(admitted.status);
+        if constexpr (std::is_same_v<Request, v1::PayRequest>)
+            for (const v1::PayItem& item : request.items()) count(item.payment(), admitted.caller);
+        else
+            count(request.payment(), admitted.caller);
+        Finish(m_status);
+    }
+    void OnDone() override { delete this; }
+
+  private:
+    // As at the primary, an invalid request does not count.
+    void count(const v1::Payment& given, const Caller& caller) {
+        auto payment = wire::decode_payment(given.SerializeAsString());
+        if (!payment) return;
+        PaymentRequest request{.payment = std::move(payment).value(), .has_amount = given.has_amount()};
+        if (!caller.owner) request.user = caller.person.name;
+        if (validate_and_sign(request))
+            m_host.count_rejected(std::make_shared<const events::Payment>(std::move(request.payment)), msg("there was no primary gateway"));
+    }
+
+    const Gate& m_gate;
+    Host& m_host;
+    const grpc::GenericCallbackServerContext& m_context;
+    const grpc::Status m_status;
+    grpc::ByteBuffer m_bytes;
+};
+
 }  // namespace
 
 void Forwarder::follow(const GatewayRole& role) {
@@ -127,8 +168,11 @@ grpc::ServerGenericBidiReactor* Forwarder::forward(grpc::GenericCallbackServerCo
     else if (channel)
         return new ForwardedCall(*context, channel, std::move(address));
     if (const Admission admitted = m_gate.admit(*context); !admitted.status.ok()) return new Rejected(admitted.status);
-    return new Rejected(transport::to_status(
-        base::unavailable(msg("the request was rejected because there is no primary gateway: %1", cause), base::ReasonCode::no_primary)));
+    const grpc::Status status = transport::to_status(
+        base::unavailable(msg("the request was rejected because there is no primary gateway: %1", cause), base::ReasonCode::no_primary));
+    if (context->method().ends_with("/Submit")) return new RejectedPayments<v1::SubmitRequest>(m_gate, m_host, *context, status);
+    if (context->method().ends_with("/Pay")) return new RejectedPayments<v1::PayRequest>(m_gate, m_host, *context, status);
+    return new Rejected(status);
 }
 
 }  // namespace indoubt::operators

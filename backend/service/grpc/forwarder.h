@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Relays calls from a standby gateway to the primary without decoding them. The primary checks the caller's token and permissions.
-// Thread-safe.
+// Relays calls from a standby gateway to the primary without decoding them. The primary checks the caller's token and permissions. Without
+// a primary, calls are rejected, and the payments in them are counted. Thread-safe.
 #pragma once
 #include <grpcpp/channel.h>
 #include <grpcpp/generic/async_generic_service.h>
@@ -11,17 +11,19 @@
 
 #include "service/grpc/access.h"
 #include "service/host/gateway_role.h"
+#include "service/host/host.h"
 
 namespace indoubt::operators {
 
 class Forwarder {
   public:
-    explicit Forwarder(const Gate& gate) : m_gate(gate) {}
+    Forwarder(const Gate& gate, Host& host) : m_gate(gate), m_host(host) {}
     void follow(const GatewayRole& role);  // calls in progress stay with the previous primary
     grpc::ServerGenericBidiReactor* forward(grpc::GenericCallbackServerContext* context);
 
   private:
     const Gate& m_gate;
+    Host& m_host;
     std::mutex m_mutex;
     std::string m_address;
     Text m_no_primary_cause;

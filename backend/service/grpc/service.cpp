@@ -44,7 +44,7 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     OperatorService(Host& host, std::string token, const std::optional<OperatorServer::Gateway>& gateway)
         : m_host(host), m_token(std::move(token)), m_components(host, m_token, gateway) {
         add_routes(m_unary, m_components);
-        if (gateway && !gateway->role.primary) m_forwarder.emplace(m_components.gate).follow(gateway->role);
+        if (gateway && !gateway->role.primary) m_forwarder.emplace(m_components.gate, host).follow(gateway->role);
         const auto& methods = operator_service_descriptor();
         for (int i = 0; i < methods.method_count(); ++i)
             if (forwards(*methods.method(i)) || m_unary.serves(*methods.method(i))) MarkMethodGeneric(i);

@@ -62,6 +62,8 @@ class Journal {
     // The same for records that a node appended and then lost in a crash, and for rejected requests (Hub::take_lost_records).
     std::vector<storage::JournalFile::Lost> lost_after(std::int64_t sequence, std::size_t limit) const;
 
+    std::int64_t last_run_hlc() const { return m_file ? m_file->state_at_open().beat_hlc : 0; }  // its last write; 0: there was none
+
     // Not empty: events may be missing from this time range, because the file was damaged or cannot be written. The text says so.
     Text missing(std::int64_t from_hlc) const;
 

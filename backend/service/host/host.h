@@ -33,6 +33,10 @@ using view::HostFacts;
 using view::NodeAction;
 using view::NodeFacts;
 
+// On several hosts, a call must reach its host within this time, and a follow-up must then begin within it again. It is the silence
+// after which a gateway gives up, plus the clock offset.
+inline constexpr std::int64_t call_age_max_ns = 5'000'000'000;
+
 // How far a payment is. `accepted` (it has an XID) comes once, then `decided` and `applied`, or `failed` at any point.
 struct Progress {
     enum class Stage : std::uint8_t { accepted, decided, applied, failed } stage = Stage::accepted;
@@ -98,6 +102,9 @@ class Host {
     virtual Result<> review_store(NodeId node, events::StoreRequest /*request*/, AnswerCallback /*answer*/) {
         return base::failed_precondition(msg("node %1 has no external accounts", node.name()));
     }
+
+    // Quick. Counts a payment that the service has rejected because of an outage, before it could reach submit().
+    virtual void count_rejected(events::PaymentPtr /*payment*/, const Text& /*why*/) {}
 
     // True: no payment is committed, undecided or scheduled under this idempotency key. False: one may be. It does not use the read model.
     virtual bool key_is_unused(const std::string& /*key*/) { return false; }

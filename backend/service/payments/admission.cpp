@@ -20,34 +20,6 @@ namespace {
 
 bool needs_expansion(const events::Payment& payment) { return payment.legs.empty() && !payment.type.empty(); }
 
-Result<> validate_and_sign(PaymentRequest& request) {
-    events::Payment& payment = request.payment;
-    payment.queued = request.queued;
-    payment.assessment.reset();
-    if (payment.idempotency_key.empty())
-        return base::invalid_argument(
-            msg("payment.idempotency_key: required; use a unique key for each payment, so that a retry cannot pay twice"));
-    const bool typed = needs_expansion(payment);
-    if (!payment.follows.empty() && !typed)
-        return base::invalid_argument(
-            msg("payment.follows: specify the type and omit the legs; they are derived from the remaining amount of the original payment"));
-    if (typed && request.has_amount && payment.amount.minor <= 0)
-        return base::invalid_argument(
-            msg("payment.amount: must be greater than zero; a follow-up without an amount uses the full remaining amount"));
-    if (payment.expires_at_ns != 0 && !typed)
-        return base::invalid_argument(msg("payment.expires_at_ns: only an authorisation that can be released may have an expiry"));
-    for (const events::Leg& leg : payment.legs)
-        if (leg.exempt) return base::invalid_argument(msg("payment.legs: only the service may mark a leg as exempt"));
-    if (!typed)
-        if (auto valid = events::validate(payment); !valid) return valid;
-    // A payment with a malformed date would be paid at once.
-    if (const std::string& date = payment.execution_date; !date.empty() && !events::day_of(date))
-        return base::invalid_argument(msg("payment.execution_date: \"%1\" is not a valid date; use YYYY-MM-DD, such as 2026-12-31", date));
-    payment.by_authenticated = request.user.has_value();
-    if (request.user) payment.by = std::move(*request.user);
-    return start_series(payment);
-}
-
 events::PaymentPtr take_payment(PaymentRequest& request) { return std::make_shared<const events::Payment>(std::move(request.payment)); }
 
 // Returns the answer if a scheduled payment with its key was withdrawn.
@@ -108,6 +80,34 @@ Result<> check_leg_count(const events::Payment& payment) {
 }
 
 }  // namespace
+
+Result<> validate_and_sign(PaymentRequest& request) {
+    events::Payment& payment = request.payment;
+    payment.queued = request.queued;
+    payment.assessment.reset();
+    if (payment.idempotency_key.empty())
+        return base::invalid_argument(
+            msg("payment.idempotency_key: required; use a unique key for each payment, so that a retry cannot pay twice"));
+    const bool typed = needs_expansion(payment);
+    if (!payment.follows.empty() && !typed)
+        return base::invalid_argument(
+            msg("payment.follows: specify the type and omit the legs; they are derived from the remaining amount of the original payment"));
+    if (typed && request.has_amount && payment.amount.minor <= 0)
+        return base::invalid_argument(
+            msg("payment.amount: must be greater than zero; a follow-up without an amount uses the full remaining amount"));
+    if (payment.expires_at_ns != 0 && !typed)
+        return base::invalid_argument(msg("payment.expires_at_ns: only an authorisation that can be released may have an expiry"));
+    for (const events::Leg& leg : payment.legs)
+        if (leg.exempt) return base::invalid_argument(msg("payment.legs: only the service may mark a leg as exempt"));
+    if (!typed)
+        if (auto valid = events::validate(payment); !valid) return valid;
+    // A payment with a malformed date would be paid at once.
+    if (const std::string& date = payment.execution_date; !date.empty() && !events::day_of(date))
+        return base::invalid_argument(msg("payment.execution_date: \"%1\" is not a valid date; use YYYY-MM-DD, such as 2026-12-31", date));
+    payment.by_authenticated = request.user.has_value();
+    if (request.user) payment.by = std::move(*request.user);
+    return start_series(payment);
+}
 
 PaymentAdmission::PaymentAdmission(Host& host) : PaymentAdmission(host, [&host] { return host.history().overloaded(); }) {}
 

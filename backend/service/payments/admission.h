@@ -32,6 +32,9 @@ struct PaymentRequest {
     std::shared_ptr<const events::QueuedRequest> queued = nullptr;  // replaces payment.queued, which a client cannot set
 };
 
+// The first step of admission. It checks what needs no state, and sets the fields that only the service may set.
+Result<> validate_and_sign(PaymentRequest& request);
+
 class PaymentAdmission {
   public:
     class Session;

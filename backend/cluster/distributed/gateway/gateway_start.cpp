@@ -38,6 +38,7 @@ base::Result<> Gateway::start() {
     m_hub.start();
     m_journal.open(journal);
     m_journal.start();
+    m_rejections.set_earlier_run_hlc(std::max<std::int64_t>(m_journal.last_run_hlc(), 1));
     start_routing();
     for (const auto& [node, mirror] : m_mirrors)
         if (m_admission) mirror->collect_indexed_keys();

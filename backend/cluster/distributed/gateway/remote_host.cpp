@@ -34,6 +34,7 @@ RemoteHost::RemoteHost(LinkContext& context, const hosts::HostEntry& entry, cons
 
 FollowRequest RemoteHost::request() {
     FollowRequest request{.epoch = m_epoch, .cursor = m_cursor, .nodes = m_mirrors.size()};
+    if (m_observers.rejections) request.rejected_hlc = std::max(m_rejected_hlc, m_observers.rejections->earlier_run_hlc());
     for (const auto& [node, follower] : m_followers) request.mirrors.push_back(follower.end());
     if (std::ranges::any_of(m_entry.nodes, [this](base::NodeId node) { return !log_of(node).unreadable.empty(); }))
         request.epoch = 0;  // The host tries to read that log again.
@@ -53,8 +54,10 @@ base::Result<> RemoteHost::received(HostMessage& message) {
         m_status = std::make_shared<const HostStatus>(std::move(*message.status));
     }
     for (const base::Xid& xid : message.traced) m_observers.traced(xid);
-    for (const Rejection& rejection : message.rejections)
+    for (const Rejection& rejection : message.rejections) {
+        m_rejected_hlc = std::max(m_rejected_hlc, rejection.hlc);
         if (rejection.payment && m_observers.rejections) m_observers.rejections->count(rejection);
+    }
     for (const operators::ScreeningRequest& due : message.screening)
         if (due.payment && m_observers.screening && m_observers.screening->has_listener())
             m_observers.screening->add(due.payment, [this, number = due.number](runtime::Screening result) {

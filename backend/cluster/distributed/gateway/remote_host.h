@@ -67,7 +67,8 @@ class RemoteHost final : private HostLink::Listener {
     operators::HubSource* const m_source;
     std::map<base::NodeId, LogFollower> m_followers;  // the link's thread, as are the next three lines
     std::uint64_t m_epoch = 0, m_cursor = 0;
-    bool m_marked = false;  // as unreachable
+    std::int64_t m_rejected_hlc = 0;  // of the last rejection received
+    bool m_marked = false;            // as unreachable
     std::set<base::NodeId> m_marked_nodes;
     std::atomic<bool> m_tried = false;
     std::atomic<std::int64_t> m_watermark, m_returned_hlc = 0;  // the latter is 0 while there is no contact

@@ -86,6 +86,15 @@ std::vector<NodePosition> EventFeed::positions(std::uint64_t& cursor) const {
     return positions;
 }
 
+std::vector<Rejection> EventFeed::rejections(std::int64_t after_hlc, std::uint64_t before_cursor) const {
+    const std::lock_guard lock(m_mutex);
+    std::vector<Rejection> found;
+    for (std::uint64_t cursor = m_first; cursor < before_cursor; ++cursor)
+        if (const auto& rejection = m_entries[cursor - m_first].rejection; rejection && rejection->hlc > after_hlc)
+            found.push_back(*rejection);
+    return found;
+}
+
 bool EventFeed::read(std::uint64_t cursor, HostMessage& message) {
     constexpr std::size_t message_bytes = 1U << 20;
     const std::lock_guard lock(m_mutex);

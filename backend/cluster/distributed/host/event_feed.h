@@ -24,6 +24,7 @@ class EventFeed {
     bool can_resume(std::uint64_t epoch, std::uint64_t cursor) const;
     // Where each node stands at the end of the feed, which is returned in `cursor`.
     std::vector<NodePosition> positions(std::uint64_t& cursor) const;
+    std::vector<Rejection> rejections(std::int64_t after_hlc, std::uint64_t before_cursor) const;  // as far as they are kept
     // Fills in the events after `cursor`, the new cursor and the times. False: those events are no longer kept.
     bool read(std::uint64_t cursor, HostMessage& message);
 

@@ -12,7 +12,6 @@ namespace {
 
 using namespace std::chrono_literals;
 constexpr std::size_t catch_up_records = 2000;
-constexpr std::int64_t call_age_max_ns = 5'000'000'000;  // the silence after which a gateway gives up, plus the clock offset
 
 // Nodes may answer after the session has ended, so they share this with it.
 struct SessionOutbox {
@@ -77,6 +76,13 @@ base::Result<std::uint64_t> send_records(const SessionContext& context, const Fo
         oldest.pop_front();
         if (count % catch_up_records == 0 && !stream.write(encode_message(HostMessage{.records = std::exchange(end.records, {})}))) break;
     }
+    if (request.rejected_hlc != 0)
+        for (Rejection& rejection : context.nodes.feed().rejections(request.rejected_hlc, end.cursor)) {
+            constexpr std::size_t per_message = 32;  // A payment can have 64 kB.
+            end.rejections.push_back(std::move(rejection));
+            if (end.rejections.size() == per_message)
+                stream.write(encode_message(HostMessage{.rejections = std::exchange(end.rejections, {})}));
+        }
     stream.write(encode_message(end));  // a failure shows at the next read
     return end.cursor;
 }
@@ -143,7 +149,7 @@ void execute_calls(const SessionContext& context, GatewayMessage message, const 
     const Primacy primacy = context.terms.observe(message.primacy);
     const bool is_primary = primacy == message.primacy && primacy.host == context.gateway;
     // A call that has waited in a frozen process or a cut connection must not take effect long after its caller has given up.
-    const bool is_recent = context.nodes.clock().now_ns() - message.wall_ns < call_age_max_ns;
+    const bool is_recent = context.nodes.clock().now_ns() - message.wall_ns < operators::call_age_max_ns;
     const base::Turn turn;
     for (HostCall& call : message.calls) {
         const HostedNodes::Reply reply = [outbox, id = call.id](HostReply::Body body) {

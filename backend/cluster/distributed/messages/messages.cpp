@@ -232,6 +232,7 @@ void visit_fields(V& v, In<V, cluster::FollowRequest>& x) {
     v.number(3, "cursor", x.cursor);
     v.list(4, "mirrors", x.mirrors, any_length);
     v.number(5, "nodes", x.nodes);
+    v.fixed(6, "rejected_hlc", x.rejected_hlc);
 }
 
 template <class V>
@@ -329,10 +330,10 @@ template <class V>
 void visit_fields(V& v, In<V, cluster::Rejection>& x) {
     v.node(1, "node", x.node);
     v.text(2, "why", x.why);
-    v.ids(6, "why_ids", x.why);
     v.shared(3, "payment", x.payment);
     v.part(4, "protocol", x.protocol);
     v.fixed(5, "hlc", x.hlc);
+    v.ids(6, "why_ids", x.why);
 }
 
 template <class V>

@@ -8,7 +8,7 @@
 
 namespace indoubt::cluster {
 
-inline constexpr std::uint32_t host_protocol_version = 6;
+inline constexpr std::uint32_t host_protocol_version = 7;
 
 // The primary gateway and its term. The greater value wins.
 struct Primacy {
@@ -49,7 +49,8 @@ struct FollowRequest {
     std::uint32_t version = host_protocol_version;
     std::uint64_t epoch = 0, cursor = 0;  // in the host's event feed, as last received
     std::vector<MirrorEnd> mirrors = {};
-    std::uint64_t nodes = 0;  // of the whole cluster, by the gateway's cluster file
+    std::uint64_t nodes = 0;        // of the whole cluster, by the gateway's cluster file
+    std::int64_t rejected_hlc = 0;  // The gateway lacks the rejections after this time. 0: it wants none.
 };
 
 struct KeyQuestion {
