@@ -82,14 +82,15 @@ class DecisionStore final : public ports::Network {
     // An idle coordinator learns of an outage here, so that it rejects new payments instead of leaving them in doubt.
     void report_outage() {
         store::Reply reply;
-        // A restore is reported without delay, because a payment that is accepted after it stays in doubt until an operator resolves it.
-        const bool restored = m_coordination.keyspace().is_restored();
-        if (std::exchange(m_was_restored, restored) == restored && ++m_checks % checks_per_report != 0) return;
+        // A loss of data is reported without delay, because a payment that is accepted after it stays in doubt until an operator resolves
+        // it.
+        const std::uint64_t opened = m_opened_epoch;
+        const bool restored = m_coordination.keyspace().is_restored(), emptied = opened != 0 && opened != m_coordination.keyspace().epoch();
+        if (std::exchange(m_had_lost, restored || emptied) == (restored || emptied) && ++m_checks % checks_per_report != 0) return;
         if (!m_wrote_recently.exchange(false)) reply.failure = m_coordination.state().problem;
         if (restored) reply.failure = m_coordination.keyspace().restored_error().message;
         // After a failure the coordinator probes its head, and so finds out that it needs a new incarnation.
-        if (const std::uint64_t opened = m_opened_epoch; opened != 0 && opened != m_coordination.keyspace().epoch())
-            reply.failure = msg("etcd has lost the data of its incarnation");
+        if (emptied) reply.failure = msg("etcd has lost the data of its incarnation");
         if (!reply.failure.empty()) deliver(reply, 0);
     }
 
@@ -109,7 +110,7 @@ class DecisionStore final : public ports::Network {
     std::atomic<std::uint64_t> m_opened_epoch = 0;
     std::atomic<bool> m_wrote_recently = false;
     std::size_t m_checks = 0;  // Only the monitor uses these two.
-    bool m_was_restored = false;
+    bool m_had_lost = false;
     std::stop_source m_stop;
     base::PeriodicTask m_appender{base::real_clock(), "etcd-append", base::PeriodicTask::on_request, [this] { drain(m_appends); }};
     base::PeriodicTask m_reader{base::real_clock(), "etcd-read", base::PeriodicTask::on_request, [this] { drain(m_others); }};
