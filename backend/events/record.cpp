@@ -65,6 +65,8 @@ std::vector<NodeId> ClusterShape::managers() const {
 std::size_t rough_bytes(const Record& record) {
     std::size_t bytes = 400 + record.text.size() + record.text.ids().size() + record.idempotency_key.size();
     if (record.order) bytes += 200 + 2 * (record.order->reason.size() + record.order->reason.ids().size());
+    if (record.agreement)
+        for (const LogEntry& entry : record.agreement->entries) bytes += entry.record ? rough_bytes(*entry.record) : 0;
     if (!record.payment) return bytes;
     const Payment& payment = *record.payment;
     for (const ReferenceKind& kind : reference_kinds) bytes += (payment.refs.*kind.text).size();

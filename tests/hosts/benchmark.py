@@ -98,6 +98,7 @@ def check_balances(client, accounts):
 def measure_failover(cluster, seed):
     """Kills h3 under load. Returns how many of T3's payments the surviving banks ended without it, and the time until the last."""
     victim, client = cluster.hosts["h3"], cluster.primary().client
+    cluster.activate("T3")
     with Workload([client], seed, CLIENTS, pause_s=0) as workload:
         workload.wait_for_progress(100)
         killed_ns = time.time_ns()

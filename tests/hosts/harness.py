@@ -10,11 +10,12 @@ On a busy machine, any host may be unreachable or lose its lease at any time. Us
 Set INDOUBT_KEEP=1 to keep the cluster's directory.
 """
 import json
+import time
 from contextlib import contextmanager
 from pathlib import Path
 
 from hosts.network import Loopback
-from hosts.workload import DAEMON_OPTIONS
+from hosts.workload import DAEMON_OPTIONS, pay
 from support.api import Client, open_channel
 from support.cases import argument_parser, report
 from support.checks import eventually
@@ -90,7 +91,8 @@ class Cluster(Sandbox):
         self.file, self.token_file = self.folder / "cluster.json", self.folder / "owner.token"
         self.clients = []
         hosts = [f"--host=h{index + 1}={joined(*self.network.endpoint(index))}" for index in range(3)]
-        made = self.run([self.programs / "indoubtctl", "cluster", "init", self.folder, *hosts, "--environment", "sandbox",
+        environment = [] if "--from" in init_options else ["--environment", "sandbox"]
+        made = self.run([self.programs / "indoubtctl", "cluster", "init", self.folder, *hosts, *environment,
                          *(["--etcd"] if etcd else []), *init_options])
         if made.exit_code != 0:
             self.close()
@@ -151,6 +153,16 @@ class Cluster(Sandbox):
             assert found, f"the gateways name these primaries: {views}"
             return found[0]
         return eventually(agreed)
+
+    def activate(self, coordinator):
+        """Makes this coordinator of etcd-2pc the one that takes the payments. The schedule must be unused, or its owner takes them."""
+        others = {"T", "T2", "T3"} - {coordinator}
+        for node in others:
+            self.retry("node", "stop", node)
+        pay(self.primary().client, f"activate-{coordinator}-{time.time_ns()}", "AB")
+        for node in others:
+            self.retry("node", "restart", node)
+        self.wait_until_healthy()
 
     def standby(self):
         primary = self.primary()

@@ -21,6 +21,7 @@ def main():
     with Cluster(programs, True, ("--prepare-timeout-ms", PREPARE_TIMEOUT_MS, "--gateways", 1), DAEMON_OPTIONS) as cluster:
         cluster.start()
         client, victim, history = cluster.primary().client, cluster.hosts["h3"], []
+        cluster.activate("T3")
         cluster.retry("fault", "add", "hold YES from A to T3 always")
 
         def in_doubt():

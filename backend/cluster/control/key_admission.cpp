@@ -63,6 +63,8 @@ bool votes_now(base::NodeId bank, const events::Payment& payment, bool scheduled
     return !scheduled && std::any_of(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& leg) { return leg.node == bank; });
 }
 
+base::Xid open_xid(const runtime::KeyUse& use) { return use.undecided ? use.undecided->xid : use.branch; }
+
 base::Error key_unknown_without(const std::string& key, base::NodeId node) {
     return base::unavailable(
         msg("idempotency_key: \"%1\" may belong to an earlier payment, and node %2 is not responding; no new payment was made. Retry with "
@@ -216,6 +218,8 @@ void KeyAdmission::check_queued() {
                 request.submission.paid = *paid;
                 request.submission.is_scheduled =
                     std::ranges::any_of(answers[i], [](const auto& answer) { return answer.second.scheduled != nullptr; });
+                for (const auto& [node, use] : answers[i])
+                    if (const base::Xid open = open_xid(use); !open.empty()) request.submission.running_at = open.coordinator;
                 // Only the group is sure to know whether a stored payment is held or was rejected.
                 const auto is_stored = [](const auto& answer) {
                     return answer.second.scheduled && events::is_stored_first(*answer.second.scheduled->payment);
@@ -271,6 +275,9 @@ base::Result<std::optional<ports::Paid>> KeyAdmission::judge(const Request& requ
             return paid;
     if (auto free = check_open_payments(request, answers); !free) return free.error();
     if (auto certain = check_other_hosts(request, answers); !certain) return certain.error();
+    // The key was unused when it was scheduled, and the owner of the schedule knows the rest.
+    const auto is_replicated = [](const auto& answer) { return answer.second.scheduled && answer.second.scheduled->proof_lsn != 0; };
+    if (std::ranges::any_of(answers, is_replicated) && !bypasses_group(request.submission.protocol)) return paid;
     if (auto certain = check_silent_nodes(request, answers); !certain) return certain.error();
     return paid;
 }
@@ -298,12 +305,11 @@ base::Result<> KeyAdmission::check_open_payments(const Request& request, const A
 base::Result<> KeyAdmission::check_other_hosts(const Request& request, const Answers& answers) const {
     if (!m_members.coordinator().mirror()) return base::Ok{};
     const events::Payment& payment = *request.submission.payment;
-    const base::NodeId preferred = m_members.managers()[m_members.place_for(payment.idempotency_key)]->id();
     for (const auto& [node, use] : answers) {
-        const base::Xid first = use.undecided ? use.undecided->xid : use.branch;
+        const base::Xid first = open_xid(use);
         if (first.empty()) continue;
         const auto coordinator = answers.find(first.coordinator);
-        if (coordinator == answers.end() || (m_members.all_coordinate() && (first.coordinator != preferred || !coordinator->second.leads)))
+        if (coordinator == answers.end() || (m_members.all_coordinate() && !coordinator->second.leads))
             return key_undecided(payment.idempotency_key);
     }
     const std::lock_guard lock(m_mutex);
@@ -312,7 +318,7 @@ base::Result<> KeyAdmission::check_other_hosts(const Request& request, const Ans
                                                           : std::ranges::any_of(payment.legs, is_silent);
     for (const Member* manager : m_members.beginners()) {
         if (answers.contains(manager->id())) continue;
-        if (may_mislead || (m_members.all_coordinate() && manager->mirror()->is_scheduled(request.key)))
+        if (may_mislead || manager->mirror()->schedules_alone(request.key))
             return key_unknown_without(payment.idempotency_key, manager->id());
     }
     return base::Ok{};

@@ -39,6 +39,7 @@ struct Submission {
     operators::ProgressCallback progress;
     std::optional<ports::Paid> paid = {};  // what admission found to be paid under its key
     bool is_scheduled = false;             // admission found a scheduled payment under its key
+    base::NodeId running_at = {};          // admission found an open payment under its key at this coordinator
 };
 
 // Asks the only coordinator of a cluster. False also if it does not answer within a second.

@@ -11,8 +11,6 @@ namespace {
 constexpr std::chrono::milliseconds between_offers{20};
 }  // namespace
 
-LeaderDesk::LeaderDesk(std::vector<Member*> managers, std::int64_t patience_ms) : m_managers(std::move(managers)), m_patience(patience_ms) {}
-
 base::Result<> LeaderDesk::submit(Payment payment) { return offer(std::make_shared<Payment>(std::move(payment))); }
 
 base::Result<> LeaderDesk::offer(const std::shared_ptr<Payment>& payment) {
@@ -38,7 +36,7 @@ base::Result<> LeaderDesk::offer(const std::shared_ptr<Payment>& payment) {
 
 // On the loop thread of the node that turned it away: only queues.
 bool LeaderDesk::again(const std::shared_ptr<Payment>& payment, std::size_t first, std::size_t not_this) {
-    if (std::chrono::steady_clock::now() - payment->since > m_patience) return false;
+    if (std::chrono::steady_clock::now() - payment->since > payment->patience) return false;
     if (payment->place) payment->place = not_this + 1;
     // From where this offer began, for whoever was asked first may be down: else the one after it would be asked for ever.
     m_leader.compare_exchange_strong(first, (not_this + 1) % m_managers.size());

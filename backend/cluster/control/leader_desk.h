@@ -21,11 +21,12 @@ class LeaderDesk {
         events::PaymentPtr payment;
         std::optional<events::ProtocolChoice> protocol;
         operators::ProgressCallback progress;
+        std::chrono::milliseconds patience;     // for how long it is offered
         std::optional<ports::Paid> paid = {};  // as Life::submit
-        std::optional<std::size_t> place = {};  // where all managers coordinate: the one to ask next, instead of the leader
+        std::optional<std::size_t> place = {};  // the manager to ask next, instead of the one that took the last payment
         std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
     };
-    LeaderDesk(std::vector<Member*> managers, std::int64_t patience_ms);
+    explicit LeaderDesk(std::vector<Member*> managers) : m_managers(std::move(managers)) {}
 
     // Errors: no manager is up. All else comes by `progress`.
     base::Result<> submit(Payment payment);
@@ -37,7 +38,6 @@ class LeaderDesk {
     void offer_all();
 
     const std::vector<Member*> m_managers;
-    const std::chrono::milliseconds m_patience;
     std::atomic<std::size_t> m_leader = 0;               // place of the one that took the last payment, as far as is known
     std::mutex m_mutex;
     std::vector<std::shared_ptr<Payment>> m_waiting;     // nobody leads yet

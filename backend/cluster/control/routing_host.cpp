@@ -8,9 +8,7 @@
 namespace indoubt::cluster {
 
 void RoutingHost::start_routing() {
-    // Active coordinators need no election. They refuse payments only during a restart, or while etcd is unavailable.
-    constexpr std::int64_t restart_ms = 1000;
-    m_leaders = std::make_unique<LeaderDesk>(m_roster.managers(), m_roster.all_coordinate() ? restart_ms : m_options.prepare_timeout_ms);
+    m_leaders = std::make_unique<LeaderDesk>(m_roster.managers());
     if (m_roster.shape().managers().size() > 1)
         m_admission =
             std::make_unique<KeyAdmission>(m_roster, m_clock, [this](Submission admitted) { return begin_or_count(std::move(admitted)); });
@@ -48,6 +46,19 @@ bool RoutingHost::key_is_unused(const std::string& key) {
     return m_admission ? m_admission->is_unused(key) : key_is_unused_at(m_roster.coordinator(), key);
 }
 
+base::NodeId RoutingHost::leader() {
+    constexpr std::int64_t recheck_ns = 50'000'000;
+    if (const std::int64_t now = now_ns(); now >= m_leader_until_ns) {
+        m_leader_until_ns = now + recheck_ns;
+        m_leader = m_hub.with_view([](const view::View& view) {
+            const auto& rows = view.nodes();
+            const auto leads = std::ranges::max_element(rows, {}, &view::NodeRow::leads_term);
+            return leads == rows.end() || leads->leads_term == 0 ? base::NodeId{} : leads->node;
+        });
+    }
+    return m_leader;
+}
+
 base::NodeId RoutingHost::node_below_reserve(const events::Payment& payment) {
     constexpr std::int64_t recheck_ns = 100'000'000;
     const std::int64_t now = now_ns();
@@ -83,8 +94,7 @@ base::Result<> RoutingHost::begin_or_count(Submission submission) {
     auto begun = begin(std::move(submission));
     // A queued request stays with the broker, so it does not count as rejected.
     if (!begun && begun.error().code == base::ErrorCode::unavailable && !asked->queued) {
-        const auto away =
-            (m_roster.all_coordinate() ? *m_roster.managers()[m_roster.place_for(asked->idempotency_key)] : m_roster.coordinator()).facts();
+        const auto away = m_roster.coordinator().facts();
         const std::string name = away.node.name();
         const Text why = away.state == "suspended"                   ? msg("%1 was suspended", name)
                          : away.state == "down" || away.host.empty() ? msg("%1 was down", name)
@@ -100,23 +110,29 @@ base::Result<> RoutingHost::begin(Submission submission) {
     if (submission.is_scheduled && m_roster.all_coordinate()) protocol.reset();
     // Any manager may lead a protocol whose decision log is replicated; every other one has its coordinator.
     if (m_roster.replicated(protocol ? protocol->name : m_roster.shape().protocol.name)) {
+        // With etcd-2pc, only the schedule needs an election. Other payments are refused only during a restart or an outage of etcd.
+        constexpr std::int64_t restart_ms = 1000;
+        const bool needs_leader = !m_roster.all_coordinate() || submission.is_scheduled || events::is_stored_first(*payment) ||
+                                  events::day_of(payment->execution_date) > today();
+        const Text why = !m_roster.all_coordinate() ? msg("the replicas had no leader")
+                         : needs_leader             ? msg("the schedule had no owner")
+                                                    : msg("no coordinator could use etcd");
         // Those that are up may be too few to elect a leader, which shows only after a while.
-        auto counted = [this, payment, protocol, progress = std::move(submission.progress)](const operators::Progress& step) {
+        auto counted = [this, payment, protocol, why, progress = std::move(submission.progress)](const operators::Progress& step) {
             if (step.stage == operators::Progress::Stage::failed && step.refusal == events::Refusal::not_leader && !payment->queued)
-                m_rejections.add(m_roster.coordinator().id(),
-                                 m_roster.all_coordinate() ? msg("no coordinator could use etcd") : msg("the replicas had no leader"),
-                                 payment, protocol.value_or(m_roster.shape().protocol));
+                m_rejections.add(m_roster.coordinator().id(), why, payment, protocol.value_or(m_roster.shape().protocol));
             progress(step);
         };
+        // One coordinator takes all payments, so that it sends large batches to etcd. If that is the owner of the schedule, it also sees
+        // the credits that scheduled payments wait for.
         std::optional<std::size_t> place;
-        if (m_roster.all_coordinate()) place = m_roster.place_for(payment->idempotency_key);
-        // A scheduled payment is in one coordinator's log only, where a retry or a cancellation must find it.
-        if (const auto day = events::day_of(payment->execution_date);
-            place && (submission.is_scheduled || events::is_stored_first(*payment) || (day && *day > today()))) {
-            const auto keeper = m_roster.managers()[*place]->reach();
-            return keeper ? (*keeper)->submit(std::move(payment), {}, std::move(counted), submission.paid) : keeper.error();
+        if (m_roster.all_coordinate()) {
+            const auto managers = m_roster.shape().managers();
+            const auto first = std::ranges::find(managers, submission.running_at.empty() ? leader() : submission.running_at);
+            if (first != managers.end()) place = first - managers.begin();
         }
-        return m_leaders->submit({std::move(payment), std::move(protocol), std::move(counted), submission.paid, place});
+        const std::chrono::milliseconds patience(needs_leader ? m_options.prepare_timeout_ms : restart_ms);
+        return m_leaders->submit({std::move(payment), std::move(protocol), std::move(counted), patience, submission.paid, place});
     }
     auto life = m_roster.coordinator().reach();
     if (!life && m_roster.shape().managers().size() > 1 &&
@@ -133,16 +149,8 @@ base::Result<> RoutingHost::withdraw_scheduled(const std::string& idempotency_ke
                                                operators::AnswerCallback answer) {
     Member* keeper = &m_roster.coordinator();
     std::vector<Member*> others;
-    if (m_roster.all_coordinate()) {
-        keeper = m_roster.managers()[m_roster.place_for(idempotency_key)];
-    } else if (m_roster.replicated(m_roster.shape().protocol.name)) {
-        const auto leader = m_hub.with_view([](const view::View& view) {
-            const auto& rows = view.nodes();
-            const auto leads =
-                std::max_element(rows.begin(), rows.end(), [](const auto& a, const auto& b) { return a.leads_term < b.leads_term; });
-            return leads == rows.end() || leads->leads_term == 0 ? base::NodeId{} : leads->node;
-        });
-        if (Member* node = m_roster.find(leader)) keeper = node;
+    if (m_roster.replicated(m_roster.shape().protocol.name)) {
+        if (Member* node = m_roster.find(leader())) keeper = node;
         others = m_roster.beginners();
     }
     auto life = keeper->reach();

@@ -10,6 +10,7 @@
 #include "cluster/history/open_orders.h"
 #include "cluster/history/recent_history.h"
 #include "events/notes.h"
+#include "events/replication.h"
 
 namespace indoubt::cluster {
 
@@ -56,7 +57,7 @@ void HistoryReplay::tell_history() {
         const auto wanted = [&](const events::Record& record, bool all) {
             const bool of_the_books = record.kind == events::RecordKind::account || record.kind == events::RecordKind::account_set ||
                                       record.kind == events::RecordKind::lost || record.kind == events::RecordKind::scheduled ||
-                                      record.kind == events::RecordKind::scheduled_over;
+                                      record.kind == events::RecordKind::scheduled_over || events::moves_schedule(record);
             const bool alert =
                 record.kind == events::RecordKind::order && record.xid.empty() && record.order && events::alert_of(*record.order);
             return of_the_books || alert || (!record.xid.empty() && (all || open.contains(record.xid) || last.contains(record.xid)));

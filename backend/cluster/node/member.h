@@ -58,7 +58,7 @@ class RecoveredLog {
 class MirroredLog : public RecoveredLog {
   public:
     virtual std::optional<std::vector<base::Digest128>> keys(std::optional<base::Digest128> after) = 0;  // as runtime::KeyScan; blocks
-    virtual bool is_scheduled(const base::Digest128& key) const = 0;
+    virtual bool schedules_alone(const base::Digest128& key) const = 0;  // No other coordinator has that entry yet.
 };
 
 class Member {

@@ -3,8 +3,6 @@
 
 #include "base/text.h"
 #include "engine/commit/machine.h"
-#include "engine/runtime/digest.h"
-#include "events/series.h"
 
 namespace indoubt::cluster {
 
@@ -55,11 +53,6 @@ std::vector<Member*> Roster::beginners() const {
 }
 
 bool Roster::all_coordinate() const { return commit::declared_of(m_shape->protocol.name).uses_store; }
-
-// All payments of a series stay with the coordinator that stored the first.
-std::size_t Roster::place_for(const std::string& key) const {
-    return runtime::key_digest(events::series_key(key)).low % m_shape->managers().size();
-}
 
 // The coordinator's log proves a participant's payments, and the participants' logs prove the coordinator's keys. With several managers, no
 // single one knows all decisions, so every log is needed.

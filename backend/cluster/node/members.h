@@ -27,12 +27,9 @@ class Roster {
     base::Result<Member*> known(base::NodeId id) const;                    // NOT_FOUND lists the nodes
     base::Result<std::shared_ptr<Endpoint>> reach(base::NodeId id) const;  // as known(), and as Member::reach()
 
-    bool replicated(const std::string& protocol) const;  // over several managers, any of which may lead
-    std::vector<Member*> beginners() const;              // whose logs hold the BEGIN of a payment
-    bool all_coordinate() const;                         // every manager is an active coordinator, as in etcd-2pc
-    // The place among managers() of the active coordinator for an idempotency key. Scheduled payments are stored by it, so it must not
-    // change between versions.
-    std::size_t place_for(const std::string& key) const;
+    bool replicated(const std::string& protocol) const;               // over several managers, any of which may lead
+    std::vector<Member*> beginners() const;                           // whose logs hold the BEGIN of a payment
+    bool all_coordinate() const;                                      // any manager can begin payments without an election, as in etcd-2pc
     std::vector<base::NodeId> witnesses_of(base::NodeId lost) const;  // the nodes whose logs may prove its lost records
 
   private:

@@ -43,7 +43,7 @@ std::string_view word(TimerKind kind);
 struct Begin {                   // coordinator only
     PaymentPtr payment;          // all legs
     std::vector<Enrolled> enrolled;
-    std::uint64_t term = 0;      // of the Raft group that this node leads; 0: no such group
+    std::uint64_t term = 0;      // of the Raft group that this node leads; 0: the payment does not depend on such a group
     std::size_t ordered = 0;     // this many branches at the front of `enrolled` are asked one after another (lock_order.h)
     bool queued = false;         // no branch is asked before ToldKind::admitted
 };
@@ -74,6 +74,9 @@ enum class ToldKind : std::uint8_t {
     ended = 10,     // to the group (etcd-2pc): `entry.xid` has finished, and its records have been appended
     fenced = 11,    // from the group (etcd-2pc): the incarnation was closed without this COMMIT, so it can never be stored
     admitted = 12,  // from the node itself: a payment that was queued at its Begin may ask its branches
+    offer = 13,     // to the group, at any replica: pass `entry` on to the leader. `index` is the last record that this node has applied
+    attempted = 14,  // from the group (etcd-2pc): an attempt to pay the key `entry.payment_*` has committed, or its outcome is unknown
+    settled = 15,    // to the group (etcd-2pc): no earlier attempt to pay the key `entry.payment_*` matters any more
 };
 struct Told { ToldKind kind; events::LogEntry entry; std::uint64_t term = 0; std::uint64_t index = 0;  friend bool operator==(const Told&, const Told&) = default; };
 // Participant with external accounts: they have ended the branch with this outcome, in answer to Book or because it was ended by hand.

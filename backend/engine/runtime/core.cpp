@@ -151,11 +151,14 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         outputs.push_back({std::move(response), 0, token});
     };
     const commit::Protocol* protocol = nullptr;
-    if (auto accepted = accepts(submit, protocol); !accepted) {
+    const bool of_schedule = needs_schedule(submit, digest);
+    auto accepted = accepts(submit, protocol);
+    if (accepted && of_schedule) accepted = may_serve_schedule(digest);
+    if (!accepted) {
         // While etcd is unavailable, the retry of a payment that has begun here must not be rejected as if it were new.
         if (m_uses_store && accepted.error().code == base::ErrorCode::unavailable) {
-            if (answer_stored(submit, digest, token, outputs)) return;
-            const KeyState earlier = look_up(submit, digest, answer);
+            if (!of_schedule && answer_stored(submit, digest, token, outputs)) return;
+            const KeyState earlier = of_schedule ? KeyState::unused : look_up(submit, digest, answer);
             if (earlier == KeyState::answered) return tell(std::move(answer));
             if (earlier == KeyState::under_way) return;
         }
@@ -163,7 +166,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         const bool wonders = protocol && protocol->make_group && answer.code == base::ErrorCode::unavailable;
         if (wonders) answer.refusal = Refusal::not_leader;
         tell(std::move(answer));
-        if (wonders) run({Xid{}, true}, commit::Told{commit::ToldKind::asked, {}}, token, outputs);
+        if (wonders && (of_schedule || !m_uses_store)) want_leader(token, outputs);
         return;
     }
     if (answer_stored(submit, digest, token, outputs)) return;
@@ -175,8 +178,14 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         answer.code = base::ErrorCode::unavailable;
         return tell(std::move(answer));
     }
+    if (submit.start_by_ns != 0 && m_host_ns > submit.start_by_ns) {
+        answer.reject(base::unavailable(msg("the request waited too long at %1 and was not executed; try again", m_config.self.name())));
+        return tell(std::move(answer));
+    }
     events::PaymentPtr payment = submit.payment;
-    if (const auto* scheduled = m_scheduled.find(digest); scheduled && scheduled->waits()) {  // its day has come
+    const auto* scheduled = m_scheduled.find(digest);
+    const bool is_due = scheduled && scheduled->waits();
+    if (is_due) {
         m_scheduled.set_step(digest, ScheduledPayments::Step::begins);
         if (!scheduled->queued()) m_due.start(ScheduledPayments::place(digest, *scheduled), *payment, m_host_ns);
     } else if (!payment->execution_date.empty() && events::made_by_hand(*payment)) {
@@ -201,7 +210,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
 
     commit::Begin begin;
     begin.payment = payment;
-    if (protocol->make_group) begin.term = leadership().term;
+    if (protocol->make_group && (is_due || !m_uses_store)) begin.term = schedule_leadership().term;
     begin.enrolled.reserve(payment->legs.size());
     for (const auto& leg : payment->legs) {
         auto at = std::find_if(begin.enrolled.begin(), begin.enrolled.end(), [&](const auto& e) { return e.node == leg.node; });

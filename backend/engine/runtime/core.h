@@ -66,6 +66,7 @@ struct Submit {  // coordinator
     std::optional<ports::Paid> paid = {};            // under this key, as the index on disk or another node says
     bool scheduled = false;                             // its day has come: nobody waits for the answer
     Screening screening = Screening::passed;         // with `scheduled`
+    std::int64_t start_by_ns = 0;                    // on the host clock; it is rejected if it has waited longer. 0: no limit
 };
 struct PaidPrepare { events::Message message; ports::Paid paid; };  // a PREPARE whose key was used before, as the index on disk says
 struct TimerFired { Xid xid; bool coordinator = false; commit::TimerKind kind; };
@@ -185,6 +186,8 @@ class Core {
     const std::vector<events::RecordPtr>* records(const Xid& xid, bool coordinator) const;
     // What the Raft group at this node says of itself; none: nobody leads.
     commit::Leadership leadership() const;
+    // Whether this node stores, starts and cancels the scheduled payments now.
+    bool owns_schedule() const;
     // etcd-2pc: the shell must restart this node. leadership().problem says why.
     bool fenced() const { return m_uses_store && leadership().fenced; }
     bool finished(const Xid& xid) const { return m_finished.contains(xid); }
@@ -294,7 +297,6 @@ class Core {
     void on_repair_records(const RepairRecords& repair, std::uint64_t token, Outputs& outputs);
     const commit::Protocol& protocol_of(const Key& key, const events::ProtocolChoice& choice) const;
     // ---- payments that wait for their day: core_scheduled.cpp ----
-    bool may_begin_payments() const;
     bool park(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
     void on_day(events::Day day, std::uint64_t token, Outputs& outputs);
     void on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outputs& outputs);
@@ -307,6 +309,14 @@ class Core {
     void try_scheduled_again(std::uint64_t token, Outputs& outputs);
     void scheduled_answered(const base::Digest128& key, const OutAnswer& answer, std::uint64_t token, Outputs& outputs);
     void end_scheduled(const events::RecordPtr& scheduled, events::ParkedEnd end, events::Record&& over, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs);
+    // ---- where the schedule is stored, and who owns it: core_schedule_log.cpp ----
+    commit::Leadership schedule_leadership() const;
+    bool needs_schedule(const Submit& submit, const base::Digest128& key) const;
+    base::Result<> may_serve_schedule(const base::Digest128& key) const;
+    bool may_be_paid(const base::Digest128& key) const;
+    void settle_attempts(const base::Digest128& key, std::uint64_t token, Outputs& outputs);
+    void on_attempted(const events::LogEntry& attempt, std::uint64_t token, Outputs& outputs);
+    void offer_local(std::uint64_t token, Outputs& outputs);
     void write_scheduled(std::shared_ptr<events::Record> record, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs);
     std::uint64_t keep_scheduled(std::shared_ptr<events::Record> record, std::uint64_t token, Outputs& outputs);
     void agreed(const commit::Told& agreement, std::uint64_t token, Outputs& outputs);
@@ -318,6 +328,7 @@ class Core {
     bool is_unpayable(const ScheduledPayments::Entry& entry) const;
     bool end_unpayable(const base::Digest128& key, Screening screening, std::uint64_t token, Outputs& outputs);
     void make_group();
+    static void keep_record(Instance& instance, const events::RecordPtr& record);
     void learn_key(const events::LogEntry& entry, std::int64_t ended_ns);
     void on_peer_down(const PeerDown& peer, std::uint64_t token, Outputs& outputs);
     void on_peer_up(const PeerUp& peer, std::uint64_t token, Outputs& outputs);
@@ -367,6 +378,8 @@ class Core {
     FinishedXids m_ended;                             // coordinator's halves of transactions that another manager began
     bool m_several_managers = false;                  // of the shape
     bool m_uses_store = false;                        // the cluster's protocol keeps its decisions in etcd
+    bool m_replicates_schedule = false;               // the schedule is in the log of a Raft group
+    std::uint64_t m_owned_term = 0;                   // in which it has led that group and applied all earlier entries; no part of the value
     std::set<Xid> m_foreign;                          // of those, the open ones
     KeyTable m_keys;
     std::map<std::uint64_t, Xid> m_lazy_refusals;     // unsynced lsn -> whose: until then nobody may build on it

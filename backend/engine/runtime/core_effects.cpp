@@ -138,10 +138,7 @@ void Core::release(const Key& key, Outputs& outputs) {
                 for (const auto& known : instance.records)
                     if (known->kind == RecordKind::prepared) open_unknown(*known->payment, front.token, outputs);
             if (record->kind == RecordKind::order) chain(*record);
-            else {
-                if (record->kind == RecordKind::raft_snapshot || record->kind == RecordKind::etcd_checkpoint) instance.records.clear();
-                instance.records.push_back(record);
-            }
+            else keep_record(instance, record);
             const std::uint64_t lsn = append(std::move(record), std::move(out->quorum), front.token, instance.released_by, outputs);
             if (refused && !forced) instance.refused_lsn = lsn;
             if (forced) {

@@ -51,13 +51,17 @@ void Core::tell(const commit::Tell& tell, std::uint64_t token, Outputs& outputs)
     using commit::ToldKind;
     const Key key{tell.xid, true};
     const events::LogEntry& entry = tell.told.entry;
-    if (tell.told.kind == ToldKind::leads) return begin_scheduled(token, outputs);
+    if (tell.told.kind == ToldKind::leads) {
+        m_owned_term = std::max(m_owned_term, tell.told.term);
+        return begin_scheduled(token, outputs);
+    }
+    if (tell.told.kind == ToldKind::attempted) return on_attempted(entry, token, outputs);
     if (tell.told.kind == ToldKind::known && tell.told.index == 0 && m_scheduled.take(entry)) return;  // of a page
     if (entry.record && tell.told.kind != ToldKind::propose) return tell.told.kind == ToldKind::known ? agreed(tell.told, token, outputs) : not_agreed(entry.record, token, outputs);
     if (tell.told.kind == ToldKind::known) return learn_key(entry, m_now_ns);
     if (tell.told.kind == ToldKind::deposed && tell.xid.empty()) {
         for (const Key& half : sorted_keys()) {
-            if (!half.coordinator || half.xid.empty()) continue;
+            if (!half.coordinator || half.xid.empty() || m_uses_store) continue;
             silence(m_instances.at(half));
             run(half, tell.told, token, outputs);
         }
@@ -77,12 +81,14 @@ void Core::tell(const commit::Tell& tell, std::uint64_t token, Outputs& outputs)
         if (instance.key) m_open_keys.emplace(*instance.key, key);
         if (tell.xid.coordinator != m_config.self) m_foreign.insert(tell.xid);
     }
-    if (tell.told.kind != ToldKind::propose || m_uses_store) return run(key, tell.told, token, outputs);
-    // A machine knows no digests: what its key paid for goes into the log here.
+    if (tell.told.kind != ToldKind::propose || tell.told.term == 0) return run(key, tell.told, token, outputs);
+    // A machine knows no digests, so they go into the entry here. A decision has that of its payment. An attempt of etcd-2pc has that of
+    // its key instead of the key itself, because replicas take the keys in their logs as paid.
     commit::Told told = tell.told;
     const auto began = m_instances.find({entry.xid, true});
     if (began != m_instances.end() && began->second.payment && !entry.end) {
-        const base::Digest128 paid = payment_digest(*began->second.payment);
+        const base::Digest128 paid =
+            m_uses_store ? key_digest(std::exchange(told.entry.idempotency_key, {})) : payment_digest(*began->second.payment);
         told.entry.payment_high = paid.high;
         told.entry.payment_low = paid.low;
     }
@@ -117,6 +123,14 @@ void Core::make_group() {
     const bool is_store = m_uses_store && m_config.self == commit::etcd::store_node();
     if (!protocol || !(*protocol)->make_group || !(m_config.manages() || is_store)) return;
     m_instances[{Xid{}, true}].machine = (*protocol)->make_group(context(m_config.shape->coordinator), m_config.shape->protocol);
+}
+
+// A snapshot of the Raft log replaces the earlier Raft records, and a checkpoint of etcd the earlier checkpoint.
+void Core::keep_record(Instance& instance, const events::RecordPtr& record) {
+    const auto is_checkpoint = [](const events::RecordPtr& one) { return one->kind == events::RecordKind::etcd_checkpoint; };
+    if (record->kind == events::RecordKind::raft_snapshot || is_checkpoint(record))
+        std::erase_if(instance.records, [&](const events::RecordPtr& earlier) { return is_checkpoint(earlier) == is_checkpoint(record); });
+    instance.records.push_back(record);
 }
 
 void Core::on_peer_down(const PeerDown& peer, std::uint64_t token, Outputs& outputs) {

@@ -33,6 +33,8 @@ base::Result<Core> Core::replay_log(CoreConfig config, const ports::Recovered& l
     core.m_several_managers = core.m_config.shape && core.m_config.shape->managers().size() > 1;
     core.m_guards_keys = core.m_config.guards_keys();
     core.m_uses_store = core.m_config.shape && commit::declared_of(core.m_config.shape->protocol.name).uses_store;
+    const bool replicates = core.m_config.shape && commit::declared_of(core.m_config.shape->protocol.name).replicates;
+    core.m_replicates_schedule = replicates || (core.m_uses_store && core.m_several_managers);
     core.m_keys.make_room(log.snapshot);
     for (const auto& record : log.snapshot) {
         // Its balances are what the records behind it lead back to the truth from, not openings: no rule for openings binds them.
@@ -206,6 +208,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         case RecordKind::finished: (record->coordinator ? m_ended : m_finished).restore(*record); break;
         case RecordKind::keys:
             if (record->agreement) {  // from another replica
+                m_scheduled.applied(record->proof_lsn);
                 for (const auto& entry : record->agreement->entries)
                     if (!m_scheduled.take(entry)) learn_key(entry, record->at_ns);
                 break;
@@ -218,7 +221,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
             break;
         case RecordKind::pre_committed:
         case RecordKind::pre_aborted: m_instances[key].records.push_back(record); break;  // only E3PC's name an election
-        case RecordKind::etcd_checkpoint: m_instances[key].records.assign(1, record); break;
+        case RecordKind::etcd_checkpoint: keep_record(m_instances[key], record); break;
         case RecordKind::etcd_write:
         case RecordKind::elected:
         case RecordKind::promised:
@@ -228,7 +231,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
             m_instances[key].records.push_back(record); break;
         case RecordKind::raft_snapshot: {
             if (!record->agreement) return base::data_loss(msg("a RAFT-SNAPSHOT record is empty; the database is corrupt"));
-            m_instances[key].records.assign(1, record);
+            keep_record(m_instances[key], record);
             const auto& entries = record->agreement->entries;
             for (std::size_t i = 0; i < std::min<std::size_t>(record->agreement->committed, entries.size()); ++i)
                 if (entries[i].end) learn_key(entries[i], record->at_ns);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Scheduled payments. They are stored where payments are started: in the coordinator's log, or in a Raft group's log. On its execution date
+// Scheduled payments. They are stored in the coordinator's log, or in a Raft group's log (core_schedule_log.cpp). On its execution date
 // a payment is submitted like any other, under the same idempotency key and by the same driver. A crash or a leader change may therefore
 // start it twice, but it is paid once. It stays scheduled until its outcome is on disk, or it could be lost. engine/runtime/due_payments.h
 // decides in which order the payments of a day begin, and when one that lacked funds is retried.
@@ -52,10 +52,6 @@ bool series_continues(const events::Payment& payment, const events::Record& over
 }
 
 }  // namespace
-
-bool Core::may_begin_payments() const {
-    return m_started && (m_instances.contains({Xid{}, true}) ? leadership().established : m_config.is_coordinator());
-}
 
 // Returns false if the payment may begin now.
 bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs) {
@@ -120,13 +116,14 @@ void Core::on_day(events::Day day, std::uint64_t token, Outputs& outputs) {
     m_books.begin_day(day);
     m_scheduled_tries = 0;
     m_due.retry_all();  // the last attempt for those whose day has ended
-    if (m_scheduled.waiting() > 0) try_scheduled_again(token, outputs);
+    if (m_scheduled.waiting() > 0 || m_scheduled.has_local()) try_scheduled_again(token, outputs);
 }
 
 void Core::try_scheduled_again(std::uint64_t token, Outputs& outputs) {
     m_scheduled_armed = false;
     m_scheduled.try_again();
-    if (may_begin_payments()) return begin_scheduled(token, outputs);
+    offer_local(token, outputs);
+    if (owns_schedule()) return begin_scheduled(token, outputs);
     const bool has_work = m_scheduled.next(m_today) || m_scheduled.next_expiry_ns();
     if (!m_started || m_today == 0 || !has_work || !m_instances.contains({Xid{}, true})) return;
     want_leader(token, outputs);
@@ -140,7 +137,7 @@ void Core::want_leader(std::uint64_t token, Outputs& outputs) {
 }
 
 void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
-    if (m_today == 0 || m_scheduled.waiting() == 0 || !may_begin_payments()) return;
+    if (m_today == 0 || m_scheduled.waiting() == 0 || !owns_schedule()) return;
     bool later = false;
     while (m_scheduled.under_way() < begun_at_once) {
         for (const auto& key : m_due.take_ready())
@@ -149,12 +146,16 @@ void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
         if (!next) break;
         const RecordPtr scheduled = next->scheduled;
         const auto key = key_digest(scheduled->idempotency_key);
+        if (m_replicates_schedule && next->local()) {  // Its replicated copy will replace it.
+            m_scheduled.set_step(key, Step::later);
+            continue;
+        }
         if (is_unpayable(*next)) {  // on_submit() ends it, after it has looked up the key.
             m_scheduled.set_step(key, Step::begins);
             outputs.push_back({OutBegin{scheduled}, 0, token});
             continue;
         }
-        if (!events::is_stored_first(*scheduled->payment) && next->due + events::scheduled_late_days < m_today) {
+        if (!events::is_stored_first(*scheduled->payment) && next->due + events::scheduled_late_days < m_today && !may_be_paid(key)) {
             events::Record over;
             over.text = msg("it could not start on its execution date or within the next %1 days; submit it again if it is still required",
                             events::scheduled_late_days);
@@ -241,6 +242,7 @@ void Core::scheduled_answered(const base::Digest128& key, const OutAnswer& answe
     } else if (retries_for_funds(*entry, answer, m_today)) {
         m_scheduled.set_step(key, Step::held);
         m_due.lacks_funds(key, m_host_ns);
+        settle_attempts(key, token, outputs);
     } else if (turned_away || (answer.outcome == Outcome::abort && !passes(answer.refusal))) {
         events::Record over;
         over.outcome = Outcome::abort;
@@ -262,21 +264,17 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
         answer.reject(error);
         outputs.push_back({std::move(answer), 0, token});
     };
-    if (!may_begin_payments()) {
+    const auto key = key_digest(withdraw.idempotency_key);
+    if (const auto serves = may_serve_schedule(key); !serves) {
         answer.refusal = events::Refusal::not_leader;
         want_leader(token, outputs);
-        if (m_uses_store)
-            return turn_away(
-                base::unavailable(msg("coordinator %1 cannot cancel scheduled payments: %2", m_config.self.name(), leadership().problem)));
-        return turn_away(
-            base::unavailable(msg("node %1 is not the leader and does not manage scheduled payments; try again", m_config.self.name())));
+        return turn_away(serves.error());
     }
     if (const auto kind = withdraw.note ? withdraw.note->facts.action_kind : events::ActionKind::other;
         kind == events::ActionKind::release_review || kind == events::ActionKind::reject_review) {
         if (const auto decided = decide_review(withdraw, token, outputs); !decided) turn_away(decided.error());
         return;
     }
-    const auto key = key_digest(withdraw.idempotency_key);
     const auto* entry = m_scheduled.find(key);
     if (!entry) return turn_away(base::not_found(msg("no scheduled payment has the key \"%1\"", withdraw.idempotency_key)));
     if (!entry->waits()) {
@@ -300,7 +298,7 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     }
     const auto open = m_open_keys.find(key);  // it may have been opened by an earlier incarnation or leader
     const bool begun = open != m_open_keys.end() ? m_instances.at(open->second).outcome != Outcome::abort : m_keys.find(key).has_value();
-    if (begun || entry->step == Step::begins || entry->step == Step::ends)
+    if (begun || may_be_paid(key) || entry->step == Step::begins || entry->step == Step::ends)
         return turn_away(base::failed_precondition(msg("the payment is already being executed; `indoubtctl tx abort` may still stop it")));
     auto note = std::make_shared<events::OperatorNote>(withdraw.note ? *withdraw.note : events::OperatorNote{});
     if (note->action.empty()) note->action = msg("withdraw parked");
@@ -333,71 +331,14 @@ void Core::end_scheduled(const RecordPtr& scheduled, ParkedEnd end, events::Reco
         record->protocol = scheduled->protocol;
         record->forced = true;
     }
+    if (m_replicates_schedule && scheduled->proof_lsn == 0) {  // An attempt from before the schedule was replicated has committed.
+        record->coordinator = true;
+        record->at_ns = m_now_ns;
+        keep_scheduled(std::move(record), token, outputs);
+        return;
+    }
     write_scheduled(std::move(record), std::move(answer), token, outputs);
-}
-
-void Core::write_scheduled(std::shared_ptr<events::Record> record, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs) {
-    record->coordinator = true;
-    record->at_ns = m_now_ns;
-    const Key group{Xid{}, true};
-    if (m_instances.contains(group) && !m_uses_store) {
-        if (answer) m_scheduled_asks.push_back({record, std::move(*answer), token});
-        events::LogEntry entry;
-        entry.end = !record->forced;  // a lazy record is not urgent
-        entry.record = std::move(record);
-        return run(group, commit::Told{commit::ToldKind::propose, std::move(entry), leadership().term}, token, outputs);
-    }
-    const std::uint64_t lsn = keep_scheduled(std::move(record), token, outputs);
-    if (answer) m_answers.push_back({lsn, std::move(*answer), token});
-}
-
-// Appends the record to this node's log. It takes effect immediately.
-std::uint64_t Core::keep_scheduled(std::shared_ptr<events::Record> record, std::uint64_t token, Outputs& outputs) {
-    if (record->kind == RecordKind::scheduled && record->low_water == 0) record->low_water = m_next_lsn;
-    if (record->order) chain(*record);
-    m_scheduled.put(record, m_next_lsn);
-    return append(std::move(record), {}, token, 0, outputs);
-}
-
-// The group has committed a record, and each replica logs it. The write is lazy, because the group's log keeps the record until then.
-void Core::agreed(const commit::Told& agreement, std::uint64_t token, Outputs& outputs) {
-    if (agreement.index <= m_scheduled.applied()) return;  // delivered again after a restart
-    auto record = std::make_shared<events::Record>(*agreement.entry.record);
-    record->forced = false;
-    record->proof_lsn = agreement.index;
-    m_scheduled.applied(agreement.index);
-    if (record->kind == RecordKind::scheduled) record->low_water = agreement.index;
-    keep_scheduled(std::move(record), token, outputs);
-    for (auto ask = m_scheduled_asks.begin(); ask != m_scheduled_asks.end();) {
-        if (ask->record->kind != agreement.entry.record->kind || ask->record->idempotency_key != agreement.entry.record->idempotency_key) {
-            ++ask;
-            continue;
-        }
-        outputs.push_back({std::move(ask->answer), 0, ask->token});
-        ask = m_scheduled_asks.erase(ask);
-    }
-    begin_scheduled(token, outputs);
-}
-
-// This node is no longer the leader. If `record` is null, none of its pending proposals is certain to be committed.
-void Core::not_agreed(const RecordPtr& record, std::uint64_t token, Outputs& outputs) {
-    m_scheduled.rest();
-    m_due = {};
-    for (auto ask = m_scheduled_asks.begin(); ask != m_scheduled_asks.end();) {
-        if (record && ask->record->idempotency_key != record->idempotency_key) {
-            ++ask;
-            continue;
-        }
-        OutAnswer answer;
-        answer.request = ask->answer.request;
-        answer.code = base::ErrorCode::unavailable;
-        answer.refusal = events::Refusal::deposed;
-        answer.text =
-            msg("%1 is no longer the leader, so it is unknown whether the request was logged; retry with the same idempotency key",
-                m_config.self.name());
-        outputs.push_back({std::move(answer), 0, token});
-        ask = m_scheduled_asks.erase(ask);
-    }
+    settle_attempts(key, token, outputs);
 }
 
 }  // namespace indoubt::runtime

@@ -82,7 +82,7 @@ bool Core::is_unpayable(const ScheduledPayments::Entry& entry) const {
 // Call it only if the key is unused: an attempt from before a crash or a change of leader may have committed, or may still commit.
 bool Core::end_unpayable(const base::Digest128& key, Screening screening, std::uint64_t token, Outputs& outputs) {
     const auto* entry = m_scheduled.find(key);
-    if (!entry || (screening != Screening::blocked && !is_unpayable(*entry))) return false;
+    if (!entry || (screening != Screening::blocked && !is_unpayable(*entry)) || may_be_paid(key)) return false;
     const events::RecordPtr scheduled = entry->scheduled;
     const events::QueuedRequest* request = scheduled->payment->queued.get();
     bool expired = true;

@@ -59,7 +59,7 @@ bool may_send(const events::ClusterShape& shape, const commit::Declared& protoco
         case Kind::raft_append_reply:
         case Kind::raft_snapshot:
         case Kind::raft_snapshot_reply:
-            return protocol.replicates && among_managers;
+            return (protocol.replicates || protocol.uses_store) && among_managers;
         case Kind::etcd_open:
         case Kind::etcd_append:
         case Kind::etcd_read:
@@ -87,7 +87,7 @@ bool may_force(const events::ClusterShape& shape, const commit::Protocol& entry,
     if (record == "PRE-ABORTED") return branch && three_phase && protocol.termination != commit::Declared::sites;
     if (record == "ELECTED") return branch && protocol.termination == commit::Declared::elected;
     if (record == "ACCEPTED" || record == "PROMISED") return manager && protocol.acceptors;
-    if (record.starts_with("RAFT-")) return manager && protocol.replicates;
+    if (record.starts_with("RAFT-")) return manager && (protocol.replicates || (protocol.uses_store && shape.managers().size() > 1));
     if (record == "ETCD-CHECKPOINT") return manager && protocol.uses_store;
     if (record == "ETCD-WRITE") return node == commit::etcd::store_node() && protocol.uses_store;
     return true;

@@ -46,6 +46,7 @@ bool ScheduledPayments::Entry::holds_key() const {
 }
 
 void ScheduledPayments::leave(const Key& key, const Entry& entry) {
+    if (entry.local()) m_local.erase(place(key, entry));
     if (!entry.waits()) {
         m_ended.erase({listed_until_ns(entry), key});
         return;
@@ -59,6 +60,7 @@ void ScheduledPayments::leave(const Key& key, const Entry& entry) {
 }
 
 void ScheduledPayments::enter(const Key& key, const Entry& entry) {
+    if (entry.local()) m_local.insert(place(key, entry));
     if (!entry.waits()) {
         m_ended.emplace(listed_until_ns(entry), key);
         return;
@@ -105,8 +107,8 @@ bool ScheduledPayments::put(const RecordPtr& record, std::uint64_t lsn) {
 // The time comes from the records and not from a clock, so that a replay drops the same entries.
 void ScheduledPayments::forget_old(std::int64_t now_ns) {
     while (!m_ended.empty() && m_ended.begin()->first < now_ns) {
-        m_entries.erase(m_ended.begin()->second);
-        m_ended.erase(m_ended.begin());
+        const auto old = m_entries.extract(m_ended.begin()->second);
+        leave(old.key(), old.mapped());
     }
 }
 
@@ -166,7 +168,7 @@ void ScheduledPayments::lose(const events::Record& lost) {
     if (lost.spans.empty()) return;  // the record only updates an earlier loss
     std::vector<RecordPtr> own;
     for (const auto& [key, entry] : m_entries)
-        if (entry.waits() && entry.scheduled->proof_lsn == 0) own.push_back(entry.scheduled);
+        if (entry.waits() && entry.local()) own.push_back(entry.scheduled);
     for (const RecordPtr& scheduled : own) {
         const auto over = events::end_after_loss(*scheduled, lost);
         over->coordinator = over->forced = true;
@@ -179,7 +181,7 @@ ScheduledPayments::Page ScheduledPayments::page(const Key& after, std::uint64_t 
     std::size_t bytes = 0;
     for (auto at = m_entries.upper_bound(after); at != m_entries.end(); ++at) {
         const Entry& entry = at->second;
-        if (entry.scheduled->proof_lsn == 0) continue;  // stored locally, before there was a replica group
+        if (entry.local()) continue;
         bytes += events::rough_bytes(*entry.scheduled) + (entry.over ? events::rough_bytes(*entry.over) : 0);
         if (bytes > page_bytes && page.entries.size() > 1) break;
         for (const RecordPtr& record : {entry.scheduled, entry.over}) {
@@ -214,6 +216,34 @@ void ScheduledPayments::clear(const Key& after, const Key& last, std::uint64_t i
         if (of_the_group) leave(at->first, at->second);
         at = of_the_group ? m_entries.erase(at) : std::next(at);
     }
+}
+
+std::vector<events::LogEntry> ScheduledPayments::local_batch(const std::function<bool(const Key&)>& is_busy) const {
+    std::vector<events::LogEntry> batch;
+    std::size_t bytes = 0;
+    for (const auto& [due, number, key] : m_local) {
+        if (is_busy(key)) continue;
+        const Entry& entry = m_entries.at(key);
+        bytes += events::rough_bytes(*entry.scheduled) + (entry.over ? events::rough_bytes(*entry.over) : 0);
+        if (bytes > page_bytes && !batch.empty()) break;
+        for (const RecordPtr& record : {entry.scheduled, entry.over})
+            if (record) batch.emplace_back().record = record;
+    }
+    return batch;
+}
+
+// The entries keep their numbers, by which their later records refer to them. If the key has been scheduled again since, that entry stays.
+std::vector<events::LogEntry> ScheduledPayments::take_batch(const std::vector<events::LogEntry>& batch, std::uint64_t index) {
+    std::vector<events::LogEntry> taken;
+    for (const events::LogEntry& offered : batch) {
+        const Entry* known = find(key_digest(offered.record->idempotency_key));
+        if (known && !known->local() && known->scheduled->proof_lsn != index) continue;
+        auto record = std::make_shared<events::Record>(*offered.record);
+        record->proof_lsn = index;
+        record->protocol = {"", false};  // Any replica may start it, so it needs the cluster's protocol.
+        if (put(record, 0)) taken.emplace_back().record = std::move(record);
+    }
+    return taken;
 }
 
 std::vector<RecordPtr> ScheduledPayments::records() const {

@@ -4,6 +4,7 @@
 #pragma once
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -29,6 +30,7 @@ class ScheduledPayments {
         std::uint64_t lsn = 0;              // of the newer of the two records in the local log; 0: from a snapshot
         Step step = Step::rests;
         bool waits() const { return !over; }
+        bool local() const { return scheduled->proof_lsn == 0; }  // It is in this node's log only.
         bool queued() const { return scheduled->payment->queued != nullptr; }
         bool in_review() const { return scheduled->parking->reason == events::ParkingReason::review; }
         bool stopped_by_rules() const { return in_review() || scheduled->parking->reason == events::ParkingReason::risk; }
@@ -74,6 +76,12 @@ class ScheduledPayments {
     // Applies one entry of a page. Returns false if it is not such an entry.
     bool take(const events::LogEntry& entry);
 
+    // Local entries were stored before the schedule was replicated. local_batch() lists the first of them for the replicated log, without
+    // those for which `is_busy` is true. take_batch() applies such a list at its index there, and returns the entries that were new.
+    bool has_local() const { return !m_local.empty(); }
+    std::vector<events::LogEntry> local_batch(const std::function<bool(const Key&)>& is_busy) const;
+    std::vector<events::LogEntry> take_batch(const std::vector<events::LogEntry>& batch, std::uint64_t index);
+
     std::vector<events::RecordPtr> records() const;  // for snapshots; replaying them restores this value
     std::uint64_t hash() const;
     friend bool operator==(const ScheduledPayments& a, const ScheduledPayments& b);
@@ -88,6 +96,7 @@ class ScheduledPayments {
     std::set<Place> m_ready;                         // waiting entries in Step::rests
     std::set<std::pair<std::int64_t, Key>> m_ended;  // by the time until which they are listed
     std::set<std::pair<std::int64_t, Key>> m_expiries;
+    std::set<Place> m_local;
     std::size_t m_waiting = 0, m_queued_waiting = 0, m_under_way = 0;
     std::uint64_t m_applied = 0;
 };

@@ -29,8 +29,15 @@ base::Result<OpenDecisions> open_decisions(const std::vector<LogFile>& logs, std
     OpenDecisions found;
     std::map<Xid, events::LogEntry> open;
     for (const LogFile& log : logs) {
-        std::map<Xid, events::LogEntry> waiting;
+        std::map<Xid, events::LogEntry> waiting, attempts;
         const auto read = visit_records(log, [&](const events::Record& record) {
+            if (record.kind == Kind::raft_entries && record.protocol.name == protocol)
+                for (const events::LogEntry& attempt : record.agreement->entries) {
+                    if (attempt.end)
+                        attempts.erase(attempt.xid);
+                    else if (!attempt.xid.empty())
+                        attempts[attempt.xid] = {0, attempt.xid, events::Outcome::none, false, attempt.enrolled, {}};
+                }
             if (record.kind == Kind::decision || record.kind == Kind::end) waiting.erase(record.xid);
             if ((record.kind != Kind::begin && record.kind != Kind::prepared) || record.protocol.name != protocol) return;
             found.incarnations.emplace(record.xid.coordinator, record.xid.incarnation);
@@ -41,7 +48,9 @@ base::Result<OpenDecisions> open_decisions(const std::vector<LogFile>& logs, std
         });
         if (!read) return read.error();
         open.merge(waiting);
+        open.merge(attempts);
     }
+    found.payments = open.size();
     if (open.empty()) return found;
     for (const LogFile& log : logs) {
         const auto read = visit_records(log, [&](const events::Record& record) {

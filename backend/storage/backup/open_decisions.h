@@ -13,9 +13,11 @@ namespace indoubt::backup {
 
 struct OpenDecisions {
     std::set<std::pair<NodeId, base::Incarnation>> incarnations;  // of the coordinators that began payments
-    // The payments that one log has committed while a branch or their coordinator lacks the decision, ordered by XID. Any other open
-    // payment can be aborted, because no log in the backup depends on its commit.
+    // The payments that one log has committed while a branch or their coordinator lacks the decision, or while a replica of the
+    // schedule has their attempt open, ordered by XID. Any other open payment can be aborted, because no log in the backup depends on its
+    // commit.
     std::vector<events::LogEntry> commits;
+    std::size_t payments = 0;  // all open ones
 };
 
 // Considers only payments of `protocol`. It reads every log twice, and keeps only open payments in memory.

@@ -111,11 +111,26 @@ bool terminates(const Event& event) {
     return event.kind == EventKind::receive && event.message() && (event.message()->kind == MessageKind::abort || event.message()->kind == MessageKind::state_report);
 }
 
+// etcd-2pc: the end of the term in which the coordinator owned the schedule when it began the payment.
+Index term_ended_at(const Trace& trace, const Story& story, Index decision) {
+    std::uint64_t term = 0;
+    for (Index i = 0; i < story.submit && i < decision; ++i)
+        if (trace[i].kind == EventKind::elect && trace[i].node == trace[decision].node) term = trace[i].note()->count;
+    for (Index i = 0; term != 0 && i < decision; ++i) {
+        const Event& event = trace[i];
+        const bool steps_down = event.kind == EventKind::elect && event.note()->outcome == Outcome::abort && event.note()->count == term;
+        const bool later_term = event.record() && event.record()->kind == events::RecordKind::raft_term && event.record()->agreement->ballot > term;
+        if ((steps_down || later_term) && trace.before(i, decision)) return i;
+    }
+    return never;
+}
+
 // What may end a transaction before it has committed: a NO, a timeout, a crash, an operator, a termination.
 Index ground_for_abort(const Trace& trace, const Story& story, Index decision) {
     const Event& decided = trace[decision];
     const Refusal claimed = decided.note() ? decided.note()->refusal : Refusal::none;
     if (claimed == Refusal::terminated && rules_of(story.protocol).uses_store) return trace.whole() ? fenced_at(trace, decision) : decision;
+    if (claimed == Refusal::deposed && rules_of(story.protocol).uses_store) return trace.whole() ? term_ended_at(trace, story, decision) : decision;
     for (Index i : story.events) {
         if (i >= decision) break;
         const Event& event = trace[i];

@@ -60,14 +60,20 @@ void check_non_triviality(const Trace& trace, const CheckContext&, Finding& find
         if (story.submit == never || !undisturbed(trace, story, next_trouble[story.submit])) continue;
         for (Index i : story.events) {
             if (trace[i].kind != EventKind::decide) continue;
-            if (rules_of(story.protocol).uses_store && trace[i].note()->refusal == events::Refusal::terminated) continue;  // Its coordinator was fenced.
+            const events::Refusal refusal = trace[i].note()->refusal;
+            const bool uses_store = rules_of(story.protocol).uses_store;
+            // Its coordinator was fenced, or lost the schedule.
+            if (uses_store && (refusal == events::Refusal::terminated || refusal == events::Refusal::deposed)) continue;
             finding.exercised();
             if (trace[i].note()->outcome != Outcome::commit) {
                 finding.broken(i, msg("%1 aborts although all branches voted YES and no fault occurred", story.xid.short_text()));
             } else if ((rules_of(story.protocol).replicates || rules_of(story.protocol).uses_store) && !trace.whole()) {
                 continue;  // its decision came through the group, whose messages are not here
-            } else if (const Cost cost = cost_of(trace, story); cost.delays > delays_of(trace, story, shape) && raft.told_at_once(trace, story.xid)) {
-                finding.broken(i, msg("the last participant of %1 learns the outcome after %2 message delays instead of %3", story.xid.short_text(), cost.delays, delays_of(trace, story, shape)));
+            } else {
+                // With etcd-2pc, the attempt of a scheduled payment is replicated first, which takes one more round trip.
+                const std::uint32_t due = delays_of(trace, story, shape) + (uses_store && raft.committed_before(trace, story.xid, i) ? 2 : 0);
+                if (const Cost cost = cost_of(trace, story); cost.delays > due && raft.told_at_once(trace, story.xid))
+                    finding.broken(i, msg("the last participant of %1 learns the outcome after %2 message delays instead of %3", story.xid.short_text(), cost.delays, due));
             }
         }
     }

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "events/series.h"
 #include "verify/simulation/shape.h"
 
 namespace indoubt::simulation {
@@ -247,11 +246,13 @@ NodeId World::leader() const {
     return found;
 }
 
-// In etcd-2pc, a scheduled payment is kept by one coordinator only. Other payments go to the next one that is ready.
+// In etcd-2pc, a scheduled payment goes to the owner of the schedule. If there is none, the coordinator that is asked starts an election.
 NodeId World::coordinator_for(const std::string& idempotency_key, bool scheduled) const {
     if (!commit::declared_of(protocol().name).uses_store) return leader();
-    const std::size_t first = m_spreads_payments ? base::Hasher().add(events::series_key(idempotency_key)).value() % m_managers.size() : 0;
-    for (std::size_t i = 0; i < (scheduled ? 1 : m_managers.size()); ++i) {
+    for (const NodeId manager : m_managers)
+        if (scheduled && running(manager) && !suspended(manager) && core(manager)->owns_schedule()) return manager;
+    const std::size_t first = m_spreads_payments ? base::Hasher().add(idempotency_key).value() % m_managers.size() : 0;
+    for (std::size_t i = 0; i < m_managers.size(); ++i) {
         const NodeId manager = m_managers[(first + i) % m_managers.size()];
         if (running(manager) && core(manager)->leadership().established) return manager;
     }

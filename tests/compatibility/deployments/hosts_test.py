@@ -12,7 +12,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from fixture import main, subjects
-from hosts.checker import verify
+from hosts.checker import read_logs, verify
 from hosts.harness import Cluster, edited_json, joined
 from support.checks import equal, eventually
 
@@ -78,11 +78,15 @@ def check(programs, fixture):
         fixture.compare_feed(text, opened)
 
         assert cluster.retry(*payment("held", 600)).json["held"]
+        # The release kept "distant" at one coordinator. Now the other two have it as well.
+        keeper, = (name for name, log in read_logs(cluster).items() if any(one.record.idempotency_key == "distant" for one in log))
+        cluster.retry("node", "stop", keeper)
         for key in "distant", "held":
             def released():
                 cluster.ctl("review", "release", key, "--reason", "checked", token=cluster.folder / "ben.token")
                 return not cluster.retry("review", "list", "--filter", f"ref:{key}").json["held"]
             eventually(released)
+        cluster.retry("node", "restart", keeper)
         cluster.retry(*payment("new", 8))
         eventually(lambda: equal(cluster.primary().client.balances()["B", "PAYEE"], 61500))
         published = set()

@@ -176,6 +176,8 @@ class EtcdTakeoverTest : public QObject {
     }
 
     void a_scheduled_payment_that_another_coordinator_committed_cannot_be_cancelled() {
+        m_world->withdraw_scheduled("none", nullptr);  // This starts the election of the schedule's owner.
+        run(100);
         pay("first", events::date_text(NodeClock::first_day + 1));
         fault("crash before receive ETCD-REPLY at T");
         run(2000);

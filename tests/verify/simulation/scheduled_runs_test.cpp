@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=simulation timeout=300
 // Scheduled payments in simulated runs. They are stored where the decisions are stored, and are paid once whichever node crashes.
+#include "engine/commit/etcd/store.h"
 #include "support/nodes.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
@@ -34,6 +35,7 @@ struct DatedLife {
         setup.faults = static_cast<std::uint32_t>(faults);
         setup.raft_compact_entries = 4;
         setup.raft_keep_entries = 8;
+        setup.reports_failures = protocol == "etcd-2pc";  // as its leases do
         return setup;
     }
     explicit DatedLife(const std::string& protocol, int faults) : world(setup(protocol, faults)) {
@@ -41,6 +43,14 @@ struct DatedLife {
         for (const NodeId node : world.nodes()) world.start(node);
         for (const NodeId node : world.participants()) world.open_accounts(node, seed_accounts(node));
         world.run_until(500 * ms);
+        if (protocol != "etcd-2pc") return;
+        world.withdraw_scheduled("none", nullptr);  // The first request starts the election of an owner.
+        world.run_until(1000 * ms);
+    }
+    NodeId owner() const {
+        for (const NodeId node : world.managers())
+            if (world.running(node) && world.core(node)->owns_schedule()) return node;
+        return {};
     }
     void submit(int number) {
         world.submit(rent(number), std::nullopt, [this](const runtime::OutAnswer& answer) { answers.push_back(answer); });
@@ -63,6 +73,11 @@ struct DatedLife {
 
 class ScheduledRunsTest : public QObject {
     Q_OBJECT
+    static void replicated_protocols() {
+        QTest::addColumn<QString>("protocol");
+        for (const char* protocol : {"raft-2pc", "etcd-2pc"}) QTest::newRow(protocol) << protocol;
+    }
+
   private slots:
     void a_crash_of_all_nodes_loses_none_data() {
         QTest::addColumn<QString>("protocol");
@@ -95,24 +110,28 @@ class ScheduledRunsTest : public QObject {
         QCOMPARE(life.broken(), QString());
     }
 
+    void the_next_leader_has_them_data() { replicated_protocols(); }
     void the_next_leader_has_them() {
-        DatedLife life("raft-2pc", 1);
+        QFETCH(QString, protocol);
+        DatedLife life(protocol.toStdString(), 1);
         for (int number = 1; number <= 3; ++number) life.submit(number);
-        QCOMPARE(life.world.leader(), T);
+        QCOMPARE(life.owner(), T);
         life.world.crash(T, "it stays away");
         QVERIFY(life.world.run_until(midnight_ns + 30'000 * ms));
-        QVERIFY(life.world.leader() == T2 || life.world.leader() == T3);
+        QVERIFY(life.owner() == T2 || life.owner() == T3);
         QCOMPARE(life.paid(), 3);
-        QCOMPARE(life.waiting(life.world.leader()), std::size_t{0});
+        QCOMPARE(life.waiting(life.owner()), std::size_t{0});
         QCOMPARE(life.broken(), QString());
     }
 
+    void a_leader_that_fails_while_they_begin_pays_none_twice_data() { replicated_protocols(); }
     void a_leader_that_fails_while_they_begin_pays_none_twice() {
+        QFETCH(QString, protocol);
         for (const std::int64_t after_ms : {1, 2, 3, 4, 5, 6, 8, 12, 20}) {
-            DatedLife life("raft-2pc", 1);
+            DatedLife life(protocol.toStdString(), 1);
             for (int number = 1; number <= 5; ++number) life.submit(number);
             QVERIFY(life.world.run_until(midnight_ns + after_ms * ms));
-            life.world.crash(life.world.leader(), "in the middle of it");
+            life.world.crash(life.owner(), "in the middle of it");
             QVERIFY(life.world.run_until(midnight_ns + 20'000 * ms));
             for (const NodeId node : life.world.managers()) life.world.start(node);
             QVERIFY(life.world.run_until(midnight_ns + 60'000 * ms));
@@ -121,9 +140,65 @@ class ScheduledRunsTest : public QObject {
         }
     }
 
+    // The owner fails at every moment of an attempt. A bank is down, so its successor cannot find out with an attempt of its own.
+    void a_payment_is_never_both_cancelled_and_paid_data() {
+        QTest::addColumn<QString>("failure");
+        for (const char* failure : {"crash", "suspension", "restart", "emptied etcd"}) QTest::newRow(failure) << failure;
+    }
+    void a_payment_is_never_both_cancelled_and_paid() {
+        QFETCH(QString, failure);
+        const NodeId store = commit::etcd::store_node();
+        std::set<bool> seen;
+        for (std::int64_t after_ns = 0; after_ns < 30 * ms; after_ns += ms / 2) {
+            DatedLife life("etcd-2pc", 1);
+            World& world = life.world;
+            life.submit(1);
+            QVERIFY(world.run_until(midnight_ns + after_ns));
+            failure == "suspension" ? world.suspend(T) : world.crash(T, "in the middle of it");
+            world.crash(A, "on the same host");
+            if (failure == "restart") world.start(T);
+            if (failure == "emptied etcd") {
+                for (const NodeId node : {T2, T3}) world.crash(node, "etcd loses its data");
+                QVERIFY(world.run_until(world.now_ns() + 100 * ms));
+                world.disk(store).by_hand = true;
+                world.cut_power(store, 0, world.disk(store).durable_lsn());
+                world.disk(store).by_hand = false;
+                for (const NodeId node : {store, T2, T3}) world.start(node);
+            }
+            bool cancelled = false;
+            for (int i = 0; i < 10; ++i) {
+                world.withdraw_scheduled("rent-1",
+                                         [&](const auto& answer) { cancelled = cancelled || answer.code == base::ErrorCode::ok; });
+                QVERIFY(world.run_until(world.now_ns() + 300 * ms));
+            }
+            QVERIFY(!life.owner().empty());
+            if (failure != "emptied etcd") QCOMPARE(life.waiting(life.owner()), std::size_t{0});
+            failure == "suspension" ? world.resume(T) : world.start(T);
+            world.start(A);
+            QVERIFY(world.run_until(midnight_ns + 60'000 * ms));
+            if (cancelled || failure != "emptied etcd") QCOMPARE(life.paid(), cancelled ? 0 : 1);
+            if (failure != "emptied etcd") QCOMPARE(life.broken(), QString());
+            seen.insert(cancelled);
+        }
+        QCOMPARE(seen.size(), std::size_t{2});
+    }
+
+    void an_owner_that_loses_etcd_is_replaced() {
+        DatedLife life("etcd-2pc", 1);
+        life.submit(1);
+        QCOMPARE(life.owner(), T);
+        life.world.faults().add(*runtime::parse_fault("cut T and etcd"));
+        QVERIFY(life.world.run_until(midnight_ns + 60'000 * ms));
+        QVERIFY(life.owner() == T2 || life.owner() == T3);
+        QCOMPARE(life.paid(), 1);
+        QCOMPARE(life.waiting(T), std::size_t{0});
+    }
+
+    void a_replica_that_was_down_for_long_gets_them_data() { replicated_protocols(); }
     // The entries that it lacks have been compacted in all logs, so it is sent the waiting and the ended scheduled payments instead.
     void a_replica_that_was_down_for_long_gets_them() {
-        DatedLife life("raft-2pc", 1);
+        QFETCH(QString, protocol);
+        DatedLife life(protocol.toStdString(), 1);
         for (int number = 1; number <= 3; ++number) life.submit(number);
         QCOMPARE(life.waiting(T3), std::size_t{3});
         life.world.crash(T3, "it stays away for long");

@@ -220,7 +220,7 @@ void ClusterPane::refresh() {
         } else {
             if (!row.coordinator) node.first = feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
             else if (replicates) node.first = row.leads_term > 0 ? tr("leader, term %1").arg(row.leads_term) : tr("follower");
-            else if (declared.uses_store) node.first = row.store_problem.empty() ? tr("active") : tr("no etcd");
+            else if (declared.uses_store) node.first = !row.store_problem.empty() ? tr("no etcd") : row.leads_term > 0 ? tr("schedule owner") : tr("ready");
             else if (row.node == rows.front().node) node.first = tr("%1 started/s").arg(std::lround(begunPerSecond(view, now)));
             else node.first = declared.acceptors ? tr("acceptor") : tr("standby");
             const auto cause = std::ranges::find_if(causes, [&](const view::Cause& one) { return one.repaired_hlc == 0 && troubledNode(view, one) == row.node; });

@@ -119,10 +119,10 @@ std::vector<base::Digest128> Mirror::take_indexed_keys(std::size_t delayed_lists
     return keys;
 }
 
-bool Mirror::is_scheduled(const base::Digest128& key) const {
+bool Mirror::schedules_alone(const base::Digest128& key) const {
     const std::lock_guard lock(m_mutex);
     const auto* entry = m_core->scheduled().find(key);
-    return entry && entry->holds_key();
+    return entry && entry->holds_key() && entry->local();
 }
 
 events::Losses Mirror::losses() const {

@@ -32,7 +32,7 @@ class Mirror final : public MirroredLog {
     // Returns the keys that have entered the index since collect_indexed_keys(), each once, except for the newest `delayed_lists`.
     std::vector<base::Digest128> take_indexed_keys(std::size_t delayed_lists);
     void collect_indexed_keys() { m_collects = true; }
-    bool is_scheduled(const base::Digest128& key) const override;
+    bool schedules_alone(const base::Digest128& key) const override;
     events::Losses losses() const;
     base::Incarnation incarnation() const { return m_incarnation; }  // the last one whose start is mirrored completely
 

@@ -11,10 +11,14 @@ void Coordinator::step(const Input& input, Effects& effects) {
     if (const auto* notice = std::get_if<commit::Told>(&input); notice && notice->kind != commit::ToldKind::admitted)
         return on_notice(*notice, effects);
     const auto* begin = m_phase == Phase::none ? std::get_if<Begin>(&input) : nullptr;
-    if (begin) notify(commit::ToldKind::undecided, effects);
+    if (begin) {
+        m_term = begin->term;
+        notify(commit::ToldKind::undecided, effects);
+    }
     Base::step(input, effects);
-    if (!begin || (begin->payment->execution_date.empty() && !events::is_stored_first(*begin->payment))) return;
-    // Only BEGIN connects a scheduled payment with its XID. If a crash lost it, a payment that has committed could still be cancelled.
+    if (!begin || m_term != 0 || (begin->payment->execution_date.empty() && !events::is_stored_first(*begin->payment))) return;
+    // At a single coordinator, only BEGIN connects a scheduled payment with its XID. If a crash lost it, a payment that has committed could
+    // still be cancelled.
     for (Effect& effect : effects)
         if (auto* append = std::get_if<Append>(&effect)) append->record.forced = true;
 }
@@ -37,6 +41,7 @@ void Coordinator::on_notice(const commit::Told& notice, Effects& effects) {
                              effects);
             return abort(Refusal::terminated, msg("%1 was fenced before etcd stored the decision", m_id.context.self.name()), effects);
         case commit::ToldKind::deposed:
+            if (notice.term != 0) return abort(Refusal::deposed, msg("%1 no longer owns the schedule", m_id.context.self.name()), effects);
             m_phase = Phase::none;
             effects.emplace_back(Answer{Outcome::none, Refusal::deposed, msg("etcd has lost data, so the outcome is unknown")});
             effects.emplace_back(Finish{});

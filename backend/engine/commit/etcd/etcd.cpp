@@ -4,6 +4,7 @@
 #include "engine/commit/etcd/coordinator.h"
 #include "engine/commit/etcd/decision_log.h"
 #include "engine/commit/etcd/participant.h"
+#include "engine/commit/etcd/schedule_replica.h"
 #include "engine/commit/etcd/store_machine.h"
 #include "engine/commit/raft/raft.h"
 #include "engine/commit/two_phase/row.h"
@@ -22,11 +23,13 @@ MachineValue make_participant(const Context& context, const Xid& xid, const Prot
 
 MachineValue make_group(const Context& context, const ProtocolChoice& protocol) {
     if (context.self == store_node()) return MachineValue(std::make_unique<StoreMachine>());
+    if (context.shape && context.shape->managers().size() > 1) return MachineValue(std::make_unique<ScheduleReplica>(context, protocol));
     return MachineValue(std::make_unique<DecisionLog>(context, protocol));
 }
 
 Leadership leads(const Machine& group) {
-    const auto* log = dynamic_cast<const DecisionLog*>(&group);
+    const auto* replica = dynamic_cast<const ScheduleReplica*>(&group);
+    const auto* log = replica ? &replica->decisions() : dynamic_cast<const DecisionLog*>(&group);
     return log ? log->leadership() : Leadership{};
 }
 
@@ -55,7 +58,7 @@ Protocol etcd_two_phase() {
                          .cost = cost};
     protocol.explained.rules = {
         two_phase::explained({}).rules.front(),
-        msg("All coordinators accept payments. If all branches vote YES, the coordinator stores COMMIT in etcd before it sends it."),
+        msg("Any coordinator can accept payments. If all branches vote YES, the coordinator stores COMMIT in etcd before it sends it."),
         msg("To take over, another coordinator closes the failed one's incarnation in etcd, which then rejects its writes. Payments with a "
             "stored COMMIT commit, and the others abort.")};
     protocol.explained.blocks = {msg("When etcd has no majority or is full, or when a branch cannot reach any coordinator.")};

@@ -70,7 +70,7 @@ void Group::on_restart(const Restart& restart, Effects& effects) {
         m_open[decision.xid] = decision;
         effects.push_back(Tell{decision.xid, {ToldKind::known, decision, m_term}});
     }
-    if (m_peers.empty() || (m_term == 0 && m_rank == 0)) return stand(effects);
+    if (m_peers.empty() || (m_term == 0 && m_rank == 0 && m_eligible)) return stand(effects);
     if (m_term > 0)
         for (const Peer& peer : m_peers) ask_leader(peer.node, effects);
     watch(effects);
@@ -94,7 +94,7 @@ void Group::on_timeout(TimerKind kind, Effects& effects) {
     if (kind == TimerKind::heartbeat) return on_beat(effects);
     if (kind != TimerKind::election) return;
     m_watching = false;
-    if (m_role == Role::leader) return yield(effects);
+    if (m_role == Role::leader) return yield(msg("a majority of the replicas is not responding"), effects);
     if (m_role == Role::follower && !m_leader.empty()) {
         if (!m_asked) {
             ask_leader(m_leader, effects);
@@ -116,8 +116,9 @@ void Group::on_timeout(TimerKind kind, Effects& effects) {
 // Would a majority vote for it? Until it hears so it begins no term.
 void Group::hope(Effects& effects) {
     if (m_peers.empty()) return stand(effects);
-    m_role = Role::hopeful;
+    m_role = m_eligible ? Role::hopeful : Role::follower;
     m_leader = {};
+    if (!m_eligible) return watch(effects);
     Agreement asks;
     asks.ballot = m_term + 1;
     asks.index = m_log.last();
@@ -200,6 +201,7 @@ void Group::lead(Effects& effects) {
     m_established = false;
     m_asked = false;
     m_durable = m_everywhere = 0;
+    m_last_offer = m_log.last() + 1;
     m_pending.clear();
     std::string voters = m_id.context.self.name();
     for (Peer& peer : m_peers) {
@@ -226,16 +228,22 @@ void Group::adopt_term(std::uint64_t term, NodeId voted, Effects& effects) {
     watch(effects);
 }
 
-// No majority acknowledges anything, so it can decide nothing: it leads nobody. Whoever can talk to a majority may lead next, perhaps itself.
-void Group::yield(Effects& effects) {
+void Group::set_eligible(bool eligible, const Text& why_not, Effects& effects) {
+    if (!eligible && m_role == Role::leader) yield(why_not, effects);
+    if (eligible && !m_eligible && m_watching) watch_anew(effects);  // The timer has backed off meanwhile.
+    m_eligible = eligible;
+}
+
+// The leader can decide nothing, so it steps down. Any replica that reaches a majority may lead next, including this one.
+void Group::yield(const Text& why, Effects& effects) {
     events::Note note;
     note.count = m_term;
     note.outcome = Outcome::abort;
-    note.text = msg("steps down in term %1: a majority of the replicas is not responding", m_term);
+    note.text = msg("steps down in term %1: %2", m_term, why);
     effects.push_back(Observe{events::EventKind::elect, std::move(note)});
     follow(effects);
     m_leader = {};
-    watch(effects);
+    watch_anew(effects);
 }
 
 void Group::follow(Effects& effects) {
@@ -252,6 +260,7 @@ void Group::follow(Effects& effects) {
 
 void Group::on_told(const Told& told, Effects& effects) {
     if (told.kind == ToldKind::propose) propose(told, effects);
+    if (told.kind == ToldKind::offer) offer(told, effects);
     if (told.kind == ToldKind::asked) on_asked(effects);
 }
 
@@ -272,13 +281,17 @@ void Group::on_branch(const Message& message, Effects& effects) {
     if (message.kind != MessageKind::inquiry && message.kind != MessageKind::vote_yes) return;
     const std::uint64_t began = message.agreement ? message.agreement->ballot : 0;
     if (m_role != Role::leader || !m_established) return on_asked(effects);
-    if (began > m_term || m_open.contains(message.xid)) return;
-    for (std::uint64_t i = m_committed + 1; i <= m_log.last(); ++i)
-        if (m_log.at(i).xid == message.xid) return;
+    if (began > m_term || is_open(message.xid)) return;
     Message abort = m_id.to(message.from, MessageKind::abort);
     abort.xid = message.xid;
     abort.presumed = true;
     effects.push_back(Send{std::move(abort)});
+}
+
+bool Group::is_open(const Xid& xid) const {
+    for (std::uint64_t i = m_committed + 1; i <= m_log.last(); ++i)
+        if (m_log.at(i).xid == xid) return true;
+    return m_open.contains(xid);
 }
 
 std::int64_t Group::stagger_ms() const { return static_cast<std::int64_t>(m_rank) * base::limits::raft_stagger_ms; }

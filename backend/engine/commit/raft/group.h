@@ -45,6 +45,10 @@ class Group final : public Machine {
     std::uint64_t committed() const { return m_committed; }
     const Log& log() const { return m_log; }
     bool contradicts(const Message& message) const;  // see raft.h
+    // Whether the entry for this XID may be committed, while its END is not known to be.
+    bool is_open(const Xid& xid) const;
+    // A replica that is not eligible votes, but it does not stand for election, and it steps down for this reason.
+    void set_eligible(bool eligible, const Text& why_not, Effects& effects);
 
   private:
     enum class Role : std::uint8_t { follower, hopeful, candidate, leader };  // hopeful: asks whether it would be elected
@@ -76,7 +80,7 @@ class Group final : public Machine {
     void lead(Effects& effects);
     void adopt_term(std::uint64_t term, NodeId voted, Effects& effects);
     void follow(Effects& effects);
-    void yield(Effects& effects);
+    void yield(const Text& why, Effects& effects);
     void watch(Effects& effects);
     void watch_anew(Effects& effects);
     void watch_majority(Effects& effects);
@@ -89,6 +93,8 @@ class Group final : public Machine {
     void on_append_reply(const Message& message, Effects& effects);
     void on_snapshot(const Message& message, Effects& effects);
     void propose(const Told& told, Effects& effects);
+    void offer(const Told& told, Effects& effects);
+    void take_offer(const LogEntry& entry, std::uint64_t applied, Effects& effects);
     void write_batch(Effects& effects);
     void send_to(Peer& peer, Effects& effects);
     void send_snapshot(Peer& peer, Effects& effects);
@@ -129,6 +135,9 @@ class Group final : public Machine {
     std::vector<Peer> m_peers;            // the other managers, in the order of the shape
     std::vector<LogEntry> m_pending;      // leader: for the next batch
     std::map<Xid, LogEntry> m_open;       // committed and not ended
+    // ---- derived from the log and the inputs, so they are not compared ----
+    std::uint64_t m_last_offer = 0;       // leader: the index of the last offered entry, or of its no-op
+    bool m_eligible = true;
 };
 
 }  // namespace indoubt::commit::raft

@@ -25,6 +25,29 @@ void Group::propose(const Told& told, Effects& effects) {
     if (m_committed == m_log.last()) write_batch(effects);
 }
 
+// An offer is repeated until its sender has applied it, and may be lost or delayed. The leader therefore takes one only from a replica that
+// had applied all earlier offers when it made this one.
+void Group::offer(const Told& told, Effects& effects) {
+    for (std::uint64_t i = std::max(told.index, m_log.base()) + 1; i <= m_committed; ++i)
+        if (m_log.at(i).record) return;
+    if (m_role == Role::leader) return take_offer(told.entry, m_committed, effects);
+    if (!m_leader.empty()) {
+        Agreement offered;
+        offered.ballot = m_term;
+        offered.attempt = 1;
+        offered.committed = m_committed;
+        offered.entries = {told.entry};
+        effects.push_back(Send{say(m_leader, MessageKind::raft_append_reply, std::move(offered))});
+    }
+    on_asked(effects);
+}
+
+void Group::take_offer(const LogEntry& entry, std::uint64_t applied, Effects& effects) {
+    if (applied < m_last_offer || !entry.record) return;
+    m_last_offer = m_log.last() + m_pending.size() + 1;
+    propose({ToldKind::propose, entry, m_term}, effects);
+}
+
 void Group::write_batch(Effects& effects) {
     const std::size_t count = fitting(m_pending, 0);
     Agreement batch;
@@ -105,6 +128,7 @@ void Group::on_append_reply(const Message& message, Effects& effects) {
     Peer* peer = find(message.from);
     if (says.attempt == 1) {  // it asks whether it still has a leader, perhaps from an older term
         if (peer) send_to(*peer, effects);
+        if (says.ballot == m_term && !says.entries.empty()) take_offer(says.entries.front(), says.committed, effects);
         return;
     }
     if (says.ballot != m_term) return;

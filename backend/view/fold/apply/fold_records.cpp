@@ -47,6 +47,7 @@ void RecordFold::take_effect(NodeId node, const events::RecordPtr& written, std:
             for (const auto& line : record.accounts) m_accounts.settle(node, record.text.english(), line, hlc);
             return;
         case RecordKind::lost: return lost(node, record, hlc);
+        case RecordKind::keys:
         case RecordKind::scheduled:
         case RecordKind::scheduled_over:
             m_scheduled.take(node, written, hlc);

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "events/likeness.h"
+#include "events/replication.h"
 #include "events/series.h"
 
 namespace indoubt::view {
@@ -30,6 +31,11 @@ ScheduledTable::Shard& ScheduledTable::edit(std::string_view key) {
 }
 
 bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int64_t hlc) {
+    if (events::moves_schedule(*record)) {
+        bool any = false;
+        for (const events::LogEntry& entry : record->agreement->entries) any = take(node, entry.record, hlc) || any;
+        return any;
+    }
     if (!record->parking || record->idempotency_key.empty()) return false;
     if (record->kind == RecordKind::scheduled_over && record->payment) {
         const auto [over, next] = events::split_series_step(*record);
@@ -39,6 +45,8 @@ bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int
     const auto known = find(record->idempotency_key);
     const bool same = known && known->scheduled->low_water == record->low_water;
     if (record->kind == RecordKind::scheduled) {
+        if (same && known->scheduled->proof_lsn == 0 && record->proof_lsn != 0)  // It now survives the loss of its first node.
+            edit(record->idempotency_key).at(record->idempotency_key).scheduled = record;
         if (same || !record->payment) return false;
         // A lagging replica can report a scheduled payment that has already ended at the others.
         if (known && record->proof_lsn != 0 && known->scheduled->proof_lsn > record->proof_lsn) return false;
