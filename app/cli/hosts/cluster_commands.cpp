@@ -3,6 +3,7 @@
 
 #include "accounts/factory/factory.h"
 #include "cli/common/render.h"
+#include "client/maintenance/move.h"
 #include "net/hosts/etcd_config.h"
 #include "net/hosts/file_names.h"
 #include "net/hosts/setup.h"
@@ -14,7 +15,7 @@ namespace {
 
 struct ClusterInitOptions {
     hosts::Setup setup;
-    std::string directory;
+    std::string directory, from;
     std::vector<std::string> hosts, accounts, banks;
 };
 
@@ -64,9 +65,13 @@ void init_cluster(Context& context, const ClusterInitOptions& options) {
         factory::check_cluster(*accounts, setup.participants.value_or(hosts::participants_for(*banks)), setup.protocol.value_or("2pc-pa"));
     if (!context.take(usable)) return;
     setup.accounts = *accounts;
-    const auto cluster = hosts::create_cluster(setup, now_ns());
+    const bool moves = !options.from.empty();
+    const auto cluster = moves ? maintenance::move_to_hosts(options.from, setup, now_ns()) : hosts::create_cluster(setup, now_ns());
     if (!context.take(cluster)) return;
-    if (cluster->demo_accounts && cluster->environment == "production" && !context.json)
+    if (moves && !context.json) say("Moved the data of {} into the hosts' folders. That directory no longer starts.\n", options.from);
+    if (moves && !cluster->accounts.empty())
+        context.message("Start each host once with --attach-accounts, because some banks have external accounts.");
+    if (!moves && cluster->demo_accounts && cluster->environment == "production" && !context.json)
         context.message(
             "This production cluster will open demo accounts with invented balances. To prevent that, create it with --no-demo-accounts.");
     if (cluster->time_zone.empty())
@@ -138,6 +143,10 @@ void add_cluster_init(CLI::App& group, Context& context) {
     command->add_option("--prepare-timeout-ms", setup.prepare_timeout_ms, "how long a coordinator waits for votes")->capture_default_str();
     command->add_option("--identity", setup.identity, "the identity of the cluster whose backup you will restore (default: a new one)")
         ->type_name("HEX");
+    auto* from =
+        command->add_option("--from", options->from, "move the stopped cluster in this data directory to the hosts")->type_name("DIR");
+    for (const char* kept : {"--participants", "--bank", "--time-zone", "--no-demo-accounts", "--accounts", "--environment", "--identity"})
+        from->excludes(kept);
     add_validity_option(*command, setup.certificate_days);
     command->callback([&context, options] { init_cluster(context, *options); });
 }

@@ -26,6 +26,11 @@ base::Result<> check_no_backup(const std::filesystem::path& directory) {
     if (std::filesystem::exists(directory / storage::manifest_file, code))
         return base::failed_precondition(msg("%1 is a backup, not a data directory; restore it with: indoubtctl restore %2 --data NEW",
                                              directory.string(), directory.string()));
+    if (const auto target = storage::moved_to(directory); !target.empty())
+        return base::failed_precondition(
+            msg("the cluster in %1 has moved to several hosts (%2), and would pay its scheduled payments a second time; if those hosts "
+                "have never started, delete %3 to undo the move",
+                directory.string(), target.string(), (directory / storage::retired_file).string()));
     if (storage::first_line(directory / storage::restored_file) == storage::restoring_word)
         return base::failed_precondition(
             msg("the restore into %1 did not finish; empty the directory and restore again", directory.string()));

@@ -37,17 +37,20 @@ base::Error of_another_cluster(const std::string& database) {
 }
 
 // The environment protects production from fault injection, so it cannot change after the directory is created.
-base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::string& database) const {
+base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::string& database, bool moved) const {
     if (const auto protocol = commit::find_protocol(wanted.protocol.name); of_a_group && protocol.ok() && !(*protocol)->make_group)
         return base::failed_precondition(
             msg("the database %1 contains decisions of a replicated coordinator that branches may still need; start the cluster with "
                 "--protocol raft-2pc. Individual payments can still use another protocol",
                 database));
     if (!cluster) return base::Ok{};
+    const events::ClusterShape& last = latest ? *latest : *cluster;
+    const bool used_store = commit::declared_of(last.protocol.name).uses_store;
+    const bool may_grow = moved && !used_store && !of_a_group;
     // Branches may still need decisions from the place where the earlier protocol kept them.
-    if (commit::declared_of(cluster->protocol.name).uses_store != commit::declared_of(wanted.protocol.name).uses_store)
+    if (used_store != commit::declared_of(wanted.protocol.name).uses_store && !may_grow)
         return base::failed_precondition(msg("the database %1 was created with the protocol %2, which cannot be changed to %3", database,
-                                             cluster->protocol.name, wanted.protocol.name));
+                                             last.protocol.name, wanted.protocol.name));
     // The latest start also has the banks that were added.
     const events::ClusterShape& grown = latest && latest->members.size() > cluster->members.size() ? *latest : *cluster;
     for (const auto& member : grown.members) {
@@ -72,12 +75,12 @@ base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::str
                       database, member.node.name()));
     }
     // A value accepted by a majority is safe only while the set of acceptors or replicas stays the same.
-    if (cluster->managers() != wanted.managers()) {
+    if (last.managers() != wanted.managers() && !(may_grow && last.managers().size() == 1)) {
         std::string names;
-        for (const base::NodeId manager : cluster->managers()) names += (names.empty() ? "" : ", ") + manager.name();
-        const bool colocated = std::any_of(cluster->members.begin(), cluster->members.end(),
+        for (const base::NodeId manager : last.managers()) names += (names.empty() ? "" : ", ") + manager.name();
+        const bool colocated = std::any_of(last.members.begin(), last.members.end(),
                                            [](const auto& member) { return member.role == events::ClusterShape::both; });
-        const std::size_t faults = cluster->managers().size() / 2;
+        const std::size_t faults = last.managers().size() / 2;
         return base::failed_precondition(
             colocated ? msg("the database %1 was created with the coordinator nodes %2; start the cluster with --faults %3 --colocated",
                             database, names, faults)

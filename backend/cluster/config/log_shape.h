@@ -19,7 +19,8 @@ struct LogShape {
     // `first`: the first record of the whole log, which a snapshot may have replaced in `recovered`.
     static LogShape of(const events::Event* first, const ports::Recovered& recovered);
     // Checks that a cluster of shape `wanted` may use this log. Errors: FAILED_PRECONDITION, naming the correct option.
-    base::Result<> fits(const events::ClusterShape& wanted, const std::string& database) const;
+    // `moved`: it was restored for a move to several hosts, which may add coordinators and etcd. The restore has rebuilt its index of keys.
+    base::Result<> fits(const events::ClusterShape& wanted, const std::string& database, bool moved = false) const;
 };
 
 base::Error of_another_cluster(const std::string& database);

@@ -68,7 +68,7 @@ base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings, Sampler& s
 base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
     if (identity() && *identity() != shape->identity)
         return of_another_cluster(m_settings.database);
-    if (auto fits = m_shape.fits(*shape, m_settings.database); !fits) return fits;
+    if (auto fits = m_shape.fits(*shape, m_settings.database, m_settings.moved); !fits) return fits;
     m_settings.core.shape = std::move(shape);
     if (auto distinct = avoid_xids_of_original(); !distinct) return distinct;
     if (auto connected = connect_accounts(); !connected) return connected;
@@ -403,6 +403,7 @@ base::Result<> Life::submit(events::PaymentPtr payment, std::optional<events::Pr
     submit.payment = std::move(payment);
     submit.protocol = std::move(protocol);
     submit.paid = paid;
+    if (m_settings.remote && !submit.payment->follows.empty()) submit.start_by_ns = m_settings.clock.host_ns() + operators::call_age_max_ns;
     if (m_mailbox.push_quietly(Input(runtime::DriverInput(std::move(submit))))) {
         base::Turn::at_end(this, [self = shared_from_this()] { self->m_mailbox.wake(); });  // payments that came together begin together
         return base::Ok{};

@@ -59,6 +59,7 @@ struct LifeSettings {
     const RemotePeers* remote = nullptr;                    // null: all nodes run in this process
     bool attach_accounts = false;                           // if its files are a copy, they replace the original
     operators::ScreeningQueue* screening = nullptr;         // null: stored payments start without a check
+    bool moved = false;                                     // as in LogShape::fits
 };
 
 struct LifeFigures {

@@ -83,6 +83,8 @@ base::Result<ClusterFile> plan_cluster(const Setup& setup, const std::string& ow
     cluster.time_zone = setup.time_zone.value_or(base::machine_time_zone());
     cluster.faults = count >= 3 ? 1 : 0;
     cluster.prepare_timeout_ms = setup.prepare_timeout_ms;
+    cluster.lock_timeout_ms = setup.lock_timeout_ms;
+    cluster.cooperative = setup.cooperative;
     cluster.owner_token_hash = security::hash_of_token(owner_token);
     cluster.accounts = setup.accounts;
     cluster.hosts = setup.hosts;

@@ -27,6 +27,8 @@ struct Setup {
     std::optional<std::string> name = {};      // the directory's name by default
     std::optional<std::string> identity = {};  // random by default
     int prepare_timeout_ms = 10000;
+    std::int64_t lock_timeout_ms = base::limits::lock_timeout_ms;
+    bool cooperative = false;
     int certificate_days = default_certificate_days;
     std::map<base::NodeId, std::string> accounts = {};
 };

@@ -136,7 +136,8 @@ base::Result<> put_log(const std::filesystem::path& from, const SavedLog& log, c
     return adopt();
 }
 
-base::Result<> put_service_files(const Manifest& manifest, const std::filesystem::path& directory, const std::filesystem::path& data) {
+base::Result<> put_service_files(const Manifest& manifest, const std::filesystem::path& directory, const std::filesystem::path& data,
+                                 bool replaces) {
     if (auto made = security::make_private_directory(data); !made) return made;
     if (auto put = put_journal(manifest, directory, data); !put) return put;
     if (manifest.people)
@@ -147,8 +148,12 @@ base::Result<> put_service_files(const Manifest& manifest, const std::filesystem
         if (auto copied = copy_beside(storage::risk_file, directory, data); !copied) return copied.error();
     if (manifest.types)
         if (auto copied = copy_beside(storage::types_file, directory, data); !copied) return copied.error();
-    if (auto copied = copy_disabled(rules::book_file, rules::with_channels_off, directory, data); !copied) return copied;
-    if (auto copied = copy_disabled(subscriptions::file_name, subscriptions::with_all_paused, directory, data); !copied) return copied;
+    const auto unchanged = +[](const std::string& content) { return content; };
+    if (auto copied = copy_disabled(rules::book_file, replaces ? unchanged : rules::with_channels_off, directory, data); !copied)
+        return copied;
+    if (auto copied = copy_disabled(subscriptions::file_name, replaces ? unchanged : subscriptions::with_all_paused, directory, data);
+        !copied)
+        return copied;
     if (!manifest.protocol.empty())
         if (auto kept = security::write_private_file(data / storage::protocol_file, manifest.protocol + "\n"); !kept) return kept;
     return base::Ok{};
@@ -240,9 +245,11 @@ base::Result<Manifest> restore(const std::filesystem::path& directory, const std
             if (progress && !progress(records += log.last_lsn)) return base::unavailable(msg("the request was cancelled"));
         }
         if (!host || host->gateway)
-            if (auto put = put_service_files(*manifest, directory, host ? data / "gateway" : data); !put) return put;
+            if (auto put = put_service_files(*manifest, directory, host ? data / "gateway" : data, host && host->replaces); !put)
+                return put;
         if (host)
             if (auto finished = host->finish(); !finished) return finished;
+        if (std::error_code code; host && host->replaces && std::filesystem::remove(data / storage::restored_file, code)) return base::Ok{};
         return security::write_private_file(data / storage::restored_file, std::to_string(manifest->hlc) + " " + manifest->name + "\n");
     };
     if (auto filled = fill(); !filled) {

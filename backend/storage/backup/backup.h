@@ -40,6 +40,7 @@ struct HostPart {
     std::vector<NodeId> nodes;
     bool gateway = false;                    // it gets the settings and the journal, and its mirrors start empty
     std::function<base::Result<>()> finish;  // the last step, without which the directory is not usable
+    bool replaces = false;                   // the original never runs again, so notifications and subscriptions stay on
 };
 
 // `data` must be new or empty. The restored nodes use incarnations that the original will not reach, so that no XID is issued by both.

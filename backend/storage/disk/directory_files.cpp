@@ -12,4 +12,12 @@ std::string first_line(const std::filesystem::path& file) {
     return line;
 }
 
+std::filesystem::path staging_of(const std::filesystem::path& cluster_directory) { return cluster_directory.string() + ".moving"; }
+
+std::filesystem::path moved_to(const std::filesystem::path& data) {
+    const std::filesystem::path target = first_line(data / retired_file);
+    std::error_code code;
+    return target.empty() || std::filesystem::exists(staging_of(target), code) ? std::filesystem::path() : target;
+}
+
 }  // namespace indoubt::storage

@@ -15,8 +15,15 @@ inline constexpr const char* risk_file = "risk.txt";                     // the 
 inline constexpr const char* manifest_file = "backup";                   // marks a backup, which is not a data directory
 inline constexpr const char* host_marker = "host";                       // marks the data directory of one of several hosts
 inline constexpr const char* restored_file = "restored";                 // the time and origin of the backup that was restored here
+inline constexpr const char* moved_file = "moved";                       // a host's logs began in one process
+inline constexpr const char* retired_file = "retired";                   // the cluster has moved from here to several hosts
 inline constexpr const char* restoring_word = "unfinished";              // its contents while the restore is in progress
 
 std::string first_line(const std::filesystem::path& file);  // empty if the file does not exist
+
+// A move builds the new cluster's directory under this name, and takes effect by renaming it.
+std::filesystem::path staging_of(const std::filesystem::path& cluster_directory);
+// The directory of the cluster that has replaced this data directory. Empty if no move has finished.
+std::filesystem::path moved_to(const std::filesystem::path& data);
 
 }  // namespace indoubt::storage

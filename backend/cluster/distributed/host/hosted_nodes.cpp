@@ -6,6 +6,7 @@
 #include "cluster/config/memory.h"
 #include "cluster/control/fault_control.h"
 #include "cluster/distributed/host/clock_guard.h"
+#include "storage/disk/directory_files.h"
 #include "view/fold/history_gaps.h"
 
 namespace indoubt::cluster {
@@ -78,6 +79,7 @@ base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirecto
         settings.listen = m_file.node_address(id);
         settings.remote = &m_remote;
         settings.screening = &m_screening;
+        settings.moved = !storage::first_line(directory.path() / storage::moved_file).empty();
         m_members.add(std::make_unique<Node>(
             member, settings,
             Sampler(m_feed.add_source(id), m_options.trace, announce, share_out(m_options.memory_mb, shape.members.size()).trace_events)));
@@ -86,7 +88,7 @@ base::Result<> HostedNodes::open(const hosts::HostEntry& host, const DataDirecto
         const auto opened = node.open(accepts_loss);
         if (opened) {
             if (node.opening().identity().value_or(shape.identity) != shape.identity) return of_another_cluster(settings.database);
-            if (auto fits = node.opening().log_shape().fits(shape, settings.database); !fits) return fits;
+            if (auto fits = node.opening().log_shape().fits(shape, settings.database, settings.moved); !fits) return fits;
         }
         auto gate = opened ? StartGate::of(node.opening(), settings.core, accepts_loss) : opened.error();
         if (gate) {
