@@ -72,7 +72,6 @@ def requests_need_only_their_banks(cluster, victim):
     teller.follow("card-capture", "to-refund")
     teller.changes[payee] -= 2  # the fees of both captures
     teller.authorise("to-expire", payer, payee, 30, "--expires", "15s")
-    failover = victim is cluster.primary()
     victim.kill()
     eventually(lambda: not cluster.primary().client.hosts()[victim.name].reachable)
 
@@ -84,13 +83,8 @@ def requests_need_only_their_banks(cluster, victim):
     teller.follow("refund", "to-refund/after/1")
     matches("no amount remains", cluster.ctl("submit", "--type", "refund", "--of", "to-refund/after/1", "--amount", 1))
     matches("exit_code=1.*unreachable", cluster.ctl("submit", "--type", "return", "--of", "with-dead", "--code", "AC04"))
-    # A key without a number is safe only if this gateway has seen every follow-up that the dead coordinator was given.
-    own_key = "--type", "return", "--of", "to-return-too", "--code", "AC04"
-    if failover:
-        matches("exit_code=1.*unreachable", cluster.ctl("submit", "--key", "own", *own_key))
-    else:
-        teller.submit("own", *own_key)
-        teller.move(payee, payer, 7)
+    teller.submit("own", "--type", "return", "--of", "to-return-too", "--code", "AC04")
+    teller.move(payee, payer, 7)
     teller.transfer("during", payer, payee, 3)
     teller.submit("own-return", "--type", "return", "--of", "during", "--code", "AC04")
     teller.move(payee, payer, 3)
@@ -122,9 +116,9 @@ def risk_rules_stay_in_force(cluster):
     attempts = itertools.count()
 
     def submit(payer, payee, euros):
-        """With etcd-2pc, a key whose held payments belong to the dead coordinator is rejected."""
+        key = f"risk-{next(attempts)}"
+
         def answered():
-            key = f"risk-{next(attempts)}"
             reply = cluster.ctl("submit", "--key", key, "--reference", key, "--from", payer, "--to", payee, "--amount", euros, "--wait", "applied")
             assert reply.json.get("held") or reply.exit_code == 0, reply
             return key, bool(reply.json.get("held"))
@@ -154,8 +148,8 @@ def an_interrupted_follow_up_is_not_overtaken(cluster):
     teller, victim = Teller(cluster), cluster.hosts["h3"]
 
     def interrupted(key):
-        """The key decides which coordinator a payment gets."""
         cluster.retry("fault", "clear")
+        cluster.activate("T3")
         teller.transfer(key, "A-000001", "B-000001", 10)
         cluster.retry("fault", "add", "drop PREPARE from T3 always")
         cluster.retry("submit", "--type", "return", "--of", key, "--code", "AC04", "--amount", 4, "--key", f"own-{key}", "--wait", "none")

@@ -326,16 +326,16 @@ Result<> TypeRegistry::require_follow_ups_known(const view::Transaction& origina
     const auto may_run_one = [&](const view::NodeRow& coordinator) {
         if (unanswered) return true;
         if (original.begun_hlc >= m_started_ns || coordinator.since_hlc >= m_started_ns) return false;
-        // An earlier primary may have sent it one. That usually has the next number too, and otherwise aborts at the prepare timeout.
-        return !number || m_host.now_ns() < coordinator.since_hlc + m_host.facts().prepare_timeout_ms * 1'000'000;
+        // An earlier primary may have sent it one. That is rejected if it begins late, and aborts at the prepare timeout unless its banks
+        // have voted. A numbered one usually has the same key as this one, which the banks refuse, so it waits less.
+        const std::int64_t begun_hlc = coordinator.since_hlc + (number ? 0 : 2 * call_age_max_ns);
+        return m_host.now_ns() < begun_hlc + m_host.facts().prepare_timeout_ms * 1'000'000;
     };
     if (auto heard = require_reachable(m_host, [&](const view::NodeRow& row) { return banks.contains(row.node); }); !heard) return heard;
     return m_host.hub().with_view([&](const view::View& view) -> Result<> {
         for (const view::NodeRow& row : view.nodes()) {
             if (!row.coordinator || row.state != view::NodeState::unreachable || !may_run_one(row)) continue;
-            const Text remedy = unanswered ? msg("try again when it is reachable")
-                                : number   ? msg("try again in a few seconds")
-                                           : msg("try again when it is reachable, or use the payment's next numbered key");
+            const Text remedy = unanswered ? msg("try again when it is reachable") : msg("try again in a few seconds");
             return base::unavailable(
                 msg("%1, and may be running another follow-up of this payment; %2", view::unreachable_text(row), remedy));
         }
