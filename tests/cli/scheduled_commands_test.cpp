@@ -57,7 +57,7 @@ class ScheduledCommandsTest : public QObject {
                                 "over_at", "actor", "reason"})
             QVERIFY2(row.contains(key), key);
         QCOMPARE(row.value("why").toString(), QString("dated"));
-        QVERIFY2(daemon.ctl({"parked", "show", "RENT-01"}).out.contains("waiting for its execution date, " + tomorrow()),
+        QVERIFY2(daemon.ctl({"parked", "show", "RENT-01"}).out.contains("waiting to be paid; its execution date is " + tomorrow()),
                  daemon.ctl({"parked", "show", "RENT-01"}).text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(scheduled_payer), before, 30'000);
 

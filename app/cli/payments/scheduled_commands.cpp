@@ -119,7 +119,7 @@ void print_scheduled(const client::ParkedPayment& scheduled) {
     if (is_held(scheduled))
         say("held for review; see `indoubtctl review list`\n");
     else if (scheduled.state == "waiting")
-        say("{} for its execution date, {}\n", state_colour(scheduled.state), scheduled.due);
+        say("{} to be paid; its execution date is {}\n", state_colour(scheduled.state), scheduled.due);
     else
         say("{} ({}){}\n", state_colour(state_label(scheduled.state)), local_time(scheduled.over_ns),
             end_of(scheduled).empty() ? "" : ": " + end_of(scheduled));
