@@ -44,6 +44,7 @@ class Sequence(Comparison):
         self.steps_begun = 0
         self.names = 0
         self.files = []
+        self.banks = BANKS  # those at which new accounts are drawn
         self.focus = None  # an account that is drawn more often than the others
 
     def weights(self):
@@ -83,6 +84,7 @@ class Sequence(Comparison):
                     deck = [step for step, weight in self.weights().items() for _ in range(weight)]
                     self.random.shuffle(deck)
                 step = deck.pop()
+                self.before_step(steps)
                 self.steps_begun += 1
                 self.transcript.append(f"step {self.steps_begun}, day {self.model.today}: {step.__name__.replace('_', ' ')}")
                 step()
@@ -91,6 +93,9 @@ class Sequence(Comparison):
             self.service.stop(kill=False)
         finally:
             self.service.close()
+
+    def before_step(self, steps):
+        pass
 
     def check_at_end(self):
         self.check_schedule()
@@ -182,7 +187,7 @@ class Sequence(Comparison):
     def open_account(self):
         def draw():
             name = self.name_of(self.customer()) if self.chance(0.2) else self.new_name("ACC")
-            account = Account(name, self.pick(BANKS), self.pick((0, 20000, 70000)), self.pick(("current", "current", "wallet")))
+            account = Account(name, self.pick(self.banks), self.pick((0, 20000, 70000)), self.pick(("current", "current", "wallet")))
             account.floor = self.pick((0, 0, -10000))
             account.ceiling = self.pick((0, 0, 60000))
             account.day_limit = self.pick((0, 0, 15000))
@@ -226,7 +231,7 @@ class Sequence(Comparison):
 
         verdict = self.execute_rarest(draw)
         if verdict and verdict.accepted:
-            self.execute(self.open_command(Account(self.new_name("ACC"), self.pick(BANKS), 40000, self.pick(("current", "wallet")))))
+            self.execute(self.open_command(Account(self.new_name("ACC"), self.pick(self.banks), 40000, self.pick(("current", "wallet")))))
 
     # Payments
 
@@ -266,7 +271,7 @@ class Sequence(Comparison):
             types = (None, None, "transfer", "top-up", "withdraw", "deposit", "cash", "fee", "correct", "card-authorise", "card-authorise")
             request = self.draw_request(types)
             if self.chance(0.15):
-                own = f"{self.pick(BANKS)}/{self.pick(('fees', 'reserved'))}"
+                own = f"{self.pick(self.banks)}/{self.pick(('fees', 'reserved'))}"
                 mistakes = [{"payer": self.customer().name}, {"payee": self.customer().name}, {"amount": 0}]
                 if request.type is None and not request.fee:
                     mistakes = [{"payer": own}, {"payee": "A/reserved"}, {"payee": "NOBODY"}, {"payee": request.payer}]
@@ -298,7 +303,7 @@ class Sequence(Comparison):
             "exactly: the daily limit": "day_limit",
         }
         setting = cases[case := self.rarest(cases)]
-        payer, payee = (Account(self.new_name("ACC"), self.pick(BANKS), 10000) for _ in range(2))
+        payer, payee = (Account(self.new_name("ACC"), self.pick(self.banks), 10000) for _ in range(2))
         room = self.random.randint(2, 9000)
         for account in (payer, payee):
             self.execute(self.open_command(account))
@@ -612,7 +617,7 @@ class Sequence(Comparison):
         }
         balance, directions = cases[case := self.rarest(cases)]
         amount = self.random.randint(100, 3000)
-        account = Account(self.new_name("ACC"), self.pick(BANKS), balance * amount)
+        account = Account(self.new_name("ACC"), self.pick(self.banks), balance * amount)
         others = [each.name for each in self.customers("open") if each.currency == "EUR" and each.balance > amount]
         self.execute(self.open_command(account))
         for direction in directions if others else ():

@@ -54,6 +54,8 @@ OUTCOMES = {
     "return of an imported payment, authorisation expired",
 }
 
+OUTAGES = {"outage": "h1, h2, h3", "with a dead host": "payment, follow-up, cancel, a new day"}
+
 
 def labels(table):
     return [f"{kind}: {outcome}" for kind, outcomes in table.items() for outcome in outcomes.split(", ")]
@@ -64,6 +66,11 @@ def new_sequence(seed, arguments, directory):
         require_modules("grpc", "google.protobuf")  # for the example service
 
         return ControlSequence(seed, partial(Deployment, arguments.bin, directory), arguments.patience, arguments.features)
+    if arguments.hosts:
+        require_modules("grpc", "google.protobuf")
+        from outages import OutageSequence, ThreeHosts
+
+        return OutageSequence(seed, partial(ThreeHosts, arguments.bin, directory, arguments.hosts), arguments.patience)
     service = partial(SimulatedService, seed=seed) if arguments.simulated else Service
     return Sequence(seed, partial(service, arguments.bin, directory), arguments.patience)
 
@@ -81,6 +88,7 @@ def run_sequence(seed, arguments, wanted):
             print(f"FAILED: seed {seed}, step {sequence.steps_begun}: {error if isinstance(error, Failure) else traceback.format_exc()}")
             replay = [sys.executable, "-B", __file__, "--bin", arguments.bin, "--seed", seed, "--steps", sequence.steps_begun]
             replay += ["--controls"] * arguments.controls
+            replay += ["--hosts", arguments.hosts, "--steps", arguments.steps] if arguments.hosts else []  # The outages depend on the steps.
             replay += [] if arguments.features is coverage.FEATURES else ["--features", *arguments.features]
             print("Replay:", shlex.join(map(str, replay + ["--simulated"] * arguments.simulated)))
             return None
@@ -93,6 +101,7 @@ def main():
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--simulated", action="store_true", help="run the service over a simulated cluster and clock")
     mode.add_argument("--controls", action="store_true", help="generate risk rules, reviews, standing orders, loans and external accounts")
+    mode.add_argument("--hosts", choices=("etcd-2pc", "raft-2pc"), help="run on three hosts with this protocol, each host dead in turn")
     parser.add_argument(
         "--features", nargs="*", choices=coverage.FEATURES, default=coverage.FEATURES, help="with --controls, leave out the other features"
     )
@@ -105,7 +114,7 @@ def main():
     )
     arguments = parser.parse_args()
 
-    required = labels(coverage.OUTCOMES if arguments.controls else OUTCOMES)
+    required = labels(coverage.OUTCOMES if arguments.controls else OUTAGES if arguments.hosts else OUTCOMES)
     seen = Counter()
     seeds = range(arguments.seed, arguments.seed + arguments.sequences)
     for seed in seeds:
