@@ -15706,10 +15706,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>新增 %1 笔/秒</translation>
     </message>
     <message>
-        <source>active</source>
-        <translation>工作中</translation>
-    </message>
-    <message>
         <source>no etcd</source>
         <translation>etcd 不可用</translation>
     </message>
@@ -15788,6 +15784,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>as of %1, median fsync</source>
         <translation>截至 %1，fsync 中位数</translation>
+    </message>
+    <message>
+        <source>schedule owner</source>
+        <translation>计划表所有者</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <translation>就绪</translation>
     </message>
 </context>
 <context>

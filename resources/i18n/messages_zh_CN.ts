@@ -1952,6 +1952,58 @@
         <translation>无法为日志创建临时目录；请检查 TMPDIR：%1</translation>
     </message>
     <message>
+        <source>%1 has no logs; start the cluster there once</source>
+        <translation>%1 中没有日志；请先在该目录启动一次集群</translation>
+    </message>
+    <message>
+        <source>the logs in %1 are not intact; see `indoubtctl log verify --data %1`, and repair them first</source>
+        <translation>%1 中的日志不完整；请查看 `indoubtctl log verify --data %1` 并先修复</translation>
+    </message>
+    <message>
+        <source>this cluster was created by the first release and has no identity, so it cannot run on several hosts</source>
+        <translation>此集群由首个版本创建，没有集群标识，因此无法在多台主机上运行</translation>
+    </message>
+    <message>
+        <source>a cluster whose coordinators run on its banks cannot move</source>
+        <translation>协调者运行在银行节点上的集群无法迁移</translation>
+    </message>
+    <message>
+        <source>protocol: cannot be changed from %1 to %2, which keeps its decisions elsewhere</source>
+        <translation>协议：无法从 %1 改为 %2，后者将决定保存在别处</translation>
+    </message>
+    <message>
+        <source>this %1 cluster must keep its number of coordinators, which is %2, but these hosts run %3</source>
+        <translation>此 %1 集群必须保持 %2 个协调者，但这些主机将运行 %3 个</translation>
+    </message>
+    <message>
+        <source>some paxos-commit payments are still open; let them finish before you add coordinators</source>
+        <translation>仍有 paxos-commit 支付未结束；请等它们结束后再添加协调者</translation>
+    </message>
+    <message>
+        <source>the log of %1 cannot be copied</source>
+        <translation>无法复制 %1 的日志</translation>
+    </message>
+    <message>
+        <source>cannot create %1: %2</source>
+        <translation>无法创建 %1：%2</translation>
+    </message>
+    <message>
+        <source>this cluster has already moved to %1</source>
+        <translation>此集群已迁移到 %1</translation>
+    </message>
+    <message>
+        <source>a cluster is running on %1; stop it first</source>
+        <translation>%1 上有集群正在运行；请先停止它</translation>
+    </message>
+    <message>
+        <source>%1 is not the data directory of a cluster in one process, or this version has not run on it yet</source>
+        <translation>%1 不是单进程集群的数据目录，或此版本尚未在其上运行过</translation>
+    </message>
+    <message>
+        <source>the directory %1 is not empty and will not be overwritten; specify a new or empty directory</source>
+        <translation>目录 %1 不是空目录，不会被覆盖；请指定新目录或空目录</translation>
+    </message>
+    <message>
         <source>%1 is a backup, which cannot be changed</source>
         <translation>%1 是备份，无法更改</translation>
     </message>
@@ -3212,6 +3264,10 @@
         <translation>%1 是备份，不是数据目录；请用以下命令还原：indoubtctl restore %2 --data NEW</translation>
     </message>
     <message>
+        <source>the cluster in %1 has moved to several hosts (%2), and would pay its scheduled payments a second time; if those hosts have never started, delete %3 to undo the move</source>
+        <translation>%1 中的集群已迁移到多台主机（%2），再次启动会重复执行预约支付；如果这些主机从未启动，可删除 %3 以撤销迁移</translation>
+    </message>
+    <message>
         <source>the restore into %1 did not finish; empty the directory and restore again</source>
         <translation>还原到 %1 的过程未完成；请清空该目录并重新还原</translation>
     </message>
@@ -3464,12 +3520,16 @@
         <translation>%1 不可达</translation>
     </message>
     <message>
-        <source>no coordinator could use etcd</source>
-        <translation>没有协调者能使用 etcd</translation>
-    </message>
-    <message>
         <source>the replicas had no leader</source>
         <translation>副本当时没有领导者</translation>
+    </message>
+    <message>
+        <source>the schedule had no owner</source>
+        <translation>计划表没有所有者</translation>
+    </message>
+    <message>
+        <source>no coordinator could use etcd</source>
+        <translation>没有协调者能使用 etcd</translation>
     </message>
     <message>
         <source>%1. The other acceptors finish its open payments, but new payments need this node</source>
@@ -4048,6 +4108,10 @@
         <translation>etcd 保存决定之前，%1 已被隔离</translation>
     </message>
     <message>
+        <source>%1 no longer owns the schedule</source>
+        <translation>%1 已不再是计划表的所有者</translation>
+    </message>
+    <message>
         <source>etcd has lost data, so the outcome is unknown</source>
         <translation>etcd 丢失了数据，因此结果未知</translation>
     </message>
@@ -4092,8 +4156,8 @@
         <translation>决定存于 etcd 的两阶段提交</translation>
     </message>
     <message>
-        <source>All coordinators accept payments. If all branches vote YES, the coordinator stores COMMIT in etcd before it sends it.</source>
-        <translation>所有协调者都受理支付。如果所有分支都投 YES，协调者先把 COMMIT 存入 etcd，再发送它。</translation>
+        <source>Any coordinator can accept payments. If all branches vote YES, the coordinator stores COMMIT in etcd before it sends it.</source>
+        <translation>任一协调者都可以受理支付。若所有分支都投 YES，协调者先把 COMMIT 写入 etcd，再发送它。</translation>
     </message>
     <message>
         <source>To take over, another coordinator closes the failed one's incarnation in etcd, which then rejects its writes. Payments with a stored COMMIT commit, and the others abort.</source>
@@ -4220,12 +4284,16 @@
         <translation>无需重发：决定正在等待多数副本确认</translation>
     </message>
     <message>
+        <source>a majority of the replicas is not responding</source>
+        <translation>多数副本没有响应</translation>
+    </message>
+    <message>
         <source>is the leader in term %1, elected by %2</source>
         <translation>当选任期 %1 的领导者，投票者：%2</translation>
     </message>
     <message>
-        <source>steps down in term %1: a majority of the replicas is not responding</source>
-        <translation>在任期 %1 中卸任：多数副本无响应</translation>
+        <source>steps down in term %1: %2</source>
+        <translation>在任期 %1 退位：%2</translation>
     </message>
     <message>
         <source>the Raft group does not accept operator actions; specify a transaction</source>
@@ -4868,6 +4936,10 @@
         <translation>该支付此前已提交</translation>
     </message>
     <message>
+        <source>the request waited too long at %1 and was not executed; try again</source>
+        <translation>请求在 %1 等待过久，未被执行；请重试</translation>
+    </message>
+    <message>
         <source>sent before the coordinator restarted</source>
         <translation>该消息发送于协调者重启之前</translation>
     </message>
@@ -5004,6 +5076,22 @@
         <translation>%1 记录缺少支付或执行日期；数据库已损坏</translation>
     </message>
     <message>
+        <source>coordinator %1 cannot change the schedule: %2</source>
+        <translation>协调者 %1 无法更改计划表：%2</translation>
+    </message>
+    <message>
+        <source>node %1 does not own the schedule, which needs a majority of the coordinators; try again</source>
+        <translation>节点 %1 不是计划表的所有者，计划表需要多数协调者可用；请重试</translation>
+    </message>
+    <message>
+        <source>this scheduled payment is being copied to the other coordinators; try again</source>
+        <translation>此预约支付正在复制到其他协调者；请重试</translation>
+    </message>
+    <message>
+        <source>%1 is no longer the leader, so it is unknown whether the request was logged; retry with the same idempotency key</source>
+        <translation>%1 已不再是领导者，无法确定请求是否已写入日志；请使用同一幂等键重试</translation>
+    </message>
+    <message>
         <source>payment.execution_date: a standing order or a loan cannot start in the past</source>
         <translation>payment.execution_date：定期支付或贷款不能从过去的日期开始</translation>
     </message>
@@ -5014,14 +5102,6 @@
     <message>
         <source>insufficient funds; the payment stays scheduled and is retried until the end of %1</source>
         <translation>余额不足；该支付保持预约状态，将重试至 %1 日终</translation>
-    </message>
-    <message>
-        <source>coordinator %1 cannot cancel scheduled payments: %2</source>
-        <translation>协调者 %1 无法取消预约支付：%2</translation>
-    </message>
-    <message>
-        <source>node %1 is not the leader and does not manage scheduled payments; try again</source>
-        <translation>节点 %1 不是领导者，不管理预约支付；请重试</translation>
     </message>
     <message>
         <source>no scheduled payment has the key "%1"</source>
@@ -5042,10 +5122,6 @@
     <message>
         <source>withdraw parked</source>
         <translation>取消预约支付</translation>
-    </message>
-    <message>
-        <source>%1 is no longer the leader, so it is unknown whether the request was logged; retry with the same idempotency key</source>
-        <translation>%1 已不再是领导者，无法确定请求是否已写入日志；请使用同一幂等键重试</translation>
     </message>
     <message>
         <source>held for review</source>
@@ -7758,10 +7834,6 @@
     <message>
         <source>set %1 to %2</source>
         <translation>将 %1 设为 %2</translation>
-    </message>
-    <message>
-        <source>protocol: cannot be changed from %1 to %2, which keeps its decisions elsewhere</source>
-        <translation>协议：无法从 %1 改为 %2，后者将决定保存在别处</translation>
     </message>
     <message>
         <source>remove the host %1</source>
@@ -10840,6 +10912,10 @@
         <translation>位于 %1 的主网关未响应，请求是否生效未知；请重复该请求以获取结果</translation>
     </message>
     <message>
+        <source>there was no primary gateway</source>
+        <translation>没有主网关</translation>
+    </message>
+    <message>
         <source>none has been elected yet</source>
         <translation>尚未选出</translation>
     </message>
@@ -11204,6 +11280,22 @@
         <translation>节点 %1 尚未记录账户 %2 所属的银行；请重试</translation>
     </message>
     <message>
+        <source>%1; this submission was not accepted. To pay anyway, submit it with another key</source>
+        <translation>%1；本次未受理。如仍需支付，请使用另一个幂等键提交</translation>
+    </message>
+    <message>
+        <source>%1, so the account %2 cannot be checked; the payment was not accepted</source>
+        <translation>%1，因此无法检查账户 %2；该支付未被受理</translation>
+    </message>
+    <message>
+        <source>node %1 is not up, so the account %2 cannot be checked; the payment was not accepted. Try again when the node is up</source>
+        <translation>节点 %1 未运行，无法核对账户 %2；该支付未受理。请在节点恢复后重试</translation>
+    </message>
+    <message>
+        <source>payment.legs: the payment would have %1 legs including the clearing legs; the limit is %2</source>
+        <translation>payment.legs：加上清算分录后共有 %1 条分录，上限为 %2 条</translation>
+    </message>
+    <message>
         <source>payment.idempotency_key: required; use a unique key for each payment, so that a retry cannot pay twice</source>
         <translation>payment.idempotency_key：必填；请为每笔支付使用唯一的键，以免重试时重复付款</translation>
     </message>
@@ -11226,22 +11318,6 @@
     <message>
         <source>payment.execution_date: "%1" is not a valid date; use YYYY-MM-DD, such as 2026-12-31</source>
         <translation>payment.execution_date：“%1”不是有效的日期；请使用 YYYY-MM-DD 格式，例如 2026-12-31</translation>
-    </message>
-    <message>
-        <source>%1; this submission was not accepted. To pay anyway, submit it with another key</source>
-        <translation>%1；本次未受理。如仍需支付，请使用另一个幂等键提交</translation>
-    </message>
-    <message>
-        <source>%1, so the account %2 cannot be checked; the payment was not accepted</source>
-        <translation>%1，因此无法检查账户 %2；该支付未被受理</translation>
-    </message>
-    <message>
-        <source>node %1 is not up, so the account %2 cannot be checked; the payment was not accepted. Try again when the node is up</source>
-        <translation>节点 %1 未运行，无法核对账户 %2；该支付未受理。请在节点恢复后重试</translation>
-    </message>
-    <message>
-        <source>payment.legs: the payment would have %1 legs including the clearing legs; the limit is %2</source>
-        <translation>payment.legs：加上清算分录后共有 %1 条分录，上限为 %2 条</translation>
     </message>
     <message>
         <source>in addition to %1 for the same account and reference, %2</source>
@@ -11572,10 +11648,6 @@
         <translation>请几秒后重试</translation>
     </message>
     <message>
-        <source>try again when it is reachable, or use the payment's next numbered key</source>
-        <translation>请在其恢复可达后重试，或使用该支付的下一个编号键</translation>
-    </message>
-    <message>
         <source>%1, and may be running another follow-up of this payment; %2</source>
         <translation>%1，且可能正在执行该支付的另一笔后续支付；%2</translation>
     </message>
@@ -11686,10 +11758,6 @@
     <message>
         <source>%1 is a file; specify a new or empty directory</source>
         <translation>%1 是文件；请指定新目录或空目录</translation>
-    </message>
-    <message>
-        <source>the directory %1 is not empty and will not be overwritten; specify a new or empty directory</source>
-        <translation>目录 %1 不是空目录，不会被覆盖；请指定新目录或空目录</translation>
     </message>
     <message>
         <source>there is no backup in %1: the file %2 is missing; the backup did not finish, or this is the wrong directory</source>
