@@ -363,6 +363,15 @@ def a_timeline_keeps_its_crash(site):
     matches(r"(?s)\[ COMMIT.*CRASH", site.ctl("tx", "timeline", "CRASHED"))
 
 
+def a_retried_payment_counts_once(site):
+    since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    site.ctl("fault", "add", "cut T and B")
+    transfer = Transfer.between("retried", "AB", random.Random(1))
+    equal([transfer.submit(site.client).outcome for _ in range(2)], ["abort", "abort"])
+    eventually(lambda: matches("were retried", site.ctl("report", "incident", "--since", since)))
+    equal(site.json("report", "incident", "--since", since)["impact"]["aborted"], figure([transfer]))
+
+
 def damage_is_listed_as_soon_as_it_alerts(site):
     site.ctl("fault", "add", "crash after force COMMIT at T")
     site.ctl("submit", "--demo", "--reference", "WRONG", codes=(1,))
@@ -443,7 +452,8 @@ if __name__ == "__main__":
                            Trouble("suspended", node("pause", "B", "resume"), "node-suspended.B", "is suspended", harm="aborted"),
                            Trouble("lost_decisions", fault("drop COMMIT from T to B always"), "no-answer.B", "has not reached Banque du Lac", harm="delayed"),
                            Trouble("silent_link", a_silent_link_and_harmless_faults, "no-answer.B", "Banque du Lac", harm="aborted"),
-                           Trouble("history_lag", a_locked_history, "history-lag.cluster", "history is .* behind", "warning", "none")]),
+                           Trouble("history_lag", a_locked_history, "history-lag.cluster", "history is .* behind", "warning", "none"),
+                           a_retried_payment_counts_once]),
               disk=(SmallDisk, [Trouble("disk_reserve", a_filled_disk, "disk-full.cluster", "less than its reserve", harm="rejected", also=("disk-space",))]),
               timeouts=(ShortTimeout, [Trouble("failing_commits", fault("drop PREPARE from T to C always"), "failing-commits.cluster", "payments failed", harm="aborted")]),
               accounts=(ExternalBank, [Trouble("external_accounts", a_killed_service, "external-accounts.B", "accounts", harm="aborted")]),

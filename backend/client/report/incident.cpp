@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include "base/duration_text.h"
@@ -89,6 +90,10 @@ Table payments_table(const RangeSummary& range, Span span, const Reader& reader)
                               verbatim(time_beside(t.begun_hlc, span.until_hlc, reader.zone)), state_text(t),
                               base::duration_text(t.age_ns(reader.now_hlc))});
     }
+    std::set<std::string> keys;
+    const auto is_retry = [&](const view::Transaction& t) { return t.payment && !keys.insert(t.payment->idempotency_key).second; };
+    if (std::ranges::any_of(range.first, is_retry))
+        table.remarks.push_back(msg("Some payments were retried. The impact counts each once, and the other figures count every attempt."));
     if (const std::uint64_t all = all_waited(range).count; all > table.rows.size())
         table.remarks.push_back(
             msg("%1 more are not shown. Forced payments are listed first, followed by open ones.", count_text(all - table.rows.size())));

@@ -3,7 +3,9 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <tuple>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -31,7 +33,7 @@ constexpr std::int64_t around_ns = 60 * ns_per_second;                          
 constexpr std::int64_t near_edge_ns = 30 * ns_per_second;  // a cause this close to the edge of what was read may continue beyond it
 constexpr std::int64_t catch_up_ns = 60 * ns_per_second;   // after a repair; a longer wait has another cause as well
 constexpr int around_most = 7;                             // each step reads twice as much: two hours
-constexpr std::size_t payments_listed = 25, transactions_listed = 100, causes_listed = 1000;
+constexpr std::size_t payments_listed = 25, transactions_listed = 100, causes_listed = 1000, retried_keys_most = 200'000;
 
 // Open damage, other forced payments, open ones, then by begin.
 auto payment_rank(const view::Transaction& t) { return std::tuple(!t.damage_open(), !was_forced(t), !t.open(), t.begun_hlc, t.xid); }
@@ -64,10 +66,13 @@ class PaymentPass {
             m_flow.close_before(from_hlc);
             m_flow.add(tally);
             add_totals(tally);
+            add_aborted(tally);
         };
         if (auto read = m_source.notable({0, m_span.until_hlc}, m_span.from_hlc, each); !read) return read;
         if (auto read = m_source.ordinary({m_span.from_hlc - ordinary_ns, m_span.from_hlc - 1}, each); !read) return read;
         if (auto read = m_source.tallies(m_span, each_tally); !read) return read;
+        for (const auto& [key, amount] : m_waited_keys)
+            if (amount) m_result.impact.aborted.add(Figure{1, amount->currency.empty() ? Sums{} : Sums{{amount->currency, amount->minor}}});
         if (auto read = look_around(); !read) return read;
         if (auto read = m_source.rejections(m_span, [this](const events::Event& event) { add_rejected(event); }); !read) return read;
         // Only its alert shows a slow node for which no payment waited long.
@@ -107,7 +112,8 @@ class PaymentPass {
         Tally tally;
         tally.add(payment);
         m_flow.add(tally);
-        payment.begun_hlc >= m_span.from_hlc ? add_totals(tally) : add_aborted(tally);
+        if (payment.begun_hlc >= m_span.from_hlc) add_totals(tally);
+        if (!waited || !add_attempt(payment)) add_aborted(tally);
         if (waited && payment.state != view::PaymentState::aborted)
             (payment.open() ? m_result.impact.stuck : m_result.impact.delayed).add(payment);
         const std::int64_t commit = committed_hlc(payment);
@@ -128,13 +134,25 @@ class PaymentPass {
         if (const events::Amount& sum = event.note()->amount; !sum.currency.empty()) add(rejected.money, sum.currency, sum.minor);
     }
 
+    // The schedule and most clients retry a payment that has timed out, under the same key. Returns false if the attempt counts by itself.
+    bool add_attempt(const view::Transaction& attempt) {
+        if (!attempt.payment || attempt.payment->idempotency_key.empty()) return false;
+        const std::string& key = attempt.payment->idempotency_key;
+        if (m_waited_keys.size() == retried_keys_most && !m_waited_keys.contains(key)) return false;
+        if (attempt.state != view::PaymentState::aborted) {
+            m_waited_keys[key].reset();
+            return true;
+        }
+        if (view::is_failure(attempt.refusal)) m_waited_keys.try_emplace(key, attempt.payment->amount);
+        return true;
+    }
+
     void add_aborted(const Tally& tally) {
         for (const Total& total : tally.totals)
             if (total.outcome == events::Outcome::abort && view::is_failure(total.refusal)) m_result.impact.aborted.add(total.figure);
     }
 
     void add_totals(const Tally& tally) {
-        add_aborted(tally);
         for (const Total& total : tally.totals) figure_in(m_result.totals, total.outcome, total.refusal).add(total.figure);
         for (const Submitter& submitter : tally.submitters) add_submitter(m_submitters, submitter);
         for (const auto& [status, volumes] : tally.payments) {
@@ -241,6 +259,8 @@ class PaymentPass {
     FlowCounter m_flow;
     std::uint64_t m_unbooked = 0;
     std::map<Text, State> m_states;  // by their text without an amount
+    // The payments that had to wait. The amount is set if their attempts aborted, and none counts as stuck or delayed.
+    std::unordered_map<std::string, std::optional<events::Amount>> m_waited_keys;
     KeptWaiting m_kept;
     ForcedCauses m_forced;
 };
