@@ -10,6 +10,7 @@
 #include "cluster/plan.h"
 #include "cluster/xa/xa_host.h"
 #include "engine/commit/declared.h"
+#include "storage/disk/directory_files.h"
 
 namespace indoubt::cluster {
 
@@ -51,6 +52,10 @@ base::Result<std::unique_ptr<Cluster>> Cluster::start(ClusterOptions options) {
     if (auto data = check_no_host(options.data_directory); !data) return data.error();
     auto directory = DataDirectory::lock(options.data_directory);
     if (!directory) return directory.error();
+    // A move may have finished just before the lock was taken. An interrupted one has left a marker that must not take effect later.
+    if (auto data = check_no_backup(options.data_directory); !data) return data.error();
+    std::error_code ignored;
+    std::filesystem::remove(directory->path() / storage::retired_file, ignored);
     if (auto completed = complete(options, *directory); !completed) return completed.error();
     if (auto local = check_runs_in_one_process(options); !local) return local.error();
     if (auto zone = base::set_business_zone(options.time_zone); !zone) return zone.error();

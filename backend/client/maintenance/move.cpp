@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <fcntl.h>
+#include <unistd.h>
 #include <algorithm>
 
 #include "base/text.h"
@@ -91,10 +93,17 @@ base::Result<> distribute(const backup::Source& source, const hosts::ClusterFile
 // The marker comes first. It takes effect with the renaming, so exactly one of the two directories is usable at any time.
 base::Result<> switch_over(const fs::path& data, const backup::AtRest& rest, const fs::path& target) {
     if (auto marked = security::write_private_file(data / storage::retired_file, target.string() + "\n"); !marked) return marked;
-    if (auto stopped = rest.still(); !stopped) return stopped;
     std::error_code code;
     fs::rename(storage::staging_of(target), target, code);
     if (code) return base::failed_precondition(msg("cannot create %1: %2", target.string(), code.message()));
+    if (auto stopped = rest.still(); !stopped) {
+        fs::rename(target, storage::staging_of(target), code);
+        return stopped;
+    }
+    if (const int parent = ::open(target.parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC); parent >= 0) {
+        ::fsync(parent);
+        ::close(parent);
+    }
     return base::Ok{};
 }
 
