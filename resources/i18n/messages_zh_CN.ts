@@ -2672,6 +2672,10 @@
         <translation>收款方</translation>
     </message>
     <message>
+        <source>Some payments were retried. The impact counts each once, and the other figures count every attempt.</source>
+        <translation>部分支付经过重试。影响统计中每笔支付只计一次，其他数字则计入每次尝试。</translation>
+    </message>
+    <message>
         <source>%1 more are not shown. Forced payments are listed first, followed by open ones.</source>
         <translation>另有 %1 笔未显示。被强制处置的支付排在最前，其次是进行中的支付。</translation>
     </message>
@@ -3534,6 +3538,10 @@
     <message>
         <source>%1. The other acceptors finish its open payments, but new payments need this node</source>
         <translation>%1。其他接受者会完成其进行中的支付，但新支付需要该节点</translation>
+    </message>
+    <message>
+        <source>this scheduled payment is only at %1, which has not copied it to the other coordinators yet; try again</source>
+        <translation>此预约支付只存于 %1，尚未复制到其他协调者；请重试</translation>
     </message>
     <message>
         <source>node: %1 is a coordinator and has no accounts</source>

@@ -65,13 +65,26 @@ def everything_moves(daemon, *options, rows=300):
         cluster.retry("scheduled", "cancel", "cancelled-later", "--reason", "moved out", **ana)
         cluster.retry("submit", "--key", "wages", "--from", "C-000020", "--to", "TENANT", "--amount", 100, **ana)
         eventually(lambda: equal(client.balances()["B", "TENANT"], 9000))
-        expected = schedule | {"rent": "started", "rent/2": "waiting", "cancelled-later": "withdrawn", last: "withdrawn"}
-        eventually(lambda: equal(sorted(states(cluster).values()), sorted(expected.values())))
-        cluster.hosts["h1"].start()
+        expected = schedule | {"rent": "started", f"rent/from-{TODAY}/no-2": "waiting", "cancelled-later": "withdrawn", last: "withdrawn"}
+        eventually(lambda: equal(states(cluster), expected))
+
+        # The old coordinator returns without its disk. That must not end the payments that it has scheduled.
+        first, second = cluster.hosts["h1"], cluster.hosts["h2"]
+        second.stop()
+        shutil.rmtree(first.data)
+        first.data.mkdir(mode=0o700)
+        for path in second.mirror_files(first.nodes):
+            shutil.copy(path, first.data)
+        second.start()
+        first.start_accepting_loss()
         cluster.wait_until_healthy()
-        cluster.hosts["h2"].stop()
-        cluster.hosts["h2"].start()
-        eventually(lambda: equal(sorted(states(cluster).values()), sorted(expected.values())))
+        second.stop()
+        second.start()
+        for gateway in cluster.gateways:
+            listed = lambda: cluster.retry("payment", "list", "--filter", "state:scheduled", via=gateway.name).json["matched"]
+            eventually(lambda: equal(listed(), list(expected.values()).count("waiting")))
+            assert "may be missing" not in cluster.retry("scheduled", "list", via=gateway.name, as_json=False).text
+        eventually(lambda: equal(states(cluster), expected))
         verify(cluster, paid)
         equal(cluster.primary().client.balances()["B", "TENANT"], 9000)
 

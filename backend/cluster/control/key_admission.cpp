@@ -216,10 +216,10 @@ void KeyAdmission::check_queued() {
             base::Result<> begun = base::Ok{};
             if (auto paid = judge(request, answers[i])) {
                 request.submission.paid = *paid;
-                request.submission.is_scheduled =
-                    std::ranges::any_of(answers[i], [](const auto& answer) { return answer.second.scheduled != nullptr; });
-                for (const auto& [node, use] : answers[i])
+                for (const auto& [node, use] : answers[i]) {
+                    if (use.scheduled) request.submission.scheduled_at.push_back(node);
                     if (const base::Xid open = open_xid(use); !open.empty()) request.submission.running_at = open.coordinator;
+                }
                 // Only the group is sure to know whether a stored payment is held or was rejected.
                 const auto is_stored = [](const auto& answer) {
                     return answer.second.scheduled && events::is_stored_first(*answer.second.scheduled->payment);

@@ -37,9 +37,10 @@ struct Submission {
     events::PaymentPtr payment;
     std::optional<events::ProtocolChoice> protocol;
     operators::ProgressCallback progress;
-    std::optional<ports::Paid> paid = {};  // what admission found to be paid under its key
-    bool is_scheduled = false;             // admission found a scheduled payment under its key
-    base::NodeId running_at = {};          // admission found an open payment under its key at this coordinator
+    std::optional<ports::Paid> paid = {};         // what admission found to be paid under its key
+    std::vector<base::NodeId> scheduled_at = {};  // admission found a scheduled payment under its key at these nodes
+    base::NodeId running_at = {};                 // admission found an open payment under its key at this coordinator
+    bool is_retry() const { return paid || !scheduled_at.empty(); }
 };
 
 // Asks the only coordinator of a cluster. False also if it does not answer within a second.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/control/leader_desk.h"
 
+#include <algorithm>
 #include <thread>
 
 #include "base/text.h"
@@ -18,6 +19,7 @@ base::Result<> LeaderDesk::offer(const std::shared_ptr<Payment>& payment) {
     const std::size_t first = payment->place.value_or(m_leader);
     for (std::size_t i = 0; i < m_managers.size(); ++i) {
         const std::size_t place = (first + i) % m_managers.size();
+        if (!payment->only.empty() && std::ranges::count(payment->only, m_managers[place]->id()) == 0) continue;
         auto life = m_managers[place]->reach();
         if (!life) {
             result = life.error();

@@ -24,6 +24,7 @@ class LeaderDesk {
         std::chrono::milliseconds patience;     // for how long it is offered
         std::optional<ports::Paid> paid = {};  // as Life::submit
         std::optional<std::size_t> place = {};  // the manager to ask next, instead of the one that took the last payment
+        std::vector<base::NodeId> only = {};    // if not empty, no other manager is asked
         std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
     };
     explicit LeaderDesk(std::vector<Member*> managers) : m_managers(std::move(managers)) {}

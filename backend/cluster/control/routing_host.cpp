@@ -83,7 +83,8 @@ base::Result<> RoutingHost::begin_or_count(Submission submission) {
     const events::PaymentPtr asked = submission.payment;
     const auto asked_for = submission.protocol;
     // A retry must get the result of the first attempt. Admission has looked up its key already.
-    const auto is_new = [&] { return m_admission ? !submission.paid && !submission.is_scheduled : key_is_unused(asked->idempotency_key); };
+    const bool is_retry = submission.is_retry();
+    const auto is_new = [&] { return m_admission ? !is_retry : key_is_unused(asked->idempotency_key); };
     // The reserve lets prepared payments finish. A full disk would stop the node, and leave them in doubt.
     if (const base::NodeId full = node_below_reserve(*asked); !full.empty() && is_new()) {
         if (!asked->queued)
@@ -93,7 +94,7 @@ base::Result<> RoutingHost::begin_or_count(Submission submission) {
     }
     auto begun = begin(std::move(submission));
     // A queued request stays with the broker, so it does not count as rejected.
-    if (!begun && begun.error().code == base::ErrorCode::unavailable && !asked->queued) {
+    if (!begun && begun.error().code == base::ErrorCode::unavailable && !asked->queued && !is_retry) {
         const auto away = m_roster.coordinator().facts();
         const std::string name = away.node.name();
         const Text why = away.state == "suspended"                   ? msg("%1 was suspended", name)
@@ -107,32 +108,38 @@ base::Result<> RoutingHost::begin_or_count(Submission submission) {
 base::Result<> RoutingHost::begin(Submission submission) {
     events::PaymentPtr& payment = submission.payment;
     std::optional<events::ProtocolChoice>& protocol = submission.protocol;
-    if (submission.is_scheduled && m_roster.all_coordinate()) protocol.reset();
+    const bool is_scheduled = !submission.scheduled_at.empty();
+    if (is_scheduled && m_roster.all_coordinate()) protocol.reset();
     // Any manager may lead a protocol whose decision log is replicated; every other one has its coordinator.
     if (m_roster.replicated(protocol ? protocol->name : m_roster.shape().protocol.name)) {
         // With etcd-2pc, only the schedule needs an election. Other payments are refused only during a restart or an outage of etcd.
         constexpr std::int64_t restart_ms = 1000;
-        const bool needs_leader = !m_roster.all_coordinate() || submission.is_scheduled || events::is_stored_first(*payment) ||
+        const bool needs_leader = !m_roster.all_coordinate() || is_scheduled || events::is_stored_first(*payment) ||
                                   events::day_of(payment->execution_date) > today();
         const Text why = !m_roster.all_coordinate() ? msg("the replicas had no leader")
                          : needs_leader             ? msg("the schedule had no owner")
                                                     : msg("no coordinator could use etcd");
         // Those that are up may be too few to elect a leader, which shows only after a while.
-        auto counted = [this, payment, protocol, why, progress = std::move(submission.progress)](const operators::Progress& step) {
-            if (step.stage == operators::Progress::Stage::failed && step.refusal == events::Refusal::not_leader && !payment->queued)
+        auto counted = [this, payment, protocol, why, counts = !payment->queued && !submission.is_retry(),
+                        progress = std::move(submission.progress)](const operators::Progress& step) {
+            if (step.stage == operators::Progress::Stage::failed && step.refusal == events::Refusal::not_leader && counts)
                 m_rejections.add(m_roster.coordinator().id(), why, payment, protocol.value_or(m_roster.shape().protocol));
             progress(step);
         };
         // One coordinator takes all payments, so that it sends large batches to etcd. If that is the owner of the schedule, it also sees
         // the credits that scheduled payments wait for.
         std::optional<std::size_t> place;
+        std::vector<base::NodeId> only;
         if (m_roster.all_coordinate()) {
+            // A coordinator whose replica lacks the scheduled payment would take this one for a new payment.
+            if (!submission.paid) only = std::move(submission.scheduled_at);
             const auto managers = m_roster.shape().managers();
             const auto first = std::ranges::find(managers, submission.running_at.empty() ? leader() : submission.running_at);
             if (first != managers.end()) place = first - managers.begin();
         }
         const std::chrono::milliseconds patience(needs_leader ? m_options.prepare_timeout_ms : restart_ms);
-        return m_leaders->submit({std::move(payment), std::move(protocol), std::move(counted), patience, submission.paid, place});
+        return m_leaders->submit(
+            {std::move(payment), std::move(protocol), std::move(counted), patience, submission.paid, place, std::move(only)});
     }
     auto life = m_roster.coordinator().reach();
     if (!life && m_roster.shape().managers().size() > 1 &&
@@ -150,6 +157,16 @@ base::Result<> RoutingHost::withdraw_scheduled(const std::string& idempotency_ke
     Member* keeper = &m_roster.coordinator();
     std::vector<Member*> others;
     if (m_roster.replicated(m_roster.shape().protocol.name)) {
+        const auto row = m_hub.with_view([&](const view::View& view) { return view.scheduled(idempotency_key); });
+        if (row && !row->over && row->scheduled->proof_lsn == 0) {  // The leader may not know it yet.
+            runtime::OutAnswer later;
+            later.reject(base::unavailable(
+                msg("this scheduled payment is only at %1, which has not copied it to the other coordinators yet; try again",
+                    row->node.name())));
+            later.refusal = events::Refusal::not_leader;
+            answer(later);
+            return base::Ok{};
+        }
         if (Member* node = m_roster.find(leader())) keeper = node;
         others = m_roster.beginners();
     }

@@ -158,7 +158,8 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         // While etcd is unavailable, the retry of a payment that has begun here must not be rejected as if it were new.
         if (m_uses_store && accepted.error().code == base::ErrorCode::unavailable) {
             if (!of_schedule && answer_stored(submit, digest, token, outputs)) return;
-            const KeyState earlier = of_schedule ? KeyState::unused : look_up(submit, digest, answer);
+            const bool is_known = !of_schedule || (!submit.scheduled && (submit.paid || m_keys.find(digest)));
+            const KeyState earlier = is_known ? look_up(submit, digest, answer) : KeyState::unused;
             if (earlier == KeyState::answered) return tell(std::move(answer));
             if (earlier == KeyState::under_way) return;
         }

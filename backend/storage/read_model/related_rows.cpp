@@ -127,6 +127,9 @@ Result<view::Rows> RelatedRows::changed_requests(std::span<const events::Event> 
         if (record.kind == events::RecordKind::lost) {
             const auto waiting = waiting_requests();
             done = waiting ? changes.lose(event, *waiting) : waiting.error();
+        } else if (events::moves_schedule(record)) {
+            for (const events::LogEntry& moved : record.agreement->entries)
+                if (done) done = changes.add(event.node, *moved.record, event.hlc);
         } else if (record.kind == events::RecordKind::scheduled_over && record.payment) {
             const auto [over, next] = events::split_series_step(record);
             done = changes.add(event.node, *over, event.hlc);

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "events/event.h"
+#include "events/replication.h"
 #include "view/fold/view.h"
 
 namespace indoubt::read_model {
@@ -44,7 +45,8 @@ struct Batch {
 };
 
 inline bool may_change_request(const events::Record& record) {
-    return record.parking != nullptr || (record.kind == events::RecordKind::lost && !record.spans.empty());
+    return record.parking != nullptr || events::moves_schedule(record) ||
+           (record.kind == events::RecordKind::lost && !record.spans.empty());
 }
 
 }  // namespace indoubt::read_model

@@ -40,6 +40,13 @@ TransactionPtr fold_request(const TransactionPtr& latest, NodeId node, const eve
     const bool stores = record.kind == events::RecordKind::scheduled, outage = stores && parking.end != events::ParkedEnd::none;
     const bool same = latest && latest->stored->number == record.low_water;
     const bool waits = latest && latest->stored->end == events::ParkedEnd::none;
+    if (stores && same && waits && latest->stored->proof_lsn == 0 && record.proof_lsn != 0) {  // It has moved into the replicated log.
+        const auto moved = std::make_shared<Transaction>(*latest);
+        StoredRequest request = *latest->stored;
+        request.proof_lsn = record.proof_lsn;
+        moved->stored = std::make_shared<const StoredRequest>(std::move(request));
+        return moved;
+    }
     // Every replica logs the same records, and some do so late.
     const bool late = latest && record.proof_lsn != 0 && latest->stored->proof_lsn > record.proof_lsn;
     if (stores ? !record.payment || (!outage && (same || late)) : !same || !waits) return nullptr;

@@ -86,7 +86,8 @@ void RecordFold::lost(NodeId node, const events::Record& record, std::int64_t hl
     // A replicated coordinator still has every scheduled payment in the other replicas.
     const events::ClusterShape* shape = m_nodes.shape();
     const bool schedules = shape && (commit::declared_of(shape->protocol.name).uses_store ? shape->manages(node) : shape->coordinator == node);
-    if (!record.spans.empty() && schedules && !m_logs.has_replicas()) m_scheduled.mark_incomplete(record.at_ns);
+    const bool had_leader = shape && shape->managers().size() > 1 && record.agreement && record.agreement->ballot > 1;
+    if (!record.spans.empty() && schedules && !had_leader && !m_logs.has_replicas()) m_scheduled.mark_incomplete(record.at_ns);
     m_lifecycle.node_changed(node, hlc);
 }
 
