@@ -472,10 +472,6 @@ class Sequence(Comparison):
                 return None
             kind = "repeated follow-up" if request.of else "repeated scheduled payment" if request.day is not None else "repeated payment"
             command = self.submit_command(request, kind, request.of and self.name_of_payment(request.of), earlier.reference)
-            # A scheduled payment's accounts are checked before its key, and the manual does not say which rejection comes first.
-            named = [self.model.lookup(name) for name in (request.payer, request.payee, request.fee_account) if name]
-            if request.day is not None and any(not each or each.state == "closed" or each.currency != (request.currency or "EUR") for each in named):
-                command.verdict.exit_code = None
             # Other rejections have steps of their own.
             return command if command.verdict.accepted or command.verdict.outcome.startswith("key of") else None
 

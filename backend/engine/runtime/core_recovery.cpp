@@ -244,6 +244,12 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         case RecordKind::scheduled:
         case RecordKind::scheduled_over:
             if (lsn != 0) m_scheduled.applied(record->proof_lsn);
+            // With etcd-2pc, only this record tells the other replicas that the key is paid. A later owner must not store it again.
+            if (m_uses_store && record->proof_lsn != 0 && record->parking && record->parking->end == events::ParkedEnd::started) {
+                const auto paid = key_digest(record->idempotency_key);
+                if (const auto* entry = m_scheduled.find(paid))
+                    m_keys.put(paid, {record->parking->xid, record->at_ns / 1'000'000'000, payment_digest(*entry->scheduled->payment)});
+            }
             if (!m_scheduled.put(record, lsn)) return base::data_loss(msg("a %1 record has no payment or no execution date; the "
                                                                           "database is corrupt", events::word(*record)));
             if (record->order && lsn != 0) m_order_hash = events::hash_value(*record);  // a snapshot tells the last of all orders itself

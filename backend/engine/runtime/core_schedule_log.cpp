@@ -108,7 +108,7 @@ void Core::write_scheduled(std::shared_ptr<events::Record> record, std::optional
 std::uint64_t Core::keep_scheduled(std::shared_ptr<events::Record> record, std::uint64_t token, Outputs& outputs) {
     if (record->kind == RecordKind::scheduled && record->low_water == 0) record->low_water = m_next_lsn;
     if (record->order) chain(*record);
-    m_scheduled.put(record, m_next_lsn);
+    (void)replay(record, m_next_lsn);
     return append(std::move(record), {}, token, 0, outputs);
 }
 

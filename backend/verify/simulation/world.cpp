@@ -265,9 +265,13 @@ std::uint64_t World::request_for(Answer answer) {
 }
 
 bool World::submit(const events::PaymentPtr& payment, std::optional<events::ProtocolChoice> protocol, Answer answer) {
-    NodeId to = coordinator_for(payment->idempotency_key, !payment->execution_date.empty() || events::is_stored_first(*payment));
-    const bool led = !to.empty();
-    if (!led && commit::declared_of(this->protocol().name).uses_store) return false;
+    const bool scheduled = !payment->execution_date.empty() || events::is_stored_first(*payment);
+    NodeId to = coordinator_for(payment->idempotency_key, scheduled);
+    bool led = !to.empty();
+    if (commit::declared_of(this->protocol().name).uses_store) {
+        if (!led) return false;
+        led = !scheduled || core(to)->owns_schedule();
+    }
     if (!led) {  // the client tries a manager that is up: it refuses, and begins to look for a leader
         const auto any = std::find_if(m_managers.begin(), m_managers.end(), [this](NodeId manager) { return running(manager); });
         if (any == m_managers.end()) return false;

@@ -48,7 +48,9 @@ struct QueueCluster {
     QueueCluster() : world(setup()) {
         start_all();
         for (const NodeId node : world.participants()) world.open_accounts(node, seed_accounts(node));
-        run(500 * ms);
+        run(250 * ms);
+        world.withdraw_scheduled("none", nullptr);  // With etcd-2pc, the first request starts the election of the schedule's owner.
+        run(250 * ms);
     }
     void run(std::int64_t ns) { QVERIFY2(world.run_until(world.now_ns() + ns), world.problem().c_str()); }
     void start_all() {
