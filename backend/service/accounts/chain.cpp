@@ -170,7 +170,9 @@ ChainLink with_rest(const events::ClusterShape& shape, view::TransactionPtr paym
     return {std::move(payment), std::move(left)};
 }
 
-Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::TransactionPtr> authorisations, std::int64_t from_ns) {
+// With `only_bank`, the history of the other banks may be incomplete. An authorisation whose end is missing there then counts as open.
+static Result<std::vector<ChainLink>> open_among(Host& host, std::vector<view::TransactionPtr> authorisations, std::int64_t from_ns,
+                                                 NodeId only_bank) {
     std::erase_if(authorisations, [](const auto& one) { return aborted(*one); });
     std::vector<ChainLink> open;
     for (std::size_t first = 0; first < authorisations.size(); first += chained_at_once) {
@@ -180,7 +182,7 @@ Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::Transact
         std::int64_t since_hlc = std::numeric_limits<std::int64_t>::max();
         for (const auto& one : some) {
             keys.insert(one->payment->idempotency_key);
-            banks.merge(chain_banks(*one->payment));
+            banks.merge(only_bank.empty() ? chain_banks(*one->payment) : std::set{only_bank});
             since_hlc = std::min(since_hlc, follow_ups_since(*one, from_ns));
         }
         auto follow_ups = continuing(host, keys, banks, since_hlc);
@@ -190,6 +192,10 @@ Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::Transact
             if (ChainLink link = with_rest(host.facts().shape, one, *follow_ups); link.left.left_minor > 0) open.push_back(std::move(link));
     }
     return open;
+}
+
+Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::TransactionPtr> authorisations, std::int64_t from_ns) {
+    return open_among(host, std::move(authorisations), from_ns, {});
 }
 
 Result<std::vector<ChainLink>> open_authorisations(Host& host, const view::AccountRow& account, std::int64_t from_ns) {
@@ -208,11 +214,11 @@ Result<std::vector<ChainLink>> open_authorisations(Host& host, const view::Accou
         return reserved && reserved->posted_minor != 0;
     });
     // Without reserved money, only an authorisation that is not booked yet can be open, and the hub has it.
-    if (!any_reserved) return still_open(host, in_the_view(seen, authorises), from_ns);
+    if (!any_reserved) return open_among(host, in_the_view(seen, authorises), from_ns, account.node);
     auto found = in_the_history(host, view::with_account(base::parts_of(account.account).number).with(reserving_filter()), authorises,
                                 {account.node});
     if (!found) return found.error();
-    return still_open(host, std::move(found).value(), from_ns);
+    return open_among(host, std::move(found).value(), from_ns, account.node);
 }
 
 Result<std::vector<ChainLink>> chain_of(Host& host, const Xid& xid, std::int64_t from_ns) {
