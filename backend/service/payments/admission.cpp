@@ -70,7 +70,11 @@ Result<ledger::Verdict> predict_vote(const view::View& view, const events::Clust
 Result<ledger::Verdict> check_if_scheduled(Host& host, const events::Payment& payment) {
     const auto day = events::day_of(payment.execution_date);
     if (!day || *day < host.today() || (*day == host.today() && !payment.recurrence)) return ledger::Verdict{};
-    return host.hub().with_view([&](const view::View& view) { return predict_vote(view, host.facts().shape, payment); });
+    return host.hub().with_view([&](const view::View& view) -> Result<ledger::Verdict> {
+        // A retry gets its answer from the schedule, even if an account has been closed since.
+        if (const auto earlier = view.scheduled(payment.idempotency_key); earlier && !earlier->over) return ledger::Verdict{};
+        return predict_vote(view, host.facts().shape, payment);
+    });
 }
 
 Result<> check_leg_count(const events::Payment& payment) {
