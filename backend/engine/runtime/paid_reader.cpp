@@ -2,6 +2,7 @@
 #include "engine/runtime/paid_reader.h"
 
 #include <algorithm>
+#include <map>
 
 #include "engine/runtime/digest.h"
 #include "events/compensation.h"
@@ -19,7 +20,10 @@ constexpr std::int64_t second_ns = 1'000'000'000;
 
 class Reader {
   public:
-    explicit Reader(const CoreConfig& config) : m_shape(config.shape), m_guards_keys(config.guards_keys()) {}
+    explicit Reader(const CoreConfig& config)
+        : m_shape(config.shape),
+          m_guards_keys(config.guards_keys()),
+          m_uses_store(m_shape && commit::declared_of(m_shape->protocol.name).uses_store) {}
 
     void read(const events::Event& event, std::vector<Paid>& found) {
         const Record* record = event.record();
@@ -36,12 +40,24 @@ class Reader {
     // The decision record has the key, and the preceding BEGIN has the payment.
     void coordinator(const Record& record, std::int64_t at_s, std::vector<Paid>& found) {
         if (record.kind == RecordKind::begin && record.payment) m_begun[record.xid] = payment_digest(*record.payment);
+        if (m_uses_store && record.parking) schedule(record, at_s, found);
         if (record.kind != RecordKind::decision) return;
         const auto begun = m_begun.find(record.xid);
         if (record.outcome == Outcome::commit && !record.idempotency_key.empty())
             found.push_back(
                 {key_digest(record.idempotency_key), record.xid, at_s, begun == m_begun.end() ? base::Digest128{} : begun->second});
         if (begun != m_begun.end()) m_begun.erase(begun);
+    }
+
+    // With etcd-2pc, only the replicated end of a scheduled payment tells the other coordinators that its key is paid. The payment is
+    // unknown if the entry arrived in a batch or a snapshot.
+    void schedule(const Record& record, std::int64_t at_s, std::vector<Paid>& found) {
+        const base::Digest128 key = key_digest(record.idempotency_key);
+        if (record.kind == RecordKind::scheduled && record.payment) m_scheduled[key] = payment_digest(*record.payment);
+        if (record.kind != RecordKind::scheduled_over) return;
+        const auto entry = m_scheduled.extract(key);
+        if (record.proof_lsn != 0 && record.parking->end == events::ParkedEnd::started)
+            found.push_back({key, record.parking->xid, at_s, entry ? entry.mapped() : base::Digest128{}});
     }
 
     // In a replicated decision log, only two sources are certain to be committed: snapshots, and keys that another replica has sent.
@@ -99,7 +115,8 @@ class Reader {
     }
 
     const std::shared_ptr<const events::ClusterShape> m_shape;
-    const bool m_guards_keys;
+    const bool m_guards_keys, m_uses_store;
+    std::map<base::Digest128, base::Digest128> m_scheduled;  // The digest of each waiting payment, by its key.
     std::unordered_map<Xid, base::Digest128, base::IdHash> m_begun;
     std::unordered_map<Xid, Branch, base::IdHash> m_branches;
 };
