@@ -34,7 +34,9 @@ struct StoredRun {
         world.set_midnight(midnight_ns);
         for (const NodeId node : world.nodes()) world.start(node);
         for (const NodeId node : world.participants()) world.open_accounts(node, seed_accounts(node));
-        run(500);
+        run(250);
+        world.withdraw_scheduled("none", nullptr);  // With etcd-2pc, the first request starts the election of the schedule's owner.
+        run(250);
     }
     void run(std::int64_t duration_ms) { QVERIFY2(world.run_until(world.now_ns() + duration_ms * ms), world.problem().c_str()); }
     void submit(const std::string& key, std::int64_t minor, RiskVerdict verdict, bool daily = false) {

@@ -6,8 +6,6 @@
 
 namespace indoubt::commit::etcd {
 
-using commit::Told;
-using commit::ToldKind;
 using events::LogEntry;
 using events::RecordKind;
 
@@ -27,7 +25,7 @@ bool is_of_schedule(const events::RecordPtr& record) {
 }  // namespace
 
 void ScheduleReplica::step(const Input& input, Effects& effects) {
-    if (const auto* notice = std::get_if<Told>(&input)) on_notice(*notice, effects);
+    if (const auto* notice = std::get_if<commit::Told>(&input)) on_notice(*notice, effects);
     if (const auto* message = std::get_if<Message>(&input)) on_message(*message, effects);
     if (const auto* restart = std::get_if<Restart>(&input)) on_restart(*restart, effects);
     if (const auto* timeout = std::get_if<Timeout>(&input); timeout && timeout->kind == fence_timer) send_fences(effects);
@@ -45,16 +43,17 @@ void ScheduleReplica::on_restart(const Restart& restart, Effects& effects) {
     if (!own.records.empty()) step_schedule(own, effects);
 }
 
-void ScheduleReplica::on_notice(const Told& notice, Effects& effects) {
+void ScheduleReplica::on_notice(const commit::Told& notice, Effects& effects) {
     const LogEntry& entry = notice.entry;
-    if (notice.kind == ToldKind::asked || notice.kind == ToldKind::offer || entry.record) return step_schedule(notice, effects);
-    if (notice.kind == ToldKind::settled) {
+    if (notice.kind == commit::ToldKind::asked || notice.kind == commit::ToldKind::offer || entry.record)
+        return step_schedule(notice, effects);
+    if (notice.kind == commit::ToldKind::settled) {
         for (const auto& [xid, attempt] : std::map(m_attempts))
             if (key_of(attempt) == key_of(entry)) close_attempt(xid, effects);
-    } else if (notice.kind == ToldKind::propose && notice.term != 0) {
+    } else if (notice.kind == commit::ToldKind::propose && notice.term != 0) {
         m_proposed.emplace(entry.xid, entry);
         step_schedule(notice, effects);
-    } else if (notice.kind == ToldKind::ended && m_schedule.is_open(entry.xid)) {
+    } else if (notice.kind == commit::ToldKind::ended && m_schedule.is_open(entry.xid)) {
         m_kept[entry.xid] = true;
     } else {
         m_decisions.step(notice, effects);
@@ -80,11 +79,11 @@ void ScheduleReplica::on_fenced(const Reply& reply, Effects& effects) {
         if (reply.head && !stored)
             close_attempt(xid, effects);
         else
-            effects.emplace_back(Tell{Xid{}, {ToldKind::attempted, attempt}});
+            effects.emplace_back(Tell{Xid{}, {commit::ToldKind::attempted, attempt}});
     }
     if (!m_unfenced.empty()) return;
     effects.emplace_back(CancelTimer{fence_timer});
-    effects.emplace_back(Tell{Xid{}, {ToldKind::leads, {}, m_schedule.term()}});
+    effects.emplace_back(Tell{Xid{}, {commit::ToldKind::leads, {}, m_schedule.term()}});
 }
 
 void ScheduleReplica::step_schedule(const Input& input, Effects& effects) {
@@ -102,32 +101,35 @@ void ScheduleReplica::translate(Effects&& of_schedule, Effects& effects) {
     // Taking over steps the group again, so it must follow the group's other effects.
     std::ranges::stable_partition(of_schedule, [](const Effect& effect) {
         const auto* tell = std::get_if<Tell>(&effect);
-        return !tell || (tell->told.kind != ToldKind::adopt && tell->told.kind != ToldKind::leads);
+        if (!tell) return true;
+        const auto& [xid, notice] = *tell;
+        return notice.kind != commit::ToldKind::adopt && notice.kind != commit::ToldKind::leads;
     });
     for (Effect& effect : of_schedule)
         if (const auto* tell = std::get_if<Tell>(&effect); !tell || !intercept(*tell, effects)) effects.push_back(std::move(effect));
 }
 
 bool ScheduleReplica::intercept(const Tell& tell, Effects& effects) {
-    const auto abort = [&](const Xid& xid) { effects.emplace_back(Tell{xid, {ToldKind::deposed, {}, m_schedule.term()}}); };
-    switch (tell.told.kind) {
-        case ToldKind::chosen:
-            if (auto own = m_proposed.extract(tell.xid)) {
-                m_attempts.emplace(tell.xid, own.mapped());
-                m_kept.emplace(tell.xid, false);
+    const auto& [addressee, notice] = tell;
+    const auto abort = [&](const Xid& xid) { effects.emplace_back(Tell{xid, {commit::ToldKind::deposed, {}, m_schedule.term()}}); };
+    switch (notice.kind) {
+        case commit::ToldKind::chosen:
+            if (auto own = m_proposed.extract(addressee)) {
+                m_attempts.emplace(addressee, own.mapped());
+                m_kept.emplace(addressee, false);
                 own.mapped().payment_high = own.mapped().payment_low = 0;
-                m_decisions.step(Told{ToldKind::propose, std::move(own.mapped())}, effects);
+                m_decisions.step(commit::Told{commit::ToldKind::propose, std::move(own.mapped())}, effects);
             }
             return true;
-        case ToldKind::adopt:
-            adopt(tell.told.entry, effects);
+        case commit::ToldKind::adopt:
+            adopt(notice.entry, effects);
             return true;
-        case ToldKind::leads:
+        case commit::ToldKind::leads:
             send_fences(effects);
             return !m_unfenced.empty();
-        case ToldKind::deposed:
-            if (m_proposed.erase(tell.xid) > 0) abort(tell.xid);
-            if (!tell.xid.empty() || tell.told.entry.record) return !tell.xid.empty();
+        case commit::ToldKind::deposed:
+            if (m_proposed.erase(addressee) > 0) abort(addressee);
+            if (!addressee.empty() || notice.entry.record) return !addressee.empty();
             for (const auto& [xid, attempt] : std::exchange(m_proposed, {})) abort(xid);
             m_attempts.clear();
             m_unfenced.clear();
@@ -143,7 +145,7 @@ void ScheduleReplica::adopt(const LogEntry& attempt, Effects& effects) {
     if (head_of(attempt.xid) != m_self)
         m_unfenced.insert(head_of(attempt.xid));
     else if (m_kept.contains(attempt.xid))
-        effects.emplace_back(Tell{Xid{}, {ToldKind::attempted, open}});
+        effects.emplace_back(Tell{Xid{}, {commit::ToldKind::attempted, open}});
     else
         close_attempt(attempt.xid, effects);  // It was aborted when this node lost an earlier term.
 }
@@ -153,7 +155,7 @@ void ScheduleReplica::close_attempt(const Xid& xid, Effects& effects) {
     end.xid = xid;
     end.end = true;
     m_attempts.erase(xid);
-    step_schedule(Told{ToldKind::propose, std::move(end), m_schedule.term()}, effects);
+    step_schedule(commit::Told{commit::ToldKind::propose, std::move(end), m_schedule.term()}, effects);
 }
 
 void ScheduleReplica::send_fences(Effects& effects) const {
@@ -166,7 +168,7 @@ void ScheduleReplica::follow_decisions(Effects& effects) {
     for (auto kept = m_kept.begin(); kept != m_kept.end();) {
         const bool closed = !m_schedule.is_open(kept->first);
         if (closed && kept->second) {
-            Told ended{ToldKind::ended, {}};
+            commit::Told ended{commit::ToldKind::ended, {}};
             ended.entry.xid = kept->first;
             m_decisions.step(ended, effects);
         }
