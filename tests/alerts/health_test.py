@@ -16,6 +16,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
+from datetime import datetime, timezone
 from decimal import Decimal
 from pathlib import Path
 
@@ -292,7 +293,7 @@ class Trouble:
         with payments(site, transfers):
             eventually(lambda: len(transfers) >= 20)
         equal(site.json("status")["healthy"], True)
-        healthy, earlier = len(transfers), site.json("report", "list")["incidents"]
+        healthy, begun = len(transfers), datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.%f")
         with ExitStack() as load, self.cause(site):
             stop = load.enter_context(payments(site, transfers, self.interval_s))
             fired = eventually(lambda: site.webhook.of(self.alert) or self.fail(site))[0]
@@ -310,7 +311,7 @@ class Trouble:
         equal({one["cause"] for one in site.webhook.received} - {self.alert.split(".")[0], *self.also}, set())
         eventually(lambda: equal(sum(row["actor"] == f"rule {self.alert}" for row in site.json("audit")["orders"]), 2))
         if self.harm == "none":
-            return equal(site.json("report", "list")["incidents"], earlier)
+            return equal([row for row in site.json("report", "list")["incidents"] if row["from"] > begun], [])
         incident, = eventually(lambda: (rows := site.json("report", "list")["incidents"]) and rows[0]["until"] and rows)
         time.sleep(1)  # The period ends on a whole second.
         period = "--since", incident["report_since"], "--until", time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())

@@ -128,7 +128,8 @@ class OutageSequence(Sequence):
         return banks.union(*(self.model.banks_of(payment) for payment in related if payment))
 
     def execute(self, command):
-        if command.kind != "cancel" and self.dead_bank in self.banks_involved(command):
+        unknown_name = self.dead_bank and command.verdict.outcome == "partial name"  # Only all banks together know that it is unknown.
+        if unknown_name or command.kind != "cancel" and self.dead_bank in self.banks_involved(command):
             return Verdict("needs the dead bank", accepted=False)
         if self.dead_bank:
             self.note(f"with a dead host: {command.kind}")
