@@ -185,6 +185,15 @@ class OperationsTest : public QObject {
         QCOMPARE(m_daemon->total("EUR"), 248000 + 31075);
     }
 
+    void a_blocked_branch_says_that_it_is_pre_committed() {
+        m_daemon = std::make_unique<Daemon>(QStringList{"--protocol", "3pc-quorum"});
+        QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
+        for (const char* rule : {"crash before force COMMIT at T", "drop STATE-REQUEST always"})
+            QCOMPARE(m_daemon->ctl(QStringList{"fault", "add"} + QString(rule).split(' ')).code, 0);
+        QCOMPARE(m_daemon->ctl({"submit", "--first"}).code, 1);
+        QTRY_VERIFY_WITH_TIMEOUT(m_daemon->ctl({"tx", "show", "INV-2042"}).out.contains("blocked, pre-committed"), 20'000);
+    }
+
     void the_tour_can_be_taken_twice_on_the_same_cluster() {
         for (int round = 0; round < 2; ++round) {
             QCOMPARE(m_daemon->ctl({"submit", "--first"}).code, 0);

@@ -180,7 +180,8 @@ void print_payment(client::OperatorClient& client, const view::Transaction& tx, 
     }
     Table branches({{"BRANCH"}, {"STATE"}, {"VOTE"}, {"ON HOLD", Align::right}, {"FORCED"}, {"ACK"}, {"REASON", Align::left, 90}});
     for (const auto& branch : tx.branches) {
-        branches.row({branch.node.name(), view::blocked(tx, branch) ? state_colour("blocked") : std::string(branch.state()),
+        const std::string state(branch.state()), stand = branch.stand == view::Branch::Stand::none ? "" : ", " + state;
+        branches.row({branch.node.name(), view::blocked(tx, branch) ? state_colour("blocked") + stand : state,
                       std::string(events::word(branch.vote)),
                       branch.held_minor && tx.payment ? money(branch.held_minor, tx.payment->amount.currency) : "-",
                       branch.heuristic == events::Heuristic::none ? "-" : std::string(events::word(branch.heuristic)),
