@@ -36,7 +36,7 @@ indoubt_console_library(places/watch    ARROWS imports feed widgets plots theme 
 indoubt_console_library(places/desk     ARROWS timeline feed widgets theme BACKEND advice view commit)
 indoubt_console_library(places/money    ARROWS imports feed widgets plots theme BACKEND clearing risk import client view)
 indoubt_console_library(places/lessons  ARROWS feed widgets theme BACKEND figure course simulation commit)
-indoubt_console_library(places/lab      ARROWS lessons feed widgets theme BACKEND commit runtime course simulation)
+indoubt_console_library(places/lab      ARROWS lessons feed widgets theme BACKEND commit runtime course figure simulation)
 indoubt_console_library(places/xa       ARROWS feed widgets theme BACKEND databases drill recovery)
 
 add_executable(indoubt shell/main.cpp)

@@ -7305,6 +7305,37 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::lab::BlankStepperDialog</name>
+    <message>
+        <source>Blank stepper</source>
+        <translation>空白单步执行器</translation>
+    </message>
+    <message>
+        <source>&amp;Protocol</source>
+        <translation>协议(&amp;P)</translation>
+    </message>
+    <message>
+        <source>P&amp;articipants</source>
+        <translation>参与者(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Fa&amp;ults tolerated, F</source>
+        <translation>可容忍故障数 F(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Faults tolerated, with 2F+1 acceptors or replicas</source>
+        <translation>可容忍的故障数，使用 2F+1 个接受者或副本</translation>
+    </message>
+    <message>
+        <source>&amp;Cooperative termination</source>
+        <translation>协作终止(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::lab::ExplorePage</name>
     <message>
         <source>%1 MiB</source>
@@ -8027,6 +8058,42 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Cannot open the lesson: %1</source>
         <translation>无法打开课程：%1</translation>
+    </message>
+    <message>
+        <source>Blank stepper...</source>
+        <translation>空白单步执行器...</translation>
+    </message>
+    <message>
+        <source>Step through a payment under any protocol, without a lesson</source>
+        <translation>不借助课程，在任意协议下单步执行一笔支付</translation>
+    </message>
+    <message>
+        <source>Export course...</source>
+        <translation>导出全部课程...</translation>
+    </message>
+    <message>
+        <source>Write all lessons as one HTML file that works offline</source>
+        <translation>把所有课程写入一个可离线使用的 HTML 文件</translation>
+    </message>
+    <message>
+        <source>Blank stepper</source>
+        <translation>空白单步执行器</translation>
+    </message>
+    <message>
+        <source>Export the course as HTML</source>
+        <translation>将全部课程导出为 HTML</translation>
+    </message>
+    <message>
+        <source>Web page</source>
+        <translation>网页</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>已保存 %1</translation>
+    </message>
+    <message>
+        <source>Cannot write %1: %2</source>
+        <translation>无法写入 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -14346,17 +14413,77 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::teaching::ComparisonView</name>
-    <message>
-        <source>Results of both runs</source>
-        <translation>两次运行的结果</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::teaching::FigureView</name>
     <message>
         <source>Diagram of the run</source>
         <translation>运行图</translation>
+    </message>
+    <message>
+        <source>Earlier and later events</source>
+        <translation>更早和更晚的事件</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::Inspector</name>
+    <message>
+        <source>Inspector</source>
+        <translation>检查器</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3</source>
+        <translation>%2 发往 %3 的%1</translation>
+    </message>
+    <message>
+        <source>Raft logs</source>
+        <translation>Raft 日志</translation>
+    </message>
+    <message>
+        <source>Accepted votes</source>
+        <translation>已接受的投票</translation>
+    </message>
+    <message>
+        <source>Log of %1</source>
+        <translation>%1 的日志</translation>
+    </message>
+    <message>
+        <source>No records</source>
+        <translation>没有记录</translation>
+    </message>
+    <message>
+        <source>forced</source>
+        <translation>强制写盘</translation>
+    </message>
+    <message>
+        <source>being forced</source>
+        <translation>正在强制写入</translation>
+    </message>
+    <message>
+        <source>not forced, on disk</source>
+        <translation>非强制，已落盘</translation>
+    </message>
+    <message>
+        <source>not forced, only in memory</source>
+        <translation>非强制，仅在内存中</translation>
+    </message>
+    <message>
+        <source>%1 is down. It will restart from this log alone.</source>
+        <translation>%1 已宕机。重启时它只能依靠这份日志。</translation>
+    </message>
+    <message>
+        <source>Locks</source>
+        <translation>锁</translation>
+    </message>
+    <message>
+        <source>No locks</source>
+        <translation>没有锁</translation>
+    </message>
+    <message>
+        <source>A crash would erase</source>
+        <translation>崩溃会抹掉</translation>
+    </message>
+    <message>
+        <source>Nothing that the protocol needs</source>
+        <translation>没有协议所需的任何内容</translation>
     </message>
 </context>
 <context>
@@ -14481,6 +14608,65 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Exit full screen</source>
         <translation>退出全屏</translation>
     </message>
+    <message>
+        <source>Check solution</source>
+        <translation>检查解答</translation>
+    </message>
+    <message>
+        <source>Position in the run</source>
+        <translation>在运行中的位置</translation>
+    </message>
+    <message>
+        <source>Solved. To hand it in, choose Save the solution from the Save menu.</source>
+        <translation>解答正确。如需提交，请在“保存”菜单中选择“保存解答”。</translation>
+    </message>
+    <message>
+        <source>Save the solution…</source>
+        <translation>保存解答…</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Save the solution</source>
+        <translation>保存解答</translation>
+    </message>
+    <message>
+        <source>Solution</source>
+        <translation>解答</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::teaching::MoveBar</name>
+    <message>
+        <source>Partition…</source>
+        <translation>分区…</translation>
+    </message>
+    <message>
+        <source>Inspect</source>
+        <translation>检查节点</translation>
+    </message>
+    <message>
+        <source>Moves of %1</source>
+        <translation>%1 的动作</translation>
+    </message>
+    <message>
+        <source>Close inspector</source>
+        <translation>关闭检查器</translation>
+    </message>
+    <message>
+        <source>The possible moves appear with the answer.</source>
+        <translation>可选动作将与答案一起显示。</translation>
+    </message>
+    <message>
+        <source>Moves of the whole cluster</source>
+        <translation>整个集群的动作</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::teaching::MoveRow</name>
@@ -14544,22 +14730,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Nodes and their possible moves</source>
         <translation>节点及其可选动作</translation>
-    </message>
-    <message>
-        <source>The possible moves appear with the answer.</source>
-        <translation>可选动作将与答案一起显示。</translation>
-    </message>
-    <message>
-        <source>Partition…</source>
-        <translation>分区…</translation>
-    </message>
-    <message>
-        <source>Moves of the whole cluster</source>
-        <translation>整个集群的动作</translation>
-    </message>
-    <message>
-        <source>Moves of %1</source>
-        <translation>%1 的动作</translation>
     </message>
 </context>
 <context>

@@ -72,6 +72,18 @@
         <translation>第 %1 行</translation>
     </message>
     <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>ballot %1</source>
+        <translation>轮次 %1</translation>
+    </message>
+    <message>
+        <source>Source: %1</source>
+        <translation>出处：%1</translation>
+    </message>
+    <message>
         <source>applied</source>
         <translation>已应用</translation>
     </message>
@@ -7032,6 +7044,34 @@
         <translation>送达 ABORT</translation>
     </message>
     <message>
+        <source>The challenge does not allow this move: %1</source>
+        <translation>本挑战不允许这一步：%1</translation>
+    </message>
+    <message>
+        <source>The challenge allows no further move of this kind: %1</source>
+        <translation>本挑战不允许再进行这类操作：%1</translation>
+    </message>
+    <message>
+        <source>failed expectation: %1; found: %2</source>
+        <translation>与预期不符：%1；实际为：%2</translation>
+    </message>
+    <message>
+        <source>The goal is not reached when the run is played to its end.</source>
+        <translation>运行到结束时，目标没有达成。</translation>
+    </message>
+    <message>
+        <source>After the recovery, %1 reports heuristic damage: a forced outcome contradicts the decision.</source>
+        <translation>恢复之后，%1 报告了启发式不一致：强制的结果与决定相矛盾。</translation>
+    </message>
+    <message>
+        <source>After the recovery, this invariant is violated: %1</source>
+        <translation>恢复之后，以下不变量被违反：%1</translation>
+    </message>
+    <message>
+        <source>the lesson "%1" is not a challenge</source>
+        <translation>课程“%1”不是挑战</translation>
+    </message>
+    <message>
         <source>the runs cannot be compared, because move %1 has no counterpart under %2: %3</source>
         <translation>无法比较这两次运行，因为第 %1 步在 %2 下没有对应的步骤：%3</translation>
     </message>
@@ -7068,40 +7108,12 @@
         <translation>宕机</translation>
     </message>
     <message>
+        <source>Time in doubt</source>
+        <translation>存疑时长</translation>
+    </message>
+    <message>
         <source>until the failure is repaired</source>
         <translation>直到故障修复</translation>
-    </message>
-    <message>
-        <source>never blocked</source>
-        <translation>从未阻塞</translation>
-    </message>
-    <message>
-        <source>1 step</source>
-        <translation>1 步</translation>
-    </message>
-    <message>
-        <source>%1 steps</source>
-        <translation>%1 步</translation>
-    </message>
-    <message>
-        <source>Outcome at %1</source>
-        <translation>%1 的结果</translation>
-    </message>
-    <message>
-        <source>Acceptors or replicas</source>
-        <translation>接受者或副本</translation>
-    </message>
-    <message>
-        <source>Blocked time</source>
-        <translation>阻塞时长</translation>
-    </message>
-    <message>
-        <source>Balance of %1 at %2</source>
-        <translation>%1 在 %2 的余额</translation>
-    </message>
-    <message>
-        <source>%1, %2 on hold</source>
-        <translation>%1，冻结 %2</translation>
     </message>
     <message>
         <source>Total of all accounts</source>
@@ -7118,6 +7130,26 @@
     <message>
         <source>Forced writes</source>
         <translation>强制写盘</translation>
+    </message>
+    <message>
+        <source>Outcome at %1</source>
+        <translation>%1 的结果</translation>
+    </message>
+    <message>
+        <source>Acceptors or replicas</source>
+        <translation>接受者或副本</translation>
+    </message>
+    <message>
+        <source>Balance of %1 at %2</source>
+        <translation>%1 在 %2 的余额</translation>
+    </message>
+    <message>
+        <source>%1, %2 on hold</source>
+        <translation>%1，冻结 %2</translation>
+    </message>
+    <message>
+        <source>no challenge named "%1" is built in or lies beside this file</source>
+        <translation>没有名为“%1”的内置挑战，此文件旁边也没有</translation>
     </message>
     <message>
         <source>there is no lesson or file named "%1"</source>
@@ -7152,12 +7184,20 @@
         <translation>该问题没有正确答案；请为其中一个加上“correct: true”</translation>
     </message>
     <message>
-        <source>invalid filter: %1</source>
-        <translation>筛选条件无效：%1</translation>
-    </message>
-    <message>
         <source>a page can have at most %1 expectations</source>
         <translation>一页最多可有 %1 个预期结果</translation>
+    </message>
+    <message>
+        <source>the move must be crash, restart, partition, heal, report, drop, duplicate, vote or order</source>
+        <translation>操作必须是 crash、restart、partition、heal、report、drop、duplicate、vote 或 order</translation>
+    </message>
+    <message>
+        <source>the move "%1" is listed twice</source>
+        <translation>操作“%1”被列出了两次</translation>
+    </message>
+    <message>
+        <source>invalid filter: %1</source>
+        <translation>筛选条件无效：%1</translation>
     </message>
     <message>
         <source>the lesson has no scenario; if this file is a translation, open the lesson that it belongs to</source>
@@ -7166,6 +7206,10 @@
     <message>
         <source>in a lesson, "%1" belongs to a page</source>
         <translation>在课程中，“%1”应写在页面里</translation>
+    </message>
+    <message>
+        <source>a file with a solution can have no other field</source>
+        <translation>包含解答的文件不能有其他字段</translation>
     </message>
     <message>
         <source>a lesson needs at least one page</source>
@@ -7212,10 +7256,6 @@
         <translation>缺少页面“%1”的译文</translation>
     </message>
     <message>
-        <source>failed expectation: %1; found: %2</source>
-        <translation>与预期不符：%1；实际为：%2</translation>
-    </message>
-    <message>
         <source>unexpected violation of %1: %2</source>
         <translation>意外违反了 %1：%2</translation>
     </message>
@@ -7244,12 +7284,24 @@
         <translation>尚未执行任何步骤。</translation>
     </message>
     <message>
+        <source>the challenge begins on its last page</source>
+        <translation>挑战从最后一页开始</translation>
+    </message>
+    <message>
         <source>this character is only allowed inside a text; use plain quotation marks, colons and spaces</source>
         <translation>该字符只能出现在文本内；请使用半角的引号、冒号和空格</translation>
     </message>
     <message>
         <source>the file is larger than 4 MiB</source>
         <translation>文件超过 4 MiB</translation>
+    </message>
+    <message>
+        <source>pre-vote request</source>
+        <translation>预投票请求</translation>
+    </message>
+    <message>
+        <source>pre-vote</source>
+        <translation>预投票</translation>
     </message>
     <message>
         <source>presumed %1</source>
@@ -7262,6 +7314,10 @@
     <message>
         <source>learns that %1 is down</source>
         <translation>得知 %1 宕机</translation>
+    </message>
+    <message>
+        <source>waiting for the disk</source>
+        <translation>等待磁盘</translation>
     </message>
     <message>
         <source>%1, not forced</source>
@@ -7316,8 +7372,12 @@
         <translation>重启</translation>
     </message>
     <message>
-        <source>suspended</source>
-        <translation>已挂起</translation>
+        <source>pauses</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>已暂停</translation>
     </message>
     <message>
         <source>resumes</source>
@@ -7340,16 +7400,24 @@
         <translation>网络分区</translation>
     </message>
     <message>
-        <source>Earlier steps are not shown</source>
-        <translation>更早的步骤未显示</translation>
-    </message>
-    <message>
         <source>Order of events</source>
         <translation>事件顺序</translation>
     </message>
     <message>
+        <source>Order of events, without idle repetitions</source>
+        <translation>事件顺序（不含无效的重复）</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>目录</translation>
+    </message>
+    <message>
         <source>Page %1 of %2</source>
         <translation>第 %1 页，共 %2 页</translation>
+    </message>
+    <message>
+        <source>Solve this challenge in the Indoubt console.</source>
+        <translation>请在 Indoubt 控制台中完成这个挑战。</translation>
     </message>
     <message>
         <source>Scroll the diagram sideways to see all of it.</source>
@@ -7464,8 +7532,8 @@
         <translation>存疑：已投 YES，结果未知</translation>
     </message>
     <message>
-        <source>Blocked: no reachable node can decide</source>
-        <translation>阻塞：可达的节点都无法作出决定</translation>
+        <source>Blocked: only a restart or a repair can end the doubt</source>
+        <translation>阻塞：只有重启或修复才能结束存疑状态</translation>
     </message>
     <message>
         <source>Network partition</source>
@@ -7484,12 +7552,20 @@
         <translation>等待锁</translation>
     </message>
     <message>
+        <source>The node or its disk has stalled</source>
+        <translation>节点或其磁盘卡住了</translation>
+    </message>
+    <message>
         <source>Each row is one node, with its current state and balances on the left. Events run from left to right, and distances are not durations. The steps of this page are highlighted. Money on hold is reserved for a payment that has not finished.</source>
         <translation>每一行是一个节点，左侧是它当前的状态和余额。事件从左到右发生，距离不代表时长。本页的步骤突出显示。冻结的资金属于尚未结束的支付。</translation>
     </message>
     <message>
         <source>How to read the diagram</source>
         <translation>如何看图</translation>
+    </message>
+    <message>
+        <source>A course on commit protocols</source>
+        <translation>提交协议课程</translation>
     </message>
     <message>
         <source>Replica</source>
@@ -7718,10 +7794,6 @@
     <message>
         <source>failing</source>
         <translation>出错</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
     </message>
     <message>
         <source>at least %1</source>
@@ -12328,8 +12400,8 @@
         <translation>守恒</translation>
     </message>
     <message>
-        <source>Non-blocking</source>
-        <translation>非阻塞</translation>
+        <source>3PC commit rule</source>
+        <translation>3PC 提交规则</translation>
     </message>
     <message>
         <source>3PC quorums</source>
@@ -12932,6 +13004,66 @@
         <translation>%1：已落盘：%2</translation>
     </message>
     <message>
+        <source>no-op</source>
+        <translation>空操作</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>来自 %2 的 %1</translation>
+    </message>
+    <message>
+        <source>The record %1</source>
+        <translation>记录 %1</translation>
+    </message>
+    <message>
+        <source>The answers so far: %1</source>
+        <translation>已收到的应答：%1</translation>
+    </message>
+    <message>
+        <source>Its role as the leader</source>
+        <translation>它的领导者身份</translation>
+    </message>
+    <message>
+        <source>%1: waiting for a lock</source>
+        <translation>%1：等待锁</translation>
+    </message>
+    <message>
+        <source>%1: %2 on hold</source>
+        <translation>%1：冻结 %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 to be credited</source>
+        <translation>%1：待入账 %2</translation>
+    </message>
+    <message>
+        <source>The locks, because PREPARED is not on disk</source>
+        <translation>锁（因为 PREPARED 尚未落盘）</translation>
+    </message>
+    <message>
+        <source>%1 is fenced</source>
+        <translation>%1 已被隔离</translation>
+    </message>
+    <message>
+        <source>%1 is not fenced</source>
+        <translation>%1 未被隔离</translation>
+    </message>
+    <message>
+        <source>Stored COMMIT decisions: %1</source>
+        <translation>已保存的 COMMIT 决定：%1</translation>
+    </message>
+    <message>
+        <source>State: %1</source>
+        <translation>状态：%1</translation>
+    </message>
+    <message>
+        <source>The sender has no record of the payment and presumes this outcome.</source>
+        <translation>发送方没有这笔支付的记录，推定为此结果。</translation>
+    </message>
+    <message>
+        <source>The sender has sent this message before.</source>
+        <translation>发送方以前发送过这条消息。</translation>
+    </message>
+    <message>
         <source>this scenario has no node "%1"</source>
         <translation>此场景中没有节点“%1”</translation>
     </message>
@@ -12986,6 +13118,14 @@
     <message>
         <source>%1 has no vote to cast</source>
         <translation>%1 当前无需投票</translation>
+    </message>
+    <message>
+        <source>%1 has no open branch of this payment</source>
+        <translation>%1 没有这笔支付的未结分支</translation>
+    </message>
+    <message>
+        <source>a move in the stepper</source>
+        <translation>单步执行器中的一步</translation>
     </message>
     <message>
         <source>participant %1</source>
@@ -13246,10 +13386,6 @@
     <message>
         <source>%1 from %2 is lost because %3 is down.</source>
         <translation>%3 已宕机，%2 发来的 %1 丢失。</translation>
-    </message>
-    <message>
-        <source>%1 from %2</source>
-        <translation>来自 %2 的 %1</translation>
     </message>
     <message>
         <source>%1 receives %2 from %3 again.</source>
@@ -15150,6 +15286,10 @@
     <message>
         <source>up</source>
         <translation>运行中</translation>
+    </message>
+    <message>
+        <source>suspended</source>
+        <translation>已挂起</translation>
     </message>
     <message>
         <source>PostgreSQL subscription</source>

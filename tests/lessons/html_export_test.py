@@ -37,8 +37,8 @@ pages { id: "recovery" moves { restart: "T" } until: "end" say: "T sends its dec
 """.replace("MARKUP", MARKUP)
 
 HOST = """<!DOCTYPE html><meta charset="utf-8"><body><pre id="report"></pre><script>
-const open = (source, width, scripts) => new Promise(resolve => {
-  const frame = Object.assign(document.createElement('iframe'), {srcdoc: source, width, height: 700, onload: () => resolve(frame)});
+const open = (source, width, scripts, height = 700) => new Promise(resolve => {
+  const frame = Object.assign(document.createElement('iframe'), {srcdoc: source, width, height, onload: () => resolve(frame)});
   if (!scripts) frame.sandbox = 'allow-same-origin';
   document.body.append(frame);
 });
@@ -80,6 +80,28 @@ function click(frame, selector) {
     while (!frame.contentDocument.querySelector('#next').disabled && views.length < 100) views.push(press(frame, 'PageDown'));
     frame.remove();
   }
+  report.sites = {};
+  for (const [language, source] of Object.entries(files.sites)) {
+    frame = await open(source, 1366, true, 660);
+    const page = frame.contentDocument, site = report.sites[language] = {titles: [], hidden: [], questions: 0};
+    site.links = visible(page, 'a').map(link => link.textContent);
+    while (!page.querySelector('#next').disabled) {
+      page.querySelector('#next').click();
+      const title = visible(page, 'h1')[0].textContent, fold = page.querySelector('nav').getBoundingClientRect().top;
+      if (site.titles.at(-1) !== title) site.titles.push(title);
+      if (!visible(page, '.caption').length || visible(page, 'details[open]').length) continue;
+      site.questions += visible(page, '.question').length;
+      for (const part of visible(page, 'main svg, .caption, .question')) {
+        const box = part.getBoundingClientRect();
+        if (box.top < 0 || box.bottom > fold || box.right > 1366) site.hidden.push(title + ': ' + visible(page, '.number')[0].textContent);
+      }
+    }
+    visible(page, 'a')[0].click();
+    visible(page, 'a')[2].click();
+    site.third = visible(page, 'h1')[0].textContent;
+    site.loaded = frame.contentWindow.performance.getEntriesByType('resource').length;
+    frame.remove();
+  }
   document.querySelector('#report').textContent = JSON.stringify(report);
   document.querySelectorAll('iframe, script').forEach(element => element.remove());
 })();
@@ -98,7 +120,8 @@ class HtmlExportTest(unittest.TestCase):
             course = {name: export(name) for name in ("paxos-commit", "deadlock", "majority-voting")}
             cls.half_posted = export("cooperative-termination")
             course["chinese"] = export("3pc-splits", "--language", "zh_CN")
-            cls.files = {"own": export(f"{folder}/own.lesson.textproto"), "course": course}
+            cls.files = {"own": export(f"{folder}/own.lesson.textproto"), "course": course,
+                         "sites": {language: export("--all", "--language", language) for language in ("en", "zh_CN")}}
             host = Path(folder, "host.html")
             host.write_text(HOST.replace("FILES", json.dumps(cls.files).replace("<", "\\u003c")), encoding="utf-8")
             command = [CHROMIUM, "--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
@@ -154,6 +177,14 @@ class HtmlExportTest(unittest.TestCase):
     def test_no_text_is_clipped_or_covered(self):
         self.assertTrue(all(view["labels"] for view in self.views))
         self.assertEqual([defect for view in self.views for defect in view["defects"]], [])
+
+    def test_the_course_is_one_site_whose_pages_fit_a_laptop(self):
+        for language, site in self.report["sites"].items():
+            listed = json.loads(subprocess.check_output([INDOUBTCTL, "--json", "lesson", "list", "--language", language]))["lessons"]
+            titles = [lesson["title"] for lesson in listed]
+            self.assertEqual((site["links"], site["titles"], site["third"]), (titles, titles, titles[2]))
+            self.assertGreater(site["questions"], len(titles))
+            self.assertEqual((site["hidden"], site["loaded"]), ([], 0))
 
     def test_violated_invariants_have_their_screen_names(self):
         views = self.report["course"]["majority-voting"]

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// lesson list, lesson run NAME|FILE, lesson export NAME|FILE --output FILE.html.
+// lesson list, lesson run NAME|FILE, lesson export NAME|FILE|--all --output FILE.html.
 #include <fmt/format.h>
 
 #include <filesystem>
@@ -18,13 +18,19 @@ namespace {
 
 struct LessonOptions {
     std::string lesson, language = "en", output;
+    bool all = false;
 };
 
 void list_lessons(Context& context, const LessonOptions& options) {
     Json list = Json::array();
     Table table({{"NAME"}, {"MINUTES", Align::right}, {"TITLE", Align::left, 0}});
     for (const auto& lesson : lessons::course(options.language)) {
-        list.push_back({{"name", lesson.name}, {"title", lesson.title}, {"summary", lesson.summary}, {"minutes", lesson.minutes}});
+        list.push_back({{"name", lesson.name},
+                        {"title", lesson.title},
+                        {"summary", lesson.summary},
+                        {"minutes", lesson.minutes},
+                        {"cites", lesson.cites},
+                        {"challenge", lesson.challenge.has_value()}});
         table.row({lesson.name, std::to_string(lesson.minutes), lesson.title});
     }
     context.json ? context.print({{"lessons", list}}) : table.print();
@@ -37,6 +43,7 @@ std::string in_language(const lessons::Lesson& lesson, const Text& text) {
 void print_lesson(const lessons::Lesson& lesson, const lessons::LessonCheck& check) {
     say("{}  {}\n", lesson.title, lesson.scenario.setup.protocol.name);
     if (!lesson.summary.empty() && lesson.summary != lesson.pages.front().say) say("{}\n", Lines{lesson.summary});
+    if (!lesson.cites.empty()) say("Source: {}\n", lesson.cites);
     std::size_t moves = 0;
     for (std::size_t i = 0; i < lesson.pages.size(); ++i) {
         const lessons::Page& page = lesson.pages[i];
@@ -51,7 +58,8 @@ void print_lesson(const lessons::Lesson& lesson, const lessons::LessonCheck& che
         for (const auto& one : check.pages[i].expectations)
             say("  {}  {}{}\n", one.holds ? "as expected" : "NOT AS EXPECTED", one.text, one.found.empty() ? "" : ": " + one.found);
     }
-    say("\n{}, trace {:016x}\n", check.failures.empty() ? "passed" : "FAILED", check.trace_hash);
+    const char* success = check.graded ? "solved" : "passed";
+    say("\n{}, trace {:016x}\n", check.failures.empty() ? success : "FAILED", check.trace_hash);
 }
 
 Json lesson_json(const lessons::Lesson& lesson, const lessons::LessonCheck& check) {
@@ -79,6 +87,7 @@ Json lesson_json(const lessons::Lesson& lesson, const lessons::LessonCheck& chec
             {"violated", check.violated},
             {"failures", check.failures},
             {"passed", check.failures.empty()},
+            {"solved", check.graded ? Json(check.failures.empty()) : Json()},
             {"trace_hash", fmt::format("{:016x}", check.trace_hash)}};
 }
 
@@ -106,14 +115,26 @@ void export_lesson(Context& context, const LessonOptions& options) {
     if (options.output.empty()) return context.fail(base::invalid_argument("--output: a file name is required"));
     if (std::error_code ignored; std::filesystem::equivalent(options.lesson, options.output, ignored))
         return context.fail(base::invalid_argument("--output: " + options.output + " is the lesson file itself; choose another name"));
-    const auto lesson = lesson_in_language(context, options);
-    if (!context.take(lesson)) return;
-    const auto html = lessons::lesson_html(*lesson, lessons::built_in_catalog(lesson->language));
+    if (options.all == !options.lesson.empty())
+        return context.fail(base::invalid_argument("name one lesson, or give --all for the course"));
+    std::vector<lessons::Lesson> chosen;
+    if (options.all) {
+        chosen = lessons::course(options.language);
+    } else {
+        auto lesson = lesson_in_language(context, options);
+        if (!context.take(lesson)) return;
+        chosen.push_back(std::move(lesson).value());
+    }
+    const base::Catalog* catalog = lessons::built_in_catalog(options.language);
+    const auto html = options.all ? lessons::course_html(chosen, catalog) : lessons::lesson_html(chosen.front(), catalog);
     if (!context.take(html)) return;
     auto file = ReportFile::open(options.output, "--output", OutputFormat::html);
     if (!context.take(file) || !context.take(file->write(*html))) return;
-    if (context.json) return context.print({{"name", lesson->name}, {"pages", lesson->pages.size()}, {"output", options.output}});
-    say("wrote {} to {}\n", counted(lesson->pages.size(), "page"), options.output);
+    std::size_t pages = 0;
+    for (const lessons::Lesson& lesson : chosen) pages += lesson.pages.size();
+    if (context.json)
+        return context.print({{"name", options.all ? "course" : chosen.front().name}, {"pages", pages}, {"output", options.output}});
+    say("wrote {} to {}\n", counted(pages, "page"), options.output);
 }
 
 }  // namespace
@@ -122,20 +143,21 @@ void add_lesson_commands(CLI::App& app, Context& context) {
     auto* group = add_group(app, "lesson", "list, run and export lessons on commit protocols");
     auto options = std::make_shared<LessonOptions>();
     auto* list = group->add_subcommand("list", "list the built-in lessons in teaching order");
-    auto* run = group->add_subcommand("run", "play a lesson, print its pages and check its expectations");
-    auto* save = group->add_subcommand("export", "write a lesson as one HTML file that works offline");
+    auto* run = group->add_subcommand("run", "play a lesson and check its expectations, or grade the solution of a challenge");
+    auto* save = group->add_subcommand("export", "write a lesson or the whole course as one HTML file that works offline");
     for (auto* command : {run, save})
-        command->add_option("lesson", options->lesson, "the name of a built-in lesson, or a lesson or scenario file")
+        command->add_option("lesson", options->lesson, "the name of a built-in lesson, or a lesson, scenario or solution file")
             ->type_name("NAME|FILE")
-            ->required();
+            ->required(command == run);
+    save->add_flag("--all", options->all, "export the whole course, with a table of contents");
     save->add_option("--output", options->output, "the HTML file to write")->type_name("FILE")->required();
     for (auto* command : {list, run, save})
         command->add_option("--language", options->language, "the language of the lesson's texts (default: en)")
             ->type_name("LANGUAGE")
             ->check(CLI::IsMember({"en", "zh_CN"}));
     run->footer(
-        "Exit code 1: a move is impossible, a page is never reached, a fault never fires, an expectation fails, or an invariant is "
-        "violated unexpectedly.");
+        "Exit code 1: a move is impossible, a page is never reached, a fault never fires, an expectation fails, an invariant is "
+        "violated unexpectedly, or a solution does not solve its challenge.");
     list->callback([&context, options] { list_lessons(context, *options); });
     run->callback([&context, options] { run_lesson(context, *options); });
     save->callback([&context, options] { export_lesson(context, *options); });

@@ -34,11 +34,8 @@ simulation::ScenarioPlan without_later_steps(simulation::ScenarioPlan plan, cons
 }
 
 base::Result<Stepper> played_to_end(const simulation::ScenarioPlan& plan, const std::vector<PlannedMove>& moves) {
-    auto stepper = Stepper::start(without_later_steps(plan, moves));
-    if (!stepper) return stepper;
-    for (const PlannedMove& move : moves)
-        if (const auto made = stepper->apply(move); !made) return made.error();
-    play_to_end(*stepper, Steps::stop_before);
+    auto stepper = replayed(without_later_steps(plan, moves), moves);
+    if (stepper) play_to_end(*stepper, Steps::stop_before);
     return stepper;
 }
 
@@ -81,17 +78,9 @@ bool carry_over(Stepper& stepper, const PlannedMove& move, bool intervention) {
     return false;
 }
 
-// Some protocols use failure reports where others use timeouts. This makes the node suspect all nodes that it cannot reach.
-void suspect_unreachable(Stepper& stepper, base::NodeId node) {
-    bool suspected = false;
-    for (const auto& offer : stepper.offered())
-        if (offer.mistaken && offer.move.node == node) suspected = stepper.apply(offer.move).ok() || suspected;
-    if (suspected) play_until_quiet(stepper);
-}
-
 // The number of moves up to the last one that the default order would not have made.
 base::Result<std::size_t> chosen_moves(const simulation::ScenarioPlan& plan, const std::vector<PlannedMove>& moves) {
-    auto stepper = Stepper::start(plan);
+    auto stepper = replayed(plan, {});
     if (!stepper) return stepper.error();
     std::size_t chosen = 0;
     for (std::size_t i = 0; i < moves.size(); ++i) {
@@ -117,23 +106,23 @@ base::Result<Comparison> compare_with_protocol(const Player& player, const std::
     if (!other) return other.error();
     const auto other_plan = plan_under(plan, **other);
     if (!other_plan) return other_plan.error();
-    const std::vector<PlannedMove> moves = moves_of(player.stepper());
+    std::vector<PlannedMove> moves = moves_of(player.stepper());
+    if (const auto next = player.stepper().default_move(); moves.empty() && next && next->kind == PlannedMove::Kind::step)
+        moves.push_back(*next);  // Otherwise there would be no payment to compare.
     const auto chosen = chosen_moves(plan, moves);
     if (!chosen) return chosen.error();
-    auto first = Stepper::start(without_later_steps(plan, moves)), second = Stepper::start(without_later_steps(*other_plan, moves));
+    auto first = replayed(without_later_steps(plan, moves), {}), second = replayed(without_later_steps(*other_plan, moves), {});
     if (!first) return first.error();
     if (!second) return second.error();
 
     for (std::size_t i = 0; i < moves.size(); ++i) {
         const PlannedMove& move = moves[i];
-        if (move.kind == PlannedMove::Kind::timer && (*other)->hears_failures && !(*own)->hears_failures)
-            suspect_unreachable(*second, move.node);
         if (i < *chosen) {
             const bool intervention = is_intervention(*first, move);
             if (intervention) catch_up(*first, *second, move);
             if (!carry_over(*second, move, intervention) && intervention)
                 return base::failed_precondition(msg("the runs cannot be compared, because move %1 has no counterpart under %2: %3", i + 1,
-                                                     protocol, player.stepper().history()[i].offered.description));
+                                                     protocol, player.stepper().history().at(i).offered.description));
         }
         if (const auto made = first->apply(move); !made) return made.error();
     }

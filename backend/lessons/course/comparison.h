@@ -19,7 +19,9 @@ base::Result<Comparison> compare_with_undone(const Player& player);
 struct ComparisonRow {
     Text name, first, second;
 };
-// Outcomes, blocked time, balances, messages and forced writes.
+// Outcomes, time in doubt, balances, messages and forced writes.
 std::vector<ComparisonRow> comparison_rows(const Comparison& comparison);
+// The figures of one run that its diagram does not show, as one line.
+Text run_summary(const simulation::Stepper& run);
 
 }  // namespace indoubt::lessons

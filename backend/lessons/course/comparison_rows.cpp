@@ -49,30 +49,17 @@ Text manager_outcomes(const Situation& situation) {
     return parts.empty() ? Text() : base::join(parts);
 }
 
-// The number of steps of a run that is still blocked only says when the stepper gave up on the timers.
-Text blocked_time(const Situation& situation) {
-    const bool still = std::ranges::any_of(
-        situation.nodes, [](const NodeSituation& node) { return std::ranges::any_of(node.payments, &simulation::PaymentAtNode::blocked); });
-    if (still) return msg("until the failure is repaired");
-    if (situation.blocked_moves == 0) return msg("never blocked");
-    return situation.blocked_moves == 1 ? msg("1 step") : msg("%1 steps", situation.blocked_moves);
+// In a run that ends in doubt, the time only says when the stepper gave up on the timers.
+RunFigure time_in_doubt(const Situation& situation) {
+    const bool still = std::ranges::any_of(situation.nodes, [](const NodeSituation& node) {
+        return node.role == NodeSituation::Role::participant &&
+               std::ranges::any_of(node.payments, simulation::is_in_doubt, &simulation::PaymentAtNode::progress);
+    });
+    return {msg("Time in doubt"), still ? msg("until the failure is repaired") : msg("%1 ms", situation.longest_doubt_ns / 1'000'000)};
 }
 
-std::vector<RunFigure> figures_of(const Situation& situation) {
-    const Text managers = manager_outcomes(situation);
-    std::vector<RunFigure> figures;
-    for (const NodeSituation& node : situation.nodes) {
-        if (node.role != NodeSituation::Role::manager) figures.push_back({msg("Outcome at %1", node.node.name()), outcome_at(node)});
-        if (&node == &situation.nodes.front() && !managers.empty()) figures.push_back({msg("Acceptors or replicas"), managers});
-    }
-    figures.push_back({msg("Blocked time"), blocked_time(situation)});
-    for (const NodeSituation& node : situation.nodes)
-        for (const auto& account : node.accounts) {
-            const std::string balance = base::text(account.balance, true);
-            figures.push_back(
-                {msg("Balance of %1 at %2", account.holder.empty() ? account.account : account.holder, node.node.name()),
-                 account.on_hold.minor == 0 ? base::verbatim(balance) : msg("%1, %2 on hold", balance, base::text(account.on_hold, true))});
-        }
+std::vector<RunFigure> totals_of(const Situation& situation) {
+    std::vector<RunFigure> figures{time_in_doubt(situation)};
     for (const simulation::CurrencyTotal& total : situation.totals) {
         const std::string now = base::text(total.balance, true);
         figures.push_back({msg("Total of all accounts"), total.balance == total.initial
@@ -84,7 +71,32 @@ std::vector<RunFigure> figures_of(const Situation& situation) {
     return figures;
 }
 
+std::vector<RunFigure> figures_of(const Situation& situation) {
+    const Text managers = manager_outcomes(situation);
+    std::vector<RunFigure> figures;
+    for (const NodeSituation& node : situation.nodes) {
+        if (node.role != NodeSituation::Role::manager) figures.push_back({msg("Outcome at %1", node.node.name()), outcome_at(node)});
+        if (&node == &situation.nodes.front() && !managers.empty()) figures.push_back({msg("Acceptors or replicas"), managers});
+    }
+    for (const NodeSituation& node : situation.nodes)
+        for (const auto& account : node.accounts) {
+            const std::string balance = base::text(account.balance, true);
+            figures.push_back(
+                {msg("Balance of %1 at %2", account.holder.empty() ? account.account : account.holder, node.node.name()),
+                 account.on_hold.minor == 0 ? base::verbatim(balance) : msg("%1, %2 on hold", balance, base::text(account.on_hold, true))});
+        }
+    std::ranges::move(totals_of(situation), std::back_inserter(figures));
+    return figures;
+}
+
 }  // namespace
+
+Text run_summary(const simulation::Stepper& run) {
+    Text line;
+    for (const RunFigure& figure : totals_of(run.situation()))
+        line += (line.empty() ? "" : "  ·  ") + msg("%1: %2", figure.name, figure.value);
+    return line;
+}
 
 // A row that only the second run has, such as that of an acceptor, follows the row that precedes it there. One holder may have several
 // accounts, so names can repeat.

@@ -5,6 +5,7 @@
 
 #include "base/bounded_read.h"
 #include "base/nearest.h"
+#include "indoubt/v1/lesson.pb.h"
 #include "lessons/course/built_in_files.h"
 #include "lessons/course/lesson_source.h"
 
@@ -31,6 +32,8 @@ base::Result<Lesson> open_built_in(const BuiltInFile& file, const std::string& l
     auto lesson = parse_lesson(file.text, std::string(file.name));
     if (!lesson) return lesson;
     lesson->name = built_in_name(file);
+    for (const BuiltInFile& other : built_in_files())
+        if (other.name > file.name && lesson->next.empty()) lesson->next = built_in_name(other);
     const std::string path = translation_path(file.name, language);
     for (const BuiltInFile& other : built_in_files())
         if (other.name == path) return translated(std::move(lesson).value(), other.text, path, language);
@@ -49,6 +52,20 @@ base::Result<Lesson> open_file(const std::string& path, const std::string& langu
     return translated(std::move(lesson).value(), *translation, other, language);
 }
 
+// A solution only names its challenge, so a student cannot change the rules.
+base::Result<Lesson> open_solution(const Lesson& solution, const std::string& language) {
+    const TextFile& file = solution.source->file;
+    const std::string& name = solution.source->message->solution().challenge();
+    const auto files = built_in_files();
+    const auto built_in = std::ranges::find(files, name, built_in_name);
+    const auto beside = std::filesystem::path(file.name()).parent_path() / (name + std::string(lesson_suffix));
+    std::error_code ignored;
+    if (name.empty() || name.find('/') != std::string::npos || (built_in == files.end() && !std::filesystem::exists(beside, ignored)))
+        return file.invalid({{"solution"}, {"challenge"}}, msg("no challenge named \"%1\" is built in or lies beside this file", name));
+    auto challenge = built_in == files.end() ? open_file(beside, language) : open_built_in(*built_in, language);
+    return challenge ? with_solution(std::move(challenge).value(), solution) : challenge;
+}
+
 }  // namespace
 
 base::Result<Lesson> open_lesson(const std::string& name_or_path, const std::string& language) {
@@ -60,11 +77,45 @@ base::Result<Lesson> open_lesson(const std::string& name_or_path, const std::str
         names.push_back(name);
     }
     std::error_code ignored;
-    if (name_or_path.find_first_of("/.") != std::string::npos || std::filesystem::exists(name_or_path, ignored))
-        return open_file(name_or_path, language);
+    if (name_or_path.find_first_of("/.") != std::string::npos || std::filesystem::exists(name_or_path, ignored)) {
+        auto lesson = open_file(name_or_path, language);
+        return lesson && lesson->source->message->has_solution() ? open_solution(*lesson, language) : lesson;
+    }
     const std::string nearest = base::nearest(name_or_path, names);
     if (nearest.empty()) return base::not_found(msg("there is no lesson or file named \"%1\"", name_or_path));
     return base::not_found(msg("there is no lesson or file named \"%1\"; did you mean %2?", name_or_path, nearest));
+}
+
+base::Result<Lesson> blank_lesson(const events::ProtocolChoice& protocol, unsigned participants, unsigned faults,
+                                  const std::string& title) {
+    v1::Lesson lesson;
+    lesson.set_title(title);
+    v1::Scenario& scenario = *lesson.mutable_scenario();
+    scenario.set_protocol(protocol.name);
+    scenario.set_cooperative(protocol.cooperative);
+    scenario.set_faults(faults);
+    v1::Scenario::Pay& pay = *scenario.add_steps()->mutable_pay();
+    pay.set_reference("P1");
+    pay.set_currency("EUR");
+    for (unsigned i = 0; i < participants; ++i) {
+        auto& bank = *scenario.add_participants();
+        bank.set_node(std::string(1, static_cast<char>('A' + i)));
+        auto& account = *bank.add_accounts();
+        account.set_account(std::string(1, static_cast<char>('a' + i)));
+        account.set_currency("EUR");
+        account.set_balance(i == 0 ? "2000.00" : "0.00");
+        auto& leg = *pay.add_legs();
+        leg.set_kind(i == 0 ? "debit" : "credit");
+        leg.set_node(bank.node());
+        leg.set_account(account.account());
+        leg.set_amount(std::to_string(100 * (i == 0 ? participants - 1 : 1)));
+    }
+    auto& page = *lesson.add_pages();
+    page.set_id("start");
+    page.set_say(title);
+    auto blank = parse_lesson(lesson.Utf8DebugString(), "stepper");
+    if (blank) blank->pages.front().say.clear();
+    return blank;
 }
 
 // CourseTest makes sure that every built-in file opens.

@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 #include "engine/commit/machine.h"
 #include "indoubt/v1/lesson.pb.h"
+#include "lessons/course/challenge.h"
 #include "lessons/course/lesson_source.h"
 #include "lessons/course/playback.h"
 #include "verify/simulation/scenario_messages.h"
@@ -70,6 +71,37 @@ Question read_question(TextReader& reader, const FieldPath& path, const v1::Less
     return question;
 }
 
+std::vector<simulation::PlannedExpectation> read_expectations(TextReader& reader, const FieldPath& path,
+                                                              const google::protobuf::RepeatedPtrField<v1::Scenario::Expectation>& given,
+                                                              const simulation::ScenarioPlan& plan) {
+    std::vector<simulation::PlannedExpectation> expectations;
+    if (given.size() > expectations_max)
+        reader.fail(path / FieldStep{"expect", expectations_max}, msg("a page can have at most %1 expectations", expectations_max));
+    for (const auto& message : given) {
+        const auto expectation = simulation::expectation_of(plan, message);
+        if (const Text cause = expectation ? why_not_judged(message) : expectation.error().message; !cause.empty()) {
+            reader.fail(path / FieldStep{"expect", expectations.size()}, cause);
+            break;
+        }
+        expectations.push_back(*expectation);
+    }
+    return expectations;
+}
+
+Challenge read_challenge(TextReader& reader, const v1::Lesson::Challenge& given, const Lesson& lesson) {
+    const FieldPath path{{"challenge"}};
+    Challenge challenge{{}, read_expectations(reader, path, given.expect(), lesson.scenario), lesson.pages.size()};
+    if (given.expect().empty()) reader.fail(path, msg("\"%1\" is missing", "expect"));
+    for (const auto& allowance : given.allow()) {
+        const FieldPath at = path / FieldStep{"allow", challenge.allowed.size()};
+        if (std::ranges::count(restricted_moves, allowance.move(), &RestrictedMove::name) == 0)
+            reader.fail(at, msg("the move must be crash, restart, partition, heal, report, drop, duplicate, vote or order"));
+        if (!challenge.allowed.emplace(allowance.move(), allowance.times() == 0 ? lesson_moves_max : allowance.times()).second)
+            reader.fail(at, msg("the move \"%1\" is listed twice", allowance.move()));
+    }
+    return challenge;
+}
+
 Page read_page(TextReader& reader, const FieldPath& path, const v1::Lesson::Page& given, const simulation::ScenarioPlan& plan) {
     Page page;
     page.id = reader.text(path / FieldStep{"id"}, given.id(), Presence::required);
@@ -88,16 +120,7 @@ Page read_page(TextReader& reader, const FieldPath& path, const v1::Lesson::Page
         page.moves.push_back(*move);
     }
     if (given.has_question()) page.question = read_question(reader, path / FieldStep{"question"}, given.question());
-    if (given.expect_size() > expectations_max)
-        reader.fail(path / FieldStep{"expect", expectations_max}, msg("a page can have at most %1 expectations", expectations_max));
-    for (const auto& message : given.expect()) {
-        const auto expectation = simulation::expectation_of(plan, message);
-        if (const Text cause = expectation ? why_not_judged(message) : expectation.error().message; !cause.empty()) {
-            reader.fail(path / FieldStep{"expect", page.expectations.size()}, cause);
-            break;
-        }
-        page.expectations.push_back(*expectation);
-    }
+    page.expectations = read_expectations(reader, path, given.expect(), plan);
     return page;
 }
 
@@ -120,11 +143,20 @@ base::Result<Lesson> read_lesson(std::shared_ptr<const v1::Lesson> given, const 
     Lesson lesson;
     lesson.name = name;
     lesson.language = "en";
+    if (given->has_solution()) {
+        std::vector<const google::protobuf::FieldDescriptor*> fields;
+        v1::Lesson::GetReflection()->ListFields(*given, &fields);
+        if (fields.size() > 1) return file.invalid({{fields.front()->name()}}, msg("a file with a solution can have no other field"));
+        lesson.source = std::make_shared<const LessonSource>(LessonSource{file, std::move(given), false});
+        return lesson;
+    }
+    lesson.suspicion = given->suspicion();
     lesson.minutes = given->minutes();
     lesson.compare_with = given->compare_with();
     TextReader reader(file);
     lesson.title = reader.text({{"title"}}, given->title(), Presence::required);
     lesson.summary = reader.text({{"summary"}}, given->summary(), Presence::optional);
+    lesson.cites = reader.text({{"cites"}}, given->cites(), Presence::optional);
     if (const auto other = commit::find_protocol(lesson.compare_with); !other && !lesson.compare_with.empty())
         reader.fail({{"compare_with"}}, other.error().message);
     if (reader.error()) return *reader.error();
@@ -143,6 +175,8 @@ base::Result<Lesson> read_lesson(std::shared_ptr<const v1::Lesson> given, const 
         if (!ids.insert(page.id()).second) reader.fail(path / FieldStep{"id"}, msg("the page id \"%1\" is used twice", page.id()));
         if (reader.error()) return *reader.error();
     }
+    if (given->has_challenge()) lesson.challenge = read_challenge(reader, given->challenge(), lesson);
+    if (reader.error()) return *reader.error();
     lesson.source = std::make_shared<const LessonSource>(LessonSource{file, std::move(given), false});
     return lesson;
 }
@@ -174,6 +208,10 @@ void translate_page(TextReader& reader, const FieldPath& path, const v1::Lesson:
 
 Text locate(const Lesson& lesson, FieldPath path, const Text& cause) {
     if (!lesson.source) return lesson.name + ": " + cause;
+    if (lesson.challenge && lesson.source->message->has_solution()) {
+        const bool is_move = !path.empty() && path.front().field == "pages" && path.front().index >= lesson.challenge->pages;
+        path = is_move ? FieldPath{{"solution"}, {"moves", path.front().index - lesson.challenge->pages}} : FieldPath{{"solution"}};
+    }
     if (lesson.source->is_scenario && !path.empty()) path.erase(path.begin());
     if (lesson.source->is_scenario && path.empty()) return lesson.source->file.name() + ": " + cause;
     return lesson.source->file.locate(path, cause);
@@ -245,6 +283,10 @@ base::Result<Lesson> translated(Lesson lesson, std::string_view textproto, const
     reader.forbid({{"compare_with"}}, !given.compare_with().empty());
     reader.forbid({{"scenario"}}, given.has_scenario());
     reader.forbid({{"explored"}}, given.explored());
+    reader.forbid({{"suspicion"}}, given.suspicion());
+    reader.forbid({{"cites"}}, !given.cites().empty());
+    reader.forbid({{"challenge"}}, given.has_challenge());
+    reader.forbid({{"solution"}}, given.has_solution());
     reader.translate({{"title"}}, given.title(), lesson.title);
     reader.translate({{"summary"}}, given.summary(), lesson.summary);
     std::set<std::string> ids;

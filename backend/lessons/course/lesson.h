@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A lesson file (proto/indoubt/v1/lesson.proto), read and checked.
 #pragma once
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -35,24 +36,36 @@ struct Page {
     std::vector<simulation::PlannedExpectation> expectations;
 };
 
+struct Challenge {
+    std::map<std::string, std::size_t, std::less<>> allowed;  // how often each kind of move in challenge.h may be made
+    std::vector<simulation::PlannedExpectation> goal;
+    std::size_t pages = 0;  // They set it up. Any further pages are the moves of a solution.
+};
+
 struct Lesson {
     std::string name;  // "coordinator-crash"; of a file: its name without the suffix
     std::string title, summary;
     std::string language;      // of the texts: "en" or "zh_CN"
     std::string compare_with;  // a protocol; may be empty
-    unsigned minutes = 0;      // suggested time in class; 0: not given
+    std::string cites;         // may be empty
+    std::string next;          // of a built-in lesson: the name of the one that follows it; may be empty
+    bool suspicion = false;    // for its pages; see Stepper::set_suspicion()
+    std::optional<Challenge> challenge;
+    unsigned minutes = 0;  // suggested time in class; 0: not given
     simulation::ScenarioPlan scenario;
     std::vector<Page> pages;                     // at least one
     std::shared_ptr<const LessonSource> source;  // for positions in errors, and for saving
 };
 
 // Reads a lesson or a scenario. A scenario becomes a lesson that plays it to its end. Errors start with "NAME:LINE:COLUMN: ".
-// The text may be in any encoding that payment files may have.
+// A solution has no pages until open_lesson() has found its challenge. The text may be in any encoding that payment files may have.
 base::Result<Lesson> parse_lesson(std::string_view textproto, const std::string& file_name);
 // The lesson with the texts of a translation file.
 base::Result<Lesson> translated(Lesson lesson, std::string_view textproto, const std::string& file_name, const std::string& language);
 // A lesson of the built-in course, or else a lesson or scenario file. Its translation is used if there is one.
 base::Result<Lesson> open_lesson(const std::string& name_or_path, const std::string& language = "en");
+// A lesson without moves of its own, in which the first of `participants` banks pays the others.
+base::Result<Lesson> blank_lesson(const events::ProtocolChoice& protocol, unsigned participants, unsigned faults, const std::string& title);
 // The built-in course, in teaching order.
 std::vector<Lesson> course(const std::string& language = "en");
 

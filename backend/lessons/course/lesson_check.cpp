@@ -3,7 +3,8 @@
 
 #include <algorithm>
 
-#include "indoubt/v1/scenario.pb.h"
+#include "indoubt/v1/lesson.pb.h"
+#include "lessons/course/challenge.h"
 #include "lessons/course/lesson_source.h"
 #include "lessons/course/player.h"
 #include "verify/simulation/seed.h"
@@ -51,17 +52,21 @@ base::Result<LessonCheck> check_lesson(const Lesson& lesson) {
                 check.failures.push_back(locate(lesson, {{"pages", i}, {"expect", k}}, cause));
             }
     }
+    check.graded = lesson.source && lesson.source->message->has_solution();
+    if (check.graded)
+        for (const Text& failure : grade(*player)) check.failures.push_back(locate(lesson, {}, failure));
     for (const auto& invariant : stepper.invariants()) {
         if (invariant.holds) continue;
         check.violated.push_back(invariant.name);
-        if (expects_violation(lesson, invariant.name)) continue;
+        if (check.graded || expects_violation(lesson, invariant.name)) continue;
         std::size_t page = lesson.pages.size() - 1;
         for (std::size_t i = 0; i < page_of_event.size(); ++i)
             if (stepper.trace()[i].ref() == invariant.event) page = page_of_event[i];
         check.failures.push_back(locate(lesson, {{"pages", page}}, msg("unexpected violation of %1: %2", invariant.name, invariant.why)));
     }
     for (const std::string& fault : stepper.unfired_faults())
-        check.failures.push_back(locate(lesson, path_of_fault(lesson, fault), msg("the fault \"%1\" never fired", fault)));
+        if (!lesson.challenge)
+            check.failures.push_back(locate(lesson, path_of_fault(lesson, fault), msg("the fault \"%1\" never fired", fault)));
     check.trace_hash = simulation::trace_hash(stepper.trace());
     return check;
 }

@@ -17,8 +17,10 @@ struct CheckedPage {
 struct LessonCheck {
     std::vector<CheckedPage> pages;
     std::vector<std::string> violated;  // the names of the invariants that do not hold at the end, expected or not
-    // Failed expectations, unexpected violations and faults that never fired, as "NAME:LINE:COLUMN: cause". Empty: the lesson passes.
+    // Failed expectations, unexpected violations, faults that never fired and the grade of a solution, as "NAME:LINE:COLUMN: cause". Empty:
+    // the lesson passes.
     std::vector<Text> failures;
+    bool graded = false;  // The lesson is a solution.
     std::uint64_t trace_hash = 0;
 };
 

@@ -31,6 +31,9 @@ Text why_not_judged(const v1::Scenario_Expectation& given);
 // The name of a file without its folder and its suffix.
 std::string lesson_name(const std::string& path);
 
+// Appends a page to the challenge for each move of the solution.
+base::Result<Lesson> with_solution(Lesson challenge, const Lesson& solution);
+
 // The lesson that plays a scenario file to its end.
 base::Result<Lesson> lesson_of_scenario(const v1::Scenario& scenario, const TextFile& file, const std::string& name);
 

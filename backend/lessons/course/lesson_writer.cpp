@@ -104,6 +104,8 @@ std::string write_lesson(const Lesson& lesson, std::span<const std::size_t> page
     v1::Lesson out;
     out.set_title(lesson.title);
     out.set_summary(lesson.summary);
+    out.set_cites(lesson.cites);
+    out.set_suspicion(lesson.suspicion);
     out.set_minutes(lesson.minutes);
     out.set_compare_with(lesson.compare_with);
     out.set_explored(!lesson.scenario.moves.empty() && !lesson.scenario.stepwise);

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "lessons/course/playback.h"
 
+#include <algorithm>
 #include <optional>
 
 #include "lessons/course/lesson.h"
+#include "verify/checks/invariant_names.h"
 #include "view/filter/event_filter.h"
 
 namespace indoubt::lessons {
@@ -27,6 +29,15 @@ std::vector<PlannedMove> moves_of(const Stepper& stepper) {
     return moves;
 }
 
+base::Result<Stepper> replayed(const simulation::ScenarioPlan& plan, const std::vector<PlannedMove>& moves) {
+    auto stepper = Stepper::start(plan);
+    if (!stepper) return stepper;
+    stepper->set_suspicion(true);
+    for (const PlannedMove& move : moves)
+        if (const auto made = stepper->apply(move); !made) return made.error();
+    return stepper;
+}
+
 bool is_quiet(const Stepper& stepper) {
     const auto next = stepper.default_move();
     return !next || next->kind == PlannedMove::Kind::timer || next->kind == PlannedMove::Kind::step;
@@ -39,6 +50,14 @@ bool all_branches_finished(const simulation::Situation& situation) {
             if (!node.accounts.empty() && payment.progress != none && payment.progress != committed && payment.progress != aborted)
                 return false;
     return true;
+}
+
+std::vector<Text> violations_to_show(const Stepper& stepper) {
+    const bool timed_out = std::ranges::count(moves_of(stepper), PlannedMove::Kind::timer, &PlannedMove::kind) > 0;
+    std::vector<Text> titles;
+    for (const checks::CheckResult& result : stepper.invariants())
+        if (!result.holds && !(timed_out && result.name == "Abort validity")) titles.push_back(checks::invariant_title(result.name));
+    return titles;
 }
 
 bool play_pending(Stepper& stepper) { return !is_quiet(stepper) && make_move(stepper, stepper.default_move()); }

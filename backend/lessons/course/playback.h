@@ -14,11 +14,17 @@ inline constexpr std::string_view until_quiet = "quiet", until_end = "end";
 
 std::vector<simulation::PlannedMove> moves_of(const simulation::Stepper& stepper);
 
-// No vote, sync, delivery or true failure report is pending. Only timers and the scenario's later steps are left.
+// A new run with these moves, whose default moves include suspicion.
+base::Result<simulation::Stepper> replayed(const simulation::ScenarioPlan& plan, const std::vector<simulation::PlannedMove>& moves);
+
+// No vote, sync, delivery or failure report is pending. Only timers and the scenario's later steps are left.
 bool is_quiet(const simulation::Stepper& stepper);
 // No participant is in the middle of a payment. Until then, one bank may have posted its leg and another not, so that the total of all
 // accounts differs for a good reason.
 bool all_branches_finished(const simulation::Situation& situation);
+// The violated invariants, as screens name them. The checker of abort validity wants the deciding node's own timeout, but for a class any
+// timeout justifies an abort, so that violation is left out after one.
+std::vector<Text> violations_to_show(const simulation::Stepper& stepper);
 // Makes one pending move. False: the run is quiet.
 bool play_pending(simulation::Stepper& stepper);
 void play_until_quiet(simulation::Stepper& stepper);

@@ -2,7 +2,9 @@
 #include "lessons/course/player.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "lessons/course/challenge.h"
 #include "lessons/course/lesson_source.h"
 #include "lessons/course/lesson_writer.h"
 #include "lessons/course/playback.h"
@@ -16,7 +18,9 @@ base::Result<Player> Player::start(Lesson lesson) {
     auto stepper = simulation::Stepper::start(lesson.scenario);
     if (!stepper) return base::Error{stepper.error().code, locate(lesson, {{"scenario"}}, stepper.error().message)};
     Player player(std::move(lesson), std::move(stepper).value());
+    player.m_stepper.set_suspicion(player.m_lesson.suspicion);
     if (const auto played = player.rehearse(); !played) return played.error();
+    player.m_stepper.set_suspicion(true);
     player.go_to(0);
     return player;
 }
@@ -103,31 +107,69 @@ bool Player::next() {
         m_pages[m_page].revealed = true;
         return true;
     }
-    const std::size_t target = shared_moves() < m_pages[m_page].end ? m_page : m_page + 1;
-    if (target == m_pages.size()) return false;
-    go_to(target);
-    return true;
+    if (const auto page = next_page()) {
+        show_page(*page);
+        return true;
+    }
+    return has_next() && step();
+}
+
+// None: the lesson is over, or the run departs from it before the end of that page.
+std::optional<std::size_t> Player::next_page() const {
+    const std::size_t page = shared_moves() < m_pages[m_page].end ? m_page : m_page + 1;
+    const auto common = static_cast<std::size_t>(std::ranges::mismatch(run(), m_script).in1 - run().begin());
+    if (page == m_pages.size() || !follows_lesson() || m_pages[page].end > common) return {};
+    return page;
+}
+
+bool Player::has_next() const {
+    if (question_open() || next_page() || m_stepper.history().size() < run().size()) return true;
+    const bool is_blank = m_script.empty() && m_pages.size() == 1;
+    return (has_own_moves() || is_blank) && m_stepper.default_move();
 }
 
 bool Player::back() {
-    const bool on_page = at_page();
-    if (m_page == 0 && follows_lesson() && m_stepper.history().size() <= m_pages[0].end) return false;
-    go_to(on_page ? m_page - 1 : m_page);
+    if (!follows_lesson()) {
+        seek(m_stepper.history().size() - 1);
+        return true;
+    }
+    if (m_page == 0 && m_stepper.history().size() <= m_pages[0].end) return false;
+    show_page(at_page() ? m_page - 1 : m_page);
     return true;
 }
 
 void Player::go_to(std::size_t page) {
-    m_page = std::min(page, m_pages.size() - 1);
-    m_undoing = false;
-    const std::size_t end = m_pages[m_page].end, kept = std::min(end, shared_moves());
-    if (kept < m_stepper.history().size()) m_stepper.rewind(kept);
-    for (std::size_t i = kept; i < end; ++i) {
-        const bool made = m_stepper.apply(m_script[i]).ok();
-        INDOUBT_CHECK(made, "the same moves give the same run");
+    if (has_own_moves()) {
+        m_before_undo = std::exchange(m_own, {});
+        m_stepper.rewind(shared_moves());
     }
+    show_page(std::min(page, m_pages.size() - 1));
+}
+
+void Player::show_page(std::size_t page) {
+    m_page = page;
+    show_moves(m_pages[m_page].end);
     // The questions ahead are asked again.
     for (std::size_t i = m_page + 1; i < m_pages.size(); ++i) m_pages[i] = {m_pages[i].end, false, {}};
 }
+
+void Player::show_moves(std::size_t moves) {
+    m_undoing = false;
+    m_stepper.rewind(moves);
+    for (std::size_t i = m_stepper.history().size(); i < moves; ++i) {
+        const bool made = m_stepper.apply(run()[i]).ok();
+        INDOUBT_CHECK(made, "the same moves give the same run");
+    }
+}
+
+void Player::seek(std::size_t moves) {
+    show_moves(std::min(moves, run().size()));
+    follow_moves();
+}
+
+std::size_t Player::fixed_moves() const { return m_lesson.challenge ? m_pages[m_lesson.challenge->pages - 1].end : 0; }
+
+void Player::end_run_here() { m_own = follows_lesson() ? std::vector<simulation::PlannedMove>() : moves_of(m_stepper); }
 
 void Player::answer(std::size_t choice) {
     const auto& question = m_lesson.pages[m_page].question;
@@ -138,24 +180,30 @@ void Player::answer(std::size_t choice) {
 
 bool Player::step() {
     const std::size_t made = m_stepper.history().size();
-    const auto move = follows_lesson() && made < m_script.size() ? m_script[made] : m_stepper.default_move();
+    const auto move = made < run().size() ? run()[made] : m_stepper.default_move();
     return move && apply(*move).ok();
 }
 
 base::Result<> Player::apply(const simulation::PlannedMove& move) {
     // With the page for its start, a saved run has one page more than it has moves.
     if (m_stepper.history().size() + 1 >= lesson_moves_max) return base::failed_precondition(move_limit_text());
+    const std::size_t at = m_stepper.history().size();
+    const bool departs = at >= run().size() || run()[at] != move;
+    if (departs && at < fixed_moves()) return base::failed_precondition(msg("the challenge begins on its last page"));
     if (auto made = m_stepper.apply(move); !made) return made;
+    if (departs && at < m_own.size()) m_before_undo = m_own;
+    if (departs) end_run_here();
     m_undoing = false;
     follow_moves();
     return base::Ok{};
 }
 
 bool Player::undo() {
-    if (m_stepper.history().empty()) return false;
-    if (!m_undoing) m_before_undo = moves_of(m_stepper);
+    if (m_stepper.history().size() <= fixed_moves()) return false;
+    if (!m_undoing) m_before_undo = has_own_moves() ? m_own : moves_of(m_stepper);
     m_undoing = true;
     m_stepper.rewind(m_stepper.history().size() - 1);
+    end_run_here();
     follow_moves();
     return true;
 }
@@ -163,6 +211,7 @@ bool Player::undo() {
 const std::vector<simulation::PlannedMove>& Player::moves_before_undo() const { return m_before_undo; }
 
 std::string Player::lesson_text() const {
+    if (m_lesson.challenge) return solution_text(*this);
     std::vector<std::size_t> page_ends;
     if (shared_moves() >= m_pages[m_page].end)
         for (std::size_t i = 0; i <= m_page; ++i) page_ends.push_back(m_pages[i].end);

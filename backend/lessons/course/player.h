@@ -27,21 +27,29 @@ class Player {
     bool question_open() const;
     std::optional<std::size_t> chosen_answer() const;
 
-    // One key runs a whole lesson: next() reveals an open question's answer, else goes to the next page. False: there is nothing further.
+    // One key runs a whole lesson: next() reveals an open question's answer, else goes to the next page. Where the run has left the
+    // lesson, next() and back() go one move along that run instead, and lose none of it. False: there is nothing further.
     bool next();
     bool back();
+    bool has_next() const;
     void go_to(std::size_t page);  // also returns to the lesson after moves of one's own
     void answer(std::size_t choice);
 
-    // The lesson's next move while follows_lesson(), else the default move. False: the run is over.
+    // The next move of run(), else the default move. False: the run is over.
     bool step();
     base::Result<> apply(const simulation::PlannedMove& move);
     bool undo();
+    // The whole run, including the moves that lie ahead: the lesson's, or those of one's own once there are any.
+    const std::vector<simulation::PlannedMove>& run() const { return m_own.empty() ? m_script : m_own; }
+    bool has_own_moves() const { return !m_own.empty(); }
+    void seek(std::size_t moves);  // shows the state after this many moves of run()
+    // The moves that set up a challenge. They cannot be undone or replaced.
+    std::size_t fixed_moves() const;
     // The moves as they were before the latest series of undos, for a comparison. Empty: nothing was undone.
     const std::vector<simulation::PlannedMove>& moves_before_undo() const;
 
     // The run so far as a lesson file: the pages that were passed, and further pages for the moves after them. It passes
-    // check_lesson: faults that have not fired are left out, and violated invariants are expected.
+    // check_lesson: faults that have not fired are left out, and violated invariants are expected. A challenge gives a solution file.
     std::string lesson_text() const;
 
   private:
@@ -56,10 +64,15 @@ class Player {
     base::Result<> rehearse();
     std::size_t shared_moves() const;
     void follow_moves();
+    std::optional<std::size_t> next_page() const;
+    void show_page(std::size_t page);
+    void show_moves(std::size_t moves);
+    void end_run_here();
 
     Lesson m_lesson;
     simulation::Stepper m_stepper;
     std::vector<simulation::PlannedMove> m_script;  // the lesson's own moves, default moves included
+    std::vector<simulation::PlannedMove> m_own;     // from the start; empty unless it departs from m_script
     std::vector<PageState> m_pages;
     std::size_t m_page = 0;
     std::vector<simulation::PlannedMove> m_before_undo;

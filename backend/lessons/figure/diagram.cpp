@@ -7,10 +7,11 @@
 #include <optional>
 #include <set>
 #include <span>
-#include <tuple>
 #include <utility>
 
+#include "engine/commit/etcd/store.h"
 #include "events/notes.h"
+#include "lessons/figure/folding.h"
 
 namespace indoubt::lessons {
 
@@ -25,13 +26,20 @@ using simulation::Progress;
 using MoveKind = simulation::PlannedMove::Kind;
 
 // Distances along the order axis.
-constexpr double flight = 1.7, next_arrival = 0.45, next_mark = 0.9;
+constexpr double flight = 1.7, next_arrival = 0.45, next_mark = 0.9, overtaken = 0.25;
 
 Ink outcome_ink(events::Outcome outcome) {
     return outcome == events::Outcome::commit ? Ink::commit : outcome == events::Outcome::abort ? Ink::abort : Ink::text;
 }
 
+bool is_etcd_rejection(const events::Message& message) {
+    const auto reply = commit::etcd::reply_in(message);
+    return reply && reply->operation == commit::etcd::Operation::append && reply->head && reply->head->closed &&
+           reply->head->batch < reply->batch;
+}
+
 Ink message_ink(const events::Message& message) {
+    if (events::is_etcd(message.kind)) return is_etcd_rejection(message) ? Ink::blocked : Ink::text;
     if (message.kind == MessageKind::commit || message.knowledge == events::Knowledge::committed) return Ink::commit;
     const bool aborts = message.kind == MessageKind::abort || message.knowledge == events::Knowledge::aborted;
     return aborts || message.kind == MessageKind::vote_no ? Ink::abort : Ink::text;
@@ -39,19 +47,34 @@ Ink message_ink(const events::Message& message) {
 
 Text message_name(const events::Message& message) {
     Text name = base::verbatim(events::word(message.kind));
+    if (is_etcd_rejection(message)) return msg("%1: %2", name, msg("rejected"));
+    if (message.kind == MessageKind::raft_request_vote && message.agreement->granted) return msg("pre-vote request");
+    if (message.kind == MessageKind::raft_vote && message.agreement->attempt == 1) return msg("pre-vote");
     if (message.presumed && message.kind != MessageKind::ack) return msg("presumed %1", name);
     const bool tells_state = message.kind == MessageKind::peer_answer || message.kind == MessageKind::state_report;
     return tells_state ? msg("%1: %2", name, base::term(events::word(message.knowledge))) : name;
 }
 
+std::vector<NodeSituation> lanes_of(const simulation::Stepper& stepper, std::vector<base::NodeId> side) {
+    for (const simulation::MoveRecord& record : stepper.history())
+        if (record.offered.move.kind == MoveKind::partition) side = record.offered.move.side;
+    std::vector<NodeSituation> lanes = stepper.situation().nodes;
+    const bool first_inside = std::ranges::count(side, lanes.front().node) > 0;
+    std::ranges::stable_partition(lanes,
+                                  [&](const NodeSituation& lane) { return (std::ranges::count(side, lane.node) > 0) == first_inside; });
+    return lanes;
+}
+
 // Reads the trace once, move by move.
 class DiagramBuilder {
   public:
-    DiagramBuilder(const simulation::Stepper& stepper, std::size_t current_from, bool hide_answer)
+    DiagramBuilder(const simulation::Stepper& stepper, const FigureOptions& options)
         : m_stepper(stepper),
-          m_nodes(stepper.situation().nodes),
-          m_current_from(current_from),
-          m_hide(hide_answer),
+          m_nodes(lanes_of(stepper, options.coming_partition)),
+          m_folding(fold_repetitions(stepper, !options.overview)),
+          m_current_from(options.current_from),
+          m_hide(options.hide_answer),
+          m_overview(options.overview),
           m_lanes(m_nodes.size()) {}
 
     Diagram build() {
@@ -72,46 +95,40 @@ class DiagramBuilder {
         std::size_t end = history.size();
         while (end > 1 && end - 1 > m_current_from && only_writes_lazily(history[end - 1])) --end;
         for (std::size_t i = 0; i < history.size(); ++i) {
-            m_recency = i + 1 == end ? Recency::last_move : i >= m_current_from ? Recency::current : Recency::earlier;
+            m_recency = i + 1 == end && !m_overview ? Recency::last_move : i >= m_current_from ? Recency::current : Recency::earlier;
             if (i == m_current_from) m_diagram.current_begin = m_diagram.length;
+            m_moves = i + 1;
+            m_folded = m_folding.moves.contains(i) && m_recency != Recency::last_move;
             read_move(history[i]);
         }
         if (m_current_from >= history.size()) m_diagram.current_begin = m_diagram.length;
         add_undelivered();
+        m_diagram.lanes = m_nodes;
+        m_diagram.folded_moves = m_folding.moves.size();
         return std::move(m_diagram);
     }
 
   private:
-    enum Track : std::uint8_t { state_track, wait_track, partition_track };
+    enum Track : std::uint8_t { state_track, wait_track, stall_track, partition_track };
     struct Lane {
-        double at = 0;       // of its latest event
+        double at = 0;  // of its latest event
+        double down_since = 0;
         double lost_at = 0;  // where the latest message to it was lost
-        std::array<std::optional<std::size_t>, 3> open_bands;
-        std::string lazy_record;  // the latest record that was not forced
+        std::array<std::optional<std::size_t>, 4> open_bands;
+        std::optional<DiagramMark> writing;  // a forced write that has begun and is not drawn yet
+        std::string lazy_record;             // the latest record that was not forced
     };
     struct Sent {
         std::size_t event = 0;
         double at = 0;
         Recency recency = Recency::earlier;
-        bool heartbeat = false, received = false, dropped = false;
+        bool received = false, dropped = false;
+        std::optional<Barrier> barrier = {};
     };
 
     bool only_writes_lazily(const simulation::MoveRecord& record) const {
         const auto made = std::span(m_stepper.trace()).subspan(record.first_event, record.end_event - record.first_event);
         return record.offered.move.kind == MoveKind::sync && std::ranges::count(made, EventKind::durable, &Event::kind) == 0;
-    }
-
-    // Messages with the same key are drawn alike.
-    using MessageKey = std::tuple<base::NodeId, base::NodeId, base::Xid, std::string>;
-    static MessageKey key_of(const Event& send) {
-        return {send.message()->from, send.message()->to, send.xid, message_name(*send.message()).english()};
-    }
-
-    bool says_nothing_new(const simulation::MoveRecord& record) const {
-        const auto made = std::span(m_stepper.trace()).subspan(record.first_event, record.end_event - record.first_event);
-        return std::ranges::all_of(made, [&](const Event& event) {
-            return event.message() && (event.kind != EventKind::send || m_last_arrival.contains(key_of(event)));
-        });
     }
 
     std::size_t lane_of(base::NodeId node) const {
@@ -130,8 +147,18 @@ class DiagramBuilder {
         return m_latest;
     }
 
+    // The position of something that this move draws, if the causes alone would put it at `earliest`.
+    double in_order(double earliest) {
+        const double at =
+            earliest < m_earlier_moves_end - 0.001 ? m_earlier_moves_end + overtaken : std::max(earliest, m_earlier_moves_end);
+        m_drawn_end = std::max(m_drawn_end, at);
+        return at;
+    }
+
     void mark(std::size_t lane, double gap, Symbol symbol, Ink ink, Text label) {
-        m_diagram.marks.push_back({lane, move_to(lane, m_lanes[lane].at + gap), symbol, ink, std::move(label), m_recency});
+        m_diagram.marks.push_back(
+            {lane, move_to(lane, in_order(m_lanes[lane].at + gap)), symbol, ink, std::move(label), m_recency, m_moves});
+        if (ink == Ink::fault && !m_diagram.first_failure) m_diagram.first_failure = m_latest;
     }
 
     // An external event has no cause in the figure, so it is placed to the right of all earlier events.
@@ -145,9 +172,9 @@ class DiagramBuilder {
         const simulation::PlannedMove& move = record.offered.move;
         const std::size_t lane = lane_of(move.node);
         m_synced = false;
-        m_says_nothing_new = says_nothing_new(record);
+        m_earlier_moves_end = m_drawn_end;
         m_latest = m_lanes[lane].at;
-        m_in_heartbeat = move.kind == MoveKind::timer && move.timer == commit::TimerKind::heartbeat;
+        if (!m_folded && move.kind == MoveKind::timer) show_stalled_writes();
         if (Sent* sent = move.kind == MoveKind::drop ? find_sent(record.offered.sent) : nullptr) drop(*sent);
         if (move.kind == MoveKind::report) {
             const std::string other = move.other.name();
@@ -155,12 +182,47 @@ class DiagramBuilder {
                          record.offered.mistaken ? msg("wrongly suspects %1", other) : msg("learns that %1 is down", other));
         }
         if (move.kind == MoveKind::partition || move.kind == MoveKind::heal) {
-            const double at = m_diagram.length + next_arrival;
+            const double at = in_order(m_diagram.length + next_arrival);
+            if (!m_diagram.first_failure) m_diagram.first_failure = at;
             for (std::size_t i = 0; i < m_lanes.size(); ++i) move_to(i, at);
         }
         read_events(record.first_event, record.end_event);
         if (m_recency == Recency::last_move) label_last_move(record.offered);
         read_states(record.nodes);
+        follow_barriers(record.nodes);
+    }
+
+    // A disk stalls if a node times out before a forced write has finished.
+    void show_stalled_writes() {
+        for (std::size_t i = 0; i < m_lanes.size(); ++i) {
+            Lane& lane = m_lanes[i];
+            if (!lane.writing) continue;
+            if (lane.writing->symbol != Symbol::none) m_diagram.marks.push_back(*lane.writing);
+            if (!lane.open_bands[stall_track]) {
+                lane.open_bands[stall_track] = m_diagram.bands.size();
+                m_diagram.bands.push_back({i, lane.writing->at, 0, BandStyle::stalled, msg("waiting for the disk")});
+            }
+            lane.writing.reset();
+        }
+    }
+
+    void follow_barriers(const std::vector<NodeSituation>& nodes) {
+        std::erase_if(m_in_transit, [](const Sent* sent) { return sent->received || sent->dropped; });
+        for (Sent* sent : m_in_transit) {
+            const events::Message& message = *m_stepper.trace()[sent->event].message();
+            const bool separated =
+                std::ranges::count(std::ranges::find(nodes, message.from, &NodeSituation::node)->unreachable, message.to) > 0;
+            if (!separated && sent->barrier && !sent->barrier->lifted)
+                sent->barrier->lifted = std::max(m_drawn_end, sent->barrier->reached);
+            if (!separated || (sent->barrier && !sent->barrier->lifted)) continue;
+            const std::size_t from = lane_of(message.from);
+            const bool downwards = from < lane_of(message.to);
+            std::size_t lane = downwards ? from : from - 1;
+            while (!m_lanes[lane].open_bands[partition_track]) lane = downwards ? lane + 1 : lane - 1;
+            sent->barrier = Barrier{
+                lane, std::max(sent->at + flight / 2, m_diagram.bands[*m_lanes[lane].open_bands[partition_track]].begin + overtaken)};
+            if (!m_folding.sends.contains(sent->event)) m_diagram.length = std::max(m_diagram.length, sent->barrier->reached);
+        }
     }
 
     // A move that would leave no trace in the picture is still shown while it is the last one.
@@ -210,26 +272,17 @@ class DiagramBuilder {
     Sent* find_sent(int event) { return event < 0 ? nullptr : find_sent(m_stepper.trace()[static_cast<std::size_t>(event)].ref()); }
 
     void read_message(const Event& event, std::size_t index) {
-        const events::Message& message = *event.message();
         const std::size_t lane = lane_of(event.node);
         if (event.kind == EventKind::send) {
-            const events::Agreement* says = message.agreement.get();
-            const bool heartbeat = says && ((message.kind == MessageKind::raft_append && says->entries.empty()) ||
-                                            (message.kind == MessageKind::raft_append_reply && (m_in_heartbeat || says->attempt == 1)));
-            m_sent[event.ref()] = {index, m_lanes[lane].at, m_recency, heartbeat};
-            m_last_arrival.try_emplace(key_of(event), 0);
+            if (!m_folding.sends.contains(index)) move_to(lane, in_order(m_lanes[lane].at));
+            m_in_transit.push_back(&(m_sent[event.ref()] = {index, m_lanes[lane].at, m_recency}));
             return;
         }
         Sent* sent = event.causes.empty() ? nullptr : find_sent(event.causes.front());
         if (!sent) return;
         if (event.kind == EventKind::drop) drop(*sent);
         if (event.kind != EventKind::receive) return;
-        m_in_heartbeat = sent->heartbeat;
-        // Retries queue up behind a partition. Of those that were under way together, only the first is drawn, unless a later one matters.
-        const bool follows_twin = std::exchange(m_last_arrival[key_of(m_stepper.trace()[sent->event])], index) > sent->event;
-        const bool left_out = follows_twin && m_says_nothing_new && !sent->received && m_recency == Recency::earlier;
-        if (!left_out && add_arrow(*sent, sent->received ? Fate::duplicate : Fate::delivered, m_recency))
-            move_to(lane, m_diagram.arrows.back().arrives);
+        if (add_arrow(*sent, sent->received ? Fate::duplicate : Fate::delivered, m_recency)) move_to(lane, m_diagram.arrows.back().arrives);
         sent->received = true;
     }
 
@@ -242,9 +295,9 @@ class DiagramBuilder {
         const Event& send = m_stepper.trace()[sent.event];
         const events::Message& message = *send.message();
         const std::size_t from = lane_of(message.from), to = lane_of(message.to);
-        if (from == to || (sent.heartbeat && recency != Recency::last_move)) return false;
+        if (from == to || m_folding.sends.contains(sent.event)) return false;
         Ink ink = message_ink(message);
-        Text name = sent.heartbeat ? msg("heartbeat") : message_name(message);
+        Text name = m_folding.heartbeats.contains(sent.event) ? msg("heartbeat") : message_name(message);
         if (ink != Ink::text && !sent.received && fate != Fate::delivered && hides_decisions_of(from)) {
             name = base::verbatim("?");
             ink = Ink::text;
@@ -252,9 +305,14 @@ class DiagramBuilder {
         name = of_payment(send.xid, name);
         if (fate == Fate::lost) name = msg("%1 lost", name);
         if (fate == Fate::duplicate || (fate == Fate::pending && sent.received)) name = msg("%1 (duplicate)", name);
-        const double arrives = std::max(sent.at + flight, fate == Fate::lost ? 0 : m_lanes[to].at + next_arrival);
+        double arrives = std::max(sent.at + flight, m_lanes[to].at + next_arrival);
+        if (fate == Fate::lost) arrives = std::max(sent.at + flight, m_lanes[to].down_since + next_arrival);
+        std::optional<Barrier> barrier = sent.barrier;
+        if (barrier && fate == Fate::pending) barrier->lifted.reset();  // It is drawn where it waits until it is delivered.
+        if (barrier) arrives = barrier->lifted ? std::max(arrives, *barrier->lifted + flight / 2) : barrier->reached;
+        if (fate == Fate::delivered || fate == Fate::duplicate) arrives = in_order(arrives);
         if (fate == Fate::lost) m_lanes[to].lost_at = std::max(m_lanes[to].lost_at, arrives);
-        m_diagram.arrows.push_back({from, to, sent.at, arrives, fate, ink, std::move(name), recency});
+        m_diagram.arrows.push_back({from, to, sent.at, arrives, fate, ink, std::move(name), recency, sent.event, m_moves, barrier});
         return true;
     }
 
@@ -278,12 +336,22 @@ class DiagramBuilder {
         const Ink ink = decision ? outcome_ink(record.outcome) : Ink::text;
         if (event.kind == EventKind::durable) {
             mark(lane, std::exchange(m_synced, true) ? 0 : next_mark, Symbol::forced_write, ink, msg("logs %1", name));
-        } else if (event.kind == EventKind::append && event.durable && !m_on_disk.contains(event.ref())) {
-            mark(lane, next_mark, Symbol::unfinished_write, ink, msg("writing %1", name));
+            end_stall(lane);
+        } else if (event.kind == EventKind::append && event.durable) {
+            const bool finishes = m_on_disk.contains(event.ref());
+            if (!finishes) mark(lane, next_mark, Symbol::unfinished_write, ink, msg("writing %1", name));
+            const Symbol symbol = finishes ? Symbol::unfinished_write : Symbol::none;
+            m_lanes[lane].writing = {
+                lane, std::max(m_lanes[lane].at, m_earlier_moves_end), symbol, ink, msg("writing %1", name), m_recency, m_moves};
         } else if (event.kind == EventKind::append && !event.durable) {
             m_lanes[lane].lazy_record = events::word(record);
             if (decision) mark(lane, next_arrival, Symbol::lazy_write, ink, msg("%1, not forced", name));
         }
+    }
+
+    void end_stall(std::size_t lane) {
+        m_lanes[lane].writing.reset();
+        set_band(lane, stall_track, {}, {});
     }
 
     void read_note(const Event& event, const events::Note& note) {
@@ -306,10 +374,12 @@ class DiagramBuilder {
                 m_diagram.marks.back().recency = std::max(m_recency, Recency::current);
                 return;
             case EventKind::timer:
-                if (m_in_heartbeat && m_recency != Recency::last_move) return;
+                if (m_folded) return;
                 return outside_mark(lane, Symbol::timeout, Ink::text, about(msg("%1 timeout", note.text)));
             case EventKind::crash:
                 outside_mark(lane, Symbol::crash, Ink::fault, msg("crashes"));
+                m_lanes[lane].down_since = m_latest;
+                end_stall(lane);
                 set_band(lane, wait_track, {}, {});
                 return set_band(lane, state_track, BandStyle::down, msg("down"));
             case EventKind::restart:
@@ -317,11 +387,13 @@ class DiagramBuilder {
                 outside_mark(lane, Symbol::restart, Ink::text, msg("restarts"));
                 return set_band(lane, state_track, {}, {});
             case EventKind::suspend:
-                return outside_mark(lane, Symbol::warning, Ink::fault, msg("suspended"));
+                outside_mark(lane, Symbol::warning, Ink::fault, msg("pauses"));
+                return set_band(lane, stall_track, BandStyle::stalled, msg("paused"));
             case EventKind::resume:
-                return outside_mark(lane, Symbol::restart, Ink::text, msg("resumes"));
+                outside_mark(lane, Symbol::restart, Ink::text, msg("resumes"));
+                return set_band(lane, stall_track, {}, {});
             case EventKind::elect:
-                if (note.outcome == events::Outcome::commit) return;
+                if (note.outcome == events::Outcome::commit || m_folded) return;
                 return mark(lane, next_mark, Symbol::decision, Ink::text,
                             note.outcome == events::Outcome::abort ? msg("steps down") : msg("takes the lead"));
             case EventKind::order:
@@ -355,8 +427,8 @@ class DiagramBuilder {
 
     void read_states(const std::vector<NodeSituation>& nodes) {
         for (std::size_t lane = 0; lane < nodes.size(); ++lane) {
-            const NodeSituation& node = nodes[lane];
-            const bool cut = lane + 1 < nodes.size() && std::ranges::count(node.unreachable, nodes[lane + 1].node) > 0;
+            const NodeSituation& node = *std::ranges::find(nodes, m_nodes[lane].node, &NodeSituation::node);
+            const bool cut = lane + 1 < nodes.size() && std::ranges::count(node.unreachable, m_nodes[lane + 1].node) > 0;
             set_band(lane, partition_track, cut ? std::optional(BandStyle::partition) : std::nullopt, msg("partition"));
             if (node.up && node.role == NodeSituation::Role::participant) read_payments(lane, node);
         }
@@ -368,8 +440,7 @@ class DiagramBuilder {
         for (const simulation::PaymentAtNode& payment : node.payments) {
             const auto named = [&](const Text& text) { return m_references.size() < 2 ? text : msg("%1 (%2)", text, payment.reference); };
             if (payment.progress == Progress::waiting_for_lock) waiting.push_back(named(simulation::progress_text(payment.progress)));
-            const bool undecided = payment.progress >= Progress::prepared && payment.progress <= Progress::pre_aborted;
-            if (!undecided || payment.heuristic != events::Heuristic::none) continue;
+            if (!simulation::is_in_doubt(payment.progress) || payment.heuristic != events::Heuristic::none) continue;
             const bool blocked = payment.blocked && !m_hide;
             in_doubt.push_back(named(blocked ? msg("blocked") : msg("in doubt")));
             if (style != BandStyle::blocked) style = blocked ? BandStyle::blocked : BandStyle::in_doubt;
@@ -384,21 +455,24 @@ class DiagramBuilder {
     }
 
     const simulation::Stepper& m_stepper;
-    const std::vector<NodeSituation>& m_nodes;
+    const std::vector<NodeSituation> m_nodes;
+    const Folding m_folding;
     std::size_t m_current_from;
-    bool m_hide;
+    bool m_hide, m_overview;
     Diagram m_diagram;
     std::vector<Lane> m_lanes;
     std::map<events::EventRef, Sent> m_sent;
     std::set<events::EventRef> m_on_disk;  // the appends that became durable
     std::map<base::Xid, std::string> m_references;
-    std::map<MessageKey, std::size_t> m_last_arrival;  // of each message sent so far: an index into the trace, or 0 if none has arrived
+    std::vector<Sent*> m_in_transit;
+    double m_drawn_end = 0;  // the position of the latest mark, send or arrival
     // Of the move that is being read:
-    bool m_says_nothing_new = false;  // it only receives, and sends what was sent before
+    std::size_t m_moves = 0;
+    bool m_folded = false;
+    double m_earlier_moves_end = 0;
     Recency m_recency = Recency::earlier;
-    double m_latest = 0;          // the position of its latest event
-    bool m_synced = false;        // it has a forced write already; the records of one sync share a symbol
-    bool m_in_heartbeat = false;  // it sends or receives a Raft heartbeat
+    double m_latest = 0;    // the position of its latest event
+    bool m_synced = false;  // it has a forced write already; the records of one sync share a symbol
 };
 
 }  // namespace
@@ -407,8 +481,6 @@ std::string amount_text(const base::Amount& amount, const simulation::Situation&
     return situation.totals.size() > 1 ? base::text(amount, true) : base::decimal_text(amount.minor, amount.currency.minor_digits(), true);
 }
 
-Diagram make_diagram(const simulation::Stepper& stepper, std::size_t current_from, bool hide_answer) {
-    return DiagramBuilder(stepper, current_from, hide_answer).build();
-}
+Diagram make_diagram(const simulation::Stepper& stepper, const FigureOptions& options) { return DiagramBuilder(stepper, options).build(); }
 
 }  // namespace indoubt::lessons

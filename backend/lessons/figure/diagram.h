@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a figure shows of a run, before it has a size. Positions along the order axis are in abstract units: an effect stands to the right
-// of its cause, and concurrent events may share a position.
+// of its cause, and a move never stands to the left of an earlier one. Concurrent events may share a position.
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "lessons/figure/figure.h"
@@ -34,6 +35,14 @@ struct DiagramMark {
     Ink ink = Ink::text;
     Text label;
     Recency recency = Recency::earlier;
+    std::size_t moves = 0;  // The number of moves up to the one that caused it.
+};
+
+// Where a message waits at a partition.
+struct Barrier {
+    std::size_t lane = 0;  // The partition lies below this lane.
+    double reached = 0;
+    std::optional<double> lifted = {};
 };
 
 enum class Fate : std::uint8_t { delivered, pending, lost, duplicate };
@@ -45,10 +54,13 @@ struct DiagramArrow {
     Ink ink = Ink::text;
     Text label;
     Recency recency = Recency::earlier;
+    std::size_t send = 0;   // An index into the trace.
+    std::size_t moves = 0;  // The number of moves up to the one that delivered or lost it.
+    std::optional<Barrier> barrier = {};
 };
 
 // A `partition` lies between its lane and the next one.
-enum class BandStyle : std::uint8_t { down, in_doubt, blocked, committed, aborted, lock_wait, partition };
+enum class BandStyle : std::uint8_t { down, in_doubt, blocked, committed, aborted, lock_wait, stalled, partition };
 
 struct DiagramBand {
     std::size_t lane = 0;
@@ -59,17 +71,20 @@ struct DiagramBand {
 };
 
 struct Diagram {
+    std::vector<simulation::NodeSituation> lanes;
     std::vector<DiagramMark> marks;
     std::vector<DiagramArrow> arrows;
     std::vector<DiagramBand> bands;
     double length = 0;
     double current_begin = 0;  // where the first of the current moves stands
+    std::optional<double> first_failure;
+    std::size_t folded_moves = 0;
 };
 
 // The currency is named only if the accounts have more than one.
 std::string amount_text(const base::Amount& amount, const simulation::Situation& situation);
 
-// The lanes are the nodes of the stepper's situation.
-Diagram make_diagram(const simulation::Stepper& stepper, std::size_t current_from, bool hide_answer);
+// The lanes are the nodes of the stepper's situation, with each side of a partition kept together, so that one line separates them.
+Diagram make_diagram(const simulation::Stepper& stepper, const FigureOptions& options);
 
 }  // namespace indoubt::lessons

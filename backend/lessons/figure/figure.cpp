@@ -31,6 +31,7 @@ class Plot {
     Plot(Figure& figure, const Diagram& diagram, const FigureOptions& options, double left)
         : m_figure(figure),
           m_diagram(diagram),
+          m_options(options),
           m_lettering(options),
           m_left(left + 6),
           m_right(figure.width - 4),
@@ -55,19 +56,23 @@ class Plot {
   private:
     // A run is squeezed until it gets hard to read, and a little further to keep all of the current moves in view. Then it scrolls.
     void choose_scale() {
-        constexpr double widest = 64, readable = 38, narrowest = 28, margin_left = 26, margin_right = 76;
+        constexpr double widest = 64, readable = 38, narrowest = 28, squeezed = 22, margin_left = 26, margin_right = 76;
         const double room = m_right - m_left - margin_left - margin_right;
         const auto fitting = [&](double length) { return room / std::max(length, 1.0); };
         m_unit = std::min(widest, fitting(m_diagram.length));
         if (m_unit < readable) m_unit = std::clamp(fitting(m_diagram.length - m_diagram.current_begin + 2), narrowest, readable + 4);
-        m_origin = m_left + margin_left + std::min(0.0, room - m_diagram.length * m_unit);
+        if (m_options.overview) m_unit = std::clamp(fitting(m_diagram.length), squeezed, widest);
+        m_figure.scroll_max = std::max(0.0, std::round(m_diagram.length * m_unit - room));
+        const double preferred = m_options.overview ? m_diagram.first_failure.value_or(0) * m_unit - room / 8 : m_figure.scroll_max;
+        m_figure.scroll = std::clamp(m_options.scroll.value_or(preferred), 0.0, m_figure.scroll_max);
+        m_origin = m_left + margin_left - m_figure.scroll;
     }
 
     double x(double at) const { return m_origin + at * m_unit; }
     double y(std::size_t lane) const { return m_figure.lanes[lane].top + m_figure.lanes[lane].height / 2; }
 
     void draw_axis() {
-        const Text note = x(0) < m_left + symbol_radius ? msg("Earlier steps are not shown") : msg("Order of events");
+        const Text note = m_diagram.folded_moves == 0 ? msg("Order of events") : msg("Order of events, without idle repetitions");
         const std::string text = m_lettering.elided(m_lettering.line(note), false, m_right - m_left - 50);
         const double end = m_left + 4 + m_lettering.width(text, false), middle = 1 + line_px / 2;
         m_figure.labels.push_back({text, {m_left + 4, 1 + baseline_px}, Ink::muted});
@@ -76,10 +81,10 @@ class Plot {
     }
 
     void draw_band(const DiagramBand& band) {
-        const double left = std::max(m_left, x(band.begin)), right = band.open ? m_right : x(band.end);
+        const double left = std::max(m_left, x(band.begin)), right = band.open ? m_right : std::min(m_right, x(band.end));
         if (right <= left) return;
         const LaneBox& lane = m_figure.lanes[band.lane];
-        const bool on_lane = band.style != BandStyle::partition && band.style != BandStyle::lock_wait;
+        const bool on_lane = band.style < BandStyle::lock_wait;
         const double middle = on_lane ? y(band.lane) : band.style == BandStyle::partition ? lane.top + lane.height : y(band.lane) + 23;
         add_band_shapes(m_figure.shapes, band.style, left, right, middle);
         const double radius = band.style <= BandStyle::blocked ? band_radius : 2;
@@ -96,20 +101,50 @@ class Plot {
         m_wanted.push_back({band.label, ink, Recency::current, 0, {(left + right) / 2, middle}, centres, nullptr, &band});
     }
 
+    // Cuts a line that runs to the right down to its visible part. False: none of it is visible.
+    bool clip(Point& from, Point& to) const {
+        if (to.x <= m_left || from.x >= m_right) return false;
+        if (from.x < m_left) from = between(from, to, (m_left - from.x) / (to.x - from.x));
+        if (to.x > m_right) to = between(from, to, (m_right - from.x) / (to.x - from.x));
+        return true;
+    }
+
+    void draw_waiting(Point from, Point to, Ink ink) {
+        if (clip(from, to)) m_figure.shapes.push_back(line_shape(from, to, ink, 1, true));
+    }
+
     void draw_arrow(const DiagramArrow& arrow) {
         Point from{x(arrow.sent), y(arrow.from)}, to{x(arrow.arrives), y(arrow.to)};
+        const bool selected = m_options.selected_message == arrow.send, current = selected || arrow.recency != Recency::earlier;
+        const Ink ink = arrow.ink != Ink::text ? arrow.ink : current ? Ink::current : Ink::muted;
+        if (arrow.barrier) {
+            const LaneBox& above = m_figure.lanes[arrow.barrier->lane];
+            const Point stop{x(arrow.barrier->reached), above.top + above.height + (arrow.from <= arrow.barrier->lane ? -7 : 7)};
+            if (arrow.barrier->lifted) {
+                const Point resumes{x(*arrow.barrier->lifted), stop.y};
+                draw_waiting(from, stop, ink);
+                draw_waiting(stop, resumes, ink);
+                from = resumes;
+            } else {
+                to = stop;
+            }
+        }
         // A message that has not arrived stops short of its recipient's lane.
-        const double rise = std::abs(to.y - from.y), gap = m_figure.lanes[arrow.to].height;
-        if (arrow.fate == Fate::lost) to = between(from, to, 1 - std::min(0.4 * gap, 34.0) / rise);
-        if (arrow.fate == Fate::pending) to = between(from, to, 1 - 15 / rise);
-        const bool current = arrow.recency != Recency::earlier;
+        const double rise = to.y == y(arrow.to) ? std::abs(to.y - from.y) : 0, gap = m_figure.lanes[arrow.to].height;
+        if (rise > 0 && arrow.fate == Fate::lost) to = between(from, to, 1 - std::min(0.4 * gap, 34.0) / rise);
+        if (rise > 0 && arrow.fate == Fate::pending) to = between(from, to, 1 - 15 / rise);
         if (to.x < m_left + symbol_radius) {
-            if (arrow.recency != Recency::last_move) return;
+            if (arrow.recency != Recency::last_move || m_figure.scroll < m_figure.scroll_max) return;
             to.x = m_left + 2 * symbol_radius;
         }
-        if (from.x < m_left) from = between(from, to, (m_left - from.x) / (to.x - from.x));
-        const Ink ink = arrow.ink != Ink::text ? arrow.ink : current ? Ink::current : Ink::muted;
-        add_arrow_shapes(m_figure.shapes, from, to, arrow.fate, ink, current ? 2.5 : 1.25);
+        const bool leaves_view = to.x > m_right - symbol_radius;
+        if (!clip(from, to)) return;
+        const double weight = selected ? 4.5 : current ? 2.5 : 1.25;
+        if (leaves_view)
+            m_figure.shapes.push_back(line_shape(from, to, ink, weight, arrow.fate == Fate::pending));
+        else
+            add_arrow_shapes(m_figure.shapes, from, to, arrow.fate, ink, weight);
+        m_figure.messages.push_back({arrow.send, from, to});
         m_space.avoid_line(from, to, arrow.label.english());
         m_space.reserve({to.x - 5, to.y - 8, to.x + 3, to.y + 8});
         const auto centres = [=](double width) {
@@ -127,7 +162,7 @@ class Plot {
 
     void draw_mark(const DiagramMark& mark) {
         Point at{x(mark.at), y(mark.lane)};
-        if (at.x < m_left + symbol_radius && mark.recency != Recency::last_move) return;
+        if (at.x > m_right - symbol_radius || (at.x < m_left + symbol_radius && mark.recency != Recency::last_move)) return;
         at.x = std::max(at.x, m_left + symbol_radius);
         const Ink ink = mark.ink != Ink::text ? mark.ink : mark.recency == Recency::earlier ? Ink::muted : Ink::text;
         add_symbol(m_figure.shapes, mark.symbol, at, ink);
@@ -142,7 +177,8 @@ class Plot {
                 for (const double dy : {-24.0, 24.0}) found.push_back({at.x + side * (width / 2 - 6), at.y + dy});
             return found;
         };
-        m_wanted.push_back({mark.label, ink, mark.recency, mark.symbol == Symbol::none ? dispensable : routine ? 3 : 1, at, centres});
+        const Recency recency = mark.symbol == Symbol::crash ? std::min(mark.recency, Recency::current) : mark.recency;
+        m_wanted.push_back({mark.label, ink, recency, mark.symbol == Symbol::none ? dispensable : routine ? 3 : 1, at, centres});
     }
 
     // Messages of one kind that leave or arrive together share a label.
@@ -187,6 +223,7 @@ class Plot {
 
     Figure& m_figure;
     const Diagram& m_diagram;
+    const FigureOptions& m_options;
     Lettering m_lettering;
     double m_left, m_right, m_unit = 0, m_origin = 0;
     LabelSpace m_space;
@@ -197,13 +234,22 @@ class Plot {
 
 }  // namespace
 
+FigureOptions options_for(const Player& player) {
+    FigureOptions options;
+    options.current_from = player.at_page() ? player.first_move_of_page() : std::max<std::size_t>(player.stepper().history().size(), 1) - 1;
+    options.hide_answer = player.question_open();
+    const auto partition = std::ranges::find(player.run(), simulation::PlannedMove::Kind::partition, &simulation::PlannedMove::kind);
+    if (partition != player.run().end()) options.coming_partition = partition->side;
+    return options;
+}
+
 Figure draw_figure(const simulation::Stepper& stepper, const FigureOptions& options) {
     constexpr double plot_min_px = 240;
     Figure figure;
-    const double heads = add_lane_heads(figure, stepper, options, axis_px);
-    figure.width = std::max(options.width, heads + plot_min_px);
-    const Diagram diagram = make_diagram(stepper, options.current_from, options.hide_answer);
-    Plot(figure, diagram, options, heads).draw();
+    const Diagram diagram = make_diagram(stepper, options);
+    figure.heads_width = add_lane_heads(figure, stepper, diagram.lanes, options, axis_px);
+    figure.width = std::max(options.width, figure.heads_width + plot_min_px);
+    Plot(figure, diagram, options, figure.heads_width).draw();
     if (!stepper.history().empty() && !options.hide_answer)
         figure.description += Lettering(options).line(stepper.history().back().offered.description);
     return figure;

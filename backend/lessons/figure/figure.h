@@ -3,10 +3,11 @@
 // both show the same picture, and the command line needs no Qt. Units are logical pixels.
 #pragma once
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "verify/simulation/stepper.h"
+#include "lessons/course/player.h"
 
 namespace indoubt::lessons {
 
@@ -40,21 +41,37 @@ struct LaneBox {
     double top = 0, height = 0;
 };
 
+struct MessageLine {
+    std::size_t send = 0;  // an index into the trace
+    Point from, to;
+};
+
 struct Figure {
     double width = 0, height = 0;
     std::vector<Shape> shapes;  // in painting order
     std::vector<Label> labels;  // painted over the shapes; none overlaps another
     std::vector<LaneBox> lanes;
-    std::string description;  // for screen readers
+    std::vector<MessageLine> messages;
+    double heads_width = 0;
+    double scroll = 0, scroll_max = 0;  // how much of the plot is hidden on the left, now and at most
+    std::string description;            // for screen readers
 };
 
 struct FigureOptions {
-    double width = 960, height = 420;        // the height grows if the lanes do not fit
-    std::size_t current_from = 0;            // the moves from this one on are new: they are emphasised, and their labels are drawn first
-    bool hide_answer = false;                // a question is open: no states, no "blocked", no decision of a crashed node
-    const base::Catalog* catalog = nullptr;  // null: English
+    double width = 960, height = 420;  // the height grows if the lanes do not fit
+    std::size_t current_from = 0;      // the moves from this one on are new: they are emphasised, and their labels are drawn first
+    bool hide_answer = false;          // a question is open: no states, no "blocked", no decision of a crashed node
+    std::optional<double> scroll;      // absent: the newest events are in view
+    bool overview = false;             // the whole run is squeezed in, or else its first failure is in view
+    std::vector<base::NodeId> coming_partition;  // one side of it, so that the lanes need not move when it happens
+    base::NodeId selected_node;
+    std::optional<std::size_t> selected_message;
+    const base::Catalog* catalog = nullptr;                                // null: English
     std::function<double(const std::string& text, bool bold)> text_width;  // null: an estimate that errs on the wide side
 };
+
+// The options that show the player's current page or move.
+FigureOptions options_for(const Player& player);
 
 Figure draw_figure(const simulation::Stepper& stepper, const FigureOptions& options);
 

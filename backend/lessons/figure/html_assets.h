@@ -15,27 +15,40 @@ inline constexpr std::string_view lesson_style = R"css(
 }
 * { box-sizing: border-box; }
 [hidden] { display: none !important; }
-body { max-width: 1080px; margin: 0 auto; padding: 16px 20px 0; background: var(--background); color: var(--text);
-  font: 18px/1.45 system-ui, sans-serif; overflow-wrap: break-word; }
-h1 { margin: 0; font-size: 26px; line-height: 1.25; }
+body { max-width: 1400px; margin: 0 auto; padding: 8px 20px 0; background: var(--background); color: var(--text);
+  font: 18px/1.35 system-ui, sans-serif; overflow-wrap: break-word; }
+header { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline; margin-bottom: 6px; }
+header p { width: 100%; margin: 0; font-size: 16px; }
+h1 { margin: 0; font-size: 24px; line-height: 1.25; }
+a { color: var(--current); }
+.contents { columns: 440px; column-gap: 56px; }
+.contents li { break-inside: avoid; }
+.contents p { margin: 0 0 10px; font-size: 16px; }
+.figures { display: flex; flex-wrap: wrap; column-gap: 24px; }
+.figures p { margin: 4px 0 0; font-size: 16px; }
+.number { margin-right: 8px; }
 h2, h3 { margin: 12px 0 6px; font-size: 18px; }
 p { margin: 8px 0; }
-header p, h2, .totals, .hint, .legend { color: var(--muted); }
-h2, .totals, .hint, .legend { font-size: 16px; }
+header p, h2, .contents p, .number, .remark, .totals, .hint, .legend { color: var(--muted); }
+h2, .number, .remark, .totals, .hint, .legend { font-size: 16px; }
 .page { margin-bottom: 36px; }
-.paged .page { margin-bottom: 12px; }
+.paged .page { margin-bottom: 0; }
+.paged main { min-height: calc(100vh - 66px); }
+.paged .page:has(.caption) .figure svg { width: 100%; max-height: max(300px, 100vh - 300px); }
 .figure { overflow-x: auto; border: 1px solid var(--grid); border-radius: 8px; }
 svg { display: block; font-family: Arial, "Liberation Sans", Helvetica, "Nimbus Sans", Roboto, sans-serif; stroke-linejoin: round;
   text-rendering: geometricPrecision; }
-.caption { font-size: 20px; white-space: pre-line; }
+.caption { font-size: 19px; white-space: pre-line; }
 .violation { color: var(--blocked); font-weight: 600; }
 .hint { display: none; }
 .after, .page:has(details[open]) .before { display: none; }
 .page:has(details[open]) .after { display: block; }
-.question { margin: 12px 0; padding: 2px 16px 12px; border-radius: 8px; background: var(--panel); }
+.question h3 { margin: 6px 0 0; }
+.question { margin: 6px 0; padding: 1px 16px 4px; border-radius: 8px; background: var(--panel); }
 .question ol { margin: 8px 0; padding-left: 28px; }
 .question li { margin: 6px 0; }
-.paged ol.before { padding: 0; }
+.paged ol.before { margin: 0; padding: 0; }
+.paged details:not([open]), .paged summary { display: none; }
 .paged ol.before li { display: inline-block; margin: 4px 10px 4px 0; }
 .question li p { margin: 0; }
 .correct .verdict { color: var(--commit); }
@@ -47,7 +60,7 @@ button { min-height: 44px; padding: 6px 18px; border: 1px solid var(--muted); bo
   font: inherit; text-align: left; cursor: pointer; }
 button:hover:enabled { border-color: var(--current); color: var(--current); }
 button:disabled { opacity: .4; cursor: default; }
-nav { position: sticky; bottom: 0; display: flex; gap: 12px; align-items: center; padding: 10px 0; border-top: 1px solid var(--grid);
+nav { position: sticky; bottom: 0; display: flex; gap: 12px; align-items: center; padding: 6px 0; border-top: 1px solid var(--grid);
   background: var(--background); }
 nav progress { flex: 1; min-width: 0; accent-color: var(--current); }
 html { scroll-padding-bottom: 72px; }
@@ -64,7 +77,7 @@ th, td { padding: 6px 8px; border-bottom: 1px solid var(--grid); text-align: lef
   .hint { display: block; }
 }
 @media print {
-  .page[hidden] { display: block !important; }
+  article[hidden], .page[hidden] { display: block !important; }
   .page { break-inside: avoid; }
   .figure div { min-width: 0 !important; }
   nav, .hint { display: none; }
@@ -86,11 +99,15 @@ function updateButtons() {
 function show(index) {
   current = Math.max(0, Math.min(pages.length - 1, index));
   pages.forEach((page, i) => { page.hidden = i !== current; });
-  document.querySelector('header p').hidden = current > 0;
-  progress.value = current + 1;
+  const lesson = pages[current].closest('article'), own = [...lesson.querySelectorAll('.page')];
+  document.querySelectorAll('article').forEach(article => { article.hidden = article !== lesson; });
+  lesson.querySelectorAll('header p').forEach(summary => { summary.hidden = pages[current] !== own[0]; });
+  progress.max = own.length;
+  progress.value = own.indexOf(pages[current]) + 1;
   updateButtons();
-  if (pages[current].getBoundingClientRect().top < 0) pages[current].scrollIntoView();
+  scrollTo(0, 0);
 }
+const firstPageOf = id => pages.findIndex(page => page.closest('article').id === id);
 function reveal(answer) {
   answer.open = true;
   updateButtons();
@@ -120,10 +137,14 @@ document.addEventListener('keydown', event => {
   else return;
   event.preventDefault();
 });
-progress.max = pages.length;
+for (const link of document.querySelectorAll('a'))
+  link.addEventListener('click', event => {
+    event.preventDefault();
+    show(firstPageOf(link.hash.slice(1)));
+  });
 document.body.classList.add('paged');
 document.querySelector('nav').hidden = false;
-show(0);
+show(firstPageOf(location.hash.slice(1)));
 )js";
 
 }  // namespace indoubt::lessons

@@ -8,7 +8,6 @@
 #include "lessons/figure/html_assets.h"
 #include "lessons/figure/lettering.h"
 #include "lessons/figure/svg.h"
-#include "verify/checks/invariant_names.h"
 
 namespace indoubt::lessons {
 
@@ -22,46 +21,68 @@ class HtmlWriter {
   public:
     explicit HtmlWriter(const base::Catalog* catalog) : m_catalog(catalog) {}
 
-    std::string document(Player& player) const {
-        const Lesson& lesson = player.lesson();
-        std::string pages;
-        for (std::size_t i = 0; i < lesson.pages.size(); ++i) {
-            player.go_to(i);
-            pages += page(player, i);
-        }
-        if (!lesson.compare_with.empty()) pages += comparison(player);
-        std::string html = "<!DOCTYPE html>\n<html lang=\"" + std::string(lesson.language == "zh_CN" ? "zh-CN" : "en") + "\">\n";
+    std::string document(const std::string& language, const std::string& title, const std::string& articles) const {
+        std::string html = "<!DOCTYPE html>\n<html lang=\"" + std::string(language == "zh_CN" ? "zh-CN" : "en") + "\">\n";
         html += "<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n";
-        html += element("title", "", escaped(lesson.title)) + element("style", "", std::string(lesson_style)) + "</head>\n<body>\n";
-        html += element("header", "", element("h1", "", escaped(lesson.title)) + element("p", "", escaped(lesson.summary)));
-        html += element("main", "", pages) + navigation() + legend();
+        html += element("title", "", escaped(title)) + element("style", "", std::string(lesson_style)) + "</head>\n<body>\n";
+        html += element("main", "", articles) + navigation() + legend();
         return html + element("script", "", std::string(lesson_script)) + "</body>\n</html>\n";
+    }
+
+    base::Result<std::string> article(const Lesson& lesson, bool in_course) const {
+        auto player = Player::start(lesson);
+        if (!player) return player.error();
+        std::string head = element("h1", "", escaped(lesson.title));
+        if (in_course) head += "<a href=\"#contents\">" + html_of(msg("Contents")) + "</a>\n";
+        std::string html = element("header", "", head + element("p", "", escaped(lesson.summary)));
+        for (std::size_t i = 0; i < lesson.pages.size(); ++i) {
+            player->go_to(i);
+            html += page(*player, i);
+        }
+        if (!lesson.compare_with.empty()) html += comparison(*player);
+        return "<article id=\"" + escaped(lesson.name) + "\">" + html + "</article>\n";
+    }
+
+    std::string contents(const std::vector<Lesson>& lessons, const std::string& title) const {
+        std::string items;
+        for (const Lesson& lesson : lessons)
+            items += element(
+                "li", "",
+                "<a href=\"#" + escaped(lesson.name) + "\">" + escaped(lesson.title) + "</a>" + element("p", "", escaped(lesson.summary)));
+        return "<article id=\"contents\">" + element("header", "", element("h1", "", escaped(title))) +
+               element("section", "page", element("ol", "contents", items)) + "</article>\n";
     }
 
   private:
     std::string html_of(const Text& text) const { return escaped(translated(text, m_catalog)); }
 
     std::string page(const Player& player, std::size_t index) const {
-        const std::size_t current_from = player.first_move_of_page();
+        const Lesson& lesson = player.lesson();
         const simulation::Stepper& stepper = player.stepper();
-        const auto& question = player.lesson().pages[index].question;
-        const std::string shown = figure(stepper, current_from, false) + totals(stepper);
-        std::string html = element("h2", "", html_of(msg("Page %1 of %2", index + 1, player.lesson().pages.size())));
-        html += question ? element("div", "before", figure(stepper, current_from, true)) + element("div", "after", shown) : shown;
-        html += element("p", "caption", html_of(player.caption()));
-        return element("section", "page", question ? html + question_block(*question) : html);
+        const auto& question = lesson.pages[index].question;
+        FigureOptions options = options_for(player);
+        options.hide_answer = false;
+        const std::string shown = figure(stepper, options) + element("div", "figures", totals(stepper));
+        options.hide_answer = true;
+        std::string html = question ? element("div", "before", figure(stepper, options)) + element("div", "after", shown) : shown;
+        html += element("p", "caption",
+                        "<span class=\"number\">" + html_of(msg("Page %1 of %2", index + 1, lesson.pages.size())) + " </span>" +
+                            html_of(player.caption()));
+        if (question) html += question_block(*question);
+        if (index + 1 < lesson.pages.size()) return element("section", "page", html);
+        if (lesson.challenge) html += element("p", "remark", html_of(msg("Solve this challenge in the Indoubt console.")));
+        if (!lesson.cites.empty()) html += element("p", "remark", html_of(msg("Source: %1", lesson.cites)));
+        return element("section", "page", html);
     }
 
-    // A page with many moves gets a wider figure, because a reader cannot step through them.
-    std::string figure(const simulation::Stepper& stepper, std::size_t current_from, bool hide_answer) const {
-        const Diagram diagram = make_diagram(stepper, current_from, false);
-        FigureOptions options;
-        options.width = std::clamp(480 + 34 * (diagram.length - diagram.current_begin), 1040.0, 2000.0);
-        options.height = std::clamp(30 + 96.0 * static_cast<double>(stepper.situation().nodes.size()), 240.0, 500.0);
-        options.current_from = current_from;
-        options.hide_answer = hide_answer;
+    // A reader cannot step through a page, so the figure is as wide as its moves need. The style sheet scales it to the screen.
+    std::string figure(const simulation::Stepper& stepper, FigureOptions options) const {
+        const Diagram diagram = make_diagram(stepper, options);
+        const double length = options.overview ? diagram.length : diagram.length - diagram.current_begin + 2;
+        options.width = std::clamp(400 + 28 * length, 1300.0, options.overview ? 8000.0 : 1800.0);
+        options.height = std::clamp(30 + 80.0 * static_cast<double>(diagram.lanes.size()), 240.0, 360.0);
         options.catalog = m_catalog;
-        const std::string least_width = std::to_string(static_cast<int>(options.width * 0.75));
+        const std::string least_width = std::to_string(static_cast<int>(options.width * 0.7));
         return element("div", "figure",
                        "<div style=\"min-width:" + least_width + "px\">" + svg_element(draw_figure(stepper, options)) + "</div>") +
                element("p", "hint", html_of(msg("Scroll the diagram sideways to see all of it.")));
@@ -77,9 +98,7 @@ class HtmlWriter {
             if (total.on_hold.minor != 0) line = msg("%1, %2", line, msg("%1 on hold", base::text(total.on_hold, true)));
             html += element("p", "totals", html_of(line));
         }
-        std::vector<Text> violated;
-        for (const checks::CheckResult& result : stepper.invariants())
-            if (!result.holds) violated.push_back(checks::invariant_title(result.name));
+        const std::vector<Text> violated = violations_to_show(stepper);
         return violated.empty() ? html : html + element("p", "violation", html_of(msg("Violated invariants: %1", base::join(violated))));
     }
 
@@ -107,9 +126,11 @@ class HtmlWriter {
                 element("th", "", html_of(row.name)) + element("td", "", html_of(row.first)) + element("td", "", html_of(row.second));
             rows += element("tr", row.first == row.second ? "" : "differs", cells);
         }
+        FigureOptions whole;
+        whole.overview = true;
         return element("section", "page",
-                       heading + element("table", "", rows) + element("h3", "", first) + figure(runs->first, 0, false) +
-                           element("h3", "", second) + figure(runs->second, 0, false));
+                       heading + element("table", "", rows) + element("h3", "", first) + figure(runs->first, whole) +
+                           element("h3", "", second) + figure(runs->second, whole));
     }
 
     std::string navigation() const {
@@ -154,11 +175,12 @@ class HtmlWriter {
         symbol(Symbol::crash, Ink::fault, msg("Crash"));
         symbol(Symbol::restart, Ink::text, msg("Restart"));
         band(BandStyle::in_doubt, msg("In doubt: voted YES, outcome unknown"));
-        band(BandStyle::blocked, msg("Blocked: no reachable node can decide"));
+        band(BandStyle::blocked, msg("Blocked: only a restart or a repair can end the doubt"));
         band(BandStyle::partition, msg("Network partition"));
         band(BandStyle::committed, msg("The participant has committed"));
         band(BandStyle::aborted, msg("The participant has aborted"));
         band(BandStyle::lock_wait, msg("Waiting for a lock"));
+        band(BandStyle::stalled, msg("The node or its disk has stalled"));
         const Text reading = msg(
             "Each row is one node, with its current state and balances on the left. Events run from left to right, and distances are not "
             "durations. The steps of this page are highlighted. Money on hold is reserved for a payment that has not finished.");
@@ -173,9 +195,22 @@ class HtmlWriter {
 }  // namespace
 
 base::Result<std::string> lesson_html(const Lesson& lesson, const base::Catalog* catalog) {
-    auto player = Player::start(lesson);
-    if (!player) return player.error();
-    return HtmlWriter(catalog).document(*player);
+    const HtmlWriter writer(catalog);
+    const auto article = writer.article(lesson, false);
+    if (!article) return article.error();
+    return writer.document(lesson.language, lesson.title, *article);
+}
+
+base::Result<std::string> course_html(const std::vector<Lesson>& lessons, const base::Catalog* catalog) {
+    const HtmlWriter writer(catalog);
+    const std::string title = translated(msg("A course on commit protocols"), catalog);
+    std::string articles = writer.contents(lessons, title);
+    for (const Lesson& lesson : lessons) {
+        const auto article = writer.article(lesson, true);
+        if (!article) return article.error();
+        articles += *article;
+    }
+    return writer.document(lessons.empty() ? "en" : lessons.front().language, title, articles);
 }
 
 }  // namespace indoubt::lessons

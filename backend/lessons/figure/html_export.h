@@ -3,6 +3,7 @@
 // asked.
 #pragma once
 #include <string>
+#include <vector>
 
 #include "lessons/course/lesson.h"
 
@@ -11,5 +12,7 @@ namespace indoubt::lessons {
 // `catalog` translates everything except the lesson's own texts. Null: English (see built_in_catalog.h). It fails if the lesson cannot be
 // played.
 base::Result<std::string> lesson_html(const Lesson& lesson, const base::Catalog* catalog);
+// The same for several lessons, after a table of contents.
+base::Result<std::string> course_html(const std::vector<Lesson>& lessons, const base::Catalog* catalog);
 
 }  // namespace indoubt::lessons

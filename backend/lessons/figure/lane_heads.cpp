@@ -11,7 +11,7 @@ namespace indoubt::lessons {
 
 namespace {
 
-constexpr double head_margin = 8, phrase_gap = 8, lane_min_px = 52;
+constexpr double head_margin = 8, phrase_gap = 8, lane_min_px = 44;
 
 // A head is a list of phrases that flow into lines.
 struct Phrase {
@@ -87,6 +87,8 @@ class HeadWriter {
         if (!node.up) phrases.push_back({m_lettering.line(msg("down")), Ink::fault, true});
         if (m_options.hide_answer) return phrases;
         if (node.up && node.leader) phrases.push_back({m_lettering.line(msg("leader")), Ink::text, true});
+        if (node.term != 0) phrases.push_back({m_lettering.line(msg("term %1", node.term))});
+        if (node.ballot != 0) phrases.push_back({m_lettering.line(msg("ballot %1", node.ballot))});
         const bool several = std::ranges::any_of(m_situation.nodes, [&](const auto& other) {
             return std::ranges::any_of(other.payments, [&](const auto& payment) {
                 return !node.payments.empty() && payment.reference != node.payments.front().reference;
@@ -142,15 +144,15 @@ std::vector<double> lane_heights(const std::vector<std::vector<Label>>& heads, d
 
 }  // namespace
 
-double add_lane_heads(Figure& figure, const simulation::Stepper& stepper, const FigureOptions& options, double top) {
-    const simulation::Situation& situation = stepper.situation();
+double add_lane_heads(Figure& figure, const simulation::Stepper& stepper, const std::vector<simulation::NodeSituation>& nodes,
+                      const FigureOptions& options, double top) {
     const HeadWriter writer(stepper, options);
     const Lettering lettering(options);
     std::vector<std::vector<Label>> heads;
     std::vector<double> heights;
     for (const bool compact : {false, true}) {
         heads.clear();
-        for (const auto& node : situation.nodes) heads.push_back(writer.labels(node, compact));
+        for (const auto& node : nodes) heads.push_back(writer.labels(node, compact));
         heights = lane_heights(heads, options.height - top);
         double bottom = top;
         for (const double height : heights) bottom += height;
@@ -159,13 +161,17 @@ double add_lane_heads(Figure& figure, const simulation::Stepper& stepper, const 
         if (fits) break;
     }
     for (std::size_t i = 0; i < heads.size(); ++i) {
-        figure.lanes.push_back({situation.nodes[i].node, top, heights[i]});
+        figure.lanes.push_back({nodes[i].node, top, heights[i]});
+        if (nodes[i].node == options.selected_node) {
+            figure.shapes.push_back(box_shape({0, top, writer.width(), top + heights[i]}, Ink::current, 0.1));
+            figure.shapes.push_back(box_shape({0, top, 4, top + heights[i]}, Ink::current));
+        }
         // The name keeps its place while lines come and go below it.
         const double text_height = head_text_height(heads[i]);
         const double shift = top + std::clamp(heights[i] / 2 - 1.5 * line_px, 1.0, heights[i] - text_height - 1);
         const double badge_right = head_margin + lettering.width(heads[i].front().text, true) + 10;
         figure.shapes.push_back(
-            box_shape({head_margin, shift + 1, badge_right, shift + line_px - 1}, situation.nodes[i].up ? Ink::text : Ink::muted));
+            box_shape({head_margin, shift + 1, badge_right, shift + line_px - 1}, nodes[i].up ? Ink::text : Ink::muted));
         if (i > 0) figure.shapes.push_back(line_shape({0, top}, {writer.width(), top}, Ink::grid, 1));
         for (Label& label : heads[i]) {
             figure.description += label.text + (&label == &heads[i].back() ? ". " : " ");

@@ -6,6 +6,7 @@
 namespace indoubt::lessons {
 
 // Adds the heads and the lanes below `top`, sets the figure's height and description, and returns the width of the column.
-double add_lane_heads(Figure& figure, const simulation::Stepper& stepper, const FigureOptions& options, double top);
+double add_lane_heads(Figure& figure, const simulation::Stepper& stepper, const std::vector<simulation::NodeSituation>& nodes,
+                      const FigureOptions& options, double top);
 
 }  // namespace indoubt::lessons

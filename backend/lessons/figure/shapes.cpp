@@ -106,6 +106,7 @@ Ink band_ink(BandStyle style) {
             return Ink::commit;
         case BandStyle::aborted:
             return Ink::abort;
+        case BandStyle::stalled:
         case BandStyle::partition:
             return Ink::fault;
     }
@@ -115,7 +116,8 @@ Ink band_ink(BandStyle style) {
 void add_band_shapes(std::vector<Shape>& shapes, BandStyle style, double left, double right, double y) {
     const Ink ink = band_ink(style);
     if (style == BandStyle::committed || style == BandStyle::aborted) return shapes.push_back(line_shape({left, y}, {right, y}, ink, 4));
-    if (style == BandStyle::lock_wait) return shapes.push_back(line_shape({left, y}, {right, y}, ink, 3, true));
+    if (style == BandStyle::lock_wait || style == BandStyle::stalled)
+        return shapes.push_back(line_shape({left, y}, {right, y}, ink, 3, true));
     if (style == BandStyle::partition) {
         Shape zigzag{{}, ink, Ink::none, 2};
         for (int i = 0; left + i * 7 <= right; ++i) zigzag.points.push_back({left + i * 7, y + (i % 2 == 0 ? -3 : 3)});

@@ -21,7 +21,7 @@ inline Text invariant_title(std::string_view name) {
     if (name == "Locks") return msg("Locks");
     if (name == "Exactly once") return msg("Exactly once");
     if (name == "Conservation") return msg("Conservation");
-    if (name == "Skeen") return msg("Non-blocking");
+    if (name == "Skeen") return msg("3PC commit rule");
     if (name == "Quorum 3PC") return msg("3PC quorums");
     if (name == "Paxos") return msg("Paxos");
     if (name == "Raft") return msg("Raft");

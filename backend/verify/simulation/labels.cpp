@@ -105,18 +105,38 @@ const events::Record* prepared_at(const runtime::Core* core, const Xid& xid) {
     return nullptr;
 }
 
-}  // namespace
+// Changes the facts to what they will be when the timeouts have run out.
+void pass_timeouts(BlockingFacts& facts, NodeId branch) {
+    const commit::Declared& protocol = commit::declared_of(facts.protocol.name);
+    const auto linked = [&](NodeId a, NodeId b, MessageKind kind) { return facts.carries(a, b, kind) && facts.carries(b, a, kind); };
+    if (protocol.termination == commit::Declared::sites) {
+        facts.coordinator_failed = facts.coordinator_failed || !linked(branch, facts.coordinator, MessageKind::ack);
+        for (auto& peer : facts.branches) peer.failed = peer.failed || !linked(branch, peer.node, MessageKind::ack);
+    }
+    if (!protocol.replicates) return;
+    for (auto& manager : facts.managers) {
+        const auto follows = [&](const auto& other) { return linked(manager.node, other.node, MessageKind::raft_append); };
+        const bool has_majority = static_cast<std::size_t>(std::ranges::count_if(facts.managers, follows)) > facts.managers.size() / 2;
+        manager.leads = has_majority || (manager.leads && manager.decision != events::Outcome::none);
+    }
+}
 
-bool blocked(World& world, NodeId node, const Xid& xid) {
+bool is_blocked(World& world, NodeId node, const Xid& xid, bool after_timeouts) {
     const runtime::Core* core = world.core(node);
     const commit::Machine* machine = core ? core->instance(xid, false) : nullptr;
     if (!machine || !in_doubt(machine->phase())) return false;
     const events::Record* prepared = prepared_at(core, xid);
     if (!prepared) return true;
     const Reach reach(world);
-    const BlockingFacts facts = blocking_facts(world, reach, *prepared);
+    BlockingFacts facts = blocking_facts(world, reach, *prepared);
+    if (after_timeouts) pass_timeouts(facts, node);
     return commit::BlockingRule(facts, node).blocked();
 }
+
+}  // namespace
+
+bool blocked(World& world, NodeId node, const Xid& xid) { return is_blocked(world, node, xid, false); }
+bool waits_for_repair(World& world, NodeId node, const Xid& xid) { return is_blocked(world, node, xid, true); }
 
 std::vector<checks::BlockedLabel> label_branches(World& world) {
     std::vector<checks::BlockedLabel> labels;

@@ -6,6 +6,7 @@
 #include <span>
 #include <utility>
 
+#include "verify/simulation/labels.h"
 #include "verify/simulation/reach.h"
 #include "verify/simulation/scheduler.h"
 
@@ -161,6 +162,20 @@ std::vector<PlannedMove> ManualRun::mistaken_reports() const {
     return reports;
 }
 
+// A forced outcome is offered only where waiting cannot help.
+std::vector<PlannedMove> ManualRun::operator_actions() const {
+    std::vector<PlannedMove> actions;
+    for (const NodeId node : m_world.participants())
+        for (const SubmittedPayment& payment : m_states->payments())
+            for (const auto& [name, order] : order_moves) {
+                if (order != commit::OrderKind::compensate && !waits_for_repair(m_world, node, payment.xid)) continue;
+                PlannedMove& move = actions.emplace_back(move_at(Kind::order, node));
+                move.order = order;
+                move.reference = reference_of(payment.xid);
+            }
+    return actions;
+}
+
 bool ManualRun::partitioned() const {
     return std::ranges::any_of(m_world.nodes(), [&](NodeId node) { return !m_world.network().open(m_world.coordinator(), node); });
 }
@@ -199,11 +214,12 @@ std::vector<OfferedMove> ManualRun::offered() const {
     for (const PlannedMove& move : alternatives) add(move);
     for (const PlannedMove& move : mistaken_reports()) add(move);
     for (const NodeId node : m_world.nodes()) add(move_at(m_world.up(node) ? Kind::crash : Kind::restart, node));
+    for (const PlannedMove& move : operator_actions()) add(move);
     add(move_at(Kind::heal));
     return offers;
 }
 
-std::optional<PlannedMove> ManualRun::default_move() const {
+std::optional<PlannedMove> ManualRun::default_move(bool suspicion) const {
     for (const Work& work : m_work) {
         if (m_world.suspended(work.node)) continue;
         if (work.kind != Kind::deliver) return move_for(work);
@@ -214,6 +230,10 @@ std::optional<PlannedMove> ManualRun::default_move() const {
     }
     for (const NodeId node : m_world.nodes())  // unforced records
         if (m_world.running(node) && m_world.disk(node).unsynced() > 0) return move_at(Kind::sync, node);
+    // The other protocols act on their timeouts directly.
+    if (suspicion && !m_timed_out.empty() && (*commit::find_protocol(m_world.protocol().name))->hears_failures)
+        for (const PlannedMove& report : mistaken_reports())
+            if (m_timed_out.contains(report.node)) return report;
     return timed_move();
 }
 
@@ -264,6 +284,8 @@ base::Result<ManualRun::Target> ManualRun::target_of(const PlannedMove& move) co
             return message_target(move);
         case Kind::vote:
             return vote_target(move);
+        case Kind::order:
+            return order_target(move);
         case Kind::timer:
             for (const runtime::PendingTimer& timer : m_world.armed_timers(move.node)) {
                 // A stepwise scenario need not say whose timer it is where the node has only one role.
@@ -329,8 +351,20 @@ base::Result<ManualRun::Target> ManualRun::vote_target(const PlannedMove& move) 
     return base::failed_precondition(msg("%1 has no vote to cast", move.node.name()));
 }
 
+base::Result<ManualRun::Target> ManualRun::order_target(const PlannedMove& move) const {
+    base::Result<> permitted = base::failed_precondition(msg("%1 has no open branch of this payment", move.node.name()));
+    for (const SubmittedPayment& payment : m_states->payments()) {
+        const commit::Machine* branch = m_world.core(move.node)->instance(payment.xid, false);
+        if (!branch || !belongs(payment.xid, move)) continue;
+        permitted = branch->permits({move.order, nullptr, 0, {}});
+        if (permitted) return Target{0, payment.xid};
+    }
+    return base::failed_precondition(permitted.error().message);
+}
+
 MoveFacts ManualRun::facts_of(const PlannedMove& move, const Target& target) const {
     MoveFacts facts;
+    if (move.kind == Kind::order) facts.ordered_payment = m_states->payment(target.xid)->refs.reference;
     facts.payment = reference_of(target.xid);
     facts.again = moves_message(move.kind) && m_messages[target.message].delivered;
     facts.partitioned = partitioned();
@@ -375,6 +409,7 @@ base::Result<MoveRecord> ManualRun::apply(const PlannedMove& move) {
     if (auto settled = settle(); !settled) return settled.error();
     record.end_event = m_world.trace().size();
     record.nodes = m_states->nodes();
+    record.at_ns = m_world.now_ns();
     tell_outcome(record.offered, facts, std::span(m_world.trace()).subspan(record.first_event), m_world);
     note_progress(record.nodes, !routine);
     return record;
@@ -382,6 +417,10 @@ base::Result<MoveRecord> ManualRun::apply(const PlannedMove& move) {
 
 void ManualRun::perform(const PlannedMove& move, const Target& target) {
     const auto remove = [&](const Work& work) { std::erase(m_work, work); };
+    if (move.kind == Kind::partition || move.kind == Kind::heal || move.kind == Kind::step) {
+        m_suspicions.clear();
+        m_timed_out.clear();
+    }
     switch (move.kind) {
         case Kind::deliver:
         case Kind::duplicate:
@@ -398,6 +437,7 @@ void ManualRun::perform(const PlannedMove& move, const Target& target) {
             const bool coordinator = move.coordinator || !m_world.core(move.node)->config().participates();
             ++m_idle_firings[{move.node, reference_of(target.xid), coordinator, move.timer}];
             ++m_idle_total;
+            m_timed_out.insert(move.node);
             m_world.time_out(move.node, target.xid, coordinator, move.timer);
             break;
         }
@@ -423,18 +463,22 @@ void ManualRun::perform(const PlannedMove& move, const Target& target) {
             partition(move.side);
             break;
         case Kind::heal:
-            m_suspicions.clear();
             m_scenario.heal();
             break;
         case Kind::step:
-            m_suspicions.clear();
             m_scenario.take(m_plan.steps[m_next_step++]);
             break;
+        case Kind::order: {
+            PlannedOrder order{m_states->payment(target.xid)->refs.reference, move.node, move.order, {}};
+            order.note.actor = "operator";
+            order.note.reason = msg("a move in the stepper");
+            m_scenario.take(PlannedStep{0, std::move(order)});
+            break;
+        }
     }
 }
 
 void ManualRun::partition(const std::vector<NodeId>& side) {
-    m_suspicions.clear();
     m_world.network().restore_links();
     for (const NodeId inside : side)
         for (const NodeId outside : m_world.nodes()) {
@@ -448,6 +492,7 @@ void ManualRun::partition(const std::vector<NodeId>& side) {
 void ManualRun::after_crash(NodeId node) {
     collect_messages();
     m_crashed.insert(node);
+    m_timed_out.erase(node);
     std::erase_if(m_work, [&](const Work& work) { return work.node == node && work.kind != Kind::deliver; });
     std::erase_if(m_suspicions, [&](const auto& pair) { return pair.first == node || pair.second == node; });
     if (!(*commit::find_protocol(m_world.protocol().name))->hears_failures) return;

@@ -22,7 +22,7 @@ class ManualRun {
 
     base::Result<> start();
     std::vector<OfferedMove> offered() const;
-    std::optional<PlannedMove> default_move() const;
+    std::optional<PlannedMove> default_move(bool suspicion) const;
     // After an error other than FAILED_PRECONDITION the run cannot go on.
     base::Result<MoveRecord> apply(const PlannedMove& move);
 
@@ -66,6 +66,7 @@ class ManualRun {
     PlannedMove move_for(NodeId node, const runtime::PendingTimer& timer) const;
     std::vector<std::pair<NodeId, runtime::PendingTimer>> timers() const;
     std::vector<PlannedMove> mistaken_reports() const;
+    std::vector<PlannedMove> operator_actions() const;
     bool partitioned() const;
     bool may_heal() const;
     std::optional<PlannedMove> timed_move() const;
@@ -73,6 +74,7 @@ class ManualRun {
     base::Result<Target> target_of(const PlannedMove& move) const;
     base::Result<Target> message_target(const PlannedMove& move) const;
     base::Result<Target> vote_target(const PlannedMove& move) const;
+    base::Result<Target> order_target(const PlannedMove& move) const;
     MoveFacts facts_of(const PlannedMove& move, const Target& target) const;
     OfferedMove offer(const PlannedMove& move, const Target& target, const MoveFacts& facts) const;
 
@@ -98,6 +100,7 @@ class ManualRun {
     std::set<NodeId> m_crashed;                                       // and not yet restarted
     std::set<std::pair<NodeId, NodeId>> m_greetings;                  // from, to: they wait for a partition to end
     std::set<std::pair<NodeId, NodeId>> m_suspicions;                 // observer, suspected node: already reported
+    std::set<NodeId> m_timed_out;                                     // since the network last changed
 
     // There is always another timer, so the default moves end when the timers have fired a few times without any progress.
     std::set<std::tuple<NodeId, std::size_t, Progress>> m_reached;

@@ -176,6 +176,8 @@ MoveWords move_words(const OfferedMove& offered, const MoveFacts& facts, const W
         }
         case Kind::heal:
             return heal_words(facts.partitioned);
+        case Kind::order:
+            return order_words({facts.ordered_payment, move.node, move.order, {}}, world);
         case Kind::step:
             break;
     }
@@ -191,7 +193,7 @@ Text about_payment(const MoveFacts& facts, const Text& sentence) {
 void name_move(OfferedMove& offered, const MoveFacts& facts, const World& world) {
     MoveWords words = move_words(offered, facts, world);
     offered.label = facts.payment.empty() ? std::move(words.label) : msg("%1 (%2)", words.label, facts.payment);
-    offered.description = about_payment(facts, words.description);
+    offered.description = offered.move.kind == PlannedMove::Kind::order ? words.description : about_payment(facts, words.description);
 }
 
 void tell_outcome(OfferedMove& made, const MoveFacts& facts, std::span<const Event> caused, const World& world) {

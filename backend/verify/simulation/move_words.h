@@ -11,6 +11,7 @@ namespace indoubt::simulation {
 // What the text of a move depends on, besides the move itself.
 struct MoveFacts {
     std::string payment;                // its reference, if the scenario has several payments
+    std::string ordered_payment;        // the reference of the payment that an operator acts on
     bool again = false;                 // the message was delivered before
     bool partitioned = false;           // before the move
     Text records;                       // that a sync writes to disk

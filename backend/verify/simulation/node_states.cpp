@@ -82,11 +82,17 @@ void NodeStates::read(const Event& event) {
     using events::EventKind;
     if (event.kind == EventKind::crash) {
         const std::uint64_t kept = m_world.disk(event.node).durable_lsn();
+        std::erase_if(m_ballots[event.node], [&](const auto& logged) { return logged.first > kept; });
         for (auto& [key, known] : m_known) {
             if (key.first != event.node) continue;
             std::erase_if(known.records, [&](const Logged& logged) { return logged.lsn > kept; });
             known.aborted = known.read_only = false;
         }
+    }
+    if (const events::Record* record = event.kind == EventKind::append ? event.record() : nullptr; record && record->agreement) {
+        using enum events::RecordKind;
+        if (record->kind == raft_term || record->kind == promised || record->kind == accepted || record->kind == elected)
+            m_ballots[event.node][event.lsn] = record->agreement->ballot;
     }
     if (event.xid.empty()) return;
     const events::Note* note = event.note();
@@ -132,16 +138,19 @@ PaymentAtNode NodeStates::payment_at(const NodeSituation& node, const SubmittedP
     } else if (at.progress == Progress::active && !machine && core->started()) {
         at.progress = Progress::none;  // it has forgotten the payment without logging an outcome
     }
-    at.blocked = participant && at.progress != Progress::active && blocked(m_world, node.node, submitted.xid);
+    at.blocked = participant && at.progress != Progress::active && waits_for_repair(m_world, node.node, submitted.xid);
     return at;
 }
 
 std::vector<NodeSituation> NodeStates::nodes() const {
+    const commit::Declared& protocol = commit::declared_of(m_world.protocol().name);
     std::vector<NodeSituation> nodes = m_nodes;
     for (NodeSituation& node : nodes) {
         const runtime::Core* core = m_world.core(node.node);
         node.up = core != nullptr;
         node.leader = core && core->leadership().established && core->leadership().term != 0;
+        if (const auto logged = m_ballots.find(node.node); logged != m_ballots.end() && !logged->second.empty())
+            (protocol.replicates ? node.term : node.ballot) = logged->second.rbegin()->second;
         for (const NodeSituation& other : m_nodes)
             if (!m_world.network().open(node.node, other.node)) node.unreachable.push_back(other.node);
         for (const SubmittedPayment& submitted : m_payments) node.payments.push_back(payment_at(node, submitted));

@@ -48,6 +48,7 @@ class NodeStates {
     std::map<NodeId, runtime::CoreConfig> m_configs;
     std::vector<SubmittedPayment> m_payments;
     std::map<std::pair<NodeId, Xid>, Known> m_known;
+    std::map<NodeId, std::map<std::uint64_t, std::uint64_t>> m_ballots;  // The terms or ballots in each node's log, by LSN.
     std::size_t m_read = 0;
 };
 

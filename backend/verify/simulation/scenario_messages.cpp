@@ -74,6 +74,11 @@ v1::Scenario::Move message_of(const PlannedMove& move) {
         case Kind::step:
             message.set_step(true);
             break;
+        case Kind::order:
+            message.mutable_order()->set_node(move.node.name());
+            for (const auto& [name, order] : order_moves)
+                if (order == move.order) message.mutable_order()->set_action(std::string(name));
+            break;
     }
     message.set_reference(move.reference);
     return message;

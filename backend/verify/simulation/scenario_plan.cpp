@@ -388,8 +388,17 @@ Result<PlannedMove> move_of(const ScenarioPlan& plan, const v1::Scenario::Move& 
             break;
         case Given::kHeal: move.kind = Kind::heal; break;
         case Given::kStep: move.kind = Kind::step; break;
+        case Given::kOrder: {
+            const auto* action = std::ranges::find_if(order_moves, [&](const auto& known) { return known.first == given.order().action(); });
+            if (action == std::end(order_moves))
+                return invalid_argument("order: the action must be commit, rollback or compensate, not \"" + given.order().action() + "\"");
+            move.kind = Kind::order;
+            move.order = action->second;
+            nodes = {{given.order().node(), &move.node}};
+            break;
+        }
         case Given::WHAT_NOT_SET:
-            return invalid_argument("is empty; specify deliver, drop, duplicate, timer, vote, sync, crash, restart, report, partition, heal or step");
+            return invalid_argument("is empty; specify deliver, drop, duplicate, timer, vote, sync, crash, restart, report, partition, heal, step or order");
     }
     for (const auto& [name, into] : nodes) {
         const auto found = member_of(plan, name);

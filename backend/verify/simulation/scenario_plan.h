@@ -35,18 +35,22 @@ struct NodeAct {
 // One thing that happens where nothing happens by itself (Scenario.Move).
 struct PlannedMove {
     // `step` takes the scenario's next step, such as a second payment.
-    enum class Kind : std::uint8_t { deliver, timer, vote, sync, crash, restart, report, drop, duplicate, partition, heal, step } kind = Kind::sync;
+    enum class Kind : std::uint8_t { deliver, timer, vote, sync, crash, restart, report, drop, duplicate, partition, heal, step, order } kind = Kind::sync;
     NodeId node, other;            // deliver: to, from; report: who hears it, of whom
     events::MessageKind message = events::MessageKind::inquiry;
     std::uint32_t which = 1;       // deliver, drop, duplicate
     commit::TimerKind timer = commit::TimerKind::prepare;
     bool coordinator = false, group = false;
     events::Vote vote = events::Vote::none;  // none: as the ledger decides
+    commit::OrderKind order = commit::OrderKind::force_commit;
     std::uint32_t kept = 0, lost = 0;
     std::vector<NodeId> side;      // partition: these nodes are cut off from all others
     std::string reference;         // of the payment meant; empty: the first
     friend bool operator==(const PlannedMove&, const PlannedMove&) = default;
 };
+// The operator actions that are moves, by their names in files.
+inline constexpr std::pair<std::string_view, commit::OrderKind> order_moves[] = {
+    {"commit", commit::OrderKind::force_commit}, {"rollback", commit::OrderKind::force_rollback}, {"compensate", commit::OrderKind::compensate}};
 struct PlannedStep {
     std::int64_t at_ns = 0;
     std::variant<events::PaymentPtr, runtime::FaultRule, Heal, NodeAct, PlannedOrder, PlannedAccounts> act;

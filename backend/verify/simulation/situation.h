@@ -13,12 +13,13 @@ namespace indoubt::simulation {
 
 // How far one node has come with one payment. For a node that is down, this is what its disk holds.
 enum class Progress : std::uint8_t { none, active, waiting_for_lock, prepared, pre_committed, pre_aborted, committed, aborted };
+inline bool is_in_doubt(Progress progress) { return progress >= Progress::prepared && progress <= Progress::pre_aborted; }
 Text progress_text(Progress progress);
 
 struct PaymentAtNode {
     std::string reference;
     Progress progress = Progress::none;
-    bool blocked = false;
+    bool blocked = false;                                   // by waits_for_repair() in labels.h
     events::Heuristic heuristic = events::Heuristic::none;  // an operator forced the outcome here
 };
 
@@ -34,6 +35,7 @@ struct NodeSituation {
     Role role = Role::participant;
     bool up = true;
     bool leader = false;                     // of a replicated coordinator, in its own opinion
+    std::uint64_t term = 0, ballot = 0;      // the latest in its log: a term in Raft, a ballot in Paxos and E3PC; 0: none
     std::vector<base::NodeId> unreachable;   // on the other side of a partition
     std::vector<PaymentAtNode> payments;     // in the order of submission
     std::vector<AccountSituation> accounts;  // of a node that is down: as its disk holds them
@@ -47,8 +49,8 @@ struct Situation {
     std::vector<NodeSituation> nodes;  // in a fixed order: the coordinator, further managers, the participants
     std::vector<int> in_flight;        // the send events in the trace of messages that are neither delivered nor dropped, oldest first
     std::vector<CurrencyTotal> totals;
-    checks::Cost cost;              // of all payments so far
-    std::size_t blocked_moves = 0;  // the number of moves after which at least one participant was blocked
+    checks::Cost cost;                  // of all payments so far
+    std::int64_t longest_doubt_ns = 0;  // The longest simulated time that a participant has been in doubt about one payment.
 };
 
 }  // namespace indoubt::simulation

@@ -33,6 +33,7 @@ struct Stepper::Run {
     ScenarioPlan plan;
     std::unique_ptr<ManualRun> pass;
     std::vector<MoveRecord> history;
+    bool suspicion = false;
     std::optional<Situation> situation;  // computed when it is first asked for
 
     // A World cannot be copied, so the only way back is to make the moves again.
@@ -84,9 +85,20 @@ checks::Cost cost_of_run(const std::vector<Event>& trace) {
     return cost;
 }
 
-bool any_participant_blocked(const MoveRecord& record) {
-    return std::ranges::any_of(record.nodes,
-                               [](const NodeSituation& node) { return std::ranges::any_of(node.payments, &PaymentAtNode::blocked); });
+std::int64_t longest_doubt_ns(const std::vector<MoveRecord>& history) {
+    std::int64_t longest = 0;
+    std::map<std::pair<NodeId, std::size_t>, std::int64_t> since;
+    for (const MoveRecord& record : history)
+        for (const NodeSituation& node : record.nodes)
+            for (std::size_t i = 0; i < node.payments.size() && node.role == NodeSituation::Role::participant; ++i) {
+                const std::pair branch{node.node, i};
+                if (const auto began = since.find(branch); began != since.end()) longest = std::max(longest, record.at_ns - began->second);
+                if (is_in_doubt(node.payments[i].progress))
+                    since.try_emplace(branch, record.at_ns);
+                else
+                    since.erase(branch);
+            }
+    return longest;
 }
 
 }  // namespace
@@ -108,7 +120,9 @@ base::Result<Stepper> Stepper::start(ScenarioPlan plan) {
 
 const ScenarioPlan& Stepper::plan() const { return m_run->plan; }
 std::vector<OfferedMove> Stepper::offered() const { return m_run->pass->offered(); }
-std::optional<PlannedMove> Stepper::default_move() const { return m_run->pass->default_move(); }
+std::optional<PlannedMove> Stepper::default_move() const { return m_run->pass->default_move(m_run->suspicion); }
+void Stepper::set_suspicion(bool suspicion) { m_run->suspicion = suspicion; }
+NodeDetails Stepper::inspect(NodeId node) const { return node_details(m_run->pass->scenario().world(), m_run->pass->states(), node); }
 const std::vector<MoveRecord>& Stepper::history() const { return m_run->history; }
 const std::vector<events::Event>& Stepper::trace() const { return m_run->pass->scenario().world().trace(); }
 std::vector<checks::CheckResult> Stepper::invariants() const { return given_reports(m_run->pass->scenario().invariants({}), history()); }
@@ -140,7 +154,7 @@ const Situation& Stepper::situation() const {
     situation.in_flight = m_run->pass->in_flight();
     situation.totals = totals_of(situation.nodes, trace());
     situation.cost = cost_of_run(trace());
-    situation.blocked_moves = static_cast<std::size_t>(std::ranges::count_if(history(), any_participant_blocked));
+    situation.longest_doubt_ns = longest_doubt_ns(history());
     return situation;
 }
 

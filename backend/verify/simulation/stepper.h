@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "verify/simulation/inspection.h"
 #include "verify/simulation/scenario_plan.h"
 #include "verify/simulation/situation.h"
 
@@ -24,6 +25,7 @@ struct OfferedMove {
 struct MoveRecord {
     OfferedMove offered;
     std::size_t first_event = 0, end_event = 0;  // its range in trace(); it is empty if no node noticed the move, as with a partition
+    std::int64_t at_ns = 0;                      // the simulated time after the move
     std::vector<NodeSituation> nodes;            // after the move, without their accounts
 };
 
@@ -42,6 +44,8 @@ class Stepper {
     // The oldest pending vote, sync, delivery or true failure report; a message to a node that is down is dropped. Else whichever is due
     // first of the scenario's next step, a delayed message and a timer. None: the run is over, or timers no longer change anything.
     std::optional<PlannedMove> default_move() const;
+    // With suspicion, a node of classic 3PC that has timed out suspects every node that it cannot reach, by default moves.
+    void set_suspicion(bool suspicion);
     // FAILED_PRECONDITION says why the move is not possible. Then nothing has changed.
     base::Result<> apply(const PlannedMove& move);
     // Keeps the first `moves` moves.
@@ -50,6 +54,7 @@ class Stepper {
     const std::vector<MoveRecord>& history() const;
     const std::vector<events::Event>& trace() const;  // in the order in which the events happened; a move only appends
     const Situation& situation() const;
+    NodeDetails inspect(base::NodeId node) const;
     std::vector<checks::CheckResult> invariants() const;
     std::vector<ExpectationResult> judge(const std::vector<PlannedExpectation>& expectations) const;
     // As `indoubtctl simulate` reports it. `repeated_hash` is the trace hash of a second run, for the determinism check.

@@ -27,7 +27,7 @@ class ComparisonTest : public QObject {
         const auto comparison = required(compared(lesson_head() + R"(pages { id: "a" until: "kind:vote" })", 0, "2pc-pc"));
         QCOMPARE(row_of(comparison, "Messages"), "8 | 6");
         QCOMPARE(row_of(comparison, "Forced writes"), "5 | 4");
-        QCOMPARE(row_of(comparison, "Blocked time"), "never blocked | never blocked");
+        QCOMPARE(row_of(comparison, "Time in doubt"), "7 ms | 5 ms");  // Each move takes a millisecond.
         QCOMPARE(row_of(comparison, "Balance of shop at B"), "120.00 EUR | 120.00 EUR");
     }
 
@@ -36,8 +36,8 @@ class ComparisonTest : public QObject {
             const auto comparison = required(compared(crash_lesson(), 1, protocol));
             QCOMPARE(row_of(comparison, "Outcome at A"), "prepared, blocked | committed");
             QCOMPARE(row_of(comparison, "Balance of mara at A"), "200.00 EUR, 120.00 EUR on hold | 80.00 EUR");
-            QVERIFY(row_of(comparison, "Blocked time").startsWith("until the failure is repaired | "));
-            QCOMPARE(row_of(comparison, "Blocked time").count("until"), 1);
+            QVERIFY(row_of(comparison, "Time in doubt").startsWith("until the failure is repaired | "));
+            QCOMPARE(row_of(comparison, "Time in doubt").count("until"), 1);
         }
     }
 
@@ -73,8 +73,7 @@ class ComparisonTest : public QObject {
         const auto comparison = required(compared(crash_lesson(), 3, "3pc"));
         QVERIFY(comparison.second.situation().nodes.front().up);
         QCOMPARE(row_of(comparison, "Outcome at B"), "committed | committed");
-        QVERIFY(comparison.first.situation().blocked_moves > 0);
-        QVERIFY(row_of(comparison, "Blocked time").startsWith(QString("%1 step").arg(comparison.first.situation().blocked_moves)));
+        QVERIFY(!row_of(comparison, "Time in doubt").contains("until"));
     }
 
     void a_crash_by_hand_comes_after_the_same_messages() {
@@ -94,6 +93,58 @@ class ComparisonTest : public QObject {
         QCOMPARE(row_of(comparison, "Outcome at A"), "aborted | committed");
         QCOMPARE(row_of(comparison, "Outcome at B"), "aborted | aborted");
         QCOMPARE(row_of(comparison, "Total of all accounts"), "200.00 EUR | 80.00 EUR (was 200.00 EUR)");
+    }
+
+    void the_suggested_comparison_shows_what_the_lesson_claims_data() {
+        QTest::addColumn<QString>("name");
+        for (const lessons::Lesson& lesson : lessons::course())
+            if (!lesson.compare_with.empty()) QTest::newRow(lesson.name.c_str()) << QString::fromStdString(lesson.name);
+    }
+    void the_suggested_comparison_shows_what_the_lesson_claims() {
+        struct Claim {
+            QString lesson;
+            std::size_t first_page, last_page;
+            const char *row, *pattern;
+        };
+        const char *total = "Total of all accounts", *doubt = "Time in doubt";
+        const std::vector<Claim> claims{{"coordinator-crash", 1, 4, doubt, R"(until the failure is repaired \| \d+ ms)"},
+                                        {"coordinator-crash", 1, 4, "Outcome at A", R"(prepared, blocked \| committed)"},
+                                        {"coordinator-crash", 5, 6, "Outcome at A", R"(committed \| committed)"},
+                                        // The caption's 9 and 12 messages, plus an inquiry and its answer, or a retry, for the lost one.
+                                        {"presumed-abort-and-commit", 1, 6, "Messages", R"(11 \| 13)"},
+                                        {"presumed-abort-and-commit", 1, 6, "Forced writes", R"(5 \| 7)"},
+                                        {"3pc-survives", 1, 5, "Outcome at B", R"((committed|aborted) \| prepared, blocked)"},
+                                        {"3pc-splits", 3, 7, total, R"(80.00 EUR \(was 200.00 EUR\) \| 200.00 EUR)"},
+                                        {"3pc-splits", 3, 6, "Outcome at A", R"(committed \| pre-committed, blocked)"},
+                                        {"3pc-splits", 3, 7, "Outcome at B", R"(aborted \| aborted)"},
+                                        {"quorum-3pc", 2, 6, total, R"(200.00 EUR \| 80.00 EUR \(was 200.00 EUR\))"},
+                                        {"quorum-3pc", 2, 5, "Outcome at A", R"(pre-committed, blocked \| committed)"},
+                                        {"paxos-commit", 1, 7, "Outcome at A", R"(committed \| prepared, blocked)"},
+                                        {"raft-failover", 1, 6, "Outcome at A", R"(committed \| committed)"},
+                                        {"raft-failover", 1, 6, doubt, R"(\d{3,4} ms \| \d{3,4} ms)"},
+                                        {"majority-voting", 1, 4, total, R"(.* \(was .*\) \| [^(]*)"}};
+        QFETCH(QString, name);
+        QVERIFY2(std::ranges::count(claims, name, &Claim::lesson) > 0, "state what the lesson claims about its comparison");
+        auto player = required(lessons::Player::start(required(lessons::open_lesson(name.toStdString()))));
+        for (const Claim& claim : claims)
+            for (std::size_t page = claim.first_page; page <= claim.last_page && claim.lesson == name; ++page) {
+                player.go_to(page - 1);
+                const QString shown = row_of(required(lessons::compare_with_protocol(player, player.lesson().compare_with)), claim.row);
+                QVERIFY2(QRegularExpression(QRegularExpression::anchoredPattern(claim.pattern)).match(shown).hasMatch(),
+                         qPrintable(QString("page %1, %2: %3").arg(page).arg(claim.row, shown)));
+            }
+    }
+
+    void a_majority_that_can_still_decide_is_blocked_under_neither_raft_nor_paxos() {
+        for (const char* protocol : {"raft-2pc", "paxos-commit"}) {
+            auto run = required(compared(crash_lesson(), 1, protocol)).second;
+            const auto blocked = [](const simulation::MoveRecord& record) { return record.nodes.back().payments.at(0).blocked; };
+            QVERIFY2(std::ranges::none_of(run.history(), blocked), protocol);
+            const auto crash = std::ranges::find_if(run.history(), [](const auto& record) { return !record.nodes.front().up; });
+            run.rewind(static_cast<std::size_t>(crash - run.history().begin()) + 1);
+            QVERIFY(run.apply(move_at(simulation::PlannedMove::Kind::crash, "T2")).ok());
+            QVERIFY2(blocked(run.history().back()), protocol);
+        }
     }
 
     void a_failure_without_a_counterpart_is_refused() {
@@ -127,4 +178,5 @@ class ComparisonTest : public QObject {
 };
 
 INDOUBT_TEST(ComparisonTest);
+#include <QRegularExpression>
 #include "comparison_test.moc"

@@ -57,8 +57,58 @@ class CourseTest : public QObject {
         const auto check = lessons::check_lesson(*lesson);
         QCOMPARE(error_text(check), "no error");
         QCOMPARE(base::join(check->failures).english(), "");
-        QVERIFY(std::ranges::any_of(check->pages, [](const auto& page) { return !page.expectations.empty(); }));
+        QVERIFY(!lesson->cites.empty());
+        QVERIFY(lesson->challenge || std::ranges::any_of(check->pages, [](const auto& page) { return !page.expectations.empty(); }));
         QCOMPARE(required(lessons::check_lesson(*lesson)).trace_hash, check->trace_hash);
+    }
+
+    void each_lesson_leads_to_the_next() {
+        const auto course = lessons::course();
+        for (std::size_t i = 0; i < course.size(); ++i) QCOMPARE(course[i].next, i + 1 < course.size() ? course[i + 1].name : "");
+    }
+
+    // These files of 8fe5d3c8 have since been changed. The other lessons of that release have only gained a citation.
+    void released_lessons_keep_their_outcomes() {
+        for (const auto& [name, violated] : {std::pair{"3pc-splits", "TCConsistent, Conservation"},
+                                             {"raft-failover", ""},
+                                             {"fencing", "TCConsistent, Abort validity, Conservation"}}) {
+            const QString path = in_source(QString("tests/lessons/course/released/%1.lesson.textproto").arg(name));
+            const auto check = required(lessons::check_lesson(required(lessons::open_lesson(path.toStdString()))));
+            QCOMPARE(base::join(check.failures).english(), "");
+            QStringList names;
+            for (const std::string& invariant : check.violated) names << QString::fromStdString(invariant);
+            QCOMPARE(names.join(", "), violated);
+        }
+    }
+
+    void the_reference_lists_every_move_and_timer() {
+        const auto read = [](const char* path) {
+            QFile file(in_source(path));
+            return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+        };
+        const QString reference = read("resources/docs/reference/lesson-files.md");
+        const QString moves = read("proto/indoubt/v1/scenario.proto").section("message Move {", 1).section('}', 0, 0);
+        QStringList names;
+        for (const auto& field : QRegularExpression(R"((\w+) = \d+;)").globalMatch(moves)) names << field.captured(1);
+        QVERIFY(names.contains("order"));
+        for (auto kind = commit::TimerKind::prepare; kind != commit::TimerKind::scheduled;
+             kind = commit::TimerKind(static_cast<int>(kind) + 1))
+            names << QString::fromStdString(std::string(commit::word(kind)));
+        for (const QString& name : std::as_const(names))
+            QVERIFY2(reference.contains(QRegularExpression("\n\\| `" + name + "\\b")), qPrintable(name));
+    }
+
+    void a_blank_stepper_commits_under_every_protocol() {
+        for (const commit::Protocol& protocol : commit::protocols())
+            for (const unsigned participants : {2U, 16U}) {
+                const unsigned faults = protocol.declared.keepers == commit::Keepers::managers ? 2 : protocol.refuted.faults;
+                auto player = required(lessons::Player::start(
+                    required(lessons::blank_lesson({std::string(protocol.name), false}, participants, faults, "Blank"))));
+                QVERIFY(player.stepper().history().empty());
+                while (player.next()) {
+                }
+                QVERIFY2(player.stepper().situation().nodes.back().accounts.at(0).balance.minor == 10000, protocol.name.data());
+            }
     }
 
     void a_lesson_can_be_compared_on_every_page_data() { add_lesson_rows(); }

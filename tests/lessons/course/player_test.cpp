@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <QDir>
+#include <ranges>
 
 #include "lessons/course/lesson_check.h"
 #include "lessons/course/playback.h"
@@ -81,9 +82,41 @@ class PlayerTest : public QObject {
         QVERIFY(player.apply(move_at(MoveKind::crash, "A")).ok());
         QVERIFY(!player.follows_lesson() && !player.at_page() && !player.question_open());
         QCOMPARE(player.page(), 1U);
-        QVERIFY(player.back());
+        player.go_to(player.page());
         QCOMPARE(hash_of(player), at_crash);
-        QVERIFY(player.question_open());
+        QVERIFY(player.question_open() && !player.has_own_moves());
+    }
+
+    void a_remote_continues_the_trainers_run_and_loses_none_of_it() {
+        auto player = player_of(crash_lesson());
+        QVERIFY(player.step() && player.apply(move_at(MoveKind::crash, "B")).ok());
+        const auto own = lessons::moves_of(player.stepper());
+        while (player.next()) QVERIFY(std::ranges::equal(own, lessons::moves_of(player.stepper()) | std::views::take(own.size())));
+        QVERIFY(player.stepper().situation().nodes.at(1).payments.at(0).progress == simulation::Progress::aborted);
+        const std::uint64_t at_end = hash_of(player);
+        while (player.back()) {
+        }
+        QVERIFY(player.stepper().history().empty() && player.at_page());
+        while (player.next()) {
+        }
+        QCOMPARE(hash_of(player), at_end);
+        player.seek(1);
+        player.seek(player.run().size());
+        QCOMPARE(hash_of(player), at_end);
+    }
+
+    void timeouts_across_a_partition_lead_to_suspicion_unless_a_lesson_does_not_ask_for_it() {
+        const std::string text = lesson_head("protocol: '3pc'") + R"(pages { id: "a" until: "node:A kind:durable record:PRE-COMMITTED" }
+            pages { id: "b" moves { partition { side: "A" } } until: "end" })";
+        const auto at_a = [](const lessons::Player& player) { return player.stepper().situation().nodes.at(1).payments.at(0).progress; };
+        auto released = player_of(text), asking = player_of(text + "suspicion: true");
+        for (lessons::Player* player : {&released, &asking}) player->go_to(1);
+        QVERIFY(at_a(released) == simulation::Progress::pre_committed && at_a(asking) == simulation::Progress::committed);
+        QCOMPARE(hash_when_reopened(asking), hash_of(asking));
+        while (released.step()) {
+        }
+        QVERIFY(at_a(released) == simulation::Progress::committed);
+        QCOMPARE(hash_when_reopened(released), hash_of(released));
     }
 
     void a_series_of_undos_keeps_the_moves_before_it() {

@@ -3,9 +3,12 @@
 
 #include <algorithm>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "base/prng.h"
+#include "lessons/course/comparison.h"
+#include "lessons/course/playback.h"
 #include "lessons/course/player.h"
 #include "lessons/figure/built_in_catalog.h"
 #include "lessons/figure/diagram.h"
@@ -77,9 +80,37 @@ bool make(Stepper& stepper, Kind kind, std::string_view node) {
 
 std::vector<Fate> fates(const Stepper& stepper, const std::string& message) {
     std::vector<Fate> found;
-    for (const DiagramArrow& arrow : make_diagram(stepper, 0, false).arrows)
+    for (const DiagramArrow& arrow : make_diagram(stepper, {}).arrows)
         if (arrow.label.english().starts_with(message)) found.push_back(arrow.fate);
     return found;
+}
+
+// Empty if nothing is drawn to the left of what an earlier move has drawn.
+std::string order_defect(const Stepper& stepper, const Diagram& diagram) {
+    std::vector<std::tuple<std::size_t, double, std::string>> drawn;
+    for (const DiagramMark& mark : diagram.marks) drawn.emplace_back(mark.moves, mark.at, mark.label.english());
+    for (const DiagramArrow& arrow : diagram.arrows) {
+        const auto sending = std::ranges::count_if(stepper.history(), [&](const auto& record) { return record.first_event <= arrow.send; });
+        drawn.emplace_back(sending, arrow.sent, "sending " + arrow.label.english());
+        if (arrow.fate == Fate::delivered || arrow.fate == Fate::duplicate)
+            drawn.emplace_back(arrow.moves, arrow.arrives, arrow.label.english());
+    }
+    for (const auto& [move, at, what] : drawn)
+        for (const auto& [later_move, later_at, later] : drawn)
+            if (move < later_move && later_at < at - 0.001) return later + " is drawn before " + what;
+    return {};
+}
+
+// Empty if every message passes the height of a partition's line only where that line has not begun or has ended.
+std::string partition_defect(const Diagram& diagram) {
+    for (const DiagramBand& band : diagram.bands)
+        for (const DiagramArrow& arrow : diagram.arrows) {
+            if (band.style != BandStyle::partition || (arrow.from <= band.lane) == (arrow.to <= band.lane)) continue;
+            if (arrow.barrier && arrow.barrier->lane == band.lane && !arrow.barrier->lifted) continue;
+            const double leaves = arrow.barrier ? arrow.barrier->lifted.value_or(arrow.sent) : arrow.sent;
+            if (arrow.arrives > band.begin && (band.open || leaves < band.end)) return arrow.label.english() + " crosses the partition";
+        }
+    return {};
 }
 
 class FigureTest : public QObject {
@@ -120,7 +151,8 @@ class FigureTest : public QObject {
             base::Prng random(seed);
             FigureOptions options = projector(seed < 8 ? "en" : "zh_CN");
             for (std::size_t move = 0; move < 90; ++move) {
-                const auto offered = stepper.offered();
+                auto offered = stepper.offered();
+                std::erase_if(offered, [](const auto& one) { return one.move.kind == Kind::order; });  // It adds a line to a head.
                 auto next = random.chance(750) ? stepper.default_move() : std::nullopt;
                 if (!next) next = offered[random.below(offered.size())].move;
                 if (random.chance(20)) {
@@ -133,6 +165,7 @@ class FigureTest : public QObject {
                 const Figure figure = draw_figure(stepper, options);
                 const std::string where = "seed " + std::to_string(seed) + ", move " + std::to_string(move) + ": ";
                 QCOMPARE(figure.lanes.size(), std::size_t{6});
+                QCOMPARE(where + order_defect(stepper, make_diagram(stepper, options)), where);
                 QVERIFY2(figure.height == 400, (where + "too high").c_str());
                 QVERIFY2(layout_defect(figure).empty(), (where + layout_defect(figure)).c_str());
                 QVERIFY2(labels_last_move(figure), (where + "no label for " + stepper.history().back().offered.label.english()).c_str());
@@ -173,32 +206,107 @@ class FigureTest : public QObject {
     void a_message_to_a_crashed_node_is_lost_before_its_restart() {
         Player player = Player::start(open_lesson("coordinator-crash").value()).value();
         player.go_to(4);
-        const Diagram diagram = make_diagram(player.stepper(), 0, false);
+        const Diagram diagram = make_diagram(player.stepper(), {});
         const auto lost = std::ranges::find(diagram.arrows, Fate::lost, &DiagramArrow::fate);
         const auto restart = std::ranges::find(diagram.marks, Symbol::restart, &DiagramMark::symbol);
         QVERIFY(lost != diagram.arrows.end() && restart != diagram.marks.end());
         QVERIFY(lost->arrives < restart->at);
     }
 
-    void retries_that_arrive_together_are_drawn_once_when_they_are_past() {
+    void retries_and_timeouts_without_effect_are_folded() {
         Stepper stepper = transfer("2pc-pa", 2);
         while (fates(stepper, "COMMIT").empty()) QVERIFY(stepper.apply(stepper.default_move().value()).ok());
-        for (int i = 0; i < 3; ++i) QVERIFY(make(stepper, Kind::timer, "A"));
-        for (int i = 0; i < 3; ++i) QVERIFY(make(stepper, Kind::deliver, "T"));
+        const auto timeouts = [&] { return std::ranges::count(make_diagram(stepper, {}).marks, Symbol::timeout, &DiagramMark::symbol); };
+        for (int i = 0; i < 4; ++i) QVERIFY(make(stepper, Kind::timer, "A"));
+        QCOMPARE(timeouts(), 2);  // The last move is always drawn.
+        for (int i = 0; i < 4; ++i) QVERIFY(make(stepper, Kind::deliver, "T"));
         QVERIFY(make(stepper, Kind::crash, "B"));
-        QCOMPARE(fates(stepper, "INQUIRY"), std::vector(3, Fate::delivered));
-        const Diagram diagram = make_diagram(stepper, stepper.history().size() - 1, false);
-        QCOMPARE(std::ranges::count_if(diagram.arrows, [](const DiagramArrow& arrow) { return arrow.label == "INQUIRY"; }), 1);
+        QCOMPARE(fates(stepper, "INQUIRY"), std::vector{Fate::delivered});
+        QCOMPARE(timeouts(), 1);
+        QVERIFY(says(draw_figure(stepper, projector()), "without idle repetitions"));
     }
 
-    void a_long_run_says_that_its_beginning_is_left_out() {
+    void a_retry_that_gets_through_is_drawn_with_its_timeout() {
+        Stepper stepper = transfer("2pc-pa", 2);
+        while (fates(stepper, "COMMIT").empty()) QVERIFY(stepper.apply(stepper.default_move().value()).ok());
+        QVERIFY(make(stepper, Kind::drop, "B") && make(stepper, Kind::timer, "T"));
+        while (const auto move = stepper.default_move()) QVERIFY(stepper.apply(*move).ok());
+        QCOMPARE(fates(stepper, "COMMIT"), (std::vector{Fate::lost, Fate::delivered, Fate::delivered}));
+        QCOMPARE(std::ranges::count(make_diagram(stepper, {}).marks, Symbol::timeout, &DiagramMark::symbol), 1);
+    }
+
+    void a_long_run_scrolls() {
         Stepper stepper = transfer("2pc-pa", 2);
         FigureOptions options = projector();
-        QVERIFY(says(draw_figure(stepper, options), "payment P1") && !says(draw_figure(stepper, options), "Earlier steps"));
+        QCOMPARE(draw_figure(stepper, options).scroll_max, 0.0);
         for (int i = 0; i < 30; ++i) QVERIFY(make(stepper, Kind::crash, "B") && make(stepper, Kind::restart, "B"));
         options.current_from = 59;
-        const Figure figure = draw_figure(stepper, options);
-        QVERIFY(says(figure, "Earlier steps are not shown") && says(figure, "restarts") && !says(figure, "payment P1"));
+        const Figure newest = draw_figure(stepper, options);
+        QVERIFY(newest.scroll > 0 && labels_last_move(newest) && !says(newest, "payment P1"));
+        for (int part = 9; part >= 0; --part) {
+            options.scroll = newest.scroll_max * part / 10;
+            const Figure figure = draw_figure(stepper, options);
+            QCOMPARE(layout_defect(figure), "");
+            for (const Shape& shape : figure.shapes)
+                for (const Point& point : shape.points) QVERIFY(point.x <= figure.width);
+        }
+        QVERIFY(says(draw_figure(stepper, options), "payment P1"));
+    }
+
+    void every_page_draws_the_moves_in_their_order_and_no_message_through_a_partition() {
+        for (const Lesson& lesson : course()) {
+            Player player = Player::start(lesson).value();
+            for (std::size_t page = 0; page < lesson.pages.size(); ++page) {
+                player.go_to(page);
+                const std::string where = lesson.name + ", page " + std::to_string(page + 1) + ": ";
+                const Diagram diagram = make_diagram(player.stepper(), options_for(player));
+                QVERIFY2(order_defect(player.stepper(), diagram).empty(), (where + order_defect(player.stepper(), diagram)).c_str());
+                QVERIFY2(partition_defect(diagram).empty(), (where + partition_defect(diagram)).c_str());
+            }
+        }
+    }
+
+    void the_fencing_lesson_shows_the_stall_then_the_abort_and_then_the_commit() {
+        Player player = Player::start(open_lesson("fencing").value()).value();
+        player.go_to(2);
+        QVERIFY(violations_to_show(player.stepper()).empty());
+        player.go_to(3);
+        const Diagram diagram = make_diagram(player.stepper(), {});
+        const auto at = [&](const char* label) {
+            const auto mark = std::ranges::find_if(diagram.marks, [&](const DiagramMark& one) { return one.label == label; });
+            return mark == diagram.marks.end() ? -1 : mark->at;
+        };
+        const auto stall = std::ranges::find(diagram.bands, BandStyle::stalled, &DiagramBand::style);
+        QVERIFY(stall != diagram.bands.end() && stall->begin < at("logs ABORT") && at("logs ABORT") < at("logs COMMIT"));
+        QCOMPARE(stall->end, at("logs COMMIT"));
+    }
+
+    void only_the_rejection_among_the_replies_of_etcd_has_a_colour() {
+        Player player = Player::start(open_lesson("etcd-takeover").value()).value();
+        player.go_to(3);
+        int rejections = 0;
+        for (const DiagramArrow& arrow : make_diagram(player.stepper(), {}).arrows) {
+            const bool rejected = arrow.label == "ETCD-REPLY: rejected";
+            rejections += rejected ? 1 : 0;
+            if (arrow.label.english().starts_with("ETCD")) QCOMPARE(arrow.ink, rejected ? Ink::blocked : Ink::text);
+        }
+        QCOMPARE(rejections, 1);
+    }
+
+    void every_suggested_comparison_has_its_first_failure_in_view() {
+        for (const Lesson& lesson : course()) {
+            if (lesson.compare_with.empty()) continue;
+            Player player = Player::start(lesson).value();
+            player.go_to(lesson.pages.size() - 1);
+            const Comparison comparison = compare_with_protocol(player, lesson.compare_with).value();
+            FigureOptions options = projector();
+            options.overview = true;
+            for (const Stepper* run : {&comparison.first, &comparison.second}) {
+                options.current_from = run->history().size();
+                const bool crashes = std::ranges::count(run->trace(), events::EventKind::crash, &events::Event::kind) > 0;
+                QVERIFY2(says(draw_figure(*run, options), "crashes") == crashes, lesson.name.c_str());
+            }
+        }
     }
 
     void heartbeats_are_drawn_only_as_the_last_move() {

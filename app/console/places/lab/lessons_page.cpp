@@ -7,12 +7,17 @@
 #include <QSettings>
 #include <QVBoxLayout>
 
+#include "base/output_file.h"
 #include "feed/text/localized.h"
+#include "feed/text/message_catalog.h"
 #include "feed/text/wording.h"
+#include "lessons/figure/html_export.h"
+#include "places/lab/blank_stepper_dialog.h"
 #include "places/lab/play_lesson.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
+#include "ui/widgets/export_dialog.h"
 #include "ui/widgets/file_columns.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/wrapping_delegate.h"
@@ -38,13 +43,21 @@ LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Surfac
     selected->setObjectName(QStringLiteral("lessons.open"));
     m_head->addRight(selected);
     m_head->addRight(file);
+    auto* blank = widgets::secondaryButton(tr("Blank stepper..."), m_head, true);
+    blank->setObjectName(QStringLiteral("lessons.blank"));
+    blank->setToolTip(tr("Step through a payment under any protocol, without a lesson"));
+    m_head->addRight(blank);
+    auto* site = widgets::secondaryButton(tr("Export course..."), m_head, true);
+    site->setObjectName(QStringLiteral("lessons.export"));
+    site->setToolTip(tr("Write all lessons as one HTML file that works offline"));
+    m_head->addRight(site);
     lines->addWidget(m_head);
 
-    m_problem = widgets::wrappedLabel("lessons.problem", theme::TextRole::Strong, widgets::Ink::Text, this);
-    m_problem->setContentsMargins(12, 8, 12, 8);
-    m_problem->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_problem->hide();
-    lines->addWidget(m_problem);
+    m_message = widgets::wrappedLabel("lessons.problem", theme::TextRole::Strong, widgets::Ink::Text, this);
+    m_message->setContentsMargins(12, 8, 12, 8);
+    m_message->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_message->hide();
+    lines->addWidget(m_message);
 
     m_model = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight},
                                        {"title", tr("lesson"), 272},
@@ -58,6 +71,8 @@ LessonsPage::LessonsPage(const feed::Context& context, QWidget* parent) : Surfac
     lines->addWidget(m_table, 1);
 
     connect(file, &QPushButton::clicked, this, &LessonsPage::chooseFile);
+    connect(blank, &QPushButton::clicked, this, &LessonsPage::chooseBlankStepper);
+    connect(site, &QPushButton::clicked, this, &LessonsPage::exportCourse);
     connect(selected, &QPushButton::clicked, this, &LessonsPage::openSelected);
     connect(m_table, &widgets::DataTable::rowActivated, this, &LessonsPage::openSelected);
 }
@@ -104,15 +119,46 @@ void LessonsPage::chooseFile() {
     dialog->open();
 }
 
-// An error stays on the page, because the user needs its line and column while editing the file.
-void LessonsPage::open(const std::string& nameOrPath) {
-    m_problem->hide();
-    playLesson(
-        m_context, this, [nameOrPath, language = lessonLanguage()] { return lessons::open_lesson(nameOrPath, language); },
-        [this](const base::Error& error) {
-            m_problem->setText(tr("Cannot open the lesson: %1").arg(feed::localized(error.message)));
-            m_problem->show();
+void LessonsPage::chooseBlankStepper() {
+    auto* dialog = new BlankStepperDialog(this);
+    connect(
+        dialog, &BlankStepperDialog::chosen, this, [this](const events::ProtocolChoice& protocol, unsigned participants, unsigned faults) {
+            play([=, title = tr("Blank stepper").toStdString()] { return lessons::blank_lesson(protocol, participants, faults, title); });
         });
+    dialog->open();
+}
+
+void LessonsPage::exportCourse() {
+    auto* dialog = new widgets::ExportDialog(tr("Export the course as HTML"), QStringLiteral("course"),
+                                             {{tr("Web page"), QStringLiteral("html")}}, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &widgets::ExportDialog::chosen, this, [this](const QString& path) {
+        const auto write = [file = path.toStdString(), language = lessonLanguage(),
+                            catalog = std::shared_ptr(feed::messageCatalog())]() -> base::Result<> {
+            const auto html = lessons::course_html(lessons::course(language), catalog.get());
+            return html ? base::write_output(file, *html, {.interactive = true}) : html.error();
+        };
+        m_context.executor->background(this, {}, write, [this, name = QDir::toNativeSeparators(path)](const base::Result<>& saved) {
+            showMessage(saved ? tr("Saved %1").arg(name) : tr("Cannot write %1: %2").arg(name, feed::localized(saved.error().message)));
+        });
+    });
+    dialog->open();
+}
+
+void LessonsPage::open(const std::string& nameOrPath) {
+    play([nameOrPath, language = lessonLanguage()] { return lessons::open_lesson(nameOrPath, language); });
+}
+
+// An error stays on the page, because the user needs its line and column while editing the file.
+void LessonsPage::play(const std::function<base::Result<lessons::Lesson>()>& read) {
+    m_message->hide();
+    playLesson(m_context, this, read,
+               [this](const base::Error& error) { showMessage(tr("Cannot open the lesson: %1").arg(feed::localized(error.message))); });
+}
+
+void LessonsPage::showMessage(const QString& message) {
+    m_message->setText(message);
+    m_message->show();
 }
 
 }  // namespace indoubt::console::lab

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Lab's first page. It lists the built-in course and opens a lesson or a scenario file in a lesson window.
 #pragma once
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "feed/stream/place.h"
+#include "lessons/course/lesson.h"
 #include "ui/widgets/fwd.h"
 #include "ui/widgets/pane_head.h"
 
@@ -22,10 +24,14 @@ class LessonsPage : public widgets::Surface {
     void listCourse();
     void openSelected();
     void chooseFile();
+    void chooseBlankStepper();
+    void exportCourse();
+    void play(const std::function<base::Result<lessons::Lesson>()>& read);
+    void showMessage(const QString& message);
 
     feed::Context m_context;
     widgets::PaneHead* m_head;
-    widgets::TextLabel* m_problem;
+    widgets::TextLabel* m_message;
     widgets::CellsModel* m_model;
     widgets::DataTable* m_table;
     std::vector<std::string> m_names;  // of the listed lessons

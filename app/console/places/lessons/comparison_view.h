@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Two runs, one above the other, beside the table of their results.
+// Two runs, one above the other, each with its results.
 #pragma once
 #include <QWidget>
 #include <array>
@@ -21,7 +21,6 @@ class ComparisonView : public QWidget {
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
-    QWidget* makeTable();
     void drawFigures();
 
     lessons::Comparison m_comparison;

@@ -2,8 +2,12 @@
 #include "places/lessons/figure_view.h"
 
 #include <QFontMetricsF>
+#include <QMouseEvent>
 #include <QPainter>
+#include <QScrollBar>
 #include <QtMath>
+#include <algorithm>
+#include <utility>
 
 #include "feed/text/message_catalog.h"
 #include "feed/text/wording.h"
@@ -13,6 +17,8 @@
 namespace indoubt::console::teaching {
 
 namespace {
+
+constexpr int scrollBarHeight = 12;
 
 QColor colourOf(lessons::Ink ink, const theme::Tokens& tokens) {
     using enum lessons::Ink;
@@ -58,22 +64,68 @@ void paintShape(QPainter& painter, const lessons::Shape& shape, const theme::Tok
     painter.drawPolygon(points);
 }
 
+double distanceToLine(QPointF point, lessons::Point from, lessons::Point to) {
+    const QPointF start(from.x, from.y), along = QPointF(to.x, to.y) - start;
+    const double part = QPointF::dotProduct(point - start, along) / std::max(1.0, QPointF::dotProduct(along, along));
+    return QLineF(point, start + along * std::clamp(part, 0.0, 1.0)).length();
+}
+
 }  // namespace
 
-FigureView::FigureView(QWidget* parent) : QWidget(parent) {
+FigureView::FigureView(QWidget* parent) : QWidget(parent), m_scrollBar(new QScrollBar(Qt::Horizontal, this)) {
     setObjectName(QStringLiteral("lesson.figure"));
     setAccessibleName(tr("Diagram of the run"));
+    m_scrollBar->setObjectName(QStringLiteral("lesson.scrollBar"));
+    m_scrollBar->setAccessibleName(tr("Earlier and later events"));
+    m_scrollBar->setFocusPolicy(Qt::TabFocus);
+    m_scrollBar->setSingleStep(40);
+    connect(m_scrollBar, &QScrollBar::valueChanged, this, [this](int value) {
+        m_options.scroll = value;
+        redraw();
+    });
 }
 
 void FigureView::draw(const simulation::Stepper& stepper, lessons::FigureOptions options) {
+    m_stepper = &stepper;
+    m_options = std::move(options);
+    m_options.height -= scrollBarHeight;
+    redraw();
+}
+
+void FigureView::redraw() {
     const auto catalog = feed::messageCatalog();
     const QFontMetricsF regular(projectorFont()), strong(projectorFont(true));
+    lessons::FigureOptions options = m_options;
     options.catalog = catalog.get();
     options.text_width = [&](const std::string& text, bool bold) { return (bold ? strong : regular).horizontalAdvance(feed::qs(text)); };
-    m_figure = lessons::draw_figure(stepper, options);
-    setFixedSize(qCeil(m_figure.width), qCeil(m_figure.height));
+    m_figure = lessons::draw_figure(*m_stepper, options);
+    setFixedSize(qCeil(m_figure.width), qCeil(m_figure.height) + scrollBarHeight);
     setAccessibleDescription(feed::exact(m_figure.description));
+
+    const QSignalBlocker blocker(m_scrollBar);
+    const int left = qCeil(m_figure.heads_width);
+    m_scrollBar->setGeometry(left, height() - scrollBarHeight, width() - left, scrollBarHeight);
+    m_scrollBar->setRange(0, qRound(m_figure.scroll_max));
+    m_scrollBar->setPageStep(width() - left);
+    m_scrollBar->setValue(qRound(m_figure.scroll));
+    m_scrollBar->setVisible(m_figure.scroll_max > 0);
     update();
+}
+
+void FigureView::mousePressEvent(QMouseEvent* event) {
+    const QPointF at = event->position();
+    const auto distance = [&](const lessons::MessageLine& line) { return distanceToLine(at, line.from, line.to); };
+    const auto nearest = std::ranges::min_element(m_figure.messages, {}, distance);
+    if (nearest != m_figure.messages.end() && distance(*nearest) < 8) return emit messageClicked(nearest->send);
+    const auto lane = std::ranges::find_if(m_figure.lanes, [&](const lessons::LaneBox& box) { return at.y() < box.top + box.height; });
+    if (lane != m_figure.lanes.end()) emit nodeClicked(lane->node);
+}
+
+// A figure that is higher than its room leaves the vertical wheel to the area that scrolls it.
+void FigureView::wheelEvent(QWheelEvent* event) {
+    const QPoint turned = event->angleDelta();
+    if (turned.x() == 0 && m_figure.height > m_options.height) return event->ignore();
+    m_scrollBar->setValue(m_scrollBar->value() - turned.x() - turned.y());
 }
 
 void FigureView::paintEvent(QPaintEvent*) {

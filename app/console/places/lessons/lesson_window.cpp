@@ -7,16 +7,17 @@
 #include <QKeyEvent>
 #include <QScreen>
 #include <QShortcut>
+#include <QSlider>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
 
 #include "base/output_file.h"
 #include "engine/commit/machine.h"
-#include "feed/invariants/invariants_badge.h"
 #include "feed/text/localized.h"
 #include "feed/text/message_catalog.h"
 #include "feed/text/wording.h"
+#include "lessons/course/challenge.h"
 #include "lessons/course/playback.h"
 #include "lessons/figure/html_export.h"
 #include "places/lessons/comparison_view.h"
@@ -33,7 +34,7 @@ namespace indoubt::console::teaching {
 namespace {
 
 constexpr QSize frameAllowance(8, 40);  // for the title bar and the border
-constexpr int textsHeight = 136;        // is kept free for captions, so that the figure does not jump from page to page
+constexpr int textsHeight = 124;        // is kept free for captions, so that the figure does not jump from page to page
 
 QString moneyText(const base::Amount& amount) { return feed::amountText(amount.minor, amount.currency); }
 
@@ -62,7 +63,6 @@ class FullScreenLabeller : public QObject {
 LessonWindow::LessonWindow(lessons::Player player, QWidget* parent) : QWidget(parent, Qt::Window), m_player(std::move(player)) {
     setObjectName(QStringLiteral("lessonWindow"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(widgets::titleText(feed::qs(m_player.lesson().title)));
 
     // At a high zoom the contents scroll. A minimum size would push the window out of full screen.
     auto* contents = new QWidget;
@@ -75,16 +75,14 @@ LessonWindow::LessonWindow(lessons::Player player, QWidget* parent) : QWidget(pa
     m_body->addWidget(m_lessonPage, 1);
     addShortcuts();
     resize(QSize(1280, 720).boundedTo(screen()->availableSize() - frameAllowance));
-    refresh();
+    refresh(true);
     m_stage->setFocus();
 }
 
 QBoxLayout* LessonWindow::makeHeader() {
-    auto* title = projectorLabel("lesson.title", projectorFont(titlePx, true), this);
-    title->setText(feed::qs(m_player.lesson().title));
-    auto* tag = new Banner("lesson.simulated", this);
-    tag->setWordWrap(false);
-    tag->announce(tr("SIMULATED: %1").arg(feed::qs(m_player.stepper().plan().setup.protocol.name)), false);
+    m_title = projectorLabel("lesson.title", projectorFont(titlePx, true), this);
+    m_protocol = new Banner("lesson.simulated", this);
+    m_protocol->setWordWrap(false);
 
     m_compare = projectorButton("lesson.compare", tr("Compare"), this);
     m_compare->setMenu(projectorMenu(m_compare));
@@ -94,7 +92,7 @@ QBoxLayout* LessonWindow::makeHeader() {
     connect(m_closeComparison, &QPushButton::clicked, this, &LessonWindow::closeComparison);
     auto* save = projectorButton("lesson.save", tr("Save"), this);
     save->setMenu(projectorMenu(save));
-    save->menu()->addAction(tr("Save as a lesson…"), this, &LessonWindow::saveLesson);
+    m_saveLesson = save->menu()->addAction(QString(), this, &LessonWindow::saveLesson);
     save->menu()->addAction(tr("Save as a scenario…"), this, &LessonWindow::saveScenario);
     auto* html = projectorButton("lesson.export", tr("Export…"), this);
     html->setAccessibleName(tr("Export the lesson as HTML"));
@@ -104,8 +102,8 @@ QBoxLayout* LessonWindow::makeHeader() {
     connect(full, &QPushButton::clicked, this, [this] { setFullScreen(!isFullScreen()); });
 
     auto* header = theme::tight<QHBoxLayout>(nullptr, 8);
-    header->addWidget(title, 1);
-    header->addWidget(tag, 0, Qt::AlignVCenter);
+    header->addWidget(m_title, 1);
+    header->addWidget(m_protocol, 0, Qt::AlignVCenter);
     for (QPushButton* button : {m_compare, m_closeComparison, save, html, full}) header->addWidget(button);
     return header;
 }
@@ -125,6 +123,9 @@ QWidget* LessonWindow::makeLessonPage() {
     m_texts->addWidget(m_warning);
     m_texts->addWidget(m_caption);
     m_texts->addStretch();
+    m_source = projectorLabel("lesson.source", projectorFont(), page);
+    m_source->setInk(widgets::Ink::Muted);
+    m_texts->addWidget(m_source);
     auto* reserved = theme::tight<QHBoxLayout>();
     reserved->addLayout(m_texts);
     reserved->addStrut(textsHeight);
@@ -146,7 +147,7 @@ QBoxLayout* LessonWindow::makeFooter() {
         return button;
     };
     m_back = addButton("lesson.back", tr("Back"), [this] { m_player.back(); });
-    m_next = addButton("lesson.next", tr("Show answer"), [this] { m_player.next(); });
+    m_next = addButton("lesson.next", tr("Show answer"), [this] { advance(); });
     m_next->setMinimumWidth(m_next->sizeHint().width());
     theme::setButtonKind(m_next, theme::ButtonKind::Primary);
     m_pageNumber = projectorLabel("lesson.page", projectorFont(), this);
@@ -156,9 +157,18 @@ QBoxLayout* LessonWindow::makeFooter() {
     m_undo = addButton("lesson.undo", tr("Undo"), [this] { m_player.undo(); });
     m_step = addButton("lesson.step", tr("Step"), [this] { m_player.step(); });
     m_return = addButton("lesson.return", tr("Back to the lesson"), [this] { m_player.go_to(m_player.page()); });
+    m_check = addButton("lesson.check", tr("Check solution"), [this] { checkSolution(); });
+    m_slider = new QSlider(Qt::Horizontal, this);
+    m_slider->setObjectName(QStringLiteral("lesson.slider"));
+    m_slider->setAccessibleName(tr("Position in the run"));
+    m_slider->setFocusPolicy(Qt::TabFocus);
+    m_slider->setMinimumWidth(100);
+    connect(m_slider, &QSlider::valueChanged, this, [this](int moves) { play([&] { m_player.seek(static_cast<std::size_t>(moves)); }); });
+    footer->addWidget(m_slider, 1);
     m_totals = projectorLabel("lesson.totals", projectorFont(), this);
     m_totals->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    footer->addWidget(m_totals, 1);
+    m_totals->setWordWrap(false);
+    footer->addWidget(m_totals);
     return footer;
 }
 
@@ -167,16 +177,21 @@ void LessonWindow::addShortcuts() {
     const auto bind = [this](std::initializer_list<QKeySequence> keys, const std::function<void()>& action) {
         for (const QKeySequence& key : keys) connect(new QShortcut(key, this), &QShortcut::activated, this, action);
     };
-    const auto pressing = [this](QPushButton* button) {
-        return [this, button] {
-            if (!closeComparison()) button->click();
+    const auto inLesson = [this](const std::function<void()>& action) {
+        return [this, action] {
+            if (!closeComparison()) action();
         };
     };
+    const auto pressing = [&](QPushButton* button) { return inLesson([button] { button->click(); }); };
     bind({Qt::Key_PageDown, Qt::Key_Right, Qt::Key_Down, Qt::Key_Space}, pressing(m_next));
     bind({Qt::Key_PageUp, Qt::Key_Left, Qt::Key_Up}, pressing(m_back));
     bind({Qt::Key_S}, pressing(m_step));
     bind({Qt::Key_U, Qt::CTRL | Qt::Key_Z}, pressing(m_undo));
     bind({Qt::Key_L}, pressing(m_return));
+    bind({Qt::SHIFT | Qt::Key_Left}, inLesson([this] { m_slider->triggerAction(QSlider::SliderSingleStepSub); }));
+    bind({Qt::SHIFT | Qt::Key_Right}, inLesson([this] { m_slider->triggerAction(QSlider::SliderSingleStepAdd); }));
+    bind({Qt::Key_N}, inLesson([this] { m_stage->selectNextNode(); }));
+    bind({Qt::Key_I}, inLesson([this] { m_stage->toggleInspector(); }));
     bind({Qt::Key_C}, [this] { compareByDefault(); });
     for (int i = 0; i < 9; ++i) bind({Qt::Key_1 + i}, [this, i] { answer(static_cast<std::size_t>(i)); });
     bind({Qt::Key_F5, Qt::SHIFT | Qt::Key_F5}, [this] { setFullScreen(true); });
@@ -197,22 +212,40 @@ void LessonWindow::keyPressEvent(QKeyEvent* event) {
 
 void LessonWindow::setFullScreen(bool full) { setWindowState(windowState().setFlag(Qt::WindowFullScreen, full)); }
 
-void LessonWindow::play(const std::function<void()>& change) {
-    const std::size_t before = m_player.stepper().history().size();
+void LessonWindow::play(const std::function<void()>& change, bool followRun) {
     m_notice->announce({}, false);
     change();
-    const std::size_t after = m_player.stepper().history().size();
-    if (m_player.at_page())
-        m_currentFrom = m_player.first_move_of_page();
-    else if (after != before)
-        m_currentFrom = std::min(before, after > 0 ? after - 1 : 0);
-    refresh();
+    refresh(followRun);
 }
 
 void LessonWindow::apply(const simulation::PlannedMove& move) {
-    play([&] {
+    const auto change = [&] {
         if (const auto applied = m_player.apply(move); !applied) m_notice->announce(feed::errorText(applied.error()), true);
-    });
+    };
+    play(change, move.node.empty());
+}
+
+bool LessonWindow::leadsToNextLesson() const {
+    return !m_player.has_next() && !m_player.has_own_moves() && !m_player.lesson().next.empty();
+}
+
+void LessonWindow::advance() {
+    if (!leadsToNextLesson()) {
+        m_player.next();
+        return;
+    }
+    auto lesson = lessons::open_lesson(m_player.lesson().next, m_player.lesson().language);
+    auto player = lesson ? lessons::Player::start(std::move(lesson).value()) : lesson.error();
+    if (!player) return m_notice->announce(feed::errorText(player.error()), true);
+    m_player = std::move(player).value();
+}
+
+void LessonWindow::checkSolution() {
+    m_player.seek(m_player.run().size());
+    const std::vector<Text> failures = lessons::grade(m_player);
+    m_notice->announce(
+        failures.empty() ? tr("Solved. To hand it in, choose Save the solution from the Save menu.") : feed::localized(failures.front()),
+        !failures.empty());
 }
 
 void LessonWindow::answer(std::size_t choice) {
@@ -220,24 +253,42 @@ void LessonWindow::answer(std::size_t choice) {
     play([&] { m_player.answer(choice); });
 }
 
-void LessonWindow::refresh() {
-    const std::size_t page = m_player.page(), pages = m_player.lesson().pages.size();
+void LessonWindow::refresh(bool followRun) {
+    const lessons::Lesson& lesson = m_player.lesson();
+    setWindowTitle(widgets::titleText(feed::qs(lesson.title)));
+    m_title->setText(feed::qs(lesson.title));
+    m_protocol->announce(tr("SIMULATED: %1").arg(feed::qs(lesson.scenario.setup.protocol.name)), false);
+    m_saveLesson->setText(lesson.challenge ? tr("Save the solution…") : tr("Save as a lesson…"));
     m_caption->setText(feed::localized(m_player.caption()));
+    const bool opensOrCloses = m_player.at_page() && (m_player.page() == 0 || m_player.page() + 1 == lesson.pages.size());
+    m_source->setText(feed::localized(msg("Source: %1", lesson.cites)));
+    m_source->setVisible(opensOrCloses && !lesson.cites.empty() && !lesson.pages[m_player.page()].question);
     showQuestion();
     showMoney();
-    m_pageNumber->setText(tr("Page %1 of %2").arg(page + 1).arg(pages));
-    m_next->setText(m_player.question_open() ? tr("Show answer") : tr("Next"));
+    showNavigation();
+    m_stage->refresh(followRun);
+}
+
+void LessonWindow::showNavigation() {
+    const std::size_t page = m_player.page(), made = m_player.stepper().history().size();
+    m_pageNumber->setText(tr("Page %1 of %2").arg(page + 1).arg(m_player.lesson().pages.size()));
+    m_next->setText(m_player.question_open() ? tr("Show answer") : leadsToNextLesson() ? tr("Next lesson") : tr("Next"));
     const auto enable = [this](QPushButton* button, bool enabled) {
         if (!enabled) releaseFocus(button, m_stage);
         button->setEnabled(enabled);
     };
     enable(m_back, page > 0 || !m_player.at_page());
-    enable(m_next, page + 1 < pages || m_player.question_open() || !m_player.at_page());
-    enable(m_undo, !m_player.stepper().history().empty());
-    enable(m_step, m_player.stepper().default_move().has_value() || (m_player.follows_lesson() && page + 1 < pages));
-    enable(m_return, !m_player.follows_lesson());
+    enable(m_next, m_player.has_next() || leadsToNextLesson());
+    enable(m_undo, made > m_player.fixed_moves());
+    enable(m_step, made < m_player.run().size() || m_player.stepper().default_move().has_value());
+    const bool isChallenge = m_player.lesson().challenge.has_value();
+    enable(m_return, m_player.has_own_moves());
+    m_return->setText(isChallenge ? tr("Start again") : tr("Back to the lesson"));
     m_return->setVisible(m_return->isEnabled());
-    m_stage->refresh(m_currentFrom);
+    m_check->setVisible(isChallenge);
+    const QSignalBlocker blocker(m_slider);
+    m_slider->setMaximum(static_cast<int>(m_player.run().size()));
+    m_slider->setValue(static_cast<int>(made));
 }
 
 void LessonWindow::showQuestion() {
@@ -264,8 +315,7 @@ void LessonWindow::showMoney() {
         if (changed && lessons::all_branches_finished(situation)) warnings << tr("The total has changed from %1 to %2.").arg(initial, now);
     }
     QStringList violated;
-    for (const checks::CheckResult& result : m_player.stepper().invariants())
-        if (!result.holds) violated << feed::invariantName(result.name);
+    for (const Text& title : lessons::violations_to_show(m_player.stepper())) violated << feed::localized(title);
     if (!violated.isEmpty()) warnings << tr("Violated: %1.").arg(feed::listed(violated));
     m_totals->setText(totals.join(u'\n'));
     m_warning->announce(m_player.question_open() ? QString() : warnings.join(u' '), true);
@@ -317,7 +367,9 @@ bool LessonWindow::closeComparison() {
 }
 
 void LessonWindow::saveLesson() {
-    askToSave(tr("Save as a lesson"), tr("Lesson"), QStringLiteral("lesson.textproto"), m_player.lesson_text());
+    if (!m_player.lesson().challenge)
+        return askToSave(tr("Save as a lesson"), tr("Lesson"), QStringLiteral("lesson.textproto"), m_player.lesson_text());
+    askToSave(tr("Save the solution"), tr("Solution"), QStringLiteral("solution.textproto"), m_player.lesson_text());
 }
 
 void LessonWindow::saveScenario() {

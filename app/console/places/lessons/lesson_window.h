@@ -11,6 +11,7 @@
 class QBoxLayout;
 class QMenu;
 class QPushButton;
+class QSlider;
 
 namespace indoubt::console::teaching {
 
@@ -34,10 +35,14 @@ class LessonWindow : public QWidget {
     void addShortcuts();
 
     // Changes the player and shows the result.
-    void play(const std::function<void()>& change);
+    void play(const std::function<void()>& change, bool followRun = true);
+    void advance();
+    bool leadsToNextLesson() const;
+    void checkSolution();
     void apply(const simulation::PlannedMove& move);
     void answer(std::size_t choice);
-    void refresh();
+    void refresh(bool followRun);
+    void showNavigation();
     void showQuestion();
     void showMoney();
 
@@ -53,14 +58,15 @@ class LessonWindow : public QWidget {
     void setFullScreen(bool full);
 
     lessons::Player m_player;
-    std::size_t m_currentFrom = 0;  // the first of the moves that the figure emphasises
     QWidget *m_lessonPage = nullptr, *m_question = nullptr, *m_comparison = nullptr;
     QBoxLayout *m_body = nullptr, *m_texts = nullptr;
     Stage* m_stage = nullptr;
-    Banner *m_notice = nullptr, *m_warning = nullptr;
-    widgets::WholeText *m_caption = nullptr, *m_pageNumber = nullptr, *m_totals = nullptr;
+    Banner *m_notice = nullptr, *m_warning = nullptr, *m_protocol = nullptr;
+    QSlider* m_slider = nullptr;
+    QAction* m_saveLesson = nullptr;
+    widgets::WholeText *m_title = nullptr, *m_source = nullptr, *m_caption = nullptr, *m_pageNumber = nullptr, *m_totals = nullptr;
     QPushButton *m_back = nullptr, *m_next = nullptr, *m_undo = nullptr, *m_step = nullptr, *m_return = nullptr;
-    QPushButton *m_compare = nullptr, *m_closeComparison = nullptr;
+    QPushButton *m_compare = nullptr, *m_closeComparison = nullptr, *m_check = nullptr;
 };
 
 }  // namespace indoubt::console::teaching

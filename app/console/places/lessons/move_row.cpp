@@ -2,7 +2,6 @@
 #include "places/lessons/move_row.h"
 
 #include <QHBoxLayout>
-#include <QPainter>
 #include <algorithm>
 #include <utility>
 
@@ -18,48 +17,29 @@ namespace {
 using simulation::OfferedMove;
 using MoveKind = simulation::PlannedMove::Kind;
 
-constexpr int moveGap = 4, lineGap = 2;
+constexpr int moveGap = 4;
 
 bool isAlternative(const OfferedMove& offered) { return offered.move.kind == MoveKind::drop || offered.move.kind == MoveKind::duplicate; }
 
 QString labelOf(const OfferedMove& offered) { return feed::localized(offered.label); }
 
-// Places controls from left to right, line by line.
-struct Flow {
-    int width = 0, lines = 1;
-    int x = 0, line = 0;
-
-    QRect take(int wanted) {
-        if (x > 0 && x + wanted > width) {
-            x = 0;
-            ++line;
-        }
-        const QRect place(x, line * (moveHeight + lineGap), wanted, moveHeight);
-        x += wanted + moveGap;
-        return place;
-    }
-    bool fits() const { return line < lines && x - moveGap <= width; }
-};
-
 }  // namespace
 
 MoveRow::MoveRow(std::vector<OfferedMove> moves, const QRect& room, QWidget* parent) : QWidget(parent), m_moves(std::move(moves)) {
     setGeometry(room);
-    Flow flow{room.width(), std::max(1, (room.height() - 4) / (moveHeight + lineGap))};
+    int left = 0;
+    const auto place = [&](QWidget* control) {
+        control->setGeometry(left, (room.height() - moveHeight) / 2, control->sizeHint().width(), moveHeight);
+        left += control->width() + moveGap;
+    };
     auto* more = projectorButton("lesson.more", tr("More"), this);
     more->setMenu(projectorMenu(more));
-    QList<QWidget*> controls;
     const auto leading = leadingMoves();
     for (const OfferedMove* offered : leading) {
         QWidget* control = controlFor(*offered);
-        Flow tried = flow;
-        const QRect place = tried.take(control->sizeHint().width());
-        Flow withMenu = tried;
-        if (offered != leading.back() || !more->menu()->isEmpty()) withMenu.take(more->sizeHint().width());
-        if (tried.fits() && withMenu.fits()) {
-            control->setGeometry(place);
-            controls << control;
-            flow = tried;
+        const bool mayNeedMenu = offered != leading.back() || !more->menu()->isEmpty();
+        if (left + control->sizeHint().width() + (mayNeedMenu ? moveGap + more->sizeHint().width() : 0) <= room.width()) {
+            place(control);
         } else {
             delete control;
             addToOverflow(more->menu(), *offered);
@@ -68,12 +48,9 @@ MoveRow::MoveRow(std::vector<OfferedMove> moves, const QRect& room, QWidget* par
     if (more->menu()->isEmpty()) {
         delete more;
     } else {
-        more->setGeometry(flow.take(more->sizeHint().width()));
+        place(more);
         more->raise();  // The order of the children is the tab order.
-        controls << more;
     }
-    const int used = (flow.line + 1) * (moveHeight + lineGap) - lineGap;
-    for (QWidget* control : std::as_const(controls)) control->move(control->x(), control->y() + (room.height() - used) / 2);
 }
 
 std::vector<const OfferedMove*> MoveRow::leadingMoves() const {
@@ -138,11 +115,6 @@ void MoveRow::addToOverflow(QMenu* menu, const OfferedMove& offered) {
     submenu->setTitle(widgets::buttonText(labelOf(offered)));
     addMessageEntries(submenu, offered);
     menu->addMenu(submenu);
-}
-
-// A rule separates the row from that of the lane above.
-void MoveRow::paintEvent(QPaintEvent*) {
-    if (y() > 0) QPainter(this).fillRect(0, 0, width(), 1, theme::tokensOf(this).border);
 }
 
 }  // namespace indoubt::console::teaching

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The moves of one lane as buttons. Those that do not fit go into a menu.
+// Moves as one line of buttons. Those that do not fit go into a menu.
 #pragma once
 #include <QWidget>
 #include <vector>
@@ -20,9 +20,6 @@ class MoveRow : public QWidget {
 
   signals:
     void chosen(const indoubt::simulation::PlannedMove& move);
-
-  protected:
-    void paintEvent(QPaintEvent* event) override;
 
   private:
     std::vector<const simulation::OfferedMove*> leadingMoves() const;

@@ -2,98 +2,105 @@
 #include "places/lessons/stage.h"
 
 #include <QApplication>
+#include <QHBoxLayout>
+#include <QVBoxLayout>
 #include <algorithm>
-#include <map>
-#include <utility>
 
-#include "feed/text/wording.h"
 #include "places/lessons/figure_view.h"
-#include "places/lessons/move_row.h"
+#include "places/lessons/inspector.h"
+#include "places/lessons/move_bar.h"
 #include "places/lessons/projector.h"
+#include "ui/theme/metrics.h"
 
 namespace indoubt::console::teaching {
 
-namespace {
-
-constexpr int movesWidth = 370, movesGap = 8, narrowestFigure = 560;
-constexpr int clusterRowHeight = 32;  // for the moves that belong to no lane
-constexpr int figureTop = 8;          // With the axis of the figure, this makes room for that row.
-
-}  // namespace
-
-Stage::Stage(const lessons::Player& player, QWidget* parent) : QScrollArea(parent), m_player(player), m_figure(new FigureView(this)) {
+Stage::Stage(const lessons::Player& player, QWidget* parent)
+    : QWidget(parent),
+      m_player(player),
+      m_area(scrolling(new FigureView(this), this)),
+      m_figure(qobject_cast<FigureView*>(m_area->widget())),
+      m_inspector(new Inspector(this)),
+      m_moves(new MoveBar(player, this)) {
     setObjectName(QStringLiteral("lesson.stage"));
     setAccessibleName(tr("Nodes and their possible moves"));
-    setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::ClickFocus);
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    setMinimumHeight(200);
-    setBackgroundRole(QPalette::Base);
-    setWidget(new QWidget);
-    m_figure->setParent(widget());
+    m_area->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_area->setMinimumHeight(200);
+    m_area->viewport()->installEventFilter(this);
+    auto* views = theme::tight<QHBoxLayout>(nullptr, 8);
+    views->addWidget(m_area, 1);
+    views->addWidget(m_inspector);
+    auto* layout = theme::tight<QVBoxLayout>(this, 2);
+    layout->addLayout(views, 1);
+    layout->addWidget(m_moves);
+
+    connect(m_moves, &MoveBar::chosen, this, &Stage::chosen);
+    connect(m_moves, &MoveBar::partitionRequested, this, &Stage::partitionRequested);
+    connect(m_moves, &MoveBar::inspectorToggled, this, &Stage::toggleInspector);
+    connect(m_moves, &MoveBar::nodeSelected, this, &Stage::select);
+    connect(m_figure, &FigureView::nodeClicked, this, &Stage::select);
+    connect(m_figure, &FigureView::messageClicked, this, [this](std::size_t send) {
+        if (m_player.question_open()) return;
+        m_message = send;
+        m_inspecting = true;
+        select(m_player.stepper().trace()[send].message()->to);
+    });
 }
 
-void Stage::refresh(std::size_t currentFrom) {
-    m_currentFrom = currentFrom;
-    arrange();
+void Stage::refresh(bool followRun) {
+    const simulation::Stepper& stepper = m_player.stepper();
+    const std::size_t made = stepper.history().size();
+    const auto next = made < m_player.run().size() ? m_player.run()[made] : stepper.default_move();
+    if (followRun && !m_inspecting && next && !next->node.empty()) m_node = next->node;
+    const auto& nodes = stepper.situation().nodes;
+    if (std::ranges::count(nodes, m_node, &simulation::NodeSituation::node) == 0) m_node = nodes.front().node;
+    m_message.reset();
+    if (made > 0 && stepper.history().back().offered.sent >= 0) m_message = stepper.history().back().offered.sent;
+    m_scroll.reset();
+    showSelection();
 }
 
-void Stage::resizeEvent(QResizeEvent* event) {
-    QScrollArea::resizeEvent(event);
-    arrange();
+void Stage::selectNextNode() {
+    const auto& lanes = m_figure->figure().lanes;
+    const auto lane = std::ranges::find(lanes, m_node, &lessons::LaneBox::node);
+    select(lanes[static_cast<std::size_t>(lane - lanes.begin() + 1) % lanes.size()].node);
 }
 
-void Stage::arrange() {
-    lessons::FigureOptions options;
-    options.width = std::max(viewport()->width() - movesWidth - movesGap, narrowestFigure);
-    options.height = viewport()->height() - figureTop;
-    options.current_from = m_currentFrom;
-    options.hide_answer = m_player.question_open();
+void Stage::toggleInspector() {
+    m_inspecting = !m_inspecting;
+    showSelection();
+}
+
+void Stage::select(base::NodeId node) {
+    m_node = node;
+    const lessons::Figure& figure = m_figure->figure();
+    m_scroll = figure.scroll < figure.scroll_max ? std::optional(figure.scroll) : std::nullopt;
+    showSelection();
+}
+
+void Stage::showSelection() {
+    // The focus would otherwise pass to a button that the next Enter presses by accident.
+    if (m_moves->losesFocus() || (m_player.question_open() && isAncestorOf(QApplication::focusWidget()))) setFocus();
+    m_moves->refresh(m_node, m_inspecting);
+    const bool inspects = m_inspecting && !m_player.question_open();
+    if (inspects) m_inspector->inspect(m_player.stepper(), m_node, m_message);
+    m_inspector->setVisible(inspects);
+    drawFigure();
+}
+
+bool Stage::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize) drawFigure();
+    return QWidget::eventFilter(watched, event);
+}
+
+void Stage::drawFigure() {
+    lessons::FigureOptions options = lessons::options_for(m_player);
+    options.width = m_area->viewport()->width();
+    options.height = m_area->viewport()->height();
+    options.scroll = m_scroll;
+    if (!options.hide_answer) options.selected_node = m_node;
+    if (m_inspector->isVisible()) options.selected_message = m_message;
     m_figure->draw(m_player.stepper(), options);
-    m_figure->move(0, figureTop);
-
-    if (m_moves) {
-        // Otherwise the focus would pass to a button that the next Enter presses by accident.
-        if (m_moves->isAncestorOf(QApplication::focusWidget())) setFocus();
-        m_moves->hide();
-        m_moves->deleteLater();  // One of its buttons may be sending a signal.
-    }
-    m_moves = new QWidget(widget());
-    m_moves->setGeometry(m_figure->width() + movesGap, 0, movesWidth, figureTop + m_figure->height());
-    if (options.hide_answer) {
-        auto* note = projectorLabel("lesson.movesHidden", projectorFont(), m_moves);
-        note->setInk(widgets::Ink::Muted);
-        note->setAlignment(Qt::AlignCenter);
-        note->setText(tr("The possible moves appear with the answer."));
-        note->resize(m_moves->size());
-    } else {
-        addMoves();
-    }
-    m_moves->show();
-    widget()->resize(m_moves->geometry().right() + 1, m_moves->height());
-}
-
-void Stage::addMoves() {
-    std::map<base::NodeId, std::vector<simulation::OfferedMove>> byNode;
-    for (simulation::OfferedMove& offered : m_player.stepper().offered()) byNode[offered.move.node].push_back(std::move(offered));
-
-    auto* partition = projectorButton("lesson.partition", tr("Partition…"), m_moves);
-    partition->setGeometry(0, 3, partition->sizeHint().width(), moveHeight);
-    connect(partition, &QPushButton::clicked, this, &Stage::partitionRequested);
-    const int left = partition->width() + 4;
-    addRow(std::move(byNode[{}]), QRect(left, 0, movesWidth - left, clusterRowHeight), tr("Moves of the whole cluster"));
-    for (const lessons::LaneBox& lane : m_figure->figure().lanes)
-        addRow(std::move(byNode[lane.node]), QRect(0, figureTop + qRound(lane.top), movesWidth, qRound(lane.height)),
-               tr("Moves of %1").arg(feed::qs(lane.node.name())));
-
-    QWidget* previous = this;
-    for (auto* button : m_moves->findChildren<QPushButton*>()) setTabOrder(std::exchange(previous, button), button);
-}
-
-void Stage::addRow(std::vector<simulation::OfferedMove> moves, const QRect& room, const QString& name) {
-    auto* row = new MoveRow(std::move(moves), room, m_moves);
-    row->setAccessibleName(name);
-    connect(row, &MoveRow::chosen, this, &Stage::chosen);
 }
 
 }  // namespace indoubt::console::teaching

@@ -1,39 +1,49 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The figure of a player's run, with the possible moves beside each lane.
+// The figure of a player's run, the possible moves of the selected node, and the inspector.
 #pragma once
-#include <QScrollArea>
+#include <QWidget>
+#include <optional>
 
 #include "lessons/course/player.h"
 
-class QPushButton;
+class QScrollArea;
 
 namespace indoubt::console::teaching {
 
 class FigureView;
+class Inspector;
+class MoveBar;
 
-class Stage : public QScrollArea {
+class Stage : public QWidget {
     Q_OBJECT
   public:
     Stage(const lessons::Player& player, QWidget* parent);
-    // Shows the player's current state. The moves from `currentFrom` on are emphasised.
-    void refresh(std::size_t currentFrom);
+    // Shows the player's current state. With `followRun`, it selects the node that moves next, unless another one is being inspected.
+    void refresh(bool followRun);
+    void selectNextNode();
+    void toggleInspector();
 
   signals:
     void chosen(const indoubt::simulation::PlannedMove& move);
     void partitionRequested();
 
   protected:
-    void resizeEvent(QResizeEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
-    void arrange();
-    void addMoves();
-    void addRow(std::vector<simulation::OfferedMove> moves, const QRect& room, const QString& name);
+    void select(base::NodeId node);
+    void showSelection();
+    void drawFigure();
 
     const lessons::Player& m_player;
-    std::size_t m_currentFrom = 0;
+    base::NodeId m_node;
+    std::optional<std::size_t> m_message;  // a send event in the trace
+    std::optional<double> m_scroll;        // is kept while only the selection changes
+    bool m_inspecting = false;
+    QScrollArea* m_area;
     FigureView* m_figure;
-    QWidget* m_moves = nullptr;  // is replaced after every move
+    Inspector* m_inspector;
+    MoveBar* m_moves;
 };
 
 }  // namespace indoubt::console::teaching

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a trainer uses in the Lab of a whole console: the course, lesson files, the explorer's presets and the sandbox's protocol.
+#include <QComboBox>
 #include <QFileDialog>
 #include <QPushButton>
 #include <QScopeGuard>
@@ -112,6 +113,33 @@ steps { pay { reference: "P1" currency: "EUR"
         QTRY_VERIFY2(lessonWindow(), qPrintable(problem()));
         QCOMPARE(lessonWindow()->player().lesson().title, "Mine");
         QVERIFY(!ui.find<QLabel>(QStringLiteral("lessons.problem")));
+    }
+
+    void a_blank_stepper_opens_and_the_course_is_exported() {
+        Console ui(false);
+        QVERIFY(ui.untilLive());
+        ui.context().navigator->run(QStringLiteral("open.lab.lessons"));
+        QTRY_VERIFY(ui.press(QStringLiteral("lessons.blank")));
+        auto* dialog = ui.find<QDialog>(QStringLiteral("blankStepperDialog"));
+        QVERIFY(dialog);
+        auto* protocol = dialog->findChild<QComboBox*>();
+        protocol->setCurrentIndex(protocol->findData(QStringLiteral("paxos-commit")));
+        dialog->findChild<QSpinBox*>(QStringLiteral("blank.participants"))->setValue(4);
+        dialog->accept();
+        QTRY_VERIFY(lessonWindow());
+        QCOMPARE(lessonWindow()->player().stepper().situation().nodes.size(), std::size_t{3 + 4});
+        lessonWindow()->close();
+
+        const QTemporaryDir folder;
+        QVERIFY(ui.press(QStringLiteral("lessons.export")));
+        auto* files = ui.window().findChild<QFileDialog*>();
+        QVERIFY(files);
+        files->findChild<QLineEdit*>(QStringLiteral("fileNameEdit"))->setText(folder.filePath(QStringLiteral("course")));
+        static_cast<QDialog*>(files)->accept();
+        QTRY_VERIFY_WITH_TIMEOUT(ui.text(QStringLiteral("lessons.problem")).startsWith(QStringLiteral("Saved")), 60'000);
+        QFile site(folder.filePath(QStringLiteral("course.html")));
+        QVERIFY(site.open(QIODevice::ReadOnly));
+        QCOMPARE(site.readAll().count("<article"), static_cast<qsizetype>(lessons::course().size() + 1));
     }
 
     void each_preset_gives_its_stated_result_data() {

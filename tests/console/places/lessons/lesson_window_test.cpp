@@ -14,11 +14,14 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSettings>
+#include <QSlider>
 #include <QTemporaryDir>
 
 #include "console/support/menu_click.h"
 #include "console/support/painted_text.h"
 #include "console/support/pictures.h"
+#include "lessons/course/lesson_check.h"
+#include "places/lessons/figure_view.h"
 #include "shell/startup/language.h"
 #include "shell/startup/zoom.h"
 #include "support/test_main.h"
@@ -101,7 +104,18 @@ class LessonWindowTest : public QObject {
         visible(button).value(0)->menu()->popup({});  // A click would not return before the menu closes.
         choose(entry);
     }
-    QPushButton* moveButton(const char* node, const QString& label) const {
+    teaching::FigureView* figure() const { return visible<teaching::FigureView>("lesson.figure").first(); }
+    void clickFigure(lessons::Point at) {
+        QTest::mouseClick(figure(), Qt::LeftButton, {}, QPointF(at.x, at.y).toPoint());
+        settle();
+    }
+    void selectLane(const QString& node) {
+        const auto lanes = figure()->figure().lanes;
+        for (const lessons::LaneBox& lane : lanes)
+            if (lane.node.name() == node.toStdString()) clickFigure({20, lane.top + 10});
+    }
+    QPushButton* moveButton(const char* node, const QString& label) {
+        selectLane(QString::fromLatin1(node).trimmed());
         for (QPushButton* button : visible("lesson.move"))
             for (const QWidget* row = button; row; row = row->parentWidget())
                 if (row->accessibleName().endsWith(QLatin1String(node)) && row != button && button->text().startsWith(label)) return button;
@@ -183,9 +197,9 @@ class LessonWindowTest : public QObject {
                 inspect(std::to_string(page + 1) + "-answer");
             }
             press(Qt::Key_Tab);
-            press(Qt::Key_PageDown);
+            if (page + 1 < pages.size()) press(Qt::Key_PageDown);
         }
-        QVERIFY(!visible("lesson.next").first()->isEnabled());
+        QCOMPARE(visible("lesson.next").first()->isEnabled(), !m_window->player().lesson().next.empty());
         if (!m_window->player().lesson().compare_with.empty()) {
             press(Qt::Key_C);
             QVERIFY2(!visible<QWidget>("lesson.comparison").isEmpty(), qPrintable(textOf("lesson.notice")));
@@ -207,14 +221,16 @@ class LessonWindowTest : public QObject {
         QCOMPARE(run().situation().nodes.size(), std::size_t{6});
         for (int i = 0; i < 12; ++i) {
             QCOMPARE(illegible(*m_window), QStringList());
-            QStringList reachable;
-            for (const QPushButton* button : visible("lesson.move")) reachable << button->text();
-            for (const QPushButton* more : visible("lesson.more"))
-                for (const QAction* action : more->menu()->actions()) reachable << action->text();
-            const auto offered = run().offered();
-            QCOMPARE(reachable.size(), std::ranges::count_if(offered, [](const auto& one) {
-                         return one.move.kind != Kind::drop && one.move.kind != Kind::duplicate;
-                     }));
+            for (int lane = 0; lane < 6; ++lane) {
+                press(Qt::Key_N);
+                const std::string node = visible("lesson.node").first()->text().section(u' ', -1).toStdString();
+                qsizetype reachable = visible("lesson.move").size();
+                for (const QPushButton* more : visible("lesson.more")) reachable += more->menu()->actions().size();
+                QCOMPARE(reachable, std::ranges::count_if(run().offered(), [&](const auto& one) {
+                             const bool listed = one.move.node.empty() || one.move.node.name() == node;
+                             return listed && one.move.kind != Kind::drop && one.move.kind != Kind::duplicate;
+                         }));
+            }
             press(Qt::Key_S);
         }
     }
@@ -225,7 +241,7 @@ class LessonWindowTest : public QObject {
         QVERIFY(painted().contains(QStringLiteral("<i>PREPARE</i>")));
     }
 
-    void a_message_is_delivered_duplicated_and_dropped_in_the_row_of_its_recipient() {
+    void a_message_is_delivered_duplicated_and_dropped_among_the_moves_of_its_recipient() {
         openCrashLesson();
         const QString prepare = QStringLiteral("PREPARE");
         click(moveButton(" A", prepare));
@@ -233,6 +249,7 @@ class LessonWindowTest : public QObject {
         QVERIFY(!moveButton(" A", prepare));
         QCOMPARE(textOf("lesson.caption"), QString::fromStdString(run().history().back().offered.description.english()));
 
+        selectLane(QStringLiteral("B"));
         click("lesson.messageMenu");
         QCOMPARE(illegible(*QApplication::activePopupWidget()), QStringList());
         choose(QStringLiteral("Duplicate"));
@@ -241,6 +258,7 @@ class LessonWindowTest : public QObject {
         QVERIFY(lastMove().kind == Kind::deliver);
 
         activate();
+        selectLane(QStringLiteral("B"));
         for (int i = 0; i < 30 && QApplication::focusWidget() != visible("lesson.messageMenu").first(); ++i) press(Qt::Key_Tab);
         for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Down, Qt::Key_Down, Qt::Key_Return}) press(key);
         QVERIFY(lastMove().kind == Kind::drop);
@@ -271,7 +289,8 @@ class LessonWindowTest : public QObject {
         openCrashLesson();
         press(Qt::Key_Space);
         const QStringList revealing{QStringLiteral("Correct"), QStringLiteral("Only T knows"), QStringLiteral("blocked"),
-                                    QStringLiteral("Restart")};
+                                    QStringLiteral("Restart"), QStringLiteral("Log of T")};
+        press(Qt::Key_I);
         QVERIFY(painted().contains(QStringLiteral("What may A do now?")));
         for (const QString& text : revealing) QVERIFY2(!painted().contains(text), qPrintable(text));
         for (const QPushButton* answer : visible("lesson.answer")) QVERIFY(answer->accessibleDescription().isEmpty());
@@ -304,12 +323,78 @@ class LessonWindowTest : public QObject {
             QCOMPARE(textOf("lesson.warning"), QString());
         }
         open(lessons::open_lesson("majority-voting"));
-        for (int i = 0; i < 30; ++i) {
+        while (m_window->player().has_next()) {
             press(Qt::Key_PageDown);
             if (m_window->player().question_open()) QCOMPARE(textOf("lesson.warning"), QString());
         }
         QVERIFY(textOf("lesson.warning").startsWith(QStringLiteral("The total has changed from")));
         QVERIFY(textOf("lesson.warning").contains(QStringLiteral("Consistency")));
+    }
+
+    void a_remote_continues_own_moves_and_otherwise_leads_to_the_next_lesson() {
+        open(lessons::open_lesson("no-vote"));
+        while (m_window->player().has_next()) press(Qt::Key_PageDown);
+        QCOMPARE(visible("lesson.next").first()->text(), QStringLiteral("Next lesson"));
+        press(Qt::Key_PageDown);
+        QCOMPARE(textOf("lesson.title"), QStringLiteral("A coordinator crash blocks 2PC"));
+        click(moveButton(" B", QStringLiteral("Crash")));
+        const std::size_t made = moves().size();
+        for (int i = 0; i < 80; ++i) press(Qt::Key_PageDown);
+        QCOMPARE(m_window->player().lesson().name, "coordinator-crash");
+        QVERIFY(moves().size() > made && moves().at(made - 1).kind == Kind::crash);
+    }
+
+    void the_slider_and_the_scroll_bar_move_through_the_run() {
+        open(lessons::open_lesson("raft-minority"));
+        auto* slider = visible<QSlider>("lesson.slider").first();
+        QTest::keyClick(slider, Qt::Key_End);
+        settle();
+        QVERIFY(moves() == m_window->player().run());
+        press(Qt::Key_Left, Qt::ShiftModifier);
+        QCOMPARE(moves().size() + 1, m_window->player().run().size());
+        QVERIFY(!painted().contains(QStringLiteral("payment BIKE")));
+        visible<QScrollBar>("lesson.scrollBar").first()->triggerAction(QScrollBar::SliderToMinimum);
+        QVERIFY(painted().contains(QStringLiteral("payment BIKE")));
+    }
+
+    void a_node_and_a_message_are_inspected_data() {
+        QTest::addColumn<QString>("language");
+        for (const char* language : {"en", "zh_CN"}) QTest::newRow(language) << QString::fromLatin1(language);
+    }
+    void a_node_and_a_message_are_inspected() {
+        QFETCH(QString, language);
+        shell::speak(*shell::languageNamed(language));
+        open(lessons::open_lesson("raft-minority", language.toStdString()));
+        while (m_window->player().page() < 3) press(Qt::Key_PageDown);
+        const lessons::MessageLine line = *std::ranges::max_element(figure()->figure().messages, {}, &lessons::MessageLine::send);
+        clickFigure({(line.from.x + line.to.x) / 2, (line.from.y + line.to.y) / 2});
+        QVERIFY2(textOf("inspector.heading").contains(QStringLiteral("RAFT-APPEND")), qPrintable(textOf("inspector.heading")));
+        press(Qt::Key_Left, Qt::ShiftModifier);
+        press(Qt::Key_Right, Qt::ShiftModifier);
+        selectLane(QStringLiteral("T2"));
+        QCOMPARE(visible<QLabel>("inspector.entry").size(), 10);
+        QVERIFY(visible<QLabel>("inspector.record").last()->accessibleName().contains(QStringLiteral("COMMIT")));
+        QCOMPARE(visible<QScrollArea>("lesson.inspector").first()->horizontalScrollBar()->maximum(), 0);
+        if (qEnvironmentVariableIsSet("INDOUBT_ALL_PAGES")) picture(language + QStringLiteral("-inspector"));
+        press(Qt::Key_I);
+        QVERIFY(visible<QWidget>("lesson.inspector").isEmpty());
+    }
+
+    void a_challenge_is_checked_and_its_solution_saved() {
+        const QTemporaryDir folder;
+        open(lessons::open_lesson("block-2pc"));
+        click("lesson.check");
+        QVERIFY(textOf("lesson.notice").startsWith(QStringLiteral("The goal is not reached")));
+        for (int i = 0; i < 6; ++i) press(Qt::Key_S);
+        click(moveButton(" T", QStringLiteral("Crash")));
+        click("lesson.check");
+        QVERIFY2(textOf("lesson.notice").startsWith(QStringLiteral("Solved")), qPrintable(textOf("lesson.notice")));
+        QCOMPARE(illegible(*m_window), QStringList());
+        chooseFrom("lesson.save", QStringLiteral("Save the solution"));
+        saveAs(folder.filePath(QStringLiteral("mine")));
+        const auto check =
+            lessons::check_lesson(lessons::open_lesson(folder.filePath(QStringLiteral("mine.solution.textproto")).toStdString()).value());
+        QVERIFY(check->graded && check->failures.empty());
     }
 
     void a_saved_run_opens_again_data() {
@@ -361,7 +446,7 @@ class LessonWindowTest : public QObject {
         chooseFrom("lesson.compare", QStringLiteral("Before and after undo"));
         QCOMPARE(textOf("comparison.title"), QStringLiteral("Before undo"));
         QCOMPARE(visible<QWidget>("lesson.figure").size(), 2);
-        QVERIFY(painted().contains(QStringLiteral("80.00")));
+        QVERIFY(painted().contains(QStringLiteral("80.00")) && textOf("comparison.summary").startsWith(QStringLiteral("Time in doubt")));
         QCOMPARE(illegible(*m_window), QStringList());
         click("lesson.closeComparison");
 
@@ -402,6 +487,12 @@ class LessonWindowTest : public QObject {
         for (int i = 0; i < 20 && !m_window->player().question_open(); ++i) press(Qt::Key_PageDown);
         press(Qt::Key_PageDown);
         picture(QStringLiteral("lesson-1280x720"));
+
+        open(lessons::open_lesson("raft-minority"));
+        while (m_window->player().page() < 3) press(Qt::Key_PageDown);
+        selectLane(QStringLiteral("T2"));
+        press(Qt::Key_I);
+        picture(QStringLiteral("inspector-1280x720"));
 
         open(lessons::open_lesson("commit"));
         int frame = 0;

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/lab/blank_stepper_dialog.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QPushButton>
+#include <QSpinBox>
+
+#include "base/limits.h"
+#include "engine/commit/machine.h"
+#include "places/lab/protocol_page.h"
+
+namespace indoubt::console::lab {
+
+BlankStepperDialog::BlankStepperDialog(QWidget* parent) : QDialog(parent) {
+    setObjectName(QStringLiteral("blankStepperDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Blank stepper"));
+    auto* form = new QFormLayout(this);
+    QComboBox* protocol = protocolBox(this);
+    protocol->setObjectName(QStringLiteral("blank.protocol"));
+    form->addRow(tr("&Protocol"), protocol);
+    const auto addNumber = [&](const char* name, const QString& label, int least, int most) {
+        auto* box = new QSpinBox(this);
+        box->setObjectName(QLatin1String(name));
+        box->setRange(least, most);
+        form->addRow(label, box);
+        return box;
+    };
+    QSpinBox* participants = addNumber("blank.participants", tr("P&articipants"), 2, base::limits::participants_max);
+    QSpinBox* faults = addNumber("blank.faults", tr("Fa&ults tolerated, F"), 0, 2);
+    faults->setToolTip(tr("Faults tolerated, with 2F+1 acceptors or replicas"));
+    auto* cooperative = new QCheckBox(tr("&Cooperative termination"), this);
+    form->addRow(QString(), cooperative);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    buttons->addButton(tr("Open"), QDialogButtonBox::AcceptRole)->setDefault(true);
+    form->addRow(buttons);
+
+    const auto fitToProtocol = [=] {
+        const commit::Protocol& chosen = **commit::find_protocol(protocol->currentData().toString().toStdString());
+        const bool replicated = chosen.declared.keepers == commit::Keepers::managers || chosen.refuted.faults > 0;
+        faults->setEnabled(replicated);
+        faults->setValue(replicated ? 1 : 0);
+        cooperative->setEnabled(!replicated && chosen.declared.termination == commit::Declared::none);
+    };
+    fitToProtocol();
+    connect(protocol, &QComboBox::currentIndexChanged, this, fitToProtocol);
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(this, &QDialog::accepted, this, [=, this] {
+        emit chosen({protocol->currentData().toString().toStdString(), cooperative->isEnabled() && cooperative->isChecked()},
+                    static_cast<unsigned>(participants->value()), static_cast<unsigned>(faults->value()));
+    });
+}
+
+}  // namespace indoubt::console::lab

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "lessons/course/challenge.h"
+
+#include <algorithm>
+#include <span>
+
+#include "indoubt/v1/lesson.pb.h"
+#include "lessons/course/lesson_source.h"
+#include "lessons/course/playback.h"
+#include "verify/checks/invariant_names.h"
+#include "verify/simulation/scenario_messages.h"
+
+namespace indoubt::lessons {
+
+namespace {
+
+using simulation::MoveRecord;
+using simulation::PlannedMove;
+using simulation::Stepper;
+
+std::span<const MoveRecord> student_moves(const Player& player) {
+    const auto& history = player.stepper().history();
+    return std::span(history).subspan(std::min(history.size(), player.fixed_moves()));
+}
+
+bool happens_by_itself(const MoveRecord& record) {
+    const PlannedMove& move = record.offered.move;
+    if (move.kind == PlannedMove::Kind::vote) return move.vote == events::Vote::none || move.vote == events::Vote::yes;
+    if (move.kind == PlannedMove::Kind::report) return !record.offered.mistaken;
+    return move.kind == PlannedMove::Kind::drop && !std::ranges::find(record.nodes, move.node, &simulation::NodeSituation::node)->up;
+}
+
+// Empty: every move is allowed.
+Text first_forbidden_move(const Challenge& challenge, std::span<const MoveRecord> moves) {
+    auto left = challenge.allowed;
+    for (const MoveRecord& record : moves) {
+        const auto* restricted = std::ranges::find(restricted_moves, record.offered.move.kind, &RestrictedMove::kind);
+        if (restricted == restricted_moves.end() || happens_by_itself(record)) continue;
+        const auto allowance = left.find(restricted->name);
+        if (allowance == left.end() || record.offered.move.lost > 0)
+            return msg("The challenge does not allow this move: %1", record.offered.description);
+        if (allowance->second-- == 0) return msg("The challenge allows no further move of this kind: %1", record.offered.description);
+    }
+    return {};
+}
+
+void repair_everything(Stepper& stepper) {
+    for (const simulation::OfferedMove& offered : stepper.offered())
+        if (offered.move.kind == PlannedMove::Kind::restart || offered.move.kind == PlannedMove::Kind::heal)
+            (void)stepper.apply(offered.move);
+    play_to_end(stepper, Steps::take);
+}
+
+}  // namespace
+
+std::vector<Text> grade(const Player& player) {
+    const Challenge& challenge = *player.lesson().challenge;
+    if (Text forbidden = first_forbidden_move(challenge, student_moves(player)); !forbidden.empty()) return {std::move(forbidden)};
+    auto run = replayed(player.stepper().plan(), moves_of(player.stepper()));
+    if (!run) return {run.error().message};
+    play_to_end(*run, Steps::take);
+
+    std::vector<Text> failures;
+    for (const auto& result : run->judge(challenge.goal))
+        if (!result.holds) failures.push_back(msg("failed expectation: %1; found: %2", result.text, result.found));
+    if (!failures.empty()) failures.insert(failures.begin(), msg("The goal is not reached when the run is played to its end."));
+    if (!failures.empty() || std::ranges::any_of(challenge.goal, [](const auto& part) { return !part.violates.empty(); })) return failures;
+
+    repair_everything(*run);
+    for (const events::Event& event : run->trace())
+        if (event.kind == events::EventKind::damage)
+            failures.push_back(
+                msg("After the recovery, %1 reports heuristic damage: a forced outcome contradicts the decision.", event.node.name()));
+    for (const checks::CheckResult& invariant : run->invariants())
+        if (!invariant.holds)
+            failures.push_back(msg("After the recovery, this invariant is violated: %1", checks::invariant_title(invariant.name)));
+    return failures;
+}
+
+std::string solution_text(const Player& player) {
+    v1::Lesson::Solution head;
+    head.set_challenge(player.lesson().name);
+    std::string text =
+        "# proto-file: proto/indoubt/v1/lesson.proto\n# proto-message: indoubt.v1.Lesson\nsolution {\n  " + head.Utf8DebugString();
+    for (const PlannedMove& move : std::span(player.run()).subspan(player.fixed_moves())) text += "  " + simulation::move_line(move);
+    return text + "}\n";
+}
+
+base::Result<Lesson> with_solution(Lesson challenge, const Lesson& solution) {
+    const TextFile& file = solution.source->file;
+    if (!challenge.challenge)
+        return file.invalid({{"solution"}, {"challenge"}}, msg("the lesson \"%1\" is not a challenge", challenge.name));
+    std::size_t number = 0;
+    for (const auto& given : solution.source->message->solution().moves()) {
+        const FieldPath path{{"solution"}, {"moves", number++}};
+        if (challenge.pages.size() == lesson_moves_max) return file.invalid(path, move_limit_text());
+        const auto move = simulation::move_of(challenge.scenario, given);
+        if (!move) return file.invalid(path, move.error().message);
+        challenge.pages.push_back({"move-" + std::to_string(number), {}, {}, {*move}, {}, {}});
+    }
+    challenge.next.clear();
+    challenge.source = solution.source;
+    return challenge;
+}
+
+}  // namespace indoubt::lessons
