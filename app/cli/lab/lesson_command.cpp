@@ -17,7 +17,7 @@ namespace indoubt::cli {
 namespace {
 
 struct LessonOptions {
-    std::string lesson, language = "en", output;
+    std::string lesson, language = "en", output, challenge;
     bool all = false;
 };
 
@@ -93,7 +93,8 @@ Json lesson_json(const lessons::Lesson& lesson, const lessons::LessonCheck& chec
 
 // A lesson without a translation keeps its own texts, which may well be written in the chosen language.
 base::Result<lessons::Lesson> lesson_in_language(const Context& context, const LessonOptions& options) {
-    auto lesson = lessons::open_lesson(options.lesson, options.language);
+    auto lesson = options.challenge.empty() ? lessons::open_lesson(options.lesson, options.language)
+                                            : lessons::open_solution(options.lesson, options.challenge, options.language);
     if (!lesson || lesson->language == options.language) return lesson;
     context.message(fmt::format("note: {} has no {} translation, so its own texts are used", options.lesson, options.language));
     lesson->language = options.language;
@@ -149,6 +150,8 @@ void add_lesson_commands(CLI::App& app, Context& context) {
         command->add_option("lesson", options->lesson, "the name of a built-in lesson, or a lesson, scenario or solution file")
             ->type_name("NAME|FILE")
             ->required(command == run);
+    run->add_option("--challenge", options->challenge, "accept only a solution of this challenge, and grade it by these rules")
+        ->type_name("NAME|FILE");
     save->add_flag("--all", options->all, "export the whole course, with a table of contents");
     save->add_option("--output", options->output, "the HTML file to write")->type_name("FILE")->required();
     for (auto* command : {list, run, save})

@@ -18,30 +18,32 @@ using simulation::MoveRecord;
 using simulation::PlannedMove;
 using simulation::Stepper;
 
-std::span<const MoveRecord> student_moves(const Player& player) {
-    const auto& history = player.stepper().history();
-    return std::span(history).subspan(std::min(history.size(), player.fixed_moves()));
-}
-
-bool happens_by_itself(const MoveRecord& record) {
+bool is_always_allowed(const MoveRecord& record) {
     const PlannedMove& move = record.offered.move;
     if (move.kind == PlannedMove::Kind::vote) return move.vote == events::Vote::none || move.vote == events::Vote::yes;
     if (move.kind == PlannedMove::Kind::report) return !record.offered.mistaken;
     return move.kind == PlannedMove::Kind::drop && !std::ranges::find(record.nodes, move.node, &simulation::NodeSituation::node)->up;
 }
 
-// Empty: every move is allowed.
-Text first_forbidden_move(const Challenge& challenge, std::span<const MoveRecord> moves) {
-    auto left = challenge.allowed;
-    for (const MoveRecord& record : moves) {
-        const auto* restricted = std::ranges::find(restricted_moves, record.offered.move.kind, &RestrictedMove::kind);
-        if (restricted == restricted_moves.end() || happens_by_itself(record)) continue;
-        const auto allowance = left.find(restricted->name);
-        if (allowance == left.end() || record.offered.move.lost > 0)
-            return msg("The challenge does not allow this move: %1", record.offered.description);
-        if (allowance->second-- == 0) return msg("The challenge allows no further move of this kind: %1", record.offered.description);
+// Makes the player's moves again, and fails at the first one that the challenge does not allow.
+base::Result<Stepper> replayed_within_the_rules(const Player& player) {
+    auto run = replayed(player.stepper().plan(), {});
+    if (!run) return run;
+    auto left = player.lesson().challenge->allowed;
+    for (const MoveRecord& record : player.stepper().history()) {
+        const PlannedMove& move = record.offered.move;
+        const auto* restricted = std::ranges::find(restricted_moves, move.kind, &RestrictedMove::kind);
+        if (restricted != restricted_moves.end() && run->history().size() >= player.fixed_moves() && !is_always_allowed(record) &&
+            run->default_move() != move) {
+            const auto allowance = left.find(restricted->name);
+            if (allowance == left.end() || move.lost > 0)
+                return base::failed_precondition(msg("The challenge does not allow this move: %1", record.offered.description));
+            if (allowance->second-- == 0)
+                return base::failed_precondition(msg("The challenge allows no further move of this kind: %1", record.offered.description));
+        }
+        if (const auto made = run->apply(move); !made) return made.error();
     }
-    return {};
+    return run;
 }
 
 void repair_everything(Stepper& stepper) {
@@ -55,8 +57,7 @@ void repair_everything(Stepper& stepper) {
 
 std::vector<Text> grade(const Player& player) {
     const Challenge& challenge = *player.lesson().challenge;
-    if (Text forbidden = first_forbidden_move(challenge, student_moves(player)); !forbidden.empty()) return {std::move(forbidden)};
-    auto run = replayed(player.stepper().plan(), moves_of(player.stepper()));
+    auto run = replayed_within_the_rules(player);
     if (!run) return {run.error().message};
     play_to_end(*run, Steps::take);
 

@@ -14,7 +14,7 @@ struct RestrictedMove {
     std::string_view name;
     simulation::PlannedMove::Kind kind;
 };
-// The moves that a challenge must allow, unless they would happen by themselves.
+// The moves that a challenge must allow, except as a default move, a vote of YES, a true report, or a drop at a node that is down.
 inline constexpr auto restricted_moves = [] {
     using enum simulation::PlannedMove::Kind;
     return std::to_array<RestrictedMove>({{"crash", crash},

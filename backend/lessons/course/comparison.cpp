@@ -49,11 +49,12 @@ bool is_intervention(const Stepper& stepper, const PlannedMove& move) {
     return move.kind != Kind::deliver && move.kind != Kind::sync && move.kind != Kind::timer && move.kind != Kind::report;
 }
 
-// Where the first run has nothing pending before an intervention, the second catches up. Before the end of an outage, and before a step
-// that is due, it also has time for its timers.
+// Where the first run has nothing pending before an intervention or a timeout, the second catches up. Before the end of an outage, and
+// before a step that is due, it also has time for its timers.
 void catch_up(const Stepper& first, Stepper& second, const PlannedMove& move) {
     if (!is_quiet(first)) return;
     play_until_quiet(second);
+    if (move.kind == PlannedMove::Kind::timer) return;
     if (move.kind == PlannedMove::Kind::restart || move.kind == PlannedMove::Kind::heal || first.default_move() == move)
         play_to_end(second, Steps::stop_before);
 }
@@ -119,7 +120,7 @@ base::Result<Comparison> compare_with_protocol(const Player& player, const std::
         const PlannedMove& move = moves[i];
         if (i < *chosen) {
             const bool intervention = is_intervention(*first, move);
-            if (intervention) catch_up(*first, *second, move);
+            if (intervention || move.kind == PlannedMove::Kind::timer) catch_up(*first, *second, move);
             if (!carry_over(*second, move, intervention) && intervention)
                 return base::failed_precondition(msg("the runs cannot be compared, because move %1 has no counterpart under %2: %3", i + 1,
                                                      protocol, player.stepper().history().at(i).offered.description));

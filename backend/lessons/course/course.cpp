@@ -52,17 +52,20 @@ base::Result<Lesson> open_file(const std::string& path, const std::string& langu
     return translated(std::move(lesson).value(), *translation, other, language);
 }
 
-// A solution only names its challenge, so a student cannot change the rules.
-base::Result<Lesson> open_solution(const Lesson& solution, const std::string& language) {
+base::Result<Lesson> with_named_challenge(const Lesson& solution, const std::string& language) {
     const TextFile& file = solution.source->file;
     const std::string& name = solution.source->message->solution().challenge();
+    const FieldPath field{{"solution"}, {"challenge"}};
     const auto files = built_in_files();
-    const auto built_in = std::ranges::find(files, name, built_in_name);
+    const auto built_in = name.empty() ? files.end() : std::ranges::find(files, name, built_in_name);
     const auto beside = std::filesystem::path(file.name()).parent_path() / (name + std::string(lesson_suffix));
     std::error_code ignored;
-    if (name.empty() || name.find('/') != std::string::npos || (built_in == files.end() && !std::filesystem::exists(beside, ignored)))
-        return file.invalid({{"solution"}, {"challenge"}}, msg("no challenge named \"%1\" is built in or lies beside this file", name));
-    auto challenge = built_in == files.end() ? open_file(beside, language) : open_built_in(*built_in, language);
+    const bool is_beside = name.find('/') == std::string::npos && std::filesystem::exists(beside, ignored);
+    if (built_in == files.end() && !is_beside)
+        return file.invalid(field, msg("there is no built-in challenge \"%1\" and no file %1.lesson.textproto in this directory", name));
+    if (built_in != files.end() && is_beside)
+        return file.invalid(field, msg("\"%1\" names both a built-in lesson and a file in this directory; rename the file", name));
+    auto challenge = is_beside ? open_file(beside, language) : open_built_in(*built_in, language);
     return challenge ? with_solution(std::move(challenge).value(), solution) : challenge;
 }
 
@@ -79,11 +82,23 @@ base::Result<Lesson> open_lesson(const std::string& name_or_path, const std::str
     std::error_code ignored;
     if (name_or_path.find_first_of("/.") != std::string::npos || std::filesystem::exists(name_or_path, ignored)) {
         auto lesson = open_file(name_or_path, language);
-        return lesson && lesson->source->message->has_solution() ? open_solution(*lesson, language) : lesson;
+        if (lesson && lesson->source->message->has_solution()) return with_named_challenge(*lesson, language);
+        if (!lesson || !name_or_path.ends_with(".solution.textproto")) return lesson;
+        return lesson->source->file.invalid({}, msg("the file's name says that it is a solution, but it contains none"));
     }
     const std::string nearest = base::nearest(name_or_path, names);
     if (nearest.empty()) return base::not_found(msg("there is no lesson or file named \"%1\"", name_or_path));
     return base::not_found(msg("there is no lesson or file named \"%1\"; did you mean %2?", name_or_path, nearest));
+}
+
+base::Result<Lesson> open_solution(const std::string& path, const std::string& challenge, const std::string& language) {
+    auto rules = open_lesson(challenge, language);
+    if (!rules) return rules;
+    auto solution = open_file(path, language);
+    if (!solution) return solution;
+    if (rules->source->message->has_solution() || solution->source->message->solution().challenge() != rules->name)
+        return solution->source->file.invalid({{"solution"}}, msg("this file is not a solution of the challenge \"%1\"", rules->name));
+    return with_solution(std::move(rules).value(), *solution);
 }
 
 base::Result<Lesson> blank_lesson(const events::ProtocolChoice& protocol, unsigned participants, unsigned faults,

@@ -64,6 +64,8 @@ base::Result<Lesson> parse_lesson(std::string_view textproto, const std::string&
 base::Result<Lesson> translated(Lesson lesson, std::string_view textproto, const std::string& file_name, const std::string& language);
 // A lesson of the built-in course, or else a lesson or scenario file. Its translation is used if there is one.
 base::Result<Lesson> open_lesson(const std::string& name_or_path, const std::string& language = "en");
+// The solution in a file, which must be one for this built-in challenge or challenge file.
+base::Result<Lesson> open_solution(const std::string& path, const std::string& challenge, const std::string& language = "en");
 // A lesson without moves of its own, in which the first of `participants` banks pays the others.
 base::Result<Lesson> blank_lesson(const events::ProtocolChoice& protocol, unsigned participants, unsigned faults, const std::string& title);
 // The built-in course, in teaching order.

@@ -79,6 +79,7 @@ SavedRun run_to_save(const simulation::ScenarioPlan& plan, const simulation::Ste
 
 // A page that has lost a move lists its other moves, because its `until` may no longer end at the same point.
 Page page_to_save(Page page, std::span<const std::optional<simulation::PlannedMove>> moves, const std::string& title) {
+    if (page.moves.empty() && page.until.empty() && page.say.empty()) page.say = title;  // a blank stepper
     if (std::ranges::all_of(moves, [](const auto& move) { return move.has_value(); })) return page;
     page.until.clear();
     page.moves.clear();

@@ -53,7 +53,9 @@ bool all_branches_finished(const simulation::Situation& situation) {
 }
 
 std::vector<Text> violations_to_show(const Stepper& stepper) {
-    const bool timed_out = std::ranges::count(moves_of(stepper), PlannedMove::Kind::timer, &PlannedMove::kind) > 0;
+    const bool timed_out = std::ranges::any_of(moves_of(stepper), [](const PlannedMove& move) {
+        return move.kind == PlannedMove::Kind::timer && move.timer == commit::TimerKind::inquiry;
+    });
     std::vector<Text> titles;
     for (const checks::CheckResult& result : stepper.invariants())
         if (!result.holds && !(timed_out && result.name == "Abort validity")) titles.push_back(checks::invariant_title(result.name));

@@ -22,8 +22,8 @@ bool is_quiet(const simulation::Stepper& stepper);
 // No participant is in the middle of a payment. Until then, one bank may have posted its leg and another not, so that the total of all
 // accounts differs for a good reason.
 bool all_branches_finished(const simulation::Situation& situation);
-// The violated invariants, as screens name them. The checker of abort validity wants the deciding node's own timeout, but for a class any
-// timeout justifies an abort, so that violation is left out after one.
+// The violated invariants, as screens name them. The checker of abort validity wants the deciding node's own timeout, but in textbooks a
+// participant's timeout also justifies an abort, so that violation is left out after one.
 std::vector<Text> violations_to_show(const simulation::Stepper& stepper);
 // Makes one pending move. False: the run is quiet.
 bool play_pending(simulation::Stepper& stepper);

@@ -124,7 +124,7 @@ std::optional<std::size_t> Player::next_page() const {
 
 bool Player::has_next() const {
     if (question_open() || next_page() || m_stepper.history().size() < run().size()) return true;
-    const bool is_blank = m_script.empty() && m_pages.size() == 1;
+    const bool is_blank = m_script.empty() && m_pages.size() == 1 && !m_lesson.challenge;
     return (has_own_moves() || is_blank) && m_stepper.default_move();
 }
 
@@ -169,6 +169,15 @@ void Player::seek(std::size_t moves) {
 
 std::size_t Player::fixed_moves() const { return m_lesson.challenge ? m_pages[m_lesson.challenge->pages - 1].end : 0; }
 
+void Player::edit_solution() {
+    if (!m_lesson.challenge || m_pages.size() == m_lesson.challenge->pages) return;
+    m_own = m_script;
+    m_script.resize(fixed_moves());
+    m_pages.resize(m_lesson.challenge->pages);
+    m_lesson.pages.resize(m_pages.size());
+    show_page(0);
+}
+
 void Player::end_run_here() { m_own = follows_lesson() ? std::vector<simulation::PlannedMove>() : moves_of(m_stepper); }
 
 void Player::answer(std::size_t choice) {
@@ -189,7 +198,7 @@ base::Result<> Player::apply(const simulation::PlannedMove& move) {
     if (m_stepper.history().size() + 1 >= lesson_moves_max) return base::failed_precondition(move_limit_text());
     const std::size_t at = m_stepper.history().size();
     const bool departs = at >= run().size() || run()[at] != move;
-    if (departs && at < fixed_moves()) return base::failed_precondition(msg("the challenge begins on its last page"));
+    if (departs && at < fixed_moves()) return base::failed_precondition(msg("the moves that set up the challenge cannot be changed"));
     if (auto made = m_stepper.apply(move); !made) return made;
     if (departs && at < m_own.size()) m_before_undo = m_own;
     if (departs) end_run_here();

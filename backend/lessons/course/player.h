@@ -43,6 +43,7 @@ class Player {
     const std::vector<simulation::PlannedMove>& run() const { return m_own.empty() ? m_script : m_own; }
     bool has_own_moves() const { return !m_own.empty(); }
     void seek(std::size_t moves);  // shows the state after this many moves of run()
+    void edit_solution();          // Turns the pages of a solution into moves of one's own.
     // The moves that set up a challenge. They cannot be undone or replaced.
     std::size_t fixed_moves() const;
     // The moves as they were before the latest series of undos, for a comparison. Empty: nothing was undone.

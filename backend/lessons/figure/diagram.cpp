@@ -218,7 +218,7 @@ class DiagramBuilder {
             const std::size_t from = lane_of(message.from);
             const bool downwards = from < lane_of(message.to);
             std::size_t lane = downwards ? from : from - 1;
-            while (!m_lanes[lane].open_bands[partition_track]) lane = downwards ? lane + 1 : lane - 1;
+            while (!m_lanes.at(lane).open_bands[partition_track]) lane = downwards ? lane + 1 : lane - 1;
             sent->barrier = Barrier{
                 lane, std::max(sent->at + flight / 2, m_diagram.bands[*m_lanes[lane].open_bands[partition_track]].begin + overtaken)};
             if (!m_folding.sends.contains(sent->event)) m_diagram.length = std::max(m_diagram.length, sent->barrier->reached);

@@ -30,7 +30,7 @@ bool is_effect(const events::Event& event) {
     return !event.message() && event.kind != EventKind::timer && event.kind != EventKind::ask && event.kind != EventKind::note;
 }
 
-// A message to a node that is down is lost without anybody's doing.
+// A message to a node that is down is dropped by a default move.
 bool can_be_folded(const simulation::MoveRecord& record) {
     const simulation::PlannedMove& move = record.offered.move;
     if (move.kind == MoveKind::drop) return !std::ranges::find(record.nodes, move.node, &simulation::NodeSituation::node)->up;

@@ -51,10 +51,14 @@ class NodeInspector {
             if (event.node == m_node && event.kind == EventKind::append && event.lsn <= m_world.disk(m_node).durable_lsn())
                 durable[event.lsn] = &event;
         for (const auto& [lsn, append] : durable) read_record(*append, true);
-        std::vector<Text> unsynced;
-        for (const ports::AppendPtr& append : m_world.disk(m_node).queue())
-            if (read_record(*append, false)) unsynced.push_back(m_details.log.back().text);
-        for (const Text& record : unsynced) m_details.erased_by_crash.push_back(msg("The record %1", record));
+        for (const ports::AppendPtr& append : m_world.disk(m_node).queue()) {
+            if (!read_record(*append, false)) continue;
+            const Text& record = m_details.log.back().text;
+            const bool is_copy = m_protocol.decides_elsewhere && append->record()->coordinator &&
+                                 append->record()->kind == RecordKind::decision && append->record()->outcome == events::Outcome::commit;
+            m_details.erased_by_crash.push_back(is_copy ? msg("The record %1, which is only a copy of the replicated decision", record)
+                                                        : msg("The record %1", record));
+        }
         if (const runtime::Core* core = m_world.core(m_node)) read_memory(*core);
         return std::move(m_details);
     }
@@ -118,8 +122,8 @@ class NodeInspector {
                 continue;
             using enum MessageKind;
             const MessageKind kind = event.message()->kind;
-            const bool counted =
-                kind == vote_yes || kind == vote_no || kind == ack || kind == pre_commit_ack || kind == phase_1b || kind == phase_2b;
+            const bool is_unlogged_vote = (kind == vote_yes || kind == vote_no) && !m_protocol.acceptors;
+            const bool counted = is_unlogged_vote || kind == ack || kind == pre_commit_ack || kind == phase_1b || kind == phase_2b;
             Text answer = msg("%1 from %2", events::word(kind), event.message()->from.name());
             if (counted && std::ranges::count(answers, answer) == 0) answers.push_back(std::move(answer));
         }
@@ -129,6 +133,7 @@ class NodeInspector {
     World& m_world;
     const NodeStates& m_states;
     NodeId m_node;
+    const commit::Declared& m_protocol = commit::declared_of(m_world.protocol().name);
     NodeDetails m_details;
     std::vector<Xid> m_prepared;  // The branches whose PREPARED record is on disk.
 };
@@ -154,7 +159,13 @@ std::vector<Text> message_details(const Event& send) {
         const bool of_paxos = message.kind >= MessageKind::phase_1a && message.kind <= MessageKind::phase_2b;
         if (of_raft) lines.push_back(msg("term %1", body->ballot));
         if (of_paxos) lines.push_back(msg("ballot %1", body->ballot));
-        if (const Text detail = events::raft_detail(send); !detail.empty()) lines.push_back(detail);
+        if (message.kind == MessageKind::raft_append) {
+            for (std::size_t i = 0; i < body->entries.size(); ++i)
+                lines.push_back(msg("entry %1: %2", body->index + 1 + i, entry_text(body->entries[i])));
+            lines.push_back(msg("committed up to %1", body->committed));
+        } else if (const Text detail = events::raft_detail(send); !detail.empty()) {
+            lines.push_back(detail);
+        }
         if (!body->votes.empty()) lines.push_back(votes_text(body->votes));
     }
     if (message.presumed) lines.push_back(msg("The sender has no record of the payment and presumes this outcome."));

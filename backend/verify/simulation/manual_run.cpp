@@ -85,6 +85,22 @@ std::vector<int> ManualRun::in_flight() const {
     return sends;
 }
 
+// A participant is not blocked while the decision is on its way to it, or to a peer that it can ask.
+std::vector<NodeSituation> ManualRun::nodes() const {
+    std::vector<NodeSituation> nodes = m_states->nodes();
+    for (const Work& work : m_work) {
+        if (work.kind != Kind::deliver || !m_world.up(work.node) || !m_world.network().open(work.other, work.node)) continue;
+        const events::MessageKind kind = envelope(work.message).message->kind;
+        const auto& payments = m_states->payments();
+        const auto payment = std::ranges::find(payments, work.xid, &SubmittedPayment::xid);
+        if ((kind != events::MessageKind::commit && kind != events::MessageKind::abort) || payment == payments.end()) continue;
+        for (NodeSituation& node : nodes)
+            if (node.node == work.node || (m_world.protocol().cooperative && m_world.network().open(node.node, work.node)))
+                node.payments[static_cast<std::size_t>(payment - payments.begin())].blocked = false;
+    }
+    return nodes;
+}
+
 std::string ManualRun::reference_of(const Xid& xid) const {
     const events::Payment* payment = m_several_payments ? m_states->payment(xid) : nullptr;
     return payment ? payment->refs.reference : std::string();
@@ -408,7 +424,7 @@ base::Result<MoveRecord> ManualRun::apply(const PlannedMove& move) {
     welcome_restarted();
     if (auto settled = settle(); !settled) return settled.error();
     record.end_event = m_world.trace().size();
-    record.nodes = m_states->nodes();
+    record.nodes = nodes();
     record.at_ns = m_world.now_ns();
     tell_outcome(record.offered, facts, std::span(m_world.trace()).subspan(record.first_event), m_world);
     note_progress(record.nodes, !routine);

@@ -28,6 +28,7 @@ class ManualRun {
 
     ScenarioRun& scenario() { return m_scenario; }
     const NodeStates& states() const { return *m_states; }
+    std::vector<NodeSituation> nodes() const;  // without their accounts
     std::vector<int> in_flight() const;
 
   private:

@@ -149,7 +149,7 @@ void Stepper::rewind(std::size_t moves) {
 const Situation& Stepper::situation() const {
     if (m_run->situation) return *m_run->situation;
     Situation& situation = m_run->situation.emplace();
-    situation.nodes = m_run->pass->states().nodes();
+    situation.nodes = m_run->pass->nodes();
     for (NodeSituation& node : situation.nodes) node.accounts = m_run->pass->states().accounts(node.node);
     situation.in_flight = m_run->pass->in_flight();
     situation.totals = totals_of(situation.nodes, trace());

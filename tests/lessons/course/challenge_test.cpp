@@ -53,12 +53,14 @@ class ChallengeTest : public QObject {
         row("block-2pc", "B crashes", both + crash("B"), "The goal is not reached");
         row("block-2pc", "two crashes", both + crash("T") + crash("B"), "allows no further move of this kind: Participant B crashes");
         row("block-2pc", "a partition", both + "moves { partition { side: 'A' } }", "does not allow this move");
+        row("block-2pc", "a wrong report", "moves { report { node: 'A' down: 'T' } }", "does not allow this move");
+        row("block-2pc", "a NO", delivery("PREPARE", "T", "B") + "moves { vote { node: 'B' vote: 'NO' } }", "does not allow this move");
         row("block-2pc", "a lying disk", both + "moves { crash { node: 'T' lost: 1 } }", "does not allow this move");
         row("block-2pc", "an impossible move", both + crash("T") + crash("T"), "mine.solution.textproto:7:1: impossible move");
 
         const QString pre_commit = both + delivery("YES", "A", "T") + delivery("YES", "B", "T") + "moves { sync: 'T' }" +
                                    delivery("PRE-COMMIT", "T", "A") + "moves { sync: 'A' }" + crash("T");
-        row("lose-money-in-3pc", "T and A are cut off", pre_commit + "moves { partition { side: 'B' } }", "solved");
+        row("lose-money-in-3pc", "T crashes and B is cut off", pre_commit + "moves { partition { side: 'B' } }", "solved");
         row("lose-money-in-3pc", "a crash alone", pre_commit, "The goal is not reached");
 
         row("resolve-without-damage", "as T has logged", force("LAMP", "commit") + force("BIKE", "rollback"), "solved");
@@ -78,7 +80,8 @@ class ChallengeTest : public QObject {
         auto player = required(lessons::Player::start(required(lessons::open_lesson("resolve-without-damage"))));
         QVERIFY(!player.undo());
         player.seek(0);
-        QCOMPARE(error_text(player.apply(move_at(simulation::PlannedMove::Kind::crash, "A"))), "the challenge begins on its last page");
+        QCOMPARE(error_text(player.apply(move_at(simulation::PlannedMove::Kind::crash, "A"))),
+                 "the moves that set up the challenge cannot be changed");
         player.seek(player.run().size());
         for (const simulation::OfferedMove& offered : player.stepper().offered()) {
             const bool right = (offered.move.reference == "LAMP") == (offered.move.order == commit::OrderKind::force_commit);
@@ -89,12 +92,29 @@ class ChallengeTest : public QObject {
         QVERIFY(lessons::grade(player).empty());
         player.seek(0);
         QCOMPARE(verdict(player.lesson_text()), "solved");
+
+        auto reopened =
+            required(lessons::Player::start(required(lessons::open_lesson(written("mine.solution.textproto", player.lesson_text())))));
+        reopened.edit_solution();
+        reopened.seek(reopened.run().size());
+        QVERIFY(lessons::grade(reopened).empty() && reopened.undo());
+        QVERIFY(verdict(reopened.lesson_text()).contains("The goal is not reached"));
     }
 
     void a_solution_cannot_bring_its_own_rules() {
         QVERIFY(verdict("solution { challenge: 'block-2pc' } challenge { allow { move: 'crash' } }").endsWith("can have no other field"));
         QVERIFY(verdict("solution { challenge: 'commit' }").endsWith("is not a challenge"));
-        QVERIFY(verdict("solution { challenge: '../block-2pc' }").contains("no challenge named"));
+        QVERIFY(verdict("solution { challenge: '../block-2pc' }").contains("no built-in challenge"));
+        const std::string own_rules =
+            lesson_head() + "pages { id: 'a' say: 'a' } challenge { expect { reference: 'P1' outcome: 'committed' } }";
+        for (const std::string& text : {own_rules, std::string("solution { challenge: 'easy' }")})
+            QVERIFY(error_text(lessons::open_solution(written("handed-in.textproto", text), "block-2pc")).contains("is not a solution of"));
+        const std::string beside = written("block-2pc.lesson.textproto", own_rules);
+        QVERIFY(verdict("solution { challenge: 'block-2pc' }").contains("names both"));
+        const auto by_option = lessons::open_solution(m_folder.filePath("mine.solution.textproto").toStdString(), "block-2pc");
+        QVERIFY(!required(lessons::check_lesson(required(by_option))).failures.empty());
+        QVERIFY(QFile::remove(QString::fromStdString(beside)));
+        QVERIFY(verdict(own_rules).endsWith("but it contains none"));
         written("loop.lesson.textproto", "solution { challenge: 'loop' }");
         QVERIFY(verdict("solution { challenge: 'loop' }").endsWith("is not a challenge"));
     }

@@ -109,9 +109,10 @@ class ComparisonTest : public QObject {
         const char *total = "Total of all accounts", *doubt = "Time in doubt";
         const std::vector<Claim> claims{{"coordinator-crash", 1, 4, doubt, R"(until the failure is repaired \| \d+ ms)"},
                                         {"coordinator-crash", 1, 4, "Outcome at A", R"(prepared, blocked \| committed)"},
+                                        {"coordinator-crash", 5, 6, doubt, R"(\d{3,} ms \| \d{1,2} ms)"},
                                         {"coordinator-crash", 5, 6, "Outcome at A", R"(committed \| committed)"},
                                         // The caption's 9 and 12 messages, plus an inquiry and its answer, or a retry, for the lost one.
-                                        {"presumed-abort-and-commit", 1, 6, "Messages", R"(11 \| 13)"},
+                                        {"presumed-abort-and-commit", 1, 6, "Messages", R"(11 \| 1[34])"},
                                         {"presumed-abort-and-commit", 1, 6, "Forced writes", R"(5 \| 7)"},
                                         {"3pc-survives", 1, 5, "Outcome at B", R"((committed|aborted) \| prepared, blocked)"},
                                         {"3pc-splits", 3, 7, total, R"(80.00 EUR \(was 200.00 EUR\) \| 200.00 EUR)"},

@@ -108,6 +108,7 @@ class CourseTest : public QObject {
                 while (player.next()) {
                 }
                 QVERIFY2(player.stepper().situation().nodes.back().accounts.at(0).balance.minor == 10000, protocol.name.data());
+                if (participants == 2) QCOMPARE(error_text(lessons::check_lesson(lesson_of(player.lesson_text()))), "no error");
             }
     }
 

@@ -21,6 +21,7 @@ BlankStepperDialog::BlankStepperDialog(QWidget* parent) : QDialog(parent) {
     auto* form = new QFormLayout(this);
     QComboBox* protocol = protocolBox(this);
     protocol->setObjectName(QStringLiteral("blank.protocol"));
+    protocol->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     form->addRow(tr("&Protocol"), protocol);
     const auto addNumber = [&](const char* name, const QString& label, int least, int most) {
         auto* box = new QSpinBox(this);

@@ -81,7 +81,7 @@ void Inspector::addMessage(const events::Event& send) {
 void Inspector::addReplicas(const simulation::Stepper& stepper) {
     const commit::Declared& protocol = commit::declared_of(stepper.plan().setup.protocol.name);
     if (!protocol.replicates && !protocol.acceptors) return;
-    addHeading(protocol.replicates ? tr("Raft logs") : tr("Accepted votes"));
+    addHeading(protocol.replicates ? tr("Raft logs (bold: stored on a majority)") : tr("Accepted votes (bold: stored on a majority)"));
     auto* grid = theme::tight<QGridLayout>(nullptr, 3);
     m_lines->addLayout(grid);
     const auto addName = [&](const QString& text, int row, int column) {
@@ -105,6 +105,8 @@ void Inspector::addReplicas(const simulation::Stepper& stepper) {
         for (const auto& [at, value] : values) {
             const QString words = feed::localized(value.value) + u'\n' + roundText(protocol.replicates, value.round);
             auto* box = new RecordBox("inspector.entry", words, value.on_disk, nullptr);
+            const auto copies = std::ranges::count_if(values, [&, &wanted = value](const auto& other) { return other.second == wanted; });
+            box->setFont(projectorFont(value.on_disk && 2 * copies > column));
             box->setWordWrap(false);
             box->setContentsMargins(1, 1, 1, 1);
             box->setAlignment(Qt::AlignCenter);

@@ -63,6 +63,7 @@ class FullScreenLabeller : public QObject {
 LessonWindow::LessonWindow(lessons::Player player, QWidget* parent) : QWidget(parent, Qt::Window), m_player(std::move(player)) {
     setObjectName(QStringLiteral("lessonWindow"));
     setAttribute(Qt::WA_DeleteOnClose);
+    m_player.edit_solution();
 
     // At a high zoom the contents scroll. A minimum size would push the window out of full screen.
     auto* contents = new QWidget;
@@ -158,10 +159,8 @@ QBoxLayout* LessonWindow::makeFooter() {
     m_step = addButton("lesson.step", tr("Step"), [this] { m_player.step(); });
     m_return = addButton("lesson.return", tr("Back to the lesson"), [this] { m_player.go_to(m_player.page()); });
     m_check = addButton("lesson.check", tr("Check solution"), [this] { checkSolution(); });
-    m_slider = new QSlider(Qt::Horizontal, this);
-    m_slider->setObjectName(QStringLiteral("lesson.slider"));
+    m_slider = projectorSlider("lesson.slider", this);
     m_slider->setAccessibleName(tr("Position in the run"));
-    m_slider->setFocusPolicy(Qt::TabFocus);
     m_slider->setMinimumWidth(100);
     connect(m_slider, &QSlider::valueChanged, this, [this](int moves) { play([&] { m_player.seek(static_cast<std::size_t>(moves)); }); });
     footer->addWidget(m_slider, 1);
@@ -243,6 +242,8 @@ void LessonWindow::advance() {
 void LessonWindow::checkSolution() {
     m_player.seek(m_player.run().size());
     const std::vector<Text> failures = lessons::grade(m_player);
+    while (m_player.step()) {  // The student sees the ending that was graded.
+    }
     m_notice->announce(
         failures.empty() ? tr("Solved. To hand it in, choose Save the solution from the Save menu.") : feed::localized(failures.front()),
         !failures.empty());
@@ -261,8 +262,9 @@ void LessonWindow::refresh(bool followRun) {
     m_saveLesson->setText(lesson.challenge ? tr("Save the solution…") : tr("Save as a lesson…"));
     m_caption->setText(feed::localized(m_player.caption()));
     const bool opensOrCloses = m_player.at_page() && (m_player.page() == 0 || m_player.page() + 1 == lesson.pages.size());
-    m_source->setText(feed::localized(msg("Source: %1", lesson.cites)));
-    m_source->setVisible(opensOrCloses && !lesson.cites.empty() && !lesson.pages[m_player.page()].question);
+    const bool recallsTask = lesson.challenge && !m_player.at_page();
+    m_source->setText(recallsTask ? feed::qs(lesson.pages.back().say) : feed::localized(msg("Source: %1", lesson.cites)));
+    m_source->setVisible(recallsTask || (opensOrCloses && !lesson.cites.empty() && !lesson.pages[m_player.page()].question));
     showQuestion();
     showMoney();
     showNavigation();
@@ -283,7 +285,7 @@ void LessonWindow::showNavigation() {
     enable(m_step, made < m_player.run().size() || m_player.stepper().default_move().has_value());
     const bool isChallenge = m_player.lesson().challenge.has_value();
     enable(m_return, m_player.has_own_moves());
-    m_return->setText(isChallenge ? tr("Start again") : tr("Back to the lesson"));
+    m_return->setText(isChallenge || m_player.lesson().pages.size() == 1 ? tr("Start again") : tr("Back to the lesson"));
     m_return->setVisible(m_return->isEnabled());
     m_check->setVisible(isChallenge);
     const QSignalBlocker blocker(m_slider);

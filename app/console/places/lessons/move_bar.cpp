@@ -14,7 +14,7 @@ namespace indoubt::console::teaching {
 
 namespace {
 
-constexpr int barHeight = 32, barGap = 8, clusterMovesWidth = 300;
+constexpr int barHeight = 32, barGap = 8, clusterMovesWidth = 460;
 
 }  // namespace
 

@@ -2,11 +2,38 @@
 #include "places/lessons/projector.h"
 
 #include <QPainter>
+#include <QStyleOptionSlider>
 
 #include "lessons/figure/figure.h"
 #include "ui/theme/theme.h"
 
 namespace indoubt::console::teaching {
+
+namespace {
+
+// The standard slider is too faint for a projector, especially in the dark theme.
+class ProjectorSlider : public QSlider {
+  public:
+    explicit ProjectorSlider(QWidget* parent) : QSlider(Qt::Horizontal, parent) { setFixedHeight(24); }
+
+  protected:
+    void paintEvent(QPaintEvent*) override {
+        const theme::Tokens& tokens = theme::tokensOf(this);
+        QStyleOptionSlider option;
+        initStyleOption(&option);
+        const QPointF handle(QRectF(style()->subControlRect(QStyle::CC_Slider, &option, QStyle::SC_SliderHandle, this)).center().x(),
+                             height() / 2.0);
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.fillRect(QRectF(0, handle.y() - 1, width(), 2), tokens.muted);
+        painter.fillRect(QRectF(0, handle.y() - 2, handle.x(), 4), tokens.accent);
+        painter.setPen(hasFocus() ? QPen(tokens.text, 2) : QPen(Qt::NoPen));
+        painter.setBrush(tokens.accent);
+        painter.drawEllipse(handle, 6, 6);
+    }
+};
+
+}  // namespace
 
 QFont projectorFont(bool bold) { return projectorFont(static_cast<int>(lessons::figure_text_px), bold); }
 
@@ -35,6 +62,13 @@ QMenu* projectorMenu(QWidget* parent) {
     auto* menu = new QMenu(parent);
     menu->setFont(projectorFont());
     return menu;
+}
+
+QSlider* projectorSlider(const char* name, QWidget* parent) {
+    auto* slider = new ProjectorSlider(parent);
+    slider->setObjectName(QLatin1String(name));
+    slider->setFocusPolicy(Qt::TabFocus);
+    return slider;
 }
 
 QScrollArea* scrolling(QWidget* contents, QWidget* parent) {

@@ -5,6 +5,7 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QSlider>
 
 #include "ui/widgets/whole_text.h"
 
@@ -19,6 +20,7 @@ QFont projectorFont(int pixels, bool bold);
 QPushButton* projectorButton(const char* name, const QString& text, QWidget* parent);
 widgets::WholeText* projectorLabel(const char* name, const QFont& font, QWidget* parent);  // wraps
 QMenu* projectorMenu(QWidget* parent);
+QSlider* projectorSlider(const char* name, QWidget* parent);
 // Gives `contents` all its room, and scrolls only if that is too little.
 QScrollArea* scrolling(QWidget* contents, QWidget* parent);
 

@@ -385,6 +385,8 @@ class LessonWindowTest : public QObject {
         open(lessons::open_lesson("block-2pc"));
         click("lesson.check");
         QVERIFY(textOf("lesson.notice").startsWith(QStringLiteral("The goal is not reached")));
+        QVERIFY(painted().contains(QStringLiteral("committed")) && painted().contains(QStringLiteral("with one crash")));
+        click("lesson.return");
         for (int i = 0; i < 6; ++i) press(Qt::Key_S);
         click(moveButton(" T", QStringLiteral("Crash")));
         click("lesson.check");
