@@ -41,6 +41,28 @@ def bad_options(source, server, name):
         matches(message, source.run("consume", "--from", address, *server.options, codes=(2,)).messages)
 
 
+def a_stream_is_refused_and_a_classic_queue_is_not(source, server, name):
+    sender = Sender(server, name, source.client)
+    with sender.channel() as channel:
+        for kind in "stream", "classic":
+            channel.queue_declare(f"{name}-{kind}", durable=True, arguments={"x-queue-type": kind})
+        channel.basic_publish("", f"{name}-stream", json.dumps(request("from-a-stream")))
+        channel.basic_publish("", f"{name}-classic", json.dumps(sender.expect("paid")))
+    matches("is a stream", source.run("consume", "--from", server.address(f"queue={name}-stream"), *server.options, codes=(2,)).messages)
+    sender.verify(source.client, consume(source, sender, server.address(f"queue={name}-classic")))
+
+
+def revoked_token(source, server, name):
+    sender = Sender(server, name, source.client)
+    source.run("user", "add", "intake", "--permissions", "submit", "--token-file", "intake.token")
+    revoked = consume(source, sender, options=[*server.options, "--token-file", "intake.token"])
+    source.run("user", "remove", "intake")
+    sender.send_mixed(10)
+    eventually(lambda: not revoked.running())
+    matches("token is not valid", revoked.output())
+    sender.verify(source.client, consume(source, sender))
+
+
 def answers_and_dead_letters(source, server, name):
     sender = Sender(server, name, source.client)
     consumer = consume(source, sender, server.address(f"queue={name}", tls=True), server.tls_options)
@@ -205,7 +227,7 @@ def killed_gateway(source, server, name):
         sender.verify(client, consumer)
 
 
-QUICK = [bad_options, answers_and_dead_letters, final_rejections, killed_consumer, killed_daemon]
+QUICK = [bad_options, a_stream_is_refused_and_a_classic_queue_is_not, revoked_token, answers_and_dead_letters, final_rejections, killed_consumer, killed_daemon]
 SLOW = [killed_broker, long_outage, restored_backup, killed_under_load, replicated_protocols, killed_gateway]
 
 

@@ -10,7 +10,8 @@ sys.path.append(str(Path(__file__).resolve().parents[1]))
 import kafka_mock
 from destinations import Queue, Stream, Topic
 from kafka_mock import Kafka, KafkaProxy
-from publishing import BATCH, Source, check_delivery, committed_keys, read_feed, subscription, wait_until_published
+from proxy import Proxy
+from publishing import BATCH, Source, check_delivery, committed_keys, pay, read_feed, subscription, wait_until_published
 from servers import PASSWORD, USER, RabbitMq, Redis, make_certificate, redis
 from support.cases import argument_parser, report
 from support.checks import equal, eventually, matches
@@ -182,6 +183,45 @@ def redis_settings(source, server, name):
     source.verify(stream)
 
 
+def redis_failover(source, server, name):
+    """The replica is cut off while events arrive, and then takes over. No event may count as published before it has them."""
+    stream, proxy = Stream(server, name), Proxy(server.port)
+    with Redis(source.directory / "replica", "--replicaof", "127.0.0.1", str(proxy.port), "--masterauth", PASSWORD) as replica:
+        server.client.config_set("repl-diskless-sync-delay", 0)
+        eventually(lambda: equal(replica.client.info()["master_link_status"], "up"))
+        source.run("subscription", "add", f"{name}-unsafe", "--from", "now")
+        matches("add replicas=1", source.once(f"{name}-unsafe", server.address("unsafe"), *server.options).messages)
+        stream.address += "?replicas=1"
+        publisher = source.publish(stream)
+        wait_until_published(source.client, name)
+        proxy.hold_after(0)
+        source.pay(5)
+        source.wait_for_error(name, "only 0 of 1 replicas")
+        publisher.kill()
+        replica.client.execute_command("REPLICAOF", "NO", "ONE")
+        promoted = Stream(replica, name)
+        source.verify(promoted, source.publish(promoted), duplicates_max=BATCH)
+
+
+def control_characters_in_a_key(source, _, name):
+    pay(source.client, "a\nb\x7f\x85 é%")
+    source.keys.append("a%0Ab%7F%C2%85 é%")
+    eventually(lambda: equal(committed_keys(read_feed(source.client)), sorted(source.keys)))
+
+
+def frozen_publisher(source, server, name):
+    stream = Stream(server, name)
+    frozen = source.publish(stream)
+    wait_until_published(source.client, name)
+    standby = source.publish(stream)
+    eventually(lambda: matches("already has a reader", standby.output()))
+    time.sleep(35)
+    assert "resumed" not in standby.output(), "the standby replaced a healthy publisher"
+    frozen.freeze()
+    source.pay(5)
+    source.verify(stream, standby, duplicates_max=BATCH)
+
+
 def json_lines(source, _, name):
     reading, writing = os.pipe()
     os.close(reading)
@@ -213,7 +253,7 @@ def bad_input(source, server, name):
             ("unknown parameter 'password'", f"redis://{host}/s?password=s3cret"), ("repeats", f"redis://{host}/s?db=1&db=2"),
             ("db=NUMBER", f"redis://{host}/0"), ("database number", f"redis://{host}/s?db=-1"), ("port", f"redis://{host}0/s"),
             ("hexadecimal", f"redis://{host}/s%4"), ("control characters", f"redis://{host}/s%00"), ("249", f"redis://{host}/{'s' * 250}"),
-            ("4096", f"redis://{host}/{'s' * 5000}"), ("several hosts", f"redis://{host},{host}/s"), ("TOPIC", f"kafka://{host}/a/b"),
+            ("4096", f"redis://{host}/{'s' * 5000}"), ("replicas", f"redis://{host}/s?replicas=x"), ("only one host", f"redis://{host},{host}/s"), ("TOPIC", f"kafka://{host}/a/b"),
             ("SASL mechanism", f"kafka://app@{host}/t?sasl=x"), ("exchange=NAME", f"amqp://{host}"), ("needs a password", f"kafka://app@{host}/t"),
             ("needs a user name", f"kafka://{host}/t", "--password-file", file), ("only to amqps", f"amqp://{host}?queue=q", "--ca-file", file),
             ("together", f"amqps://{host}?queue=q", "--cert-file", file), ("PEM", f"amqps://{host}?queue=q", "--ca-file", file),
@@ -238,6 +278,14 @@ def rabbitmq_tls(source, server, name):
     matches("client certificate", source.once(name, address, *server.options, "--ca-file", server.ca, codes=(1,)).messages)
     check_tls(source, server, name, address, "ACCESS_REFUSED")
     source.verify(queue)
+
+
+def rabbitmq_several_hosts(source, server, name):
+    queue = Queue(server, name)
+    unused = f"127.0.0.1:{server.port + 5}"
+    queue.address = queue.address.replace("@", f"@{unused},")
+    source.verify(queue, source.publish(queue))
+    matches(f"{unused}.*; .*ACCESS_REFUSED", source.run("publish", name, "--to", queue.address, *wrong_password(source), codes=(2,)).messages)
 
 
 def rabbitmq_unroutable(source, server, name):
@@ -324,10 +372,10 @@ def kafka_full(source, server, name):
 
 # For each broker: its server, the quick cases and the slow ones.
 SUITES = {
-    "redis": (Redis, [json_lines, bad_input, redis_credentials, redis_without_auth, redis_settings, redis_full,
+    "redis": (Redis, [json_lines, control_characters_in_a_key, bad_input, redis_credentials, redis_without_auth, redis_settings, redis_full, redis_failover,
                       killed_publisher, killed_broker, killed_daemon, restored_backup],
-              [rewound_and_removed, broker_down_at_start, stopped_in_mid_batch, slow_broker]),
-    "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_unroutable, rabbitmq_partly_bound, rabbitmq_full],
+              [rewound_and_removed, broker_down_at_start, stopped_in_mid_batch, slow_broker, frozen_publisher]),
+    "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_several_hosts, rabbitmq_unroutable, rabbitmq_partly_bound, rabbitmq_full],
                  [killed_publisher, killed_broker, killed_daemon, stopped_in_mid_batch, rabbitmq_memory_alarm, rabbitmq_idle, restored_backup]),
     "kafka": (Kafka, [kafka_rejection, killed_publisher, killed_broker],
               [kafka_tls, kafka_full, broker_down_at_start, killed_daemon, stopped_in_mid_batch, restored_backup])}

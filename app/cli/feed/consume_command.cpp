@@ -50,7 +50,7 @@ void add_consume_command(CLI::App& app, Context& context) {
     command->add_option("--from", arguments->address, "the address of the queue")->required()->type_name("ADDRESS");
     add_broker_options(*command, arguments->files);
     command->footer(
-        "Address (amqps:// uses TLS): amqp://[USER@]HOST[:PORT][/VHOST]?queue=NAME\n"
+        "Address (amqps:// uses TLS): amqp://[USER@]HOST[:PORT][,HOST...][/VHOST]?queue=NAME\n"
         "Each request is answered by a payment.committed or request.refused event. A rejection is final.\n"
         "Unreadable requests go to the queue's dead-letter exchange.");
     command->callback([&context, arguments] { run_consume(context, *arguments); });

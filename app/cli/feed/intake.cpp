@@ -6,6 +6,7 @@
 #include <thread>
 #include <utility>
 
+#include "base/reason_code.h"
 #include "cli/common/confirm.h"
 #include "cli/common/output.h"
 
@@ -13,6 +14,7 @@ namespace indoubt::cli {
 namespace {
 
 constexpr std::chrono::milliseconds intake_poll{100}, intake_retry{1000}, intake_reconnect_max{8000}, intake_report_every{10'000};
+constexpr int rejections_max = 5;
 
 }  // namespace
 
@@ -24,7 +26,9 @@ base::Result<> Intake::run(const Open& open) {
             pause = intake_poll;
             m_problem.clear();
             tell("indoubtctl: waiting for payment requests\n");
-            if (const auto ended = consume(**queue); !ended) report_problem(ended.error().message);
+            auto ended = consume(**queue);
+            if (!ended && (m_rejections >= rejections_max || ended.error().code == base::ErrorCode::invalid_argument)) return ended;
+            if (!ended) report_problem(ended.error().message);
         } else if (has_connected || queue.error().code == base::ErrorCode::unavailable) {
             report_problem(queue.error().message);  // A restarting broker may report a durable queue as missing.
         } else {
@@ -72,6 +76,8 @@ base::Result<> Intake::store(brokers::QueueConsumer& queue, std::vector<brokers:
     }
     const auto results = call.get();
     if (cancel.stop_requested()) return connection;
+    // Ending the command returns the messages to the queue, for another consumer.
+    if (is_locked_out(results)) return results.error();
 
     using Disposition = client::EnqueueResult::Disposition;
     const auto retry_at = Clock::now() + intake_retry;
@@ -95,6 +101,15 @@ base::Result<> Intake::store(brokers::QueueConsumer& queue, std::vector<brokers:
     }
     if (connection && m_held.empty() && !std::exchange(m_problem, {}).empty()) tell("indoubtctl: the delayed requests have been stored\n");
     return connection;
+}
+
+// A daemon that is restarting rejects the owner's old token for a moment, so only a lasting rejection counts.
+bool Intake::is_locked_out(const base::Result<std::vector<client::EnqueueResult>>& results) {
+    using enum base::ErrorCode;
+    const bool rejected = !results && (results.error().code == unauthenticated || results.error().code == permission_denied) &&
+                          results.error().reason != base::ReasonCode::token_unavailable;
+    m_rejections = rejected ? m_rejections + 1 : 0;
+    return m_rejections >= rejections_max;
 }
 
 void Intake::report_problem(const Text& problem) {

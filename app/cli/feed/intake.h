@@ -40,6 +40,7 @@ class Intake {
     base::Result<> receive(brokers::QueueConsumer& queue, std::chrono::milliseconds timeout);
     base::Result<> store(brokers::QueueConsumer& queue, std::vector<brokers::Delivery> batch);
 
+    bool is_locked_out(const base::Result<std::vector<client::EnqueueResult>>& results);
     void report_problem(const Text& problem);
 
     client::OperatorClient& m_cluster;
@@ -47,6 +48,7 @@ class Intake {
     Totals m_totals;
     Text m_problem;  // the last one that was printed
     Clock::time_point m_problem_at;
+    int m_rejections = 0;  // of the token, in a row
 };
 
 }  // namespace indoubt::cli

@@ -96,8 +96,8 @@ void add_publish_command(CLI::App& app, Context& context) {
     command->footer(
         "Addresses (kafkas:// and amqps:// use TLS):\n"
         "  kafka://[USER@]HOST[:PORT][,HOST...]/TOPIC[?sasl=plain|scram-sha-256|scram-sha-512]\n"
-        "  amqp://[USER@]HOST[:PORT][/VHOST]?exchange=NAME, or ?queue=NAME\n"
-        "  redis://[USER@]HOST[:PORT]/STREAM[?db=NUMBER]\n"
+        "  amqp://[USER@]HOST[:PORT][,HOST...][/VHOST]?exchange=NAME, or ?queue=NAME\n"
+        "  redis://[USER@]HOST[:PORT]/STREAM[?db=NUMBER][&replicas=NUMBER]\n"
         "An event can be delivered more than once, always with the same id.\n"
         "Exit codes: 0 finished or stopped, 1 delivery failed, 2 invalid input or credentials.");
     command->callback([&context, arguments] { run_publish(context, *arguments); });

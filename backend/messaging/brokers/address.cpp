@@ -29,7 +29,7 @@ constexpr Scheme schemes[] = {{"KAFKA", Kind::kafka, false, 9092, "sasl"},
                               {"KAFKAS", Kind::kafka, true, 9093, "sasl"},
                               {"AMQP", Kind::amqp, false, 5672, "exchange, queue"},
                               {"AMQPS", Kind::amqp, true, 5671, "exchange, queue"},
-                              {"REDIS", Kind::redis, false, 6379, "db"}};
+                              {"REDIS", Kind::redis, false, 6379, "db, replicas"}};
 
 // Returns the text before the first separator, and leaves the text after it in `rest`.
 std::string_view take_until(std::string_view& rest, std::string_view separator) {
@@ -77,6 +77,8 @@ base::Result<> parse_parameters(std::string_view query, const Scheme& scheme, Ad
             (name == "queue" ? address.queue : address.exchange) = value;
         } else if (address.kind == Kind::redis && name == "db") {
             if (!parse_number(value, address.database)) return base::invalid_argument(msg("'%1' is not a Redis database number", value));
+        } else if (address.kind == Kind::redis && name == "replicas") {
+            if (!parse_number(value, address.replicas)) return base::invalid_argument(msg("'%1' is not a number of replicas", value));
         } else if (address.kind == Kind::kafka && name == "sasl") {
             address.sasl = upper_case(value);
             if (address.sasl != "PLAIN" && address.sasl != "SCRAM-SHA-256" && address.sasl != "SCRAM-SHA-512")
@@ -96,8 +98,8 @@ base::Result<> parse_hosts(std::string_view hosts, const Scheme& scheme, Address
         if (!host) return host.error();
         address.hosts.push_back(*host);
     }
-    if (address.hosts.size() > 1 && address.kind != Kind::kafka)
-        return base::invalid_argument(msg("only a Kafka address can list several hosts"));
+    if (address.hosts.size() > 1 && address.kind == Kind::redis)
+        return base::invalid_argument(msg("a Redis address can name only one host"));
     return base::Ok{};
 }
 

@@ -16,11 +16,11 @@ struct Address {
     Kind kind = Kind::json_lines;
     bool tls = false;
     std::string user;
-    std::vector<security::HostPort> hosts;  // Only Kafka accepts more than one.
+    std::vector<security::HostPort> hosts;  // Redis accepts only one.
     std::string path;                       // the topic, virtual host or stream
     std::string exchange, queue;            // AMQP; the caller checks for the one that it needs
     std::string sasl = "PLAIN";             // Kafka
-    int database = 0;                       // Redis
+    int database = 0, replicas = 0;         // Redis; so many replicas must confirm each batch
 
     std::string hosts_text() const;  // "HOST:PORT,HOST:PORT"
 };

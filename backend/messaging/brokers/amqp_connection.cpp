@@ -37,9 +37,24 @@ base::Result<> configure_tls(amqp_socket_t* socket, const std::string& host, con
     return base::Ok{};
 }
 
+// Tries the hosts in their order. One that is unavailable or misconfigured does not keep the others from being used.
+base::Result<std::unique_ptr<AmqpConnection>> open_any(const Address& address, const Credentials& credentials) {
+    base::Error failure = base::unavailable({});
+    for (const security::HostPort& host : address.hosts) {
+        Address one = address;
+        one.hosts = {host};
+        auto opened = AmqpConnection::open(one, credentials);
+        if (opened) return opened;
+        failure.message += (failure.message.empty() ? "" : "; ") + opened.error().message;
+        if (opened.error().code != base::ErrorCode::unavailable) failure.code = opened.error().code;
+    }
+    return failure;
+}
+
 }  // namespace
 
 base::Result<std::unique_ptr<AmqpConnection>> AmqpConnection::open(const Address& address, const Credentials& credentials) {
+    if (address.hosts.size() > 1) return open_any(address, credentials);
     std::unique_ptr<AmqpConnection> connection(new AmqpConnection(address.hosts_text()));
     if (auto connected = connection->connect(address, credentials.files); !connected) return connected.error();
     if (auto accepted = connection->log_in(address, credentials.password); !accepted) return accepted.error();

@@ -2,6 +2,7 @@
 #include "messaging/brokers/amqp_consumer.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "messaging/brokers/amqp_connection.h"
@@ -9,11 +10,26 @@
 namespace indoubt::brokers {
 namespace {
 
+constexpr std::string_view stream_offset = "x-stream-offset";
+
+bool rejects_argument(const amqp_rpc_reply_t& reply) {
+    return reply.reply_type == AMQP_RESPONSE_SERVER_EXCEPTION && reply.reply.id == AMQP_CHANNEL_CLOSE_METHOD &&
+           static_cast<const amqp_channel_close_t*>(reply.reply.decoded)->reply_code == AMQP_PRECONDITION_FAILED;
+}
+
+bool has_stream_offset(const amqp_frame_t& frame) {
+    if (frame.frame_type != AMQP_FRAME_HEADER || frame.payload.properties.class_id != AMQP_BASIC_CLASS) return false;
+    const auto* properties = static_cast<const amqp_basic_properties_t*>(frame.payload.properties.decoded);
+    return (properties->_flags & AMQP_BASIC_HEADERS_FLAG) != 0 &&
+           std::ranges::any_of(std::span(properties->headers.entries, static_cast<std::size_t>(properties->headers.num_entries)),
+                               [](const amqp_table_entry_t& entry) { return to_view(entry.key) == stream_offset; });
+}
+
 // Assembles messages from frames, because amqp_consume_message() has neither a size limit nor a timeout for the body.
 class AmqpConsumer final : public QueueConsumer {
   public:
-    AmqpConsumer(std::unique_ptr<AmqpConnection> connection, std::size_t body_bytes)
-        : m_connection(std::move(connection)), m_body_bytes(body_bytes) {}
+    AmqpConsumer(std::unique_ptr<AmqpConnection> connection, std::size_t body_bytes, bool may_be_stream)
+        : m_connection(std::move(connection)), m_body_bytes(body_bytes), m_may_be_stream(may_be_stream) {}
 
     base::Result<std::vector<Delivery>> receive(std::chrono::milliseconds timeout) override {
         std::vector<Delivery> complete;
@@ -24,6 +40,8 @@ class AmqpConsumer final : public QueueConsumer {
             if (!frame) return complete;
             if (frame->frame_type == AMQP_FRAME_METHOD && frame->payload.method.id == AMQP_BASIC_CANCEL_METHOD)
                 return base::unavailable(msg("RabbitMQ has cancelled the consumer; the queue was deleted or is unavailable"));
+            if (m_may_be_stream && has_stream_offset(*frame))
+                return base::invalid_argument(msg("the queue is a stream, which does not remember what was consumed; use a quorum queue"));
             if (add(*frame)) complete.push_back(std::exchange(m_partial, {}));
         }
     }
@@ -62,23 +80,31 @@ class AmqpConsumer final : public QueueConsumer {
 
     std::unique_ptr<AmqpConnection> m_connection;
     std::size_t m_body_bytes;
+    bool m_may_be_stream;
     Delivery m_partial;
     std::uint64_t m_missing_bytes = 0;
 };
 
 }  // namespace
 
+// A stream would silently start after its newest message, and forgets what was acknowledged. AMQP cannot ask for the type of a queue, but a
+// stream adds an offset to each delivery. So the consumer asks for the first offset, unless the queue rejects that argument.
 base::Result<std::unique_ptr<QueueConsumer>> open_amqp_consumer(const Address& address, const Credentials& credentials,
                                                                 ConsumerLimits limits) {
-    auto opened = AmqpConnection::open(address, credentials);
-    if (!opened) return opened.error();
-    AmqpConnection& connection = **opened;
-    amqp_basic_qos(connection.state(), AmqpConnection::channel, /*prefetch_size=*/0, limits.unacknowledged, /*global=*/0);
-    if (auto limited = connection.check_reply(); !limited) return limited.error();
-    amqp_basic_consume(connection.state(), AmqpConnection::channel, to_bytes(address.queue), amqp_empty_bytes, /*no_local=*/0, /*no_ack=*/0,
-                       /*exclusive=*/0, amqp_empty_table);
-    if (auto consuming = connection.check_reply(); !consuming) return consuming.error();
-    return {std::make_unique<AmqpConsumer>(std::move(opened).value(), limits.body_bytes)};
+    amqp_table_entry_t from_start{to_bytes(stream_offset), {AMQP_FIELD_KIND_UTF8, {.bytes = to_bytes("first")}}};
+    for (bool may_be_stream = true;; may_be_stream = false) {
+        auto opened = AmqpConnection::open(address, credentials);
+        if (!opened) return opened.error();
+        AmqpConnection& connection = **opened;
+        amqp_basic_qos(connection.state(), AmqpConnection::channel, /*prefetch_size=*/0, limits.unacknowledged, /*global=*/0);
+        if (auto limited = connection.check_reply(); !limited) return limited.error();
+        amqp_basic_consume(connection.state(), AmqpConnection::channel, to_bytes(address.queue), amqp_empty_bytes, /*no_local=*/0,
+                           /*no_ack=*/0, /*exclusive=*/0, may_be_stream ? amqp_table_t{1, &from_start} : amqp_empty_table);
+        const amqp_rpc_reply_t reply = amqp_get_rpc_reply(connection.state());
+        if (may_be_stream && rejects_argument(reply)) continue;
+        if (auto consuming = connection.check(reply); !consuming) return consuming.error();
+        return {std::make_unique<AmqpConsumer>(std::move(opened).value(), limits.body_bytes, may_be_stream)};
+    }
 }
 
 }  // namespace indoubt::brokers

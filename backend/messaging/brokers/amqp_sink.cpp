@@ -132,9 +132,14 @@ OpenedSink open_amqp_sink(const Address& address, const Credentials& credentials
                               0, 0, amqp_empty_table);
     else
         amqp_queue_declare(connection.state(), AmqpConnection::channel, to_bytes(address.queue), /*passive=*/1, 0, 0, 0, amqp_empty_table);
-    if (auto found = connection.check_reply(); !found) return found.error();
-    amqp_confirm_select(connection.state(), AmqpConnection::channel);
-    if (auto selected = connection.check_reply(); !selected) return selected.error();
+    if (auto found = connection.check_reply(); !found) {
+        // Some versions of RabbitMQ 4 require the configure permission for it. The first event reveals a missing name too.
+        if (found.error().code != base::ErrorCode::permission_denied) return found.error();
+        opened = AmqpConnection::open(address, credentials);
+        if (!opened) return opened.error();
+    }
+    amqp_confirm_select((*opened)->state(), AmqpConnection::channel);
+    if (auto selected = (*opened)->check_reply(); !selected) return selected.error();
     return {std::make_unique<AmqpSink>(std::move(*opened), address)};
 }
 

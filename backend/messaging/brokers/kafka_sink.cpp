@@ -10,6 +10,7 @@
 namespace indoubt::brokers {
 namespace {
 
+constexpr int scram_nonce_fixed_version = 0x02060100;
 constexpr int kafka_metadata_attempts = 10;
 constexpr int kafka_metadata_timeout_ms = 2000;
 
@@ -37,7 +38,7 @@ std::map<std::string, std::string> producer_settings(const Address& address, con
 
 class KafkaSink final : public Sink {
   public:
-    explicit KafkaSink(const Address& address) : m_peer(address.hosts_text()) {}
+    explicit KafkaSink(const Address& address) : m_peer(address.hosts_text()), m_scram(address.sasl.starts_with("SCRAM")) {}
 
     base::Result<> connect(const Address& address, const Credentials& credentials) {
         char reason[512] = "";
@@ -137,11 +138,17 @@ class KafkaSink final : public Sink {
                             code == RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED;
         std::string_view text = reason ? reason : rd_kafka_err2str(code);
         text = text.substr(0, text.rfind(" (after "));  // The timing would make each repetition look like a new error.
-        return {denied ? base::ErrorCode::permission_denied : base::ErrorCode::unavailable,
-                msg("cannot publish to Kafka at %1: %2", m_peer, text)};
+        Text message = msg("cannot publish to Kafka at %1: %2", m_peer, text);
+        if (code == RD_KAFKA_RESP_ERR__AUTHENTICATION && m_scram && rd_kafka_version() < scram_nonce_fixed_version)
+            message =
+                msg("%1. If the password is right, the cause is librdkafka %2, whose SCRAM nonce newer Kafka brokers reject; use "
+                    "librdkafka 2.6.1 or later, or sasl=plain with kafkas://",
+                    message, rd_kafka_version_str());
+        return {denied ? base::ErrorCode::permission_denied : base::ErrorCode::unavailable, std::move(message)};
     }
 
     std::string m_peer;
+    bool m_scram;
     std::vector<Report> m_reports;
     std::optional<base::Error> m_problem;
     bool m_all_down = false;

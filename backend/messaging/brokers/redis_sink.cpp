@@ -11,6 +11,7 @@ namespace indoubt::brokers {
 namespace {
 
 constexpr timeval redis_timeout{30, 0};
+constexpr int replica_timeout_ms = 3000;
 constexpr std::chrono::seconds redis_ping_interval{5};
 
 using RedisReply = std::unique_ptr<redisReply, decltype(&freeReplyObject)>;
@@ -29,7 +30,9 @@ class RedisSink final : public Sink {
             append({"AUTH", password});
         if (m_address.database != 0) append({"SELECT", std::to_string(m_address.database)});
         append({"PING"});
-        return check_replies();
+        auto connected = check_replies();
+        // Without this check, every retry would add its events again while a replica is missing.
+        return connected && m_address.replicas > 0 ? wait_for_replicas() : connected;
     }
 
     base::Result<> send(std::span<const outbox::Event>& messages, const WhileWaiting&) override {
@@ -39,6 +42,7 @@ class RedisSink final : public Sink {
             append({"XADD", m_address.path, "*", "id", message.id, "type", message.type, "event", message.json});
         append({"EXEC"});
         auto added = check_replies();
+        if (added && m_address.replicas > 0 && !messages.empty()) added = wait_for_replicas();
         if (added) messages = {};
         return added;
     }
@@ -60,10 +64,24 @@ class RedisSink final : public Sink {
             if (value != safe)
                 found.push_back(msg("Redis can lose confirmed events because %1 is '%2'; set it to '%3'", name, value, safe));
         }
+        append({"ROLE"});
+        if (const RedisReply role = next_reply(); role && role->elements == 3 && role->element[2]->elements > 0 && m_address.replicas == 0)
+            found.push_back(msg("a failover to a Redis replica can lose confirmed events; add replicas=1 to the address"));
         return found;
     }
 
   private:
+    // Redis replicates asynchronously, so its own reply does not survive a failover.
+    base::Result<> wait_for_replicas() {
+        append({"WAIT", std::to_string(m_address.replicas), std::to_string(replica_timeout_ms)});
+        const RedisReply reply = next_reply();
+        if (!reply) return connection_error();
+        if (reply->type == REDIS_REPLY_ERROR) return server_error(*reply);
+        if (reply->integer >= m_address.replicas) return base::Ok{};
+        return base::unavailable(msg("only %1 of %2 replicas of Redis at %3 have confirmed the events", reply->integer, m_address.replicas,
+                                     m_address.hosts_text()));
+    }
+
     void append(std::initializer_list<std::string_view> command) {
         std::vector<const char*> words;
         std::vector<std::size_t> sizes;

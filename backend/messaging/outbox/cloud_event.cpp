@@ -148,6 +148,23 @@ class DataWriter {
     const bool m_full;
 };
 
+// CloudEvents forbids control characters in attributes. In UTF-8, U+0080 to U+009F are 0xC2 followed by their own value.
+std::string subject_of(std::string_view key) {
+    std::string subject;
+    for (std::size_t i = 0; i < key.size(); ++i) {
+        const auto byte = static_cast<unsigned char>(key[i]), next = static_cast<unsigned char>(i + 1 < key.size() ? key[i + 1] : 0);
+        if (byte < 0x20 || byte == 0x7f) {
+            subject += fmt::format("%{:02X}", byte);
+        } else if (byte == 0xc2 && next >= 0x80 && next <= 0x9f) {
+            subject += fmt::format("%C2%{:02X}", next);
+            ++i;
+        } else {
+            subject += key[i];
+        }
+    }
+    return subject;
+}
+
 }  // namespace
 
 Event cloud_event(const Fact& fact, std::uint64_t cluster_identity, bool full) {
@@ -157,7 +174,7 @@ Event cloud_event(const Fact& fact, std::uint64_t cluster_identity, bool full) {
     json.text("id", event.id);
     json.text("source", fmt::format("urn:indoubt:{:016x}", cluster_identity));
     json.text("type", event.type);
-    json.text("subject", fact.origin ? fact.origin->payment->idempotency_key : fact.record->idempotency_key);
+    json.text("subject", subject_of(fact.origin ? fact.origin->payment->idempotency_key : fact.record->idempotency_key));
     json.text("time", rfc3339(fact.time_ns));
     json.text("datacontenttype", "application/json");
     json.text("partitionkey", event.partition_key);

@@ -2,6 +2,7 @@
 #include "service/feed/subscription_store.h"
 
 #include <atomic>
+#include <chrono>
 #include <filesystem>
 #include <utility>
 
@@ -14,6 +15,8 @@ namespace indoubt::operators {
 namespace {
 
 using outbox::SubscriptionAction;
+
+constexpr std::chrono::seconds reader_silence_max{30};
 
 base::Error subscription_missing(const std::string& name) {
     return base::not_found(msg("subscription \"%1\" does not exist; `indoubtctl subscription list` shows all subscriptions", name));
@@ -63,6 +66,7 @@ Text subscription_audit_text(const outbox::SubscriptionChange& change, const out
 struct SubscriptionStore::Stream {
     base::Error why;  // written once, before `ended`
     std::atomic<bool> ended = false;
+    base::Clock::Time last_heard;  // guarded by the store's mutex
 };
 
 Result<> SubscriptionStore::load() {
@@ -174,6 +178,9 @@ Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::st
     const auto stored = find(name);
     if (!stored) return stored.error();
     if (stored->paused) return subscription_paused(name);
+    // A frozen reader keeps its connection, so only its silence gives it away.
+    if (const auto stream = m_readers[name].stream.lock(); stream && m_host.clock().now() - stream->last_heard > reader_silence_max)
+        disconnect(name, reader_replaced(name));
     if (connected(name))
         return base::Error{base::ErrorCode::already_exists,
                            msg("subscription \"%1\" already has a reader; stop that one, or add another subscription", name)};
@@ -191,6 +198,7 @@ Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::st
         reader.unmasked_for.insert(user);
     }
     const auto stream = std::make_shared<Stream>();
+    stream->last_heard = m_host.clock().now();
     reader.id = *id;
     reader.stream = stream;
     return FeedLease{stored->position, stored->types, stored->full, *id,
@@ -214,6 +222,7 @@ Result<> SubscriptionStore::acknowledge(const outbox::Acknowledgement& acknowled
     if (!stored) return stored.error();
     if (stored->paused) return subscription_paused(name);
     if (reader != 0 && reader != m_readers[name].id) return reader_replaced(name);
+    if (const auto stream = m_readers[name].stream.lock(); stream && reader != 0) stream->last_heard = m_host.clock().now();
     // A delayed acknowledgement does not move the position back.
     for (const auto& [node, record] : *position)
         if (const auto known = stored->position.find(node); known == stored->position.end() || known->second.lsn < record.lsn) {
