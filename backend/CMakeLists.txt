@@ -70,6 +70,9 @@ indoubt_library(cluster LAYERS config node repair history control xa COLD config
                 ARROWS hosts factory recovery databases service transport storage runtime)
 indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster hosts etcd)
 
+# The operator API as JSON over HTTP. Only the daemon links it.
+indoubt_library(net/http COMPILE_SOON ARROWS transport rpc security base PRIVATE_LIBRARIES PkgConfig::HTTPLIB OpenSSL::SSL nlohmann_json::nlohmann_json)
+
 # What the console and the command line share.
 indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS rpcs outbox types risk statements rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport
                 nlohmann_json::nlohmann_json)

@@ -76,7 +76,7 @@ indoubt_tests(cluster/distributed LINK distributed simulation)
 indoubt_tests(storage/read_model LINK read_model)
 indoubt_tests(architecture LINK checks view)
 indoubt_tests(packaging)
-indoubt_tests(bench LINK sql PkgConfig::LIBPQ fmt::fmt)
+indoubt_tests(bench LINK sql transport rpc PkgConfig::LIBPQ PkgConfig::HTTPLIB fmt::fmt)
 
 # Programs that the scripts start.
 add_executable(simulated_daemon model/simulated/main.cpp model/simulated/simulated_cluster.cpp)

@@ -89,6 +89,11 @@ endforeach()
 indoubt_script(brokers.publish.hosts brokers/publish_hosts_test.py ${bin} LABELS nightly)
 indoubt_script(brokers.publish.benchmark brokers/publish_benchmark.py ${bin} LABELS bench)
 
+# JSON over HTTP.
+indoubt_script(http.daemon service/http/http_test.py ${bin} daemon)
+indoubt_script(http.connect_client service/http/http_test.py ${bin} connect_client)
+indoubt_script(http.hosts service/http/http_test.py ${bin} hosts LABELS nightly HOSTS)
+
 # Subscriptions, alerts, permissions and metrics.
 foreach(suite "subscriptions;service/subscriptions/end_to_end_test.py;alert" "notifications;alerts/notifications/end_to_end_test.py;slow"
               "on_call;alerts/on_call_test.py;restarts" "access.metrics;service/access/metrics_test.py;prometheus"

@@ -9,7 +9,7 @@ indoubt_label(outside
   "hosts\\.(commands|client|backup|fence|lease|operations|jepsen\\.short)"
   "remote\\.(example\\.node|database_check\\..*)" "compatibility\\.(databases|hosts)" "notifications\\.daemon" "access\\.metrics\\.daemon"
   "docs\\.(install|payments-from-a-queue|publish-events|several-hosts|xa-recovery)"
-  "lessons\\.html_export_test" "packaging\\.(completion|package)_test")
+  "http\\.connect_client" "lessons\\.html_export_test" "packaging\\.(completion|package)_test")
 
 # Without `--all`, test.sh leaves out the tests that take more than about five seconds, except a few that are central to their layer.
 indoubt_label(long
@@ -24,7 +24,7 @@ indoubt_label(long
   "console\\.(log_(past|sort)|money_waits|pay_file|watch_history|working_day)_test"
   "console\\.shell_(approval_notifier|design|keys|language|notifications|report|room|typed_text)_test"
   "(model|intents|statements|workbook|mapping|on_call|access)\\..*" "risk\\.(controls|daemon)" "series\\.(loans|review)" "outbox\\.stream_test"
-  "subscriptions\\.daemon" "remote\\.(check|example\\.python)" "hosts\\.(guards|tls_link_test)" "compatibility\\.release" "docs\\.command_reference"
+  "(subscriptions|http)\\.daemon" "remote\\.(check|example\\.python)" "hosts\\.(guards|tls_link_test)" "compatibility\\.release" "docs\\.command_reference"
   "packaging\\.(run_script|subproject)_test"
   # These executables take long to compile for the few tests that they have.
   "(external|external_accounts|formats|gateway|gateways|queued|standby|subscriptions)\\..*_test")

@@ -23,6 +23,7 @@
 #include "daemon/ready_line.h"
 #include "daemon/run_host.h"
 #include "daemon/xa_start.h"
+#include "net/http/connect.h"
 
 namespace {
 
@@ -86,6 +87,10 @@ int main(int argc, char** argv) {
                                                  "picks a free port; default: off)")->type_name("HOST:PORT");
     app.add_option("--metrics-tls", options.metrics_tls, "Serve them over HTTPS, on any address, with the private key and the certificate "
                                                          "in this PEM file")->type_name("FILE")->needs("--metrics");
+    HostArguments host;
+    app.add_option("--http", host.http, "Serve the API as JSON over HTTP on a loopback HOST:PORT (port 0 picks a free port; default: off)")->type_name("HOST:PORT");
+    app.add_option("--http-tls", host.http_tls, "Serve it over HTTPS, on any address, with the private key and the certificate in this PEM file")
+        ->type_name("FILE")->needs("--http");
     app.add_option("--trace", trace, "The trace level: off, sampled or all")->capture_default_str();
     auto* environment = app.add_option("--environment", options.environment, "The environment: sandbox, drill, test or production (default: as stored in the data directory, or sandbox)")->check(not_empty);
     bool databases = false;
@@ -118,7 +123,6 @@ int main(int argc, char** argv) {
     app.add_option("--log-level", log_level, "The log level")
         ->capture_default_str()
         ->check(CLI::IsMember({"trace", "debug", "info", "warn", "error", "off"}));
-    HostArguments host;
     auto* several = app.add_option("--cluster", host.cluster_file, "Run one host of a cluster made by `indoubtctl cluster init`; the default "
                                                                    "data directory is then `data` beside the file")->type_name("FILE");
     app.add_flag("--take-over", host.take_over, "Make this host's gateway the primary, when etcd cannot elect one")->needs(several);
@@ -189,13 +193,17 @@ int main(int argc, char** argv) {
     auto started = cluster::Cluster::start(std::move(options));
     if (!started) return refuse(started.error().message);
     auto running = std::move(started).value();
-    const std::string ready = daemon_ready_line(running->shape(), running->address(), running->token_file().string(), data, metrics_page(running->metrics_address(), metrics_tls), json);
+    base::Result<std::unique_ptr<http::Server>> api = std::unique_ptr<http::Server>();
+    if (!host.http.empty()) api = http::Server::start(host.http, host.http_tls, http::connect_handlers(running->address(), {}));
+    if (!api) return refuse(api.error().message);
+    const std::string ready = daemon_ready_line(running->shape(), running->address(), running->token_file().string(), data, metrics_page(running->metrics_address(), metrics_tls), *api ? (*api)->url() : "", json);
     std::cout << (!json && ::isatty(STDOUT_FILENO) == 1 ? base::shown(ready) : ready) << std::endl;
 
     int signal = 0;
     sigwait(&signals, &signal);
     logger->info("stopping on {}", signal == SIGINT ? "SIGINT" : "SIGTERM");
     running->stop();
+    api->reset();
     logger->info("stopped");
     return 0;
 }

@@ -11,10 +11,10 @@ namespace indoubt {
 
 std::string metrics_page(const std::string& address, bool tls) { return address.empty() ? "" : (tls ? "https://" : "http://") + address + "/metrics"; }
 
-std::string daemon_ready_line(const events::ClusterShape& shape, const std::string& address, const std::string& token_file, const std::string& data, const std::string& page, bool json) {
+std::string daemon_ready_line(const events::ClusterShape& shape, const std::string& address, const std::string& token_file, const std::string& data, const std::string& page, const std::string& http, bool json) {
     if (!json)
         return "ready: " + shape.name + " (" + shape.environment + ", " + std::to_string(shape.members.size()) + (shape.members.size() == 1 ? " node, " : " nodes, ") + shape.protocol.name + ") at " + address +
-               ", token in " + token_file + (page.empty() ? "" : ", metrics at " + page);
+               ", token in " + token_file + (page.empty() ? "" : ", metrics at " + page) + (http.empty() ? "" : ", HTTP at " + http);
     nlohmann::ordered_json line;
     line["ready"] = true;
     line["name"] = shape.name;
@@ -28,6 +28,7 @@ std::string daemon_ready_line(const events::ClusterShape& shape, const std::stri
     for (const auto& member : shape.members) nodes.push_back(member.node.name());
     line["pid"] = ::getpid();
     if (!page.empty()) line["metrics"] = page;
+    if (!http.empty()) line["http"] = http;
     return line.dump();
 }
 

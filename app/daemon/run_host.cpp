@@ -9,18 +9,19 @@
 #include "base/shown_text.h"
 #include "cluster/distributed/host_process.h"
 #include "daemon/ready_line.h"
+#include "net/http/connect.h"
 
 namespace indoubt {
 namespace {
 
-std::string host_ready_line(const cluster::HostOptions& options, const cluster::HostProcess& host, bool json) {
+std::string host_ready_line(const cluster::HostOptions& options, const cluster::HostProcess& host, const std::string& http, bool json) {
     const hosts::ClusterFile& file = options.file;
     const hosts::HostEntry& entry = host.entry();
     const std::string metrics = metrics_page(host.metrics_address(), !options.local.metrics_tls.empty());
     if (!json)
         return base::shown("ready: host " + entry.name + " of " + file.name + " (" + file.environment + ", " + file.protocol + ")" +
                            (entry.gateway ? ", gateway at " + entry.gateway_address() : "") +
-                           (metrics.empty() ? "" : ", metrics at " + metrics));
+                           (metrics.empty() ? "" : ", metrics at " + metrics) + (http.empty() ? "" : ", HTTP at " + http));
     nlohmann::ordered_json line{{"ready", true},
                                 {"name", file.name},
                                 {"environment", file.environment},
@@ -32,7 +33,17 @@ std::string host_ready_line(const cluster::HostOptions& options, const cluster::
     for (const base::NodeId node : entry.nodes) line["nodes"].push_back(node.name());
     if (entry.gateway) line["address"] = entry.gateway_address();
     if (!metrics.empty()) line["metrics"] = metrics;
+    if (!http.empty()) line["http"] = http;
     return line.dump();
+}
+
+// Null without --http.
+base::Result<std::unique_ptr<http::Server>> serve_http(const HostArguments& arguments, const hosts::ClusterFile& file,
+                                                       const hosts::HostEntry& entry) {
+    if (arguments.http.empty()) return std::unique_ptr<http::Server>();
+    if (!entry.gateway) return base::invalid_argument(msg("--http needs a gateway, and host %1 has none", entry.name));
+    const security::TlsTarget gateway{{file.host_tls().ca_file}, file.gateway_name()};
+    return http::Server::start(arguments.http, arguments.http_tls, http::connect_handlers(entry.gateway_address(), gateway));
 }
 
 bool stop_is_pending() {
@@ -54,7 +65,9 @@ base::Result<> run_host(const HostArguments& arguments, cluster::ClusterOptions 
     const cluster::HostOptions options{*file, std::move(local), arguments.take_over, stop_is_pending, failed};
     auto host = cluster::HostProcess::start(options);
     if (!host) return host.error();
-    std::cout << host_ready_line(options, **host, json) << '\n' << std::flush;
+    const auto api = serve_http(arguments, *file, (*host)->entry());
+    if (!api) return api.error();
+    std::cout << host_ready_line(options, **host, *api ? (*api)->url() : "", json) << '\n' << std::flush;
     int signal = 0;
     ::sigwait(&signals, &signal);
     host->reset();

@@ -10,6 +10,7 @@ namespace indoubt {
 struct HostArguments {
     std::string cluster_file;
     bool take_over = false;
+    std::string http, http_tls;  // a single daemon takes these too
 };
 
 // Prints the ready line, and runs until one of the blocked `signals` arrives. Without a data directory, it uses `data` beside the file.

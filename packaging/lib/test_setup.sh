@@ -22,7 +22,8 @@ install_for_all_tests() {
   command -v npm >/dev/null || packages+=(npm)  # Debian's package conflicts with other builds of Node.js.
   install_for_short_tests
   install_test_servers
-  install_node_example
+  install_node_packages resources/examples/accounts/node node-example
+  install_node_packages tests/service/http connect-client
 }
 
 # Installs the database servers that Debian 12 lacks. A failure only makes their tests skip.
@@ -50,10 +51,11 @@ install_test_servers() {
   done
 }
 
-# The dependencies of the Node.js example go into the build directory. Unlike the servers above, they are required.
-install_node_example() {
-  local manifest=$root/resources/examples/accounts/node/package.json directory=$build/node-example
-  step "Dependencies of the Node.js example ($directory)"
+# install_node_packages SOURCE NAME: installs the dependencies of SOURCE/package.json in the build directory. Unlike the servers above, they
+# are required.
+install_node_packages() {
+  local manifest=$root/$1/package.json directory=$build/$2
+  step "Node.js packages for $1 ($directory)"
   if ! cmp -s "$manifest" "$directory/installed.json"; then
     mkdir -p "$directory"
     cp "$manifest" "$directory"

@@ -14434,14 +14434,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%2 发往 %3 的%1</translation>
     </message>
     <message>
-        <source>Raft logs</source>
-        <translation>Raft 日志</translation>
-    </message>
-    <message>
-        <source>Accepted votes</source>
-        <translation>已接受的投票</translation>
-    </message>
-    <message>
         <source>Log of %1</source>
         <translation>%1 的日志</translation>
     </message>
@@ -14484,6 +14476,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Nothing that the protocol needs</source>
         <translation>没有协议所需的任何内容</translation>
+    </message>
+    <message>
+        <source>Raft logs (bold: stored on a majority)</source>
+        <translation>Raft 日志（粗体：已保存在多数节点上）</translation>
+    </message>
+    <message>
+        <source>Accepted votes (bold: stored on a majority)</source>
+        <translation>已接受的投票（粗体：已保存在多数节点上）</translation>
     </message>
 </context>
 <context>

@@ -200,6 +200,10 @@
         <translation>%1；请换一个数据目录，以新账户开始导览</translation>
     </message>
     <message>
+        <source>--http needs a gateway, and host %1 has none</source>
+        <translation>--http 需要网关，而主机 %1 没有网关</translation>
+    </message>
+    <message>
         <source>no database is attached in the environment %1. Attach one with `indoubtctl database add NAME URI`, or start two practice databases with `indoubtctl database drill`</source>
         <translation>环境 %1 中没有已接入的数据库。可用 `indoubtctl database add NAME URI` 接入，或用 `indoubtctl database drill` 启动两个演练数据库</translation>
     </message>
@@ -7148,8 +7152,16 @@
         <translation>%1，冻结 %2</translation>
     </message>
     <message>
-        <source>no challenge named "%1" is built in or lies beside this file</source>
-        <translation>没有名为“%1”的内置挑战，此文件旁边也没有</translation>
+        <source>there is no built-in challenge "%1" and no file %1.lesson.textproto in this directory</source>
+        <translation>没有内置挑战“%1”，此目录中也没有文件 %1.lesson.textproto</translation>
+    </message>
+    <message>
+        <source>"%1" names both a built-in lesson and a file in this directory; rename the file</source>
+        <translation>“%1”既是内置课程的名称，也是此目录中文件的名称；请重命名该文件</translation>
+    </message>
+    <message>
+        <source>the file's name says that it is a solution, but it contains none</source>
+        <translation>文件名表明这是一个解答，但其中没有解答</translation>
     </message>
     <message>
         <source>there is no lesson or file named "%1"</source>
@@ -7158,6 +7170,10 @@
     <message>
         <source>there is no lesson or file named "%1"; did you mean %2?</source>
         <translation>没有名为“%1”的课程或文件；是否指 %2？</translation>
+    </message>
+    <message>
+        <source>this file is not a solution of the challenge "%1"</source>
+        <translation>此文件不是挑战“%1”的解答</translation>
     </message>
     <message>
         <source>"%1" is missing</source>
@@ -7284,8 +7300,8 @@
         <translation>尚未执行任何步骤。</translation>
     </message>
     <message>
-        <source>the challenge begins on its last page</source>
-        <translation>挑战从最后一页开始</translation>
+        <source>the moves that set up the challenge cannot be changed</source>
+        <translation>不能更改用于布置挑战的动作</translation>
     </message>
     <message>
         <source>this character is only allowed inside a text; use plain quotation marks, colons and spaces</source>
@@ -7608,6 +7624,10 @@
         <translation>“%1”不是 Redis 数据库编号</translation>
     </message>
     <message>
+        <source>'%1' is not a number of replicas</source>
+        <translation>“%1”不是副本数量</translation>
+    </message>
+    <message>
         <source>unknown SASL mechanism '%1'; use plain, scram-sha-256 or scram-sha-512</source>
         <translation>未知的 SASL 机制“%1”；请使用 plain、scram-sha-256 或 scram-sha-512</translation>
     </message>
@@ -7624,8 +7644,8 @@
         <translation>消息代理地址缺少主机</translation>
     </message>
     <message>
-        <source>only a Kafka address can list several hosts</source>
-        <translation>只有 Kafka 地址可以列出多个主机</translation>
+        <source>a Redis address can name only one host</source>
+        <translation>Redis 地址只能包含一个主机</translation>
     </message>
     <message>
         <source>expected kafka://HOST/TOPIC, with a topic of letters, digits, '.', '_' and '-'</source>
@@ -7704,6 +7724,10 @@
         <translation>RabbitMQ 已取消该消费者；队列已被删除或不可用</translation>
     </message>
     <message>
+        <source>the queue is a stream, which does not remember what was consumed; use a quorum queue</source>
+        <translation>该队列是流（stream），不会记住哪些消息已被消费；请使用仲裁队列</translation>
+    </message>
+    <message>
         <source>RabbitMQ at %1 rejected an event; a queue is full or unavailable</source>
         <translation>%1 上的 RabbitMQ 拒绝了一个事件；某个队列已满或不可用</translation>
     </message>
@@ -7724,12 +7748,24 @@
         <translation>无法发布到 %1 上的 Kafka：%2</translation>
     </message>
     <message>
+        <source>%1. If the password is right, the cause is librdkafka %2, whose SCRAM nonce newer Kafka brokers reject; use librdkafka 2.6.1 or later, or sasl=plain with kafkas://</source>
+        <translation>%1。如果密码正确，原因就是 librdkafka %2：较新的 Kafka 代理会拒绝它的 SCRAM 随机数；请使用 librdkafka 2.6.1 或更高版本，或在 kafkas:// 上使用 sasl=plain</translation>
+    </message>
+    <message>
         <source>cannot read the Redis configuration, so it is unknown whether Redis keeps confirmed events</source>
         <translation>无法读取 Redis 配置，因此不能确定 Redis 是否会保留已确认的事件</translation>
     </message>
     <message>
         <source>Redis can lose confirmed events because %1 is '%2'; set it to '%3'</source>
         <translation>%1 为“%2”，Redis 可能丢失已确认的事件；请将其设为“%3”</translation>
+    </message>
+    <message>
+        <source>a failover to a Redis replica can lose confirmed events; add replicas=1 to the address</source>
+        <translation>故障转移到 Redis 副本时可能丢失已确认的事件；请在地址中加上 replicas=1</translation>
+    </message>
+    <message>
+        <source>only %1 of %2 replicas of Redis at %3 have confirmed the events</source>
+        <translation>%3 上的 Redis 只有 %1 个副本确认了事件，需要 %2 个</translation>
     </message>
     <message>
         <source>Redis at %1 did not respond within %2 seconds</source>
@@ -8210,6 +8246,90 @@
     <message>
         <source>etcd: the endpoint %1 is not on loopback, so it requires TLS and the certificate of its CA</source>
         <translation>etcd：端点 %1 不是回环地址，因此需要 TLS 及其 CA 证书</translation>
+    </message>
+    <message>
+        <source>the request is nested more than %1 levels deep</source>
+        <translation>请求的嵌套超过了 %1 层</translation>
+    </message>
+    <message>
+        <source>the field "%1" is given twice</source>
+        <translation>字段“%1”出现了两次</translation>
+    </message>
+    <message>
+        <source>the request is not valid JSON at byte %1</source>
+        <translation>请求在第 %1 字节处不是有效的 JSON</translation>
+    </message>
+    <message>
+        <source>the body is not a valid %1</source>
+        <translation>请求体不是有效的 %1</translation>
+    </message>
+    <message>
+        <source>the body is not a valid %1: %2</source>
+        <translation>请求体不是有效的 %1：%2</translation>
+    </message>
+    <message>
+        <source>Connect-Protocol-Version must be 1</source>
+        <translation>Connect-Protocol-Version 必须为 1</translation>
+    </message>
+    <message>
+        <source>Connect-Timeout-Ms must be a number of at most ten digits</source>
+        <translation>Connect-Timeout-Ms 必须是最多十位的数字</translation>
+    </message>
+    <message>
+        <source>the request has no token; send the header Authorization: Bearer TOKEN</source>
+        <translation>请求没有令牌；请发送请求头 Authorization: Bearer TOKEN</translation>
+    </message>
+    <message>
+        <source>there is no such method; the path is /indoubt.v1.OperatorService/METHOD</source>
+        <translation>没有这个方法；路径应为 /indoubt.v1.OperatorService/METHOD</translation>
+    </message>
+    <message>
+        <source>%1 is a stream, which only gRPC serves</source>
+        <translation>%1 是流式调用，只能通过 gRPC 使用</translation>
+    </message>
+    <message>
+        <source>use POST</source>
+        <translation>请使用 POST</translation>
+    </message>
+    <message>
+        <source>send the header Content-Type: application/json</source>
+        <translation>请发送请求头 Content-Type: application/json</translation>
+    </message>
+    <message>
+        <source>the body of a request can have at most %1 bytes</source>
+        <translation>请求体最多为 %1 字节</translation>
+    </message>
+    <message>
+        <source>a request cannot be compressed</source>
+        <translation>请求不能压缩</translation>
+    </message>
+    <message>
+        <source>the request did not arrive within %1 seconds</source>
+        <translation>请求没有在 %1 秒内到达</translation>
+    </message>
+    <message>
+        <source>the headers of a request can have at most %1 bytes</source>
+        <translation>请求头最多为 %1 字节</translation>
+    </message>
+    <message>
+        <source>http: cannot listen on %1; the address may be in use</source>
+        <translation>http：无法监听 %1；该地址可能已被占用</translation>
+    </message>
+    <message>
+        <source>the limit of %1 HTTP connections is reached; reuse a connection</source>
+        <translation>已达到 %1 个 HTTP 连接的上限；请复用连接</translation>
+    </message>
+    <message>
+        <source>http-tls: cannot read a private key and its certificate from %1</source>
+        <translation>http-tls：无法从 %1 读取私钥及其证书</translation>
+    </message>
+    <message>
+        <source>http: %1</source>
+        <translation>http：%1</translation>
+    </message>
+    <message>
+        <source>http: %1 is not a loopback address, so it needs --http-tls</source>
+        <translation>http：%1 不是回环地址，因此需要 --http-tls</translation>
     </message>
     <message>
         <source>cannot create a certificate for %1: %2</source>
@@ -13012,6 +13132,10 @@
         <translation>来自 %2 的 %1</translation>
     </message>
     <message>
+        <source>The record %1, which is only a copy of the replicated decision</source>
+        <translation>记录 %1（它只是已复制的决定的副本）</translation>
+    </message>
+    <message>
         <source>The record %1</source>
         <translation>记录 %1</translation>
     </message>
@@ -13054,6 +13178,10 @@
     <message>
         <source>State: %1</source>
         <translation>状态：%1</translation>
+    </message>
+    <message>
+        <source>entry %1: %2</source>
+        <translation>条目 %1：%2</translation>
     </message>
     <message>
         <source>The sender has no record of the payment and presumes this outcome.</source>

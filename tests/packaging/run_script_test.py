@@ -30,6 +30,7 @@ endforeach()
     "packaging/lib/first_payment.sh": "echo first payment\n",
     "test.sh": 'echo "$1" >>ran\necho "skipped: no server"\nexit "$(cat "$1.code" || echo 0)"\n',
     "resources/examples/accounts/node/package.json": "{}",
+    "tests/service/http/package.json": "{}",
     # The test installs nothing.
     "tools/dpkg-query": '#!/bin/sh\necho "$3" >>wanted\necho installed\n',
     "tools/micromamba": "#!/bin/sh\nexit 1\n",

@@ -10,7 +10,7 @@ class DaemonWithUsers(Daemon):
 
     def serve_metrics_at(self, address):
         """This takes effect at the next start."""
-        self.options = "--metrics", address, "--prepare-timeout-ms", 60_000
+        self.options = "--metrics", address, "--http", "127.0.0.1:0", "--prepare-timeout-ms", 60_000
 
     def ctl(self, command, user=None, codes=(0,)):
         reply = self.run(*(["--token-file", f"{user}.token"] if user else []), *command.split(), codes=codes)

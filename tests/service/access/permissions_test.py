@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Calls every RPC with every permission, and does each permission's work on the command line."""
+"""Calls every RPC with every permission, over gRPC and HTTP, and does each permission's work on the command line."""
 import hashlib
 import json
 import sys
+from functools import partial
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
@@ -11,6 +12,7 @@ from hosts.harness import running_cluster
 from support.api import SERVICE, Client, grpc, operator
 from support.cases import run_parts
 from support.checks import PATIENCE_S, equal, eventually, matches
+from support.connect import post
 
 # Each key lists alternatives with "|", and permissions that are needed together with ",". The owner may make every call.
 METHODS = {
@@ -32,6 +34,7 @@ PAYMENT_ACTIONS = {
     "act|resolve|approve": "DECLINE",
 }
 NODE_ACTIONS = {"act": "UNSPECIFIED START STOP CRASH RESTART PAUSE RESUME KILL_HOST", "administer": "ACCEPT_LOSS"}
+STREAMS = "Watch Pay ExportTransactions ReadMoment ListCauses TryRule ReadFeed DownloadBackup"
 LOAN = {"payment": {"recurrence": {"loan": {"principal_minor": 100}}}}
 USERS = ["look", "resolve", "submit", "accounts", "act", "approve", "administer", "submit,accounts", "resolve,submit,accounts,approve,administer"]
 
@@ -73,9 +76,16 @@ def verdict(client, method, fields):
     return "admitted"
 
 
-def walk(owner, tokens):
+def verdict_over_http(url, client, method, fields):
+    status, reply = post(url, method, fields, dict(client.metadata)["authorization"])
+    return "admitted" if status == 200 or reply["code"] in ("invalid_argument", "not_found", "failed_precondition") else reply["code"].upper()
+
+
+def walk(owner, tokens, verdict=verdict, methods=SERVICE.methods_by_name):
     wrong = []
     for method, fields, needs in calls():
+        if method not in methods:
+            continue
         callers = [("owner", owner, "admitted"), ("unknown token", Client(owner.channel, "0" * 64), "UNAUTHENTICATED")]
         for user, token in tokens.items():
             allowed = any(set(option.split(",")) <= {"look", *user.split(",")} for option in needs.split("|"))
@@ -96,6 +106,8 @@ def every_rpc_with_every_permission_after_a_restart(daemon):
     file.write_text(json.dumps(stored))
     daemon.restart()
     walk(daemon.client, tokens)
+    unary = set(SERVICE.methods_by_name) - set(STREAMS.split())
+    walk(daemon.client, tokens, partial(verdict_over_http, daemon.ready["http"]), unary)
 
 
 def every_rpc_through_a_standby_gateway(cluster):

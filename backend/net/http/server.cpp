@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// httplib parses the requests. Its own connections have neither a total deadline nor a limit on headers, so this file supplies the stream.
+#include "net/http/server.h"
+
+#include <fcntl.h>
+#include <httplib.h>
+#include <netinet/tcp.h>
+#include <poll.h>
+
+#include <atomic>
+#include <charconv>
+#include <cstring>
+#include <optional>
+#include <thread>
+
+#include "net/security/host_port.h"
+
+namespace indoubt::http {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+using TlsContext = std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)>;
+
+constexpr std::chrono::seconds reply_time_max{10};
+constexpr std::chrono::milliseconds refusal_time_max{250};
+constexpr std::size_t refusing_threads = 16;
+
+struct Refusal {
+    int status = 0;
+    Text why;
+};
+
+Refusal body_too_large() { return {413, msg("the body of a request can have at most %1 bytes", body_bytes_max)}; }
+
+// Once it has a refusal, httplib can neither read nor write.
+class Connection final : public httplib::Stream {
+  public:
+    Connection(int socket, SSL_CTX* tls, std::stop_token stop) : m_socket(socket), m_stop(std::move(stop)) {
+        const int enabled = 1;
+        ::setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, &enabled, sizeof enabled);
+        ::fcntl(socket, F_SETFL, O_NONBLOCK);
+        if (!tls) return;
+        m_tls.reset(SSL_new(tls));
+        INDOUBT_CHECK(m_tls != nullptr, "out of memory");
+        SSL_set_fd(m_tls.get(), socket);
+        SSL_set_accept_state(m_tls.get());
+    }
+
+    bool await_request(Clock::duration patience) {
+        m_deadline = Clock::now() + patience;
+        if (m_unread.empty() && !fill()) return false;
+        m_deadline = Clock::now() + request_time_max;
+        m_budget = head_bytes_max;
+        m_in_body = false;
+        return true;
+    }
+
+    void begin_body(const httplib::Request& request) {
+        m_in_body = true;
+        m_budget = 2 * body_bytes_max;  // Chunks have headers of their own.
+        const std::string length = request.get_header_value("Content-Length"), encoding = request.get_header_value("Content-Encoding");
+        std::size_t bytes = 0;
+        if (std::from_chars(length.data(), length.data() + length.size(), bytes).ec == std::errc::result_out_of_range ||
+            bytes > body_bytes_max)
+            m_refusal = body_too_large();
+        if (!encoding.empty() && encoding != "identity") m_refusal = {415, msg("a request cannot be compressed")};
+    }
+
+    std::optional<Refusal>& refusal() { return m_refusal; }
+
+    bool flush() {
+        m_deadline = Clock::now() + reply_time_max;
+        std::string_view rest = m_unsent;
+        while (!rest.empty()) {
+            const ssize_t sent = transfer(POLLOUT, [&] {
+                return m_tls ? SSL_write(m_tls.get(), rest.data(), static_cast<int>(rest.size()))
+                             : ::send(m_socket, rest.data(), rest.size(), MSG_NOSIGNAL);
+            });
+            if (sent <= 0) break;
+            rest.remove_prefix(static_cast<std::size_t>(sent));
+        }
+        const bool complete = rest.empty();
+        m_unsent.clear();
+        return complete;
+    }
+
+    // Closing a socket with unread data resets the connection, which can destroy the response. So the rest is read for a moment.
+    void send_last(const Response& response) {
+        m_unsent = "HTTP/1.1 " + std::to_string(response.status) +
+                   " Refused\r\nConnection: close\r\nContent-Type: " + response.content_type +
+                   "\r\nContent-Length: " + std::to_string(response.body.size()) + "\r\n\r\n" + response.body;
+        if (!flush()) return;
+        m_deadline = Clock::now() + refusal_time_max;
+        while (Clock::now() < m_deadline && fill()) {
+        }
+    }
+
+    ssize_t read(char* into, std::size_t size) override {
+        if (m_refusal || (!m_unsent.empty() && !send_interim_response())) return -1;
+        if (m_unread.empty() && !fill()) {
+            if (Clock::now() >= m_deadline)
+                m_refusal = {408, msg("the request did not arrive within %1 seconds", request_time_max.count())};
+            return -1;
+        }
+        if (m_budget == 0) {
+            m_refusal =
+                m_in_body ? body_too_large() : Refusal{431, msg("the headers of a request can have at most %1 bytes", head_bytes_max)};
+            return -1;
+        }
+        size = std::min({size, m_unread.size(), m_budget});
+        std::memcpy(into, m_unread.data(), size);
+        m_unread.remove_prefix(size);
+        m_budget -= size;
+        return static_cast<ssize_t>(size);
+    }
+    ssize_t write(const char* from, std::size_t size) override {
+        if (!m_refusal) m_unsent.append(from, size);
+        return static_cast<ssize_t>(size);
+    }
+    bool is_readable() const override { return true; }
+    bool is_writable() const override { return true; }
+    void get_remote_ip_and_port(std::string&, int&) const override {}
+    void get_local_ip_and_port(std::string&, int&) const override {}
+    socket_t socket() const override { return m_socket; }
+
+  private:
+    // "100 Continue" does not extend the request's time.
+    bool send_interim_response() {
+        const Clock::time_point deadline = m_deadline;
+        const bool sent = flush();
+        m_deadline = deadline;
+        return sent;
+    }
+
+    bool fill() {
+        const ssize_t received = transfer(POLLIN, [&] {
+            return m_tls ? SSL_read(m_tls.get(), m_buffer.data(), static_cast<int>(m_buffer.size()))
+                         : ::recv(m_socket, m_buffer.data(), m_buffer.size(), 0);
+        });
+        m_unread = {m_buffer.data(), static_cast<std::size_t>(std::max<ssize_t>(received, 0))};
+        return received > 0;
+    }
+
+    // Repeats a non-blocking operation until it succeeds or fails, the deadline passes, or the server stops.
+    ssize_t transfer(short events, const std::function<ssize_t()>& operation) {
+        for (;;) {
+            if (m_tls) ERR_clear_error();
+            const ssize_t result = operation();
+            if (result > 0) return result;
+            if (m_tls) {
+                const int error = SSL_get_error(m_tls.get(), static_cast<int>(result));
+                if (error != SSL_ERROR_WANT_READ && error != SSL_ERROR_WANT_WRITE) return -1;
+                events = error == SSL_ERROR_WANT_READ ? POLLIN : POLLOUT;
+            } else if (result == 0 || (errno != EAGAIN && errno != EINTR)) {
+                return -1;
+            }
+            if (Clock::now() >= m_deadline || m_stop.stop_requested()) return -1;
+            pollfd waiting{m_socket, events, 0};
+            ::poll(&waiting, 1, 100);
+        }
+    }
+
+    int m_socket;
+    std::stop_token m_stop;
+    std::unique_ptr<SSL, decltype(&SSL_free)> m_tls{nullptr, SSL_free};
+    std::array<char, 16 << 10> m_buffer{};
+    std::string_view m_unread;
+    std::string m_unsent;
+    Clock::time_point m_deadline;
+    std::size_t m_budget = 0;
+    bool m_in_body = false;
+    std::optional<Refusal> m_refusal;
+};
+
+class BoundedServer final : public http::Server, private httplib::Server {
+  public:
+    BoundedServer(TlsContext tls, http::Handlers handlers) : m_tls(std::move(tls)), m_handlers(std::move(handlers)) {
+        new_task_queue = [] { return new httplib::ThreadPool(connections_max + refusing_threads); };
+        set_socket_options([](socket_t socket) {  // The default would let two daemons share a port.
+            const int enabled = 1;
+            ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &enabled, sizeof enabled);
+        });
+        set_keep_alive_timeout(idle_time_max.count());
+        set_keep_alive_max_count(1'000'000'000);
+        const auto serve = [this](const httplib::Request& request, httplib::Response& response) { respond(request, response); };
+        Post(".*", serve);
+        // httplib would wait for a body that has no length until the client closes the connection, and would decode a form.
+        set_pre_routing_handler([serve](const httplib::Request& request, httplib::Response& response) {
+            if (has_plain_body(request)) return HandlerResponse::Unhandled;
+            serve(request, response);
+            return HandlerResponse::Handled;
+        });
+    }
+    ~BoundedServer() override {
+        m_stop.request_stop();
+        stop();
+    }
+
+    base::Result<> listen_at(security::HostPort place) {
+        const std::string interface = security::listening_interface(place.host), wanted = place.text();
+        const bool bound = place.port == 0 ? (place.port = bind_to_any_port(interface)) > 0 : bind_to_port(interface, place.port);
+        if (!bound) return base::failed_precondition(msg("http: cannot listen on %1; the address may be in use", wanted));
+        ::listen(svr_sock_, SOMAXCONN);  // httplib queues only five new connections.
+        m_url = (m_tls ? "https://" : "http://") + place.text();
+        m_thread = std::jthread([this] { listen_after_bind(); });
+        while (!is_running()) std::this_thread::yield();  // An earlier stop() would have no effect.
+        return base::Ok{};
+    }
+
+    const std::string& url() const override { return m_url; }
+
+  private:
+    static bool has_plain_body(const httplib::Request& request) {
+        const std::string type = request.get_header_value("Content-Type");
+        return request.method == "POST" && (request.has_header("Content-Length") || request.has_header("Transfer-Encoding")) &&
+               !type.starts_with("multipart/") && !type.starts_with("application/x-www-form-urlencoded");
+    }
+
+    void respond(const httplib::Request& request, httplib::Response& response) const {
+        const auto header = [&](const char* name) { return request.get_header_value(name); };
+        const Refusal too_large = body_too_large();
+        const Response answer = request.body.size() > body_bytes_max
+                                    ? m_handlers.refuse(too_large.status, too_large.why)
+                                    : m_handlers.serve({request.method, request.path, request.body, header, m_stop.get_token()});
+        response.status = answer.status;
+        response.set_content(answer.body, answer.content_type.c_str());
+        if (answer.status == 405) response.set_header("Allow", "POST");
+    }
+
+    // Later versions of httplib also take the addresses.
+    template <class Self>
+    static bool process(Self& self, Connection& connection, bool& closed, const std::function<void(httplib::Request&)>& after_headers) {
+        if constexpr (requires { self.process_request(connection, false, closed, after_headers); })
+            return self.process_request(connection, false, closed, after_headers);
+        else
+            return self.process_request(connection, {}, 0, {}, 0, false, closed, after_headers);
+    }
+
+    void serve_requests(Connection& connection) {
+        for (Clock::duration patience = request_time_max; connection.await_request(patience); patience = idle_time_max) {
+            bool closed = false, body_is_read = false;
+            const bool answered = process(*this, connection, closed, [&](httplib::Request& request) {
+                request.headers.erase("Accept-Encoding");  // Compressing small replies costs more than it saves.
+                request.ranges.clear();
+                body_is_read = has_plain_body(request);
+                connection.begin_body(request);
+            });
+            if (const auto& refusal = connection.refusal()) return connection.send_last(m_handlers.refuse(refusal->status, refusal->why));
+            if (!connection.flush() || !answered || closed || !body_is_read) return;
+        }
+    }
+
+    bool process_and_close_socket(socket_t socket) override {
+        {
+            Connection connection(socket, m_tls.get(), m_stop.get_token());
+            const bool admitted = ++m_connections <= connections_max;
+            if (admitted) serve_requests(connection);
+            --m_connections;
+            if (!admitted && connection.await_request(refusal_time_max))
+                connection.send_last(
+                    m_handlers.refuse(503, msg("the limit of %1 HTTP connections is reached; reuse a connection", connections_max)));
+        }
+        ::close(socket);
+        return true;
+    }
+
+    TlsContext m_tls;
+    http::Handlers m_handlers;
+    std::string m_url;
+    std::atomic<std::size_t> m_connections = 0;
+    std::stop_source m_stop;
+    std::jthread m_thread;
+};
+
+base::Result<TlsContext> tls_context(const std::string& identity_file) {
+    TlsContext context(identity_file.empty() ? nullptr : SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
+    if (identity_file.empty()) return context;
+    INDOUBT_CHECK(context != nullptr, "out of memory");
+    SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
+    SSL_CTX_set_default_passwd_cb(context.get(), [](char*, int, int, void*) { return 0; });  // The default prompts on the terminal.
+    if (SSL_CTX_use_certificate_chain_file(context.get(), identity_file.c_str()) != 1 ||
+        SSL_CTX_use_PrivateKey_file(context.get(), identity_file.c_str(), SSL_FILETYPE_PEM) != 1)
+        return base::invalid_argument(msg("http-tls: cannot read a private key and its certificate from %1", identity_file));
+    return context;
+}
+
+}  // namespace
+
+base::Result<std::unique_ptr<Server>> Server::start(const std::string& listen, const std::string& identity_file, Handlers handlers) {
+    // HostPort knows only real ports.
+    const bool any_port = listen.ends_with(":0");
+    auto place = security::HostPort::parse(any_port ? listen.substr(0, listen.size() - 1) + "1" : listen);
+    if (!place) return base::invalid_argument(msg("http: %1", place.error().message));
+    if (any_port) place->port = 0;
+    if (identity_file.empty() && !security::is_loopback(place->host))
+        return base::invalid_argument(msg("http: %1 is not a loopback address, so it needs --http-tls", place->host));
+    auto tls = tls_context(identity_file);
+    if (!tls) return tls.error();
+    auto server = std::make_unique<BoundedServer>(std::move(tls).value(), std::move(handlers));
+    if (const auto listening = server->listen_at(*place); !listening) return listening.error();
+    return {std::move(server)};
+}
+
+}  // namespace indoubt::http
