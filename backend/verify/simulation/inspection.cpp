@@ -25,7 +25,7 @@ Text votes_text(const std::vector<events::InstanceVote>& votes) {
 }
 
 Text record_text(const events::Record& record) {
-    const Text name = base::verbatim(events::word(record));
+    Text name = base::verbatim(events::word(record));
     if (!record.agreement) return name;
     const events::Agreement& body = *record.agreement;
     std::vector<Text> parts;

@@ -36,8 +36,8 @@ class InspectionTest : public QObject {
   private slots:
     void a_crash_at_any_step_leaves_exactly_the_records_that_were_on_disk() {
         for (const char* lesson : {"commit", "3pc-splits", "paxos-commit", "raft-failover", "participant-crash"}) {
-            auto player = at_page(lesson, "");
-            const auto script = player.run();
+            const auto player = at_page(lesson, "");
+            const auto& script = player.run();
             for (std::size_t moves = 0; moves <= script.size(); ++moves) {
                 auto run = required(
                     lessons::replayed(player.stepper().plan(), {script.begin(), script.begin() + static_cast<std::ptrdiff_t>(moves)}));

@@ -161,7 +161,7 @@ QBoxLayout* LessonWindow::makeFooter() {
     m_check = addButton("lesson.check", tr("Check solution"), [this] { checkSolution(); });
     m_slider = projectorSlider("lesson.slider", this);
     m_slider->setAccessibleName(tr("Position in the run"));
-    m_slider->setMinimumWidth(100);
+    m_slider->setMinimumWidth(40);
     connect(m_slider, &QSlider::valueChanged, this, [this](int moves) { play([&] { m_player.seek(static_cast<std::size_t>(moves)); }); });
     footer->addWidget(m_slider, 1);
     m_totals = projectorLabel("lesson.totals", projectorFont(), this);
@@ -274,6 +274,7 @@ void LessonWindow::refresh(bool followRun) {
 void LessonWindow::showNavigation() {
     const std::size_t page = m_player.page(), made = m_player.stepper().history().size();
     m_pageNumber->setText(tr("Page %1 of %2").arg(page + 1).arg(m_player.lesson().pages.size()));
+    m_pageNumber->setVisible(m_player.lesson().pages.size() > 1);
     m_next->setText(m_player.question_open() ? tr("Show answer") : leadsToNextLesson() ? tr("Next lesson") : tr("Next"));
     const auto enable = [this](QPushButton* button, bool enabled) {
         if (!enabled) releaseFocus(button, m_stage);

@@ -399,6 +399,21 @@ class LessonWindowTest : public QObject {
         QVERIFY(check->graded && check->failures.empty());
     }
 
+    void the_footer_fits_with_own_moves_and_a_changed_total() {
+        open(lessons::open_lesson("3pc-splits"));
+        while (m_window->player().page() < 3) press(Qt::Key_PageDown);
+        click(moveButton(" C", QStringLiteral("Crash")));
+        QVERIFY(textOf("lesson.totals").contains(QStringLiteral("(was")));
+        QCOMPARE(illegible(*m_window), QStringList());
+
+        open(lessons::open_lesson("lose-money-in-3pc"));
+        for (int i = 0; i < 10; ++i) press(Qt::Key_S);
+        for (const char* button : {"lesson.partition", "partition.B", "partition.confirm", "lesson.check"}) click(button);
+        QVERIFY2(textOf("lesson.notice").startsWith(QStringLiteral("Solved")), qPrintable(textOf("lesson.notice")));
+        QVERIFY(textOf("lesson.totals").contains(QStringLiteral("(was")));
+        QCOMPARE(illegible(*m_window), QStringList());
+    }
+
     void a_saved_run_opens_again_data() {
         QTest::addColumn<QString>("kind");
         QTest::newRow("lesson") << "lesson";
