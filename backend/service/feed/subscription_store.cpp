@@ -178,7 +178,7 @@ Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::st
     const auto stored = find(name);
     if (!stored) return stored.error();
     if (stored->paused) return subscription_paused(name);
-    // A frozen reader keeps its connection, so only its silence gives it away.
+    // A frozen reader keeps its connection, so it is detected by its missing acknowledgements.
     if (const auto stream = m_readers[name].stream.lock(); stream && m_host.clock().now() - stream->last_heard > reader_silence_max)
         disconnect(name, reader_replaced(name));
     if (connected(name))
