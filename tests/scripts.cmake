@@ -77,6 +77,8 @@ endforeach()
 
 # The event feed and message brokers.
 indoubt_script(outbox.stream_test outbox/stream_test.py ${bin})
+indoubt_script(outbox.books.daemon outbox/books_test.py ${bin} daemon)
+indoubt_script(outbox.books.hosts outbox/books_test.py ${bin} hosts LABELS nightly HOSTS)
 indoubt_script(outbox.gateway_test outbox/gateway_test.py ${bin} LABELS nightly HOSTS)
 indoubt_script(outbox.flink_test outbox/flink_test.py ${bin} LABELS nightly)
 indoubt_script(outbox.benchmark outbox/benchmark.py ${bin} LABELS bench)
@@ -93,6 +95,8 @@ indoubt_script(brokers.publish.benchmark brokers/publish_benchmark.py ${bin} LAB
 indoubt_script(http.daemon service/http/http_test.py ${bin} daemon)
 indoubt_script(http.connect_client service/http/http_test.py ${bin} connect_client)
 indoubt_script(http.hosts service/http/http_test.py ${bin} hosts LABELS nightly HOSTS)
+indoubt_script(caller_context.daemon service/http/caller_context_test.py ${bin} daemon)
+indoubt_script(caller_context.hosts service/http/caller_context_test.py ${bin} hosts LABELS nightly HOSTS)
 
 # Subscriptions, alerts, permissions and metrics.
 foreach(suite "subscriptions;service/subscriptions/end_to_end_test.py;alert" "notifications;alerts/notifications/end_to_end_test.py;slow"

@@ -12,6 +12,7 @@ inline constexpr int legs_max = 64;                            // legs of one pa
 inline constexpr std::size_t text_bytes_max = 140;             // one reference, name or account (ISO 20022 Max140Text)
 inline constexpr std::size_t reference_bytes_max = 4 * 560;     // what a payment is for: four lines of 140 characters, in any script
 inline constexpr std::size_t reason_bytes_max = 500;
+inline constexpr std::size_t metadata_entries_max = 16, metadata_key_bytes_max = 40;  // a value has up to text_bytes_max
 inline constexpr std::size_t message_bytes_max = 64 * 1024;    // one peer message
 inline constexpr std::size_t batch_messages_max = 512;         // peer messages in one frame
 inline constexpr std::size_t mailbox_inputs_max = 65536;       // inputs queued at one node
@@ -41,6 +42,7 @@ inline constexpr std::size_t batch_events_max = 2048;          // events in one 
 
 // Storage
 inline constexpr std::uint64_t snapshot_records = 100000;      // records between two snapshots: a start holds so many of each node in memory
+inline constexpr std::uint32_t copy_skips_incarnations = 1u << 16;  // at least; the original of a restored log can restart this often
 
 // Standing orders and loans
 inline constexpr std::size_t series_key_bytes_max = 100;  // leaves room for the suffix of later payments

@@ -58,6 +58,7 @@ base::Result<> PaymentHost::prepare() {
     m_facts.faults_allowed = allows_faults(m_options);
     const MemoryShares shares = share_out(m_options.memory_mb, m_members.shape().members.size());
     if (const auto prepared = prepare_service(shares); !prepared) return prepared.error();
+    if (const auto prepared = prepare_feed_key(); !prepared) return prepared.error();
     for (const auto& member : m_members.shape().members) add_node(member, shares.trace_events);
     return base::Ok{};
 }

@@ -10,7 +10,7 @@ namespace indoubt::events {
 // A new member of one of these structs must also be added to fields.h and to proto/indoubt/v1/event.proto.
 static_assert(whole<Amount> && whole<EventRef> && whole<ProtocolChoice> && whole<Enrolled> && whole<Leg> && whole<Party> &&
               whole<References>);
-static_assert(whole<Payment> && whole<QueuedRequest> && whole<SourceRow>);
+static_assert(whole<Payment> && whole<QueuedRequest> && whole<SourceRow> && whole<MetadataEntry>);
 static_assert(whole<Recurrence> && whole<LoanTerms>);
 static_assert(whole<RuleHit> && whole<Assessment>);
 static_assert(whole<InstanceVote> && whole<LogEntry> && whole<Agreement>);

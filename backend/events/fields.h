@@ -151,6 +151,13 @@ constexpr void visit_fields(V& v, In<V, SourceRow>& x) {
     v.number(3, "mapping", x.mapping);
 }
 
+// A list of these has the encoding of a protobuf map.
+template <class V>
+constexpr void visit_fields(V& v, In<V, MetadataEntry>& x) {
+    v.text(1, "key", x.key);
+    v.text(2, "value", x.value);
+}
+
 template <class V>
 constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.name(1, "idempotency_key", x.idempotency_key);
@@ -174,6 +181,9 @@ constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.shared(19, "recurrence", x.recurrence);
     v.part(20, "source_row", x.source_row);
     v.flag(21, "by_authenticated", x.by_authenticated);
+    v.list(22, "metadata", x.metadata, base::limits::metadata_entries_max);
+    v.name(23, "traceparent", x.traceparent);
+    v.name(24, "chain_key", x.chain_key);
 }
 
 template <class V>
@@ -430,6 +440,8 @@ constexpr void visit_fields(V& v, In<V, Parking>& x) {
     v.part(4, "xid", x.xid);
     v.word(5, "reason", x.reason, parking_reasons);
     v.fixed(6, "held_ns", x.held_ns);
+    v.list(7, "metadata", x.metadata, base::limits::metadata_entries_max);
+    v.name(8, "traceparent", x.traceparent);
 }
 
 template <class V>
@@ -556,6 +568,10 @@ inline void blank(Alert& x) { x.firing = false; }
 inline void blank(AtServer& x) { x.looked = false; }
 inline void blank(Record& x) { x.kind = RecordKind{}; }
 inline void blank(Event& x) { x.kind = EventKind{}; }
+
+// Generated classes write the entries of a map in any order.
+inline void after_decoding(Payment& x) { normalise(x.metadata); }
+inline void after_decoding(Parking& x) { normalise(x.metadata); }
 
 // Older logs and daemons have only the sentences, so the typed facts are inferred from them.
 inline void after_decoding(OperatorNote& x) {

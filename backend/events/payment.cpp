@@ -38,7 +38,7 @@ base::Result<> validate_texts(const Payment& payment) {
     for (const ReferenceKind& kind : reference_kinds)
         if (const std::size_t bytes = (payment.refs.*kind.text).size(); bytes > kind.bytes_most) return too_long("refs." + std::string(kind.id), bytes, kind.bytes_most);
     if (payment.remark.size() > limits::reason_bytes_max) return too_long("remark", payment.remark.size(), limits::reason_bytes_max);
-    return base::Ok{};
+    return validate_context(payment.metadata, payment.traceparent);
 }
 
 base::Result<> validate_leg(const Leg& leg, std::size_t number) {
@@ -150,6 +150,8 @@ std::uint64_t hash_value(const Payment& payment) {
     }
     if (const SourceRow& source = payment.source_row; source != SourceRow{})
         hasher.add("source_row").add(source.table).add(source.row).add(source.mapping);
+    hash_context(hasher, payment.metadata, payment.traceparent);
+    if (!payment.chain_key.empty()) hasher.add("chain_key").add(payment.chain_key);
     for (const Leg& leg : payment.elsewhere) hasher.add(leg.node.packed()).add(leg.name()).add(static_cast<std::uint64_t>(leg.signed_minor()));
     return hasher.add(payment.legs.size()).add(static_cast<std::uint64_t>(payment.due_at_ns)).add(payment.remark.english()).value();
 }

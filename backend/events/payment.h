@@ -12,6 +12,7 @@
 #include "base/money.h"
 #include "base/text.h"
 #include "events/assessment.h"
+#include "events/caller_context.h"
 
 namespace indoubt::events {
 
@@ -124,9 +125,17 @@ struct Payment {
     std::shared_ptr<const Recurrence> recurrence = nullptr;
     SourceRow source_row = {};
     bool by_authenticated = false;  // set by the service: `by` comes from a user's token, and was not chosen by the owner
+    Metadata metadata = {};
+    std::string traceparent = {};
+    std::string chain_key = {};  // set by the service if `follows` is itself a follow-up: the key of the first payment
     friend bool operator==(const Payment& a, const Payment& b);
 };
 using PaymentPtr = std::shared_ptr<const Payment>;
+
+// The key that a payment shares with its follow-ups, and with theirs.
+inline const std::string& first_key_of_chain(const Payment& payment) {
+    return !payment.chain_key.empty() ? payment.chain_key : !payment.follows.empty() ? payment.follows : payment.idempotency_key;
+}
 
 // The coordinator stores such a payment even if it is due, and only the stored copy starts attempts.
 inline bool is_stored_first(const Payment& payment) {

@@ -67,6 +67,7 @@ std::size_t rough_bytes(const Record& record) {
     if (record.order) bytes += 200 + 2 * (record.order->reason.size() + record.order->reason.ids().size());
     if (record.agreement)
         for (const LogEntry& entry : record.agreement->entries) bytes += entry.record ? rough_bytes(*entry.record) : 0;
+    if (record.parking) bytes += context_bytes(record.parking->metadata, record.parking->traceparent);
     if (!record.payment) return bytes;
     const Payment& payment = *record.payment;
     for (const ReferenceKind& kind : reference_kinds) bytes += (payment.refs.*kind.text).size();
@@ -74,6 +75,7 @@ std::size_t rough_bytes(const Record& record) {
     for (const Leg& leg : payment.legs) bytes += 60 + leg.account.size() + leg.bank.size();
     if (payment.queued) bytes += 60 + payment.queued->rejection.size() + payment.queued->rejection.ids().size();
     if (payment.recurrence) bytes += 80;
+    bytes += context_bytes(payment.metadata, payment.traceparent) + payment.chain_key.size();
     if (payment.source_row != SourceRow{}) bytes += 30;
     if (payment.assessment) bytes += 30 + 60 * (payment.assessment->hits.size() + payment.assessment->unknown.size());
     return bytes;
@@ -99,6 +101,7 @@ std::uint64_t hash_value(const Record& record) {
     if (const Parking* parking = record.parking.get())
         hasher.add(parking->why).add(parking->due).add(static_cast<std::uint64_t>(parking->end)).add(base::hash_value(parking->xid));
     if (record.parking && record.parking->reason != ParkingReason::dated) hasher.add(static_cast<std::uint64_t>(record.parking->reason));
+    if (record.parking) hash_context(hasher, record.parking->metadata, record.parking->traceparent);
     return hasher.value();
 }
 

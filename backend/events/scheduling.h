@@ -9,6 +9,7 @@
 
 #include "base/ids.h"
 #include "base/text.h"
+#include "events/caller_context.h"
 
 namespace indoubt::events {
 
@@ -31,6 +32,9 @@ struct Parking {
     base::Xid xid;  // started, refused: its transaction
     ParkingReason reason = ParkingReason::dated;
     std::int64_t held_ns = 0;  // since when it is or was held for review; 0: never
+    // If it ended without starting, these repeat the context of its payment, which the record of the end does not contain.
+    Metadata metadata = {};
+    std::string traceparent = {};
     friend bool operator==(const Parking&, const Parking&) = default;
 };
 

@@ -87,6 +87,7 @@ PaymentPtr next_in_series(const Payment& payment) {
         if (__builtin_add_overflow(payment.due_at_ns, std::chrono::nanoseconds(later).count(), &next->due_at_ns)) next->due_at_ns = 0;
     }
     next->refs.uetr.clear();  // It identifies a single payment.
+    next->traceparent.clear();
     next->assessment.reset();
     next->recurrence = std::move(series);
     return next;

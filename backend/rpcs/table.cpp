@@ -73,7 +73,7 @@ constexpr Policy rpc_table[] = {
     {"AcknowledgeAlert", Right::resolve, primary, unsafe, translatable("acknowledge alert")},
     {"TestWay", Right::act, primary, unsafe, translatable("test alerts")},
     {"ReadFeed", Right::look, primary, safe, translatable("read subscription")},
-    {"AckFeed", Right::act, primary, safe, translatable("read subscription")},
+    {"AckFeed", Right::publish, primary, safe, translatable("read subscription")},
     {"SetSubscription", Right::act, primary, unsafe, translatable("change subscription")},
     {"ChangePeople", Right::administer, primary, unsafe, translatable("change people")},
     {"LoadTypes", Right::administer, primary, unsafe, translatable("load types")},

@@ -3925,6 +3925,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>It is marked as fraud.</source>
         <translation>已被标记为欺诈。</translation>
     </message>
+    <message>
+        <source>metadata</source>
+        <translation>元数据</translation>
+    </message>
+    <message>
+        <source>trace context</source>
+        <translation>追踪上下文</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -13968,6 +13976,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>The token of %1 is in %2.</source>
         <translation>%1 的令牌位于 %2。</translation>
     </message>
+    <message>
+        <source>publish: read subscriptions to the event feed</source>
+        <translation>发布：读取事件流的订阅</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::UserMenu</name>
@@ -14137,6 +14149,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Select a user first</source>
         <translation>请先选择用户</translation>
+    </message>
+    <message>
+        <source>publish</source>
+        <translation>发布</translation>
     </message>
 </context>
 <context>
@@ -17250,6 +17266,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>optional, e.g. payment.committed, payment.aborted</source>
         <translation>可选，例如 payment.committed, payment.aborted</translation>
     </message>
+    <message>
+        <source>Partitions</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>Keep a payment and its follow-ups in one partition</source>
+        <translation>将一笔支付及其后续支付放在同一分区</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::SubscriptionsPage</name>
@@ -17288,14 +17312,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>all</source>
         <translation>全部</translation>
-    </message>
-    <message>
-        <source>full</source>
-        <translation>完整</translation>
-    </message>
-    <message>
-        <source>masked</source>
-        <translation>已脱敏</translation>
     </message>
     <message>
         <source>current state</source>

@@ -1352,6 +1352,10 @@
         <translation>事件流需要连接到单个正在运行的集群</translation>
     </message>
     <message>
+        <source>the subscription was added with the default partitioning, because this daemon supports no other; remove it, and upgrade the daemon</source>
+        <translation>此守护进程只支持默认分区方式，订阅已按默认方式添加；请删除该订阅并升级守护进程</translation>
+    </message>
+    <message>
         <source>cannot read the whole log of %1: %2</source>
         <translation>无法完整读取 %1 的日志：%2</translation>
     </message>
@@ -2962,6 +2966,14 @@
     <message>
         <source>remark</source>
         <translation>附言</translation>
+    </message>
+    <message>
+        <source>metadata</source>
+        <translation>元数据</translation>
+    </message>
+    <message>
+        <source>trace context</source>
+        <translation>追踪上下文</translation>
     </message>
     <message>
         <source>status in pain.002</source>
@@ -5396,6 +5408,22 @@
         <translation>已查询服务器：%1</translation>
     </message>
     <message>
+        <source>metadata has %1 entries; the maximum is %2</source>
+        <translation>元数据有 %1 项；最多 %2 项</translation>
+    </message>
+    <message>
+        <source>"%1" is not a valid metadata key; use 1 to %2 ASCII letters, digits, dots, hyphens or underscores</source>
+        <translation>“%1”不是有效的元数据键；请使用 1 到 %2 个 ASCII 字母、数字、点、连字符或下划线</translation>
+    </message>
+    <message>
+        <source>%1 is %2 bytes long; the maximum is %3</source>
+        <translation>%1 长度为 %2 字节，上限为 %3</translation>
+    </message>
+    <message>
+        <source>traceparent must have the form 00-TRACEID-PARENTID-FLAGS, with 32, 16 and 2 lower-case hexadecimal digits, and neither id may be zero</source>
+        <translation>traceparent 的格式必须是 00-TRACEID-PARENTID-FLAGS，各部分分别为 32、16 和 2 位小写十六进制数字，且两个 ID 都不能为零</translation>
+    </message>
+    <message>
         <source>request approval to %1</source>
         <translation>申请%1</translation>
     </message>
@@ -5934,10 +5962,6 @@
     <message>
         <source>names and accounts shown in full in the console</source>
         <translation>在控制台中完整显示姓名和账号</translation>
-    </message>
-    <message>
-        <source>%1 is %2 bytes long; the maximum is %3</source>
-        <translation>%1 长度为 %2 字节，上限为 %3</translation>
     </message>
     <message>
         <source>leg %1</source>
@@ -7830,6 +7854,18 @@
     <message>
         <source>failing</source>
         <translation>出错</translation>
+    </message>
+    <message>
+        <source>full</source>
+        <translation>完整</translation>
+    </message>
+    <message>
+        <source>masked</source>
+        <translation>已脱敏</translation>
+    </message>
+    <message>
+        <source>%1, by payment</source>
+        <translation>%1，按支付分区</translation>
     </message>
     <message>
         <source>at least %1</source>
@@ -9828,6 +9864,10 @@
         <translation>账户</translation>
     </message>
     <message>
+        <source>publish</source>
+        <translation>发布</translation>
+    </message>
+    <message>
         <source>administer</source>
         <translation>管理</translation>
     </message>
@@ -10936,6 +10976,10 @@
         <translation>事件流仅描述支付，不适用于 XA 事务</translation>
     </message>
     <message>
+        <source>the feed cannot compute account ids: %1; restore this file from a backup</source>
+        <translation>事件流无法计算账户 ID：%1；请从备份恢复此文件</translation>
+    </message>
+    <message>
         <source>subscription "%1" does not exist; `indoubtctl subscription list` shows all subscriptions</source>
         <translation>订阅“%1”不存在；`indoubtctl subscription list` 可列出所有订阅</translation>
     </message>
@@ -10952,8 +10996,8 @@
         <translation>action：必须指定已知的操作</translation>
     </message>
     <message>
-        <source>types and full can be set only when a subscription is added</source>
-        <translation>types 和 full 只能在添加订阅时设置</translation>
+        <source>types, full and partition_by_payment can be set only when a subscription is added</source>
+        <translation>types、full 和 partition_by_payment 只能在添加订阅时设置</translation>
     </message>
     <message>
         <source>adding and rewinding require either position or from_ns; other actions take neither</source>
@@ -14418,6 +14462,10 @@
     <message>
         <source>idempotency key of the original payment; * for any</source>
         <translation>原支付的幂等键；* 表示任意</translation>
+    </message>
+    <message>
+        <source>the caller's metadata, as KEY=VALUE</source>
+        <translation>调用方的元数据，格式为 KEY=VALUE</translation>
     </message>
     <message>
         <source>vote of this branch</source>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=300
 // The rate of Submit over HTTP and over gRPC, by turns on one daemon. Both have 32 blocking clients with a connection each.
-// The payments list their legs, because the expansion of a type is slower than either transport.
+// The payments are the transfers of the guide, whose legs the service derives.
 #include <fmt/format.h>
 #include <httplib.h>
 
@@ -18,9 +18,8 @@ using namespace indoubt;
 class HttpBenchTest : public QObject {
     Q_OBJECT
     static constexpr std::string_view transfer_json =
-        "{{\"wait\": \"WAIT_APPLIED\", \"payment\": {{\"idempotencyKey\": \"{0}\", \"amount\": {3}, \"legs\": ["
-        "{{\"node\": \"A\", \"kind\": \"LEG_KIND_DEBIT\", \"account\": \"{1}\", \"amount\": {3}}}, "
-        "{{\"node\": \"B\", \"kind\": \"LEG_KIND_CREDIT\", \"account\": \"{2}\", \"amount\": {3}}}]}}}}";
+        "{{\"wait\": \"WAIT_APPLIED\", \"payment\": {{\"idempotencyKey\": \"{0}\", \"amount\": {3}, "
+        "\"debtor\": {{\"account\": \"{1}\"}}, \"creditor\": {{\"account\": \"{2}\"}}}}}}";
     static constexpr int clients = 32, accounts = 1000, rounds = 5;
     static constexpr std::chrono::seconds round_time{4};
 
@@ -85,13 +84,8 @@ class HttpBenchTest : public QObject {
                 payment.set_idempotency_key(key);
                 payment.mutable_amount()->set_minor(1);
                 payment.mutable_amount()->set_currency("EUR");
-                for (const bool debit : {true, false}) {
-                    v1::Leg& leg = *payment.add_legs();
-                    leg.set_node(debit ? "A" : "B");
-                    leg.set_kind(debit ? v1::LEG_KIND_DEBIT : v1::LEG_KIND_CREDIT);
-                    leg.set_account(debit ? debtor : creditor);
-                    *leg.mutable_amount() = payment.amount();
-                }
+                payment.mutable_debtor()->set_account(debtor);
+                payment.mutable_creditor()->set_account(creditor);
                 grpc::ClientContext context;
                 context.AddMetadata("authorization", authorization);
                 v1::SubmitReply reply;

@@ -74,7 +74,7 @@ class KafkaProxy(Proxy):
                 request = self.admit(read_frame(requests))
                 api, version, correlation = struct.unpack_from(">hh4s", request)
                 if api == SASL_HANDSHAKE:
-                    reply = correlation + struct.pack(">hi", 0, 1) + sized(b"PLAIN", 2)
+                    reply = correlation + struct.pack(">hi", 0, 2) + sized(b"PLAIN", 2) + sized(b"SCRAM-SHA-256", 2)
                 elif api == SASL_AUTHENTICATE:
                     authenticated = request.endswith(f"\0{USER}\0{PASSWORD}".encode())
                     code, text = (0, b"") if authenticated else (AUTHENTICATION_FAILED, b"Invalid username or password")

@@ -12,7 +12,7 @@ from destinations import Queue, Stream, Topic
 from kafka_mock import Kafka, KafkaProxy
 from proxy import Proxy
 from publishing import BATCH, Source, check_delivery, committed_keys, pay, read_feed, subscription, wait_until_published
-from servers import PASSWORD, USER, RabbitMq, Redis, make_certificate, redis
+from servers import PASSWORD, USER, WRITER, RabbitMq, Redis, make_certificate, redis
 from support.cases import argument_parser, report
 from support.checks import equal, eventually, matches
 
@@ -209,6 +209,15 @@ def control_characters_in_a_key(source, _, name):
     eventually(lambda: equal(committed_keys(read_feed(source.client)), sorted(source.keys)))
 
 
+def a_publisher_cannot_pay(source, server, name):
+    source.run("user", "add", "Publisher", "--permissions", "publish", "--token-file", token := source.directory / "publisher.token")
+    stream = Stream(server, name)
+    source.once(name, stream.address, *server.options, "--token-file", token)
+    source.verify(stream)
+    for command in ("submit", "--type", "deposit", "--to", "A-000001", "--amount", "1000000.00"), ("subscription", "rewind", name, "--to", "now"):
+        matches("permission denied", source.run("--token-file", token, *command, codes=(1, 2)).messages)
+
+
 def frozen_publisher(source, server, name):
     stream = Stream(server, name)
     frozen = source.publish(stream)
@@ -288,6 +297,20 @@ def rabbitmq_several_hosts(source, server, name):
     matches(f"{unused}.*; .*ACCESS_REFUSED", source.run("publish", name, "--to", queue.address, *wrong_password(source), codes=(2,)).messages)
 
 
+def rabbitmq_only_write_permission(source, server, name):
+    """RabbitMQ 4.2.6 and 4.3.0 require `configure` for a passive declaration. The proxy clears that flag, so this version refuses it too."""
+    queue, refused = Queue(server, name), []
+
+    def make_active(data):
+        refused.extend([True] * data.count(b"\x05topic\x01"))
+        return data.replace(b"\x05topic\x01", b"\x05topic\x00")
+
+    queue.insert_proxy().admit = make_active
+    source.once(name, queue.address.replace(f"//{USER}@", f"//{WRITER}@"), *server.options)
+    equal(refused, [True])
+    source.verify(queue)
+
+
 def rabbitmq_unroutable(source, server, name):
     matches("no exchange", source.run("publish", name, "--to", server.address("exchange=none"), *server.options, codes=(2,)).messages)
     queue = Queue(server, name, binding="nothing")
@@ -350,6 +373,31 @@ def kafka_tls(source, server, name):
     source.verify(topic)
 
 
+def kafka_scram(source, server, name):
+    """The proxy fails the authentication, as Kafka 4 does because of the nonce."""
+    proxy = KafkaProxy(server, secure=True)
+    address = f"kafkas://{USER}@127.0.0.1:{proxy.port}/{name}?sasl=scram-sha-256"
+    messages = source.run("publish", name, "--to", address, *server.tls_options, codes=(2,)).messages
+    matches("Invalid username or password", messages)
+    equal("librdkafka 2.6.1 or later" in messages, server.library.rd_kafka_version() < 0x02060100)
+
+
+def kafka_follow_ups(source, server, name):
+    """Each chain has three levels, and the payer of its refund is the payee of its authorisation."""
+    source.run("subscription", "remove", name)
+    source.run("subscription", "add", name, "--partition-by-payment")
+    for chain in range(8):
+        source.run("submit", "--type", "card-authorise", "--from", "A-000001", "--to", "B-000001", "--amount", "1.00", "--key", f"{chain}:card")
+        for kind, original in ("card-capture", "card"), ("refund", "card-capture"):
+            source.run("submit", "--type", kind, "--of", f"{chain}:{original}", "--key", f"{chain}:{kind}", "--wait", "applied")
+    topic = Topic(server, name)
+    source.once(name, topic.address)
+    events = [event for event in map(json.loads, topic.read()) if "subject" in event]
+    equal(len({event["subject"] for event in events}), 3 * 8)
+    equal(len({(event["subject"][0], event["partitionkey"]) for event in events}), 8)
+    equal(len({event["partitionkey"] for event in events}), 8)
+
+
 def kafka_rejection(source, server, name):
     topic = Topic(server, name)
     server.mock("topic_set_error", name.encode(), kafka_mock.TOPIC_AUTHORIZATION_FAILED)
@@ -372,12 +420,13 @@ def kafka_full(source, server, name):
 
 # For each broker: its server, the quick cases and the slow ones.
 SUITES = {
-    "redis": (Redis, [json_lines, control_characters_in_a_key, bad_input, redis_credentials, redis_without_auth, redis_settings, redis_full, redis_failover,
+    "redis": (Redis, [json_lines, control_characters_in_a_key, a_publisher_cannot_pay, bad_input, redis_credentials, redis_without_auth, redis_settings, redis_full, redis_failover,
                       killed_publisher, killed_broker, killed_daemon, restored_backup],
               [rewound_and_removed, broker_down_at_start, stopped_in_mid_batch, slow_broker, frozen_publisher]),
-    "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_several_hosts, rabbitmq_unroutable, rabbitmq_partly_bound, rabbitmq_full],
+    "rabbitmq": (lambda directory: RabbitMq(directory, HEARTBEAT_S), [rabbitmq_tls, rabbitmq_several_hosts, rabbitmq_only_write_permission,
+                                                                      rabbitmq_unroutable, rabbitmq_partly_bound, rabbitmq_full],
                  [killed_publisher, killed_broker, killed_daemon, stopped_in_mid_batch, rabbitmq_memory_alarm, rabbitmq_idle, restored_backup]),
-    "kafka": (Kafka, [kafka_rejection, killed_publisher, killed_broker],
+    "kafka": (Kafka, [kafka_rejection, kafka_scram, killed_publisher, killed_broker, kafka_follow_ups],
               [kafka_tls, kafka_full, broker_down_at_start, killed_daemon, stopped_in_mid_batch, restored_backup])}
 
 

@@ -16,6 +16,7 @@ import pika
 import redis
 
 USER, PASSWORD = "app", "s3cret:/@ %s word"
+WRITER = "writer"  # a RabbitMQ user with only the write permission
 RABBITMQ_BIN = Path("/usr/lib/rabbitmq/bin")
 
 
@@ -95,8 +96,9 @@ class RabbitMq(Server):
         super().__init__(directory)
         self.tls_port = self.port + 1
         self.make_certificates()
-        definitions = {"vhosts": [{"name": "/"}], "users": [{"name": USER, "password": PASSWORD, "tags": ""}],
-                       "permissions": [{"user": USER, "vhost": "/", "configure": ".*", "write": ".*", "read": ".*"}]}
+        definitions = {"vhosts": [{"name": "/"}], "users": [{"name": name, "password": PASSWORD, "tags": ""} for name in (USER, WRITER)],
+                       "permissions": [{"user": USER, "vhost": "/", "configure": ".*", "write": ".*", "read": ".*"},
+                                       {"user": WRITER, "vhost": "/", "configure": "^$", "write": ".*", "read": "^$"}]}
         (self.directory / "definitions.json").write_text(json.dumps(definitions))
         settings = {"listeners.tcp.1": f"127.0.0.1:{self.port}", "listeners.ssl.1": f"127.0.0.1:{self.tls_port}",
                     "ssl_options.cacertfile": self.ca, "ssl_options.certfile": self.certificate, "ssl_options.keyfile": self.key,

@@ -81,9 +81,13 @@ std::string common_position(const base::Result<>& checked) {
     return QString::fromStdString(checked.error().message.english()).section(' ', -1).toStdString();
 }
 
+outbox::Encoding encoding(bool full) {
+    return {1, [](base::NodeId, const std::string&) { return std::string("id"); }, full};
+}
+
 QJsonDocument only_event(WrittenLog& log, bool full) {
     auto reader = log.reader();
-    return QJsonDocument::fromJson(QByteArray::fromStdString(outbox::cloud_event(drain(reader).at(0), 1, full).json));
+    return QJsonDocument::fromJson(QByteArray::fromStdString(outbox::cloud_event(drain(reader).at(0), encoding(full)).json));
 }
 
 }  // namespace
@@ -115,6 +119,20 @@ class FeedReaderTest : public QObject {
             log.pay(200, 200);
             QVERIFY(drain(following).empty());
             QCOMPARE(common_position(following.refresh()), outbox::position_text(log.at(6)));
+        }
+    }
+
+    void only_a_copied_log_announces_a_restore() {
+        WrittenLog log;
+        for (const base::Incarnation incarnation : {1U, 2U, 65'537U, 131'073U}) {
+            log.incarnation = incarnation;
+            log.pay(incarnation, incarnation);
+        }
+        for (const outbox::Position& position : {outbox::Position(), log.at(6)}) {
+            outbox::Reader reader(log, position, {outbox::Type::log_restored});
+            const auto facts = drain(reader);
+            QCOMPARE(facts.size(), 1U);
+            QCOMPARE(facts[0].last_kept, log.at(6).at(bank));
         }
     }
 
@@ -230,7 +248,7 @@ class FeedReaderTest : public QObject {
         outbox::Reader reader(log, {}, {});
         QStringList identifiers;
         for (const auto& fact : drain(reader)) {
-            const auto event = outbox::cloud_event(fact, 1, false);
+            const auto event = outbox::cloud_event(fact, encoding(false));
             identifiers << QString::fromStdString(event.id + " " + event.partition_key);
         }
         identifiers << QString::fromStdString(outbox::position_text(reader.position()));

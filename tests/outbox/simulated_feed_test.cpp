@@ -25,7 +25,8 @@ struct CheckedFeed {
 CheckedFeed checked_feed(simulation::World& world, std::uint64_t restart_one_in) {
     CheckedFeed feed;
     feed.problem = simulation::check_feed(world, {0, restart_one_in, [&feed](Facts& facts) { feed.facts = facts; }});
-    for (const auto& fact : feed.facts) feed.json += outbox::cloud_event(fact, 1, true).json;
+    const outbox::Encoding encoding{1, [](base::NodeId, const std::string& name) { return name; }, true};
+    for (const auto& fact : feed.facts) feed.json += outbox::cloud_event(fact, encoding).json;
     return feed;
 }
 

@@ -46,7 +46,7 @@ def every_type(source):
     eventually(lambda: source.run("tx", "compensate", "damaged", "--reason", "T had committed"))
     full, masked = eventually(read_full), Consumer().read(source.client)
 
-    equal({event["type"] for event in masked.events}, TYPES - {"indoubt.log.lost.v1"})
+    equal({event["type"] for event in masked.events}, TYPES - {"indoubt.log.lost.v1", "indoubt.log.restored.v1"})
     equal(masked.distinct("payment.aborted")[0]["data"]["reason_code"], "AM04")
     equal([(event["subject"], event["data"]["state"]) for event in masked.distinct("request.refused")], [("rent", "withdrawn")])
     assert 'Noor "李" \\' in [event["data"].get("holder") for event in full.events]

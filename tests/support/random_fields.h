@@ -111,6 +111,11 @@ class RandomFields : public events::ByType<RandomFields> {
         for (std::uint64_t i = m_random.below(4); i > 0; --i) x.xids.push_back(make<base::Xid>());
         x.count = x.xids.empty() ? 0 : x.xids.size() + m_random.below(3);
     }
+    // One entry at most, because generated classes write a map in any order. They also write an empty key or value, which we omit.
+    void set(events::Metadata& x) {
+        x.clear();
+        if (maybe()) x.push_back({"key" + std::to_string(m_random.below(9)), "v" + some_text(base::limits::text_bytes_max - 1)});
+    }
     void set(bool& x) { x = maybe(); }
     void set(std::uint32_t& x) { x = static_cast<std::uint32_t>(m_random.next()) >> m_random.below(32); }
     void set(std::uint64_t& x) { x = maybe() ? m_random.below(9) : m_random.next() >> m_random.below(64); }

@@ -20,9 +20,13 @@ struct PersonOptions {
     bool off = false;
 };
 
-constexpr std::pair<const char*, bool view::Person::*> permission_flags[] = {
-    {"act", &view::Person::act},           {"resolve", &view::Person::resolve}, {"submit", &view::Person::submit},
-    {"accounts", &view::Person::accounts}, {"approve", &view::Person::approve}, {"administer", &view::Person::administer}};
+constexpr std::pair<const char*, bool view::Person::*> permission_flags[] = {{"act", &view::Person::act},
+                                                                             {"resolve", &view::Person::resolve},
+                                                                             {"submit", &view::Person::submit},
+                                                                             {"accounts", &view::Person::accounts},
+                                                                             {"publish", &view::Person::publish},
+                                                                             {"approve", &view::Person::approve},
+                                                                             {"administer", &view::Person::administer}};
 
 std::string permissions_of(const view::Person& person) {
     std::string words;
@@ -32,8 +36,8 @@ std::string permissions_of(const view::Person& person) {
 }
 
 Json person_json(const view::Person& person) {
-    return {{"name", person.name},       {"act", person.act},       {"approve", person.approve},  {"administer", person.administer},
-            {"resolve", person.resolve}, {"submit", person.submit}, {"accounts", person.accounts}};
+    return {{"name", person.name},       {"act", person.act},       {"approve", person.approve},   {"administer", person.administer},
+            {"resolve", person.resolve}, {"submit", person.submit}, {"accounts", person.accounts}, {"publish", person.publish}};
 }
 
 void list_users(Context& context, client::OperatorClient& client) {
@@ -69,21 +73,21 @@ base::Result<view::Person> person_of(const PersonOptions& options) {
             person.*known->second = true;
         else if (right != "look")
             return base::invalid_argument(
-                "--permissions takes a comma-separated list of resolve, submit, accounts, act, approve and administer, not \"" + right +
-                "\"");
+                "--permissions takes a comma-separated list of resolve, submit, accounts, publish, act, approve and administer, not \"" +
+                right + "\"");
     }
     return person;
 }
 
 // An earlier version of the daemon ignores the permissions that it does not know.
 base::Result<> check_granted(client::OperatorClient& client, const view::Person& wanted) {
-    const auto has_narrow = [](const view::Person& user) { return user.resolve || user.submit || user.accounts; };
+    const auto has_narrow = [](const view::Person& user) { return user.resolve || user.submit || user.accounts || user.publish; };
     if (wanted.act || !has_narrow(wanted)) return base::Ok{};
     const auto users = client.people();
     if (!users || std::ranges::any_of(users->people, has_narrow)) return base::Ok{};
     if (const auto info = client.info(); !info || !info->hosts.empty()) return base::Ok{};  // A standby gateway's list may be behind.
     return base::failed_precondition(
-        "the user was saved without resolve, submit and accounts, because this daemon does not support them; upgrade it, then run "
+        "the user was saved without resolve, submit, accounts and publish, because this daemon does not support them; upgrade it, then run "
         "`indoubtctl user set`");
 }
 
@@ -151,9 +155,10 @@ void add_person_commands(CLI::App& app, Context& context) {
         auto* one = person->add_subcommand(name, help);
         one->add_option("name", options->name, "the user's name, as shown in the audit log")->required()->type_name("NAME");
         if (what == PeopleChange::add || what == PeopleChange::set)
-            one->add_option("--permissions", options->may,
-                            "comma-separated list of resolve, submit, accounts, act (which includes those three), approve and administer; "
-                            "look means read-only")
+            one->add_option(
+                   "--permissions", options->may,
+                   "comma-separated list of resolve, submit, accounts, publish, act (which includes those four), approve and administer; "
+                   "look means read-only")
                 ->delimiter(',')
                 ->type_name("LIST")
                 ->required(what == PeopleChange::set);  // omitting it would revoke every permission

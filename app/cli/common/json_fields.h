@@ -75,6 +75,10 @@ struct JsonFields : events::ByType<JsonFields> {
     void field(int, const char* name, const events::LockBlockers& x) {
         for (const auto& xid : x.xids) json[name].push_back(xid.text());
     }
+    void field(int, const char* name, const events::Metadata& x) {
+        if (all) json[name] = Json::object();
+        for (const auto& [key, value] : x) json[name][key] = value;
+    }
     void field(int, const char* name, const base::Amount& x) {
         if (!x.currency.empty()) json[std::string(name) + "_minor"] = x.minor, json["currency"] = x.currency.code();
     }

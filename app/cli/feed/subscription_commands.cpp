@@ -28,6 +28,7 @@ Json subscription_json(const outbox::Subscription& subscription) {
             {"state", std::string(outbox::state_name(subscription.state))},
             {"types", subscription.types},
             {"full", subscription.full},
+            {"partition_by_payment", subscription.partition_by_payment},
             {"position", subscription.position},
             {"lag_ns", unknown ? Json() : Json(subscription.lag_ns)},
             {"records_behind", unknown ? Json() : Json(subscription.records_behind)},
@@ -51,7 +52,7 @@ void list_subscriptions(Context& context, client::OperatorClient& client) {
     for (const auto& one : *list)
         table.row({one.name, std::string(outbox::state_name(one.state)), outbox::lag_text(one),
                    outbox::lag_unknown(one) ? "-" : count_text(one.records_behind), one.types.empty() ? "all" : join(one.types, ", "),
-                   one.full ? "full" : "masked", one.last_error.empty() ? "-" : one.last_error.english()});
+                   outbox::data_text(one).english(), one.last_error.empty() ? "-" : one.last_error.english()});
     table.print();
 }
 
@@ -108,6 +109,8 @@ void add_subscription_commands(CLI::App& app, Context& context) {
         ->delimiter(',')
         ->allow_extra_args(false);
     add->add_flag("--full", options->change.full, "include names and full account numbers; this is recorded in the audit log");
+    add->add_flag("--partition-by-payment", options->change.partition_by_payment,
+                  "give all events of a payment and of its follow-ups the same partition key");
     group->add_subcommand("list", "list the subscriptions with their state and lag")->callback([&context] {
         context.connected(list_subscriptions);
     });

@@ -34,6 +34,7 @@ struct SubmitOptions {
     std::uint32_t count = 0;
     std::optional<client::ChainedPayment> continued;  // what --of names
     std::string from_node, to_node, fee_account, fee_node;
+    std::vector<std::string> metadata;
     bool cooperative = false, first = false;
 };
 
@@ -132,7 +133,21 @@ base::Result<> set_day(client::OperatorClient& client, const std::string& on, ev
     return base::Ok{};
 }
 
+base::Result<> set_metadata(const std::vector<std::string>& entries, events::Payment& payment) {
+    for (const std::string& entry : entries) {
+        const std::size_t equals = entry.find('=');
+        if (equals == std::string::npos) return base::invalid_argument("--meta: \"" + entry + "\" does not have the form KEY=VALUE");
+        const std::string key = entry.substr(0, equals);
+        if (std::ranges::count(payment.metadata, key, &events::MetadataEntry::key) != 0)
+            return base::invalid_argument("--meta: the key \"" + key + "\" is given twice");
+        payment.metadata.push_back({key, entry.substr(equals + 1)});
+    }
+    events::normalise(payment.metadata);
+    return events::validate_context(payment.metadata, payment.traceparent);
+}
+
 base::Result<> complete(const Context& context, client::OperatorClient& client, SubmitOptions& options) {
+    if (auto set = set_metadata(options.metadata, options.payment); !set) return set;
     if (!options.every.empty()) {
         if (auto supported = client::require_series(client); !supported) return supported;
         events::Recurrence series{.count = options.count};
@@ -298,6 +313,8 @@ void add_submit(CLI::App& app, Context& context) {
     command->add_option("--end-to-end-id", payment.refs.end_to_end_id, "the end-to-end id, which is passed on to the creditor");
     command->add_option("--instruction-id", payment.refs.instruction_id, "the instruction id, used between the debtor and their bank");
     command->add_option("--uetr", payment.refs.uetr, "the unique end-to-end transaction reference");
+    command->add_option("--meta", options->metadata, "attach your own data, such as order=1042; may be repeated")->type_name("KEY=VALUE")->allow_extra_args(false);
+    command->add_option("--traceparent", payment.traceparent, "attach a W3C trace context");
     command->add_option("--key", payment.idempotency_key, "the idempotency key; a repeated key never pays twice (default: a new key)");
     command->add_option("--execution-date", options->on, "schedule the payment for this date, such as 2027-01-03 (default: pay now)")->type_name("DATE");
     auto* every = command->add_option("--every", options->every, "make it a standing order that starts on the execution date")

@@ -41,6 +41,9 @@ Json payment_json(const view::Transaction& row, std::int64_t now_hlc) {
     json["attempts"] = view::attempts_of(row);
     json["xid"] = xid_or_null(row.xid);
     json["follows"] = payment.follows.empty() ? Json() : Json(payment.follows);
+    json["metadata"] = Json::object();
+    for (const auto& [key, value] : payment.metadata) json["metadata"][key] = value;
+    json["traceparent"] = payment.traceparent.empty() ? Json() : Json(payment.traceparent);
     json["captured_minor"] = facts.captured_minor;
     json["refunded_minor"] = facts.refunded_minor;
     return json;
@@ -137,6 +140,8 @@ void show_story(Context& context, client::OperatorClient& client, const StoryOpt
     say("{}  {}  {} -> {}  {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency),
         party_name(payment.debtor), party_name(payment.creditor), view::label(view::status_of(row, story->now_hlc)));
     say("key {}\n", payment.idempotency_key);
+    for (const auto& entry : payment.metadata) say("metadata {}\n", entry.text());
+    if (!payment.traceparent.empty()) say("trace context {}\n", payment.traceparent);
     Table table({{"TIME"}, {"STEP", Align::left, 44}, {"TRANSACTION"}, {"DETAILS", Align::left, 100}});
     for (const advice::StoryStep& step : steps)
         table.row({local_time(step.hlc), events::display_text(step.what), xid_or_null(step.row).is_null() ? "" : step.row.short_text(),

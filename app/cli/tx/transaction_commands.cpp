@@ -151,6 +151,8 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
     if (tx.label != events::FraudLabel::none) line("label", std::string(word(tx.label)));
     line("key", payment.idempotency_key);
     line("submitted by", payment.by);
+    for (const auto& entry : payment.metadata) line("metadata", entry.text());
+    line("trace context", payment.traceparent);
     if (payment.expires_at_ns != 0) line("expires", local_time(payment.expires_at_ns));
 }
 

@@ -57,6 +57,8 @@ void encode_payment(const events::Payment& payment, v1::PrepareRequest& request)
     out.set_debtor_account(payment.debtor.account);
     out.set_creditor_name(payment.creditor.name);
     out.set_creditor_account(payment.creditor.account);
+    for (const auto& [key, value] : payment.metadata) (*out.mutable_metadata())[key] = value;
+    out.set_traceparent(payment.traceparent);
 }
 
 Refusal decode_reason(v1::PrepareReply::Reason reason) {

@@ -76,6 +76,9 @@ class RemoteAccounts final : public ports::Accounts {
             lane.in_flight.splice(lane.in_flight.end(), lane.queued, lane.queued.begin());
             Rpc& rpc = lane.in_flight.back();
             rpc.context.set_deadline(deadline_in(rpc.received + milliseconds(m_settings.call_timeout_ms) - Steady::now()));
+            if (const auto& payment = rpc.call.payment)
+                if (const std::string trace = events::parse_traceparent(payment->traceparent); !trace.empty())
+                    rpc.context.AddMetadata(events::traceparent_header, trace);
             const grpc::Slice request(encode_request(rpc.call, m_settings));
             rpc.reader = grpc::GenericStub(m_channel).PrepareUnaryCall(&rpc.context, "/indoubt.v1.Accounts/" + method_name(rpc.call.method),
                                                                        grpc::ByteBuffer(&request, 1), &m_completions);

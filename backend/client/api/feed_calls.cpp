@@ -26,7 +26,8 @@ outbox::Subscription subscription_from(const v1::Subscription& message) {
             .lag_ns = message.lag_ns(),
             .records_behind = message.records_behind(),
             .acknowledged_ns = message.acknowledged_ns(),
-            .unread_nodes = {message.unread_nodes().begin(), message.unread_nodes().end()}};
+            .unread_nodes = {message.unread_nodes().begin(), message.unread_nodes().end()},
+            .partition_by_payment = message.partition_by_payment()};
 }
 
 FeedBatch feed_batch_from(const v1::ReadFeedReply& reply) {
@@ -71,6 +72,7 @@ class GrpcFeed final : public FeedCalls {
         request.set_name(change.name);
         for (const auto& type : change.types) request.add_types(type);
         request.set_full(change.full);
+        request.set_partition_by_payment(change.partition_by_payment);
         request.set_position(change.position);
         request.set_from_ns(change.from_ns);
         request.set_actor(by.actor);
@@ -78,6 +80,10 @@ class GrpcFeed final : public FeedCalls {
         request.set_idempotency_key(key_or_fresh(by.idempotency_key, "subscription-"));
         const auto reply = m_target->ask(&Stub::SetSubscription, request, feed_call_timeout);
         if (!reply) return reply.error();
+        if (change.partition_by_payment && !reply->subscription().partition_by_payment())
+            return base::failed_precondition(
+                msg("the subscription was added with the default partitioning, because this daemon supports no other; remove it, and "
+                    "upgrade the daemon"));
         return subscription_from(reply->subscription());
     }
 

@@ -124,6 +124,8 @@ std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, cons
         facts.push_back({msg("reason code"), payment.reason_code});
         facts.push_back({msg("created by"), payment.by});
         facts.push_back({msg("remark"), payment.remark});
+        for (const auto& entry : payment.metadata) facts.push_back({msg("metadata"), entry.text()});
+        facts.push_back({msg("trace context"), payment.traceparent});
     }
     facts.push_back({msg("status in pain.002"), view::iso_text(t)});
     facts.push_back({verbatim("XID"), t.xid.text()});

@@ -80,11 +80,19 @@ base::Error key_undecided(const std::string& key) {
 
 }  // namespace
 
-bool key_is_unused_at(const Member& coordinator, const std::string& key) {
+std::vector<bool> keys_are_unused_at(const Member& coordinator, const std::vector<std::string>& keys) {
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(1);
     const auto too_late = [&] { return std::chrono::steady_clock::now() > deadline; };
-    const auto use = NodeQuestion<runtime::KeyUse>(coordinator, runtime::KeyQuery{key, {}}).wait(too_late);
-    return use && !use->paid && !use->undecided && !use->scheduled;
+    std::vector<NodeQuestion<runtime::KeyUse>> questions;
+    questions.reserve(keys.size());
+    for (const std::string& key : keys) questions.emplace_back(coordinator, runtime::KeyQuery{key, {}});
+    std::vector<bool> unused;
+    unused.reserve(keys.size());
+    for (auto& question : questions) {
+        const auto use = question.wait(too_late);
+        unused.push_back(use && !use->paid && !use->undecided && !use->scheduled);
+    }
+    return unused;
 }
 
 KeyAdmission::KeyAdmission(const Roster& members, const HostClock& clock, Begin begin)

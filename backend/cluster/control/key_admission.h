@@ -44,7 +44,7 @@ struct Submission {
 };
 
 // Asks the only coordinator of a cluster. False also if it does not answer within a second.
-bool key_is_unused_at(const Member& coordinator, const std::string& key);
+std::vector<bool> keys_are_unused_at(const Member& coordinator, const std::vector<std::string>& keys);
 
 class KeyAdmission {
   public:

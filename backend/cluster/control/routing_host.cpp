@@ -42,8 +42,12 @@ base::Result<> RoutingHost::submit(events::PaymentPtr payment, std::optional<eve
     return m_admission ? m_admission->submit(std::move(submission)) : begin_or_count(std::move(submission));
 }
 
-bool RoutingHost::key_is_unused(const std::string& key) {
-    return m_admission ? m_admission->is_unused(key) : key_is_unused_at(m_roster.coordinator(), key);
+std::vector<bool> RoutingHost::keys_are_unused(const std::vector<std::string>& keys) {
+    if (!m_admission) return keys_are_unused_at(m_roster.coordinator(), keys);
+    std::vector<bool> unused;
+    unused.reserve(keys.size());
+    for (const std::string& key : keys) unused.push_back(m_admission->is_unused(key));
+    return unused;
 }
 
 base::NodeId RoutingHost::leader() {

@@ -18,7 +18,7 @@ class RoutingHost : public ServiceHost {
 
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                           operators::ProgressCallback progress) override;
-    bool key_is_unused(const std::string& key) override;
+    std::vector<bool> keys_are_unused(const std::vector<std::string>& keys) override;
     void count_rejected(events::PaymentPtr payment, const Text& why) override {
         m_rejections.add(m_roster.coordinator().id(), why, std::move(payment), m_roster.shape().protocol);
     }

@@ -8,6 +8,7 @@
 #include "net/transport/channel.h"
 #include "service/grpc/gateway_server.h"
 #include "service/grpc/service.h"
+#include "storage/disk/directory_files.h"
 
 namespace indoubt::cluster {
 
@@ -37,6 +38,13 @@ base::Result<> ServiceHost::prepare_service(const MemoryShares& shares) {
     m_hub.limit(hub_limits(m_options, shares));
     m_memory.emplace(m_hub, hub_limits(m_options, shares), m_options.memory_mb);
     return base::Ok{};
+}
+
+base::Result<> ServiceHost::prepare_feed_key(const std::string& shared_secret) {
+    const auto path = m_directory.path() / storage::feed_key_file;
+    if (std::error_code code; std::filesystem::exists(path, code) || code) return base::Ok{};
+    const auto key = shared_secret.empty() ? security::make_token() : security::hash_of_token("feed key " + shared_secret);
+    return key ? security::write_token_file(path, *key) : key.error();
 }
 
 base::Result<> ServiceHost::serve() {

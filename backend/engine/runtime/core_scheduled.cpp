@@ -320,6 +320,10 @@ void Core::end_scheduled(const RecordPtr& scheduled, ParkedEnd end, events::Reco
     auto parking = std::make_shared<events::Parking>(*scheduled->parking);
     parking->end = end;
     if (over.parking) parking->xid = over.parking->xid;
+    if (end != ParkedEnd::started) {
+        parking->metadata = scheduled->payment->metadata;
+        parking->traceparent = scheduled->payment->traceparent;
+    }
     auto record = std::make_shared<events::Record>(std::move(over));
     record->kind = RecordKind::scheduled_over;
     record->forced = end != ParkedEnd::started;

@@ -11,14 +11,15 @@
 namespace indoubt::brokers {
 namespace {
 
-// Events that share a key must arrive in order. There is a key for each account in each log. Masked numbers can coincide, which is safe.
+// Events that share a key must arrive in order. There is a key for each account in each log. An earlier daemon sends no
+// account ids. Its masked numbers can coincide, which is safe.
 std::vector<std::string> order_keys(const outbox::Event& event) {
     auto json = nlohmann::json::parse(event.json, nullptr, /*allow_exceptions=*/false);
     if (!json.is_object()) return {event.partition_key};
     const std::string position = json["position"].dump(), log = position.substr(0, position.find(':'));
     std::vector<std::string> keys;
     const auto add = [&](nlohmann::json& item) {
-        if (item.contains("account")) keys.push_back(log + item["node"].dump() + item["account"].dump());
+        if (item.contains("account")) keys.push_back(log + item["node"].dump() + item["account"].dump() + item["account_id"].dump());
     };
     add(json["data"]);
     std::ranges::for_each(json["data"]["legs"], add);
@@ -133,7 +134,7 @@ OpenedSink open_amqp_sink(const Address& address, const Credentials& credentials
     else
         amqp_queue_declare(connection.state(), AmqpConnection::channel, to_bytes(address.queue), /*passive=*/1, 0, 0, 0, amqp_empty_table);
     if (auto found = connection.check_reply(); !found) {
-        // Some versions of RabbitMQ 4 require the configure permission for it. The first event reveals a missing name too.
+        // RabbitMQ 4.2.6 and 4.3.0 require the configure permission for it. The first event reveals a missing name too.
         if (found.error().code != base::ErrorCode::permission_denied) return found.error();
         opened = AmqpConnection::open(address, credentials);
         if (!opened) return opened.error();

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <span>
+#include <utility>
 
 #include "events/clearing_leg.h"
 #include "events/iso_status.h"
@@ -33,10 +35,12 @@ std::string masked_number(NodeId node, const std::string& number) {
 }
 
 // It hashes the masked number, because the hidden digits could be recovered from a hash of the full one by trying them all.
-std::string partition_key(const Fact& fact) {
+std::string partition_key(const Fact& fact, bool by_payment) {
     base::Hasher hasher;
     if (fact.type == Type::request_refused) {
         hasher.add(fact.record->idempotency_key);
+    } else if (by_payment && fact.origin) {
+        hasher.add(events::first_key_of_chain(*fact.origin->payment));
     } else if (fact.type == Type::payment_committed || fact.type == Type::payment_aborted) {
         const auto legs = legs_of(fact);
         const auto payer = std::ranges::find(legs, events::LegKind::debit, &events::Leg::kind);
@@ -50,7 +54,8 @@ std::string partition_key(const Fact& fact) {
 
 class DataWriter {
   public:
-    DataWriter(JsonWriter& json, const Fact& fact, bool full) : m_json(json), m_fact(fact), m_record(*fact.record), m_full(full) {}
+    DataWriter(JsonWriter& json, const Fact& fact, const Encoding& encoding)
+        : m_json(json), m_fact(fact), m_record(*fact.record), m_encoding(encoding) {}
 
     void write() {
         const std::string_view outcome = m_record.outcome == events::Outcome::commit ? "commit" : "abort";
@@ -77,13 +82,18 @@ class DataWriter {
             case Type::account_changed:
                 return account_change(m_record.accounts[m_fact.line]);
             case Type::log_lost:
-                return m_json.text("node", m_fact.node.name());
+            case Type::log_restored:
+                m_json.text("node", m_fact.node.name());
+                m_json.open("void_after", '{');
+                m_json.number("incarnation", m_fact.last_kept.incarnation);
+                m_json.number("lsn", m_fact.last_kept.lsn);
+                return m_json.close('}');
         }
     }
 
   private:
     void personal(std::string_view name, std::string_view value) {
-        if (m_full) m_json.text(name, value);
+        if (m_encoding.full) m_json.text(name, value);
     }
     void money(std::string_view name, std::int64_t minor, base::Currency currency) {
         m_json.open(name, '{');
@@ -93,7 +103,8 @@ class DataWriter {
     }
     void account(NodeId node, const std::string& number, const std::string& bank) {
         m_json.text("node", node.name());
-        m_json.text("account", m_full ? number : masked_number(node, number));
+        m_json.text("account", m_encoding.full ? number : masked_number(node, number));
+        m_json.text("account_id", m_encoding.account_id(node, events::account_name(number, bank)));
         m_json.text("bic", bank);
     }
     void legs() {
@@ -145,7 +156,7 @@ class DataWriter {
     JsonWriter& m_json;
     const Fact& m_fact;
     const events::Record& m_record;
-    const bool m_full;
+    const Encoding& m_encoding;
 };
 
 // CloudEvents forbids control characters in attributes. In UTF-8, U+0080 to U+009F are 0xC2 followed by their own value.
@@ -165,22 +176,35 @@ std::string subject_of(std::string_view key) {
     return subject;
 }
 
+std::pair<std::span<const events::MetadataEntry>, std::string_view> caller_context(const Fact& fact) {
+    if (fact.origin) return {fact.origin->payment->metadata, fact.origin->payment->traceparent};
+    if (fact.type == Type::request_refused) return {fact.record->parking->metadata, fact.record->parking->traceparent};
+    return {};
+}
+
 }  // namespace
 
-Event cloud_event(const Fact& fact, std::uint64_t cluster_identity, bool full) {
-    Event event{id_of(fact), full_name(fact.type), partition_key(fact), {}, fact.time_ns};
+Event cloud_event(const Fact& fact, const Encoding& encoding) {
+    Event event{id_of(fact), full_name(fact.type), partition_key(fact, encoding.partition_by_payment), {}, fact.time_ns};
+    const auto [metadata, traceparent] = caller_context(fact);
     JsonWriter json;
     json.text("specversion", "1.0");
     json.text("id", event.id);
-    json.text("source", fmt::format("urn:indoubt:{:016x}", cluster_identity));
+    json.text("source", fmt::format("urn:indoubt:{:016x}", encoding.cluster_identity));
     json.text("type", event.type);
     json.text("subject", subject_of(fact.origin ? fact.origin->payment->idempotency_key : fact.record->idempotency_key));
     json.text("time", rfc3339(fact.time_ns));
     json.text("datacontenttype", "application/json");
     json.text("partitionkey", event.partition_key);
     json.text("position", position_text({{fact.node, fact.place}}));
+    json.text("traceparent", traceparent);
     json.open("data", '{');
-    DataWriter(json, fact, full).write();
+    DataWriter(json, fact, encoding).write();
+    if (!metadata.empty()) {
+        json.open("metadata", '{');
+        for (const auto& [key, value] : metadata) json.string(key, value);
+        json.close('}');
+    }
     json.close('}');
     event.json = std::move(json).finish();
     return event;

@@ -1,11 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Encodes a fact as a CloudEvent. proto/indoubt/v1/feed.schema.json is the published contract: add fields, but never change one.
 #pragma once
+#include <functional>
+
 #include "messaging/outbox/facts.h"
 
 namespace indoubt::outbox {
 
-// Without `full`, the event has no names, no free text and no complete account number of a customer.
-Event cloud_event(const Fact& fact, std::uint64_t cluster_identity, bool full);
+struct Encoding {
+    std::uint64_t cluster_identity = 0;
+    std::function<std::string(NodeId, const std::string& name)> account_id;  // It must not reveal the name.
+    bool full = false;  // Without it, an event has no names, no free text and no complete account number of a customer.
+    bool partition_by_payment = false;
+};
+
+Event cloud_event(const Fact& fact, const Encoding& encoding);
 
 }  // namespace indoubt::outbox

@@ -20,6 +20,7 @@ enum class Type : std::uint8_t {
     request_refused,
     account_changed,
     log_lost,
+    log_restored,
 };
 std::string_view short_name(Type type);  // "payment.committed"
 std::string full_name(Type type);        // "indoubt.payment.committed.v1"

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "base/limits.h"
 #include "events/compensation.h"
 
 namespace indoubt::outbox {
@@ -57,16 +58,25 @@ std::vector<Type> candidate_types(const events::Record& record) {
 
 }  // namespace
 
-Result<std::vector<Fact>> facts_of(const events::Event& next, const Types& selected, Origins& origins) {
+Result<std::vector<Fact>> facts_of(const events::Event& next, const RecordId& previous, const Types& selected, Logs& logs,
+                                   Origins& origins) {
+    std::vector<Type> types = candidate_types(*next.record());
+    // Only a copy of a log skips this many incarnations, so restores by every version are recognised.
+    if (previous.lsn != 0 && next.incarnation >= previous.incarnation + base::limits::copy_skips_incarnations)
+        types.insert(types.begin(), Type::log_restored);
     std::vector<Fact> facts;
-    for (const Type type : candidate_types(*next.record())) {
+    for (const Type type : types) {
         if (!selected.empty() && !selected.contains(type)) continue;
         Fact fact{type, next.node, record_id(next), next.hlc, std::get<events::RecordPtr>(next.payload)};
         if (type == Type::account_changed) {
             for (; fact.line < fact.record->accounts.size(); ++fact.line) facts.push_back(fact);
             continue;
         }
-        if (type != Type::request_refused && type != Type::log_lost) {
+        if (type == Type::log_lost || type == Type::log_restored) {
+            const auto kept = last_record_before(logs, next.node, next.incarnation);
+            if (!kept) return kept.error();
+            fact.last_kept = *kept;
+        } else if (type != Type::request_refused) {
             auto origin = origins.find(next);
             if (!origin) return origin.error();
             fact.origin = std::move(*origin);
@@ -98,6 +108,8 @@ std::string id_of(const Fact& fact) {
             return fmt::format("{:016x}/{}/refused", base::Hasher().add(record.idempotency_key).value(), record.low_water);
         case Type::account_changed:
             return fmt::format("{}/{}/account", position_text({{fact.node, fact.place}}), fact.line);
+        case Type::log_restored:
+            return position_text({{fact.node, fact.place}}) + "/restored";
         case Type::log_lost:
             break;
     }

@@ -17,10 +17,12 @@ struct Fact {
     events::RecordPtr record;
     events::RecordPtr origin = nullptr;  // contains the payment, for the types payment.* and branch.*
     std::size_t line = 0;                // account.changed: an index into record->accounts
+    RecordId last_kept = {};             // log.*: the last record from before the loss or the restore
 };
 
 // The selected facts of a log's next record. DATA_LOSS: the origin of a branch is missing.
-Result<std::vector<Fact>> facts_of(const events::Event& next, const Types& selected, Origins& origins);
+Result<std::vector<Fact>> facts_of(const events::Event& next, const RecordId& previous, const Types& selected, Logs& logs,
+                                   Origins& origins);
 
 std::string id_of(const Fact& fact);
 // The legs that move money: all of them for payment.*, and those of the node for branch.*. They belong to the fact's origin.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes one JSON object straight into a string. The feed encodes millions of events, so it builds no document tree.
 #pragma once
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -15,7 +16,10 @@ class JsonWriter {
     }
     // The value must be UTF-8. An empty one is omitted.
     void text(std::string_view name, std::string_view value) {
-        if (value.empty()) return;
+        if (!value.empty()) string(name, value);
+    }
+    // The name must not need escaping.
+    void string(std::string_view name, std::string_view value) {
         open(name, '"');
         std::size_t copied = 0;
         for (std::size_t i = 0; i < value.size(); ++i) {
@@ -29,6 +33,10 @@ class JsonWriter {
             copied = i + 1;
         }
         m_json.append(value.substr(copied)) += '"';
+    }
+    void number(std::string_view name, std::uint64_t value) {
+        member(name);
+        m_json += std::to_string(value);
     }
     void flag(std::string_view name, bool value) {
         member(name);

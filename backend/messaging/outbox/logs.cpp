@@ -48,7 +48,7 @@ bool lacks_record(Logs& logs, NodeId node, const RecordId& id) {
 // A restored or repaired log continues with a higher incarnation. Any other difference means that nothing is known to be shared.
 RecordId last_common_record(Logs& logs, NodeId node, const RecordId& id) {
     if (!has_later_incarnation(logs, node, id)) return {};
-    const auto last = last_record_where(logs, node, [&id](const events::Event& record) { return record.incarnation <= id.incarnation; });
+    const auto last = last_record_before(logs, node, id.incarnation + 1);
     return last && last->lsn < id.lsn ? *last : RecordId();
 }
 
@@ -85,6 +85,10 @@ Result<> check_position(Logs& logs, const Position& position) {
                        msg("the logs do not contain %1: the cluster was restored, a node lost records, or the position belongs to another "
                            "cluster. The last common position is %2",
                            position_text(missing), position_text(common))};
+}
+
+Result<RecordId> last_record_before(Logs& logs, NodeId node, base::Incarnation incarnation) {
+    return last_record_where(logs, node, [incarnation](const events::Event& record) { return record.incarnation < incarnation; });
 }
 
 Result<Position> position_at(Logs& logs, std::int64_t time_ns) {

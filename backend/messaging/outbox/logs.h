@@ -34,6 +34,8 @@ Result<Records> read_exactly(Logs& logs, NodeId node, std::uint64_t from_lsn, st
 
 // Fails with OUT_OF_RANGE, and names the last common position, if a log does not contain the position. Unreadable logs are not checked.
 Result<> check_position(Logs& logs, const Position& position);
+// The last record of the incarnations before this one. LSN 0: there is none.
+Result<RecordId> last_record_before(Logs& logs, NodeId node, base::Incarnation incarnation);
 // The position before the first records that were written at or after this time.
 Result<Position> position_at(Logs& logs, std::int64_t time_ns);
 

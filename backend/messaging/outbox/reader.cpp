@@ -58,7 +58,7 @@ const std::vector<Fact>* Reader::peek() {
         for (Log& log : m_logs)
             if (fill(log) && (!m_peeked || log.page[log.next].hlc < m_peeked->page[m_peeked->next].hlc)) m_peeked = &log;
         if (!m_peeked) return nullptr;
-        auto facts = facts_of(m_peeked->page[m_peeked->next], m_types, m_peeked->origins);
+        auto facts = facts_of(m_peeked->page[m_peeked->next], m_peeked->passed, m_types, m_source, m_peeked->origins);
         if (facts) {
             m_facts = std::move(*facts);
             return &m_facts;

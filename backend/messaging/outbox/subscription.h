@@ -23,6 +23,7 @@ struct Subscription {
     std::uint64_t records_behind = 0;
     std::int64_t acknowledged_ns = 0;
     std::vector<std::string> unread_nodes;
+    bool partition_by_payment = false;
 };
 
 struct SubscriptionChange {
@@ -32,6 +33,7 @@ struct SubscriptionChange {
     bool full = false;
     std::string position = {};
     std::int64_t from_ns = 0;
+    bool partition_by_payment = false;
 };
 
 struct Acknowledgement {

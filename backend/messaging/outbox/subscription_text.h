@@ -30,6 +30,11 @@ inline std::string_view state_name(SubscriptionState state) {
     return translatable("unknown");
 }
 
+inline Text data_text(const Subscription& subscription) {
+    const Text data = subscription.full ? msg("full") : msg("masked");
+    return subscription.partition_by_payment ? msg("%1, by payment", data) : data;
+}
+
 // No waiting event was found, but a log that was not read may have one.
 inline bool lag_unknown(const Subscription& subscription) { return subscription.lag_ns == 0 && !subscription.unread_nodes.empty(); }
 

@@ -36,7 +36,8 @@ base::Result<Table> table_of(const Json& json) {
                        .paused = entry.at("paused").get<bool>(),
                        .position = std::move(*position),
                        .acknowledged_ns = entry.at("acknowledged_ns").get<std::int64_t>(),
-                       .last_error = entry.at("last_error").get<std::string>()};
+                       .last_error = entry.at("last_error").get<std::string>(),
+                       .partition_by_payment = entry.value("partition_by_payment", false)};
     }
     return table;
 }
@@ -61,7 +62,8 @@ std::string file_text(const Table& table) {
                          {"paused", stored.paused},
                          {"position", outbox::position_text(stored.position)},
                          {"acknowledged_ns", stored.acknowledged_ns},
-                         {"last_error", stored.last_error}};
+                         {"last_error", stored.last_error},
+                         {"partition_by_payment", stored.partition_by_payment}};
     return Json{{"format", file_format}, {"subscriptions", entries}}.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 

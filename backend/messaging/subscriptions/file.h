@@ -22,6 +22,7 @@ struct Stored {
     outbox::Position position = {};
     std::int64_t acknowledged_ns = 0;
     std::string last_error = {};
+    bool partition_by_payment = false;
     friend bool operator==(const Stored&, const Stored&) = default;
 };
 using Table = std::map<std::string, Stored>;  // by name

@@ -140,6 +140,9 @@ base::Result<> copy_headers(const Request& request, grpc::ClientContext& context
     if (authorization.empty() || !std::ranges::all_of(authorization, absl::ascii_isprint))
         return base::Error{ErrorCode::unauthenticated, msg("the request has no token; send the header Authorization: Bearer TOKEN")};
     context.AddMetadata("authorization", authorization);
+    // The service ignores an invalid trace context, but gRPC cannot carry every character.
+    if (const std::string trace = request.header("traceparent"); !trace.empty() && std::ranges::all_of(trace, absl::ascii_isprint))
+        context.AddMetadata("traceparent", trace);
     return base::Ok{};
 }
 

@@ -17,7 +17,7 @@ base::Result<> authorise(const Users& users, const Caller& caller, const Require
     if (has(caller.person, right) && (!required.loan || has(caller.person, Right::accounts))) return base::Ok{};
     const std::string& name = caller.person.name;
     const unsigned missing = has(caller.person, right) ? unsigned{Right::accounts} : right;
-    const unsigned narrow = missing & (Right::resolve | Right::submit | Right::accounts);
+    const unsigned narrow = missing & (Right::resolve | Right::submit | Right::accounts | Right::publish);
     const Text rights = narrow == 0 ? words_of(missing) : msg("%1 or %2", words_of(narrow), words_of((missing & ~narrow) | Right::act));
     const Text others = users.who_may(required.loan ? unsigned{Right::act} : right);
     Text why = others.empty()

@@ -26,6 +26,7 @@ constexpr NamedRight right_words[] = {
     {Right::resolve, &view::Person::resolve, translatable("resolve")},
     {Right::submit, &view::Person::submit, translatable("submit")},
     {Right::accounts, &view::Person::accounts, translatable("accounts")},
+    {Right::publish, &view::Person::publish, translatable("publish")},
     {Right::approve, &view::Person::approve, translatable("approve")},
     {Right::administer, &view::Person::administer, translatable("administer")},
 };

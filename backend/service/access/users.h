@@ -21,7 +21,7 @@
 
 namespace indoubt::operators {
 
-// A permission or a set of them. Every user has `look`, and `act` includes the last three.
+// A permission or a set of them. Every user has `look`, and `act` includes `resolve`, `submit`, `accounts` and `publish`.
 using rpcs::Right;
 bool has(const view::Person& person, unsigned any_of);
 Text words_of(unsigned rights);                     // "act or approve"

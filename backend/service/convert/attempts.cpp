@@ -60,7 +60,7 @@ Requirement requirement_of(const Message& request) {
     if (const auto* control = request_as<v1::ControlNodeRequest>(request); control && control->action() == v1::NODE_ACTION_ACCEPT_LOSS)
         return {Right::administer};
     // A subscription has one reader at a time, so reading it affects its publisher.
-    if (const auto* feed = request_as<v1::ReadFeedRequest>(request); feed && !feed->subscription().empty()) return {Right::act};
+    if (const auto* feed = request_as<v1::ReadFeedRequest>(request); feed && !feed->subscription().empty()) return {Right::publish};
     return {policy->permission, opens_loan(request)};
 }
 

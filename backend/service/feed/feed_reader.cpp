@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/feed/feed_reader.h"
 
+#include "net/security/token.h"
 #include "service/feed/host_logs.h"
+#include "storage/disk/directory_files.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::operators {
@@ -31,6 +33,17 @@ Result<outbox::Position> feed_position_at(Host& host, std::int64_t time_ns) {
     HostLogs logs(host);
     logs.synchronise();  // If this fails, the position is only earlier than necessary.
     return outbox::position_at(logs, time_ns);
+}
+
+Result<outbox::Encoding> feed_encoding(const Host& host, bool full, bool partition_by_payment) {
+    const std::string path = host.data_file(storage::feed_key_file);
+    auto key = path.empty() ? Result<std::string>(std::string()) : security::read_token_file(path);
+    if (!key) return base::data_loss(msg("the feed cannot compute account ids: %1; restore this file from a backup", key.error().message));
+    // Only half of the digest is published, so it cannot be extended to the id of a longer name.
+    auto account_id = [secret = std::move(*key)](NodeId node, const std::string& name) {
+        return security::hash_of_token(secret + node.name() + "/" + name).substr(0, 32);
+    };
+    return outbox::Encoding{host.facts().shape.identity, std::move(account_id), full, partition_by_payment};
 }
 
 Result<FeedLag> measure_feed_lag(Host& host, const outbox::Position& position, const outbox::Types& types) {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "messaging/outbox/event.h"
+#include "messaging/outbox/cloud_event.h"
 #include "messaging/outbox/position.h"
 #include "service/host/host.h"
 
@@ -15,6 +15,9 @@ namespace indoubt::operators {
 Result<outbox::Position> resolve_feed_position(Host& host, std::string_view text);
 // The position before the first record that was written at or after this time.
 Result<outbox::Position> feed_position_at(Host& host, std::int64_t time_ns);
+
+// How a reader's events are written. It fails if the cluster's feed key cannot be read, because other account ids would mislead readers.
+Result<outbox::Encoding> feed_encoding(const Host& host, bool full, bool partition_by_payment);
 
 struct FeedLag {
     std::int64_t oldest_ns = 0;  // the time of the first event after the position; 0: none was found
@@ -31,6 +34,7 @@ struct FeedLease {
     outbox::Position position;
     outbox::Types types;
     bool full = false;
+    bool partition_by_payment = false;
     std::uint64_t reader = 0;
     // Called before each reply, and its error ends the stream. It is destroyed when the stream ends, which releases what it has captured.
     std::function<Result<>()> check = {};

@@ -57,6 +57,7 @@ outbox::Subscription LagMonitor::measure(const SubscriptionStore::Entry& entry) 
     result.name = entry.name;
     result.types = outbox::short_names(stored.types);
     result.full = stored.full;
+    result.partition_by_payment = stored.partition_by_payment;
     result.position = outbox::position_text(stored.position);
     result.acknowledged_ns = stored.acknowledged_ns;
     result.last_error = base::verbatim(stored.last_error);

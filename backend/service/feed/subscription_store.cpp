@@ -35,8 +35,8 @@ bool sets_position(SubscriptionAction action) { return action == SubscriptionAct
 
 Result<> check_subscription_change(const outbox::SubscriptionChange& change) {
     if (change.action == SubscriptionAction::unknown) return base::invalid_argument(msg("action: a known action is required"));
-    if (change.action != SubscriptionAction::add && (change.full || !change.types.empty()))
-        return base::invalid_argument(msg("types and full can be set only when a subscription is added"));
+    if (change.action != SubscriptionAction::add && (change.full || change.partition_by_payment || !change.types.empty()))
+        return base::invalid_argument(msg("types, full and partition_by_payment can be set only when a subscription is added"));
     const int starts = (change.position.empty() ? 0 : 1) + (change.from_ns == 0 ? 0 : 1);
     if (starts != (sets_position(change.action) ? 1 : 0))
         return base::invalid_argument(msg("adding and rewinding require either position or from_ns; other actions take neither"));
@@ -109,7 +109,7 @@ Result<subscriptions::Stored> SubscriptionStore::create(const outbox::Subscripti
                            msg("the limit of %1 subscriptions is reached; remove one first", subscriptions::count_max)};
     auto types = outbox::parse_types(change.types);
     if (!types) return types.error();
-    return subscriptions::Stored{.types = std::move(*types), .full = change.full};
+    return subscriptions::Stored{.types = std::move(*types), .full = change.full, .partition_by_payment = change.partition_by_payment};
 }
 
 Result<> SubscriptionStore::save(const std::string& name, const std::optional<subscriptions::Stored>& stored, bool only_position) {
@@ -201,8 +201,9 @@ Result<FeedLease> SubscriptionStore::open(const std::string& name, const std::st
     stream->last_heard = m_host.clock().now();
     reader.id = *id;
     reader.stream = stream;
-    return FeedLease{stored->position, stored->types, stored->full, *id,
-                     [stream] { return stream->ended ? stream->why : Result<>(base::Ok{}); }};
+    return FeedLease{stored->position, stored->types, stored->full, stored->partition_by_payment, *id, [stream] {
+                         return stream->ended ? stream->why : Result<>(base::Ok{});
+                     }};
 }
 
 Result<> SubscriptionStore::acknowledge(const outbox::Acknowledgement& acknowledgement) {

@@ -10,6 +10,11 @@
 
 namespace indoubt::operators {
 
+std::string traceparent_of(const grpc::ServerContextBase& context) {
+    const auto [first, end] = context.client_metadata().equal_range(events::traceparent_header);
+    return std::distance(first, end) == 1 ? events::parse_traceparent({first->second.data(), first->second.size()}) : std::string();
+}
+
 Admission Gate::admit(const grpc::ServerContextBase& context) const {
     const auto& metadata = context.client_metadata();
     const auto found = metadata.find(grpc::string_ref(security::token_header.data(), security::token_header.size()));

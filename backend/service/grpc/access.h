@@ -38,6 +38,9 @@ class Gate {
     const bool m_hashed;
 };
 
+// The trace context in the call's header. Empty if there is none, or if it is invalid or repeated, which W3C Trace Context says to ignore.
+std::string traceparent_of(const grpc::ServerContextBase& context);
+
 using ExemptMethods = std::function<bool(std::string_view path)>;
 // Both outlive the server.
 std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> make_guard(const Gate& gate, LastingCalls& calls, ExemptMethods exempt);

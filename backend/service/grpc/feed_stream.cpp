@@ -32,7 +32,7 @@ Result<FeedLease> lease_for(Host& host, const v1::ReadFeedRequest& request, cons
 }
 
 // A position cannot point into a record, so the events of one record stay in one reply.
-v1::ReadFeedReply next_feed_reply(outbox::Reader& reader, std::uint64_t cluster_identity, bool full) {
+v1::ReadFeedReply next_feed_reply(outbox::Reader& reader, const outbox::Encoding& encoding) {
     v1::ReadFeedReply reply;
     std::size_t bytes = 0, count = 0;
     for (int records = 0; records < feed_reply_records_max && bytes < feed_reply_bytes; ++records) {
@@ -41,7 +41,7 @@ v1::ReadFeedReply next_feed_reply(outbox::Reader& reader, std::uint64_t cluster_
         if (!facts || (count != 0 && count + facts->size() > outbox::batch_events_max)) break;
         count += facts->size();
         for (const outbox::Fact& fact : *facts) {
-            outbox::Event event = outbox::cloud_event(fact, cluster_identity, full);
+            outbox::Event event = outbox::cloud_event(fact, encoding);
             bytes += event.json.size();
             v1::FeedEvent& message = *reply.add_events();
             message.set_id(std::move(event.id));
@@ -57,6 +57,8 @@ v1::ReadFeedReply next_feed_reply(outbox::Reader& reader, std::uint64_t cluster_
 
 Result<> send_feed(Host& host, const FeedLease& lease, bool follow, const grpc::CallbackServerContext& context,
                    const FeedStream::Send& send) {
+    const auto encoding = feed_encoding(host, lease.full, lease.partition_by_payment);
+    if (!encoding) return encoding.error();
     HostLogs logs(host);
     if (!follow) logs.synchronise();  // The client expects the events of the payments that it has just made.
     outbox::Reader reader(logs, lease.position, lease.types);
@@ -64,7 +66,7 @@ Result<> send_feed(Host& host, const FeedLease& lease, bool follow, const grpc::
     for (bool first = true; !context.IsCancelled(); first = false) {
         if (first || follow)
             if (auto refreshed = reader.refresh(); !refreshed) return refreshed;
-        v1::ReadFeedReply reply = next_feed_reply(reader, host.facts().shape.identity, lease.full);
+        v1::ReadFeedReply reply = next_feed_reply(reader, *encoding);
         if (lease.check)
             if (auto valid = lease.check(); !valid) return valid;
         const bool last = reply.caught_up() && (!follow || !reader.intact());

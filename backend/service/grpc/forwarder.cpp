@@ -12,6 +12,7 @@
 #include "net/security/token.h"
 #include "net/transport/channel.h"
 #include "net/transport/status.h"
+#include "service/grpc/access.h"
 #include "service/grpc/reactors.h"
 #include "wire/codec.h"
 
@@ -39,6 +40,7 @@ class ForwardedCall final : public grpc::ServerGenericBidiReactor {
                 value, [](char c) { return c < ' ' || c > '~'; }, '?');
             m_context->AddMetadata(header, value);
         }
+        if (const std::string trace = traceparent_of(caller); !trace.empty()) m_context->AddMetadata(events::traceparent_header, trace);
         m_context->AddMetadata(forwarded_header, "1");
         grpc::GenericStub(channel).PrepareBidiStreamingCall(m_context.get(), m_method, {}, &m_primary);
         StartRead(&m_request);

@@ -83,11 +83,13 @@ Result<PaymentRequest> payment_request(const Item& item, const Caller& caller, b
 // One submit call. The reactor may be gone (cancelled) before the coordinator answers: both meet in this state.
 class SubmitCall : public grpc::ServerUnaryReactor {
   public:
-    SubmitCall(PaymentAdmission& payments, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) : m_shared(std::make_shared<Shared>()) {
+    SubmitCall(PaymentAdmission& payments, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent, v1::SubmitReply& reply)
+        : m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         m_shared->reply = &reply;
         m_shared->wait = request.wait();
         auto asked = payment_request(request, caller, request.allow_duplicate());
+        if (asked && asked->payment.traceparent.empty()) asked->payment.traceparent = std::move(traceparent);
         PaymentAdmission::Session session(payments);
         const auto accepted = asked ? session.submit(std::move(asked).value(), [shared = m_shared](const Progress& progress) { shared->progress(progress); }) : asked.error();
         session.flush();
@@ -284,8 +286,9 @@ grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAd
     return new PayStream(payments, std::move(admit));
 }
 
-grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) {
-    return new SubmitCall(payments, request, caller, reply);
+grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent,
+                                      v1::SubmitReply& reply) {
+    return new SubmitCall(payments, request, caller, std::move(traceparent), reply);
 }
 
 }  // namespace indoubt::operators

@@ -20,7 +20,8 @@ class LastFold;
 class Worker;
 grpc::ServerWriteReactor<v1::ReadMomentReply>* make_point_in_time_stream(Host& host, const Keyframes& keyframes, LastFold& last, Worker& worker, const v1::ReadMomentRequest& request);
 grpc::Status get_history_span(Host& host, const Keyframes& keyframes, const v1::GetHistorySpanRequest& request, v1::GetHistorySpanReply& reply);
-grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply);
+grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, const v1::SubmitRequest& request, const Caller& caller, std::string traceparent,
+                                      v1::SubmitReply& reply);
 
 // A stream or call that only says no.
 template <class Reactor>

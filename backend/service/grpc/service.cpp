@@ -102,7 +102,7 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     grpc::ServerUnaryReactor* Submit(CallbackServerContext* context, const v1::SubmitRequest* request, v1::SubmitReply* reply) override {
         const auto admitted = m_components.gate.admit(*context, *request);
         if (!admitted.status.ok()) return new Refused<grpc::ServerUnaryReactor>(admitted.status);
-        return make_submit(*m_components.admission, *request, admitted.caller, *reply);
+        return make_submit(*m_components.admission, *request, admitted.caller, traceparent_of(*context), *reply);
     }
     Stream<v1::WatchReply>* Watch(CallbackServerContext* context, const v1::WatchRequest* request) override {
         return admit(*context, *request, [&](const Caller&) { return make_watcher(m_host.hub(), *request); });

@@ -12,6 +12,7 @@ void fill_subscription(const outbox::Subscription& subscription, v1::Subscriptio
     message.set_name(subscription.name);
     for (const auto& type : subscription.types) message.add_types(type);
     message.set_full(subscription.full);
+    message.set_partition_by_payment(subscription.partition_by_payment);
     message.set_position(subscription.position);
     message.set_state(static_cast<v1::SubscriptionState>(subscription.state));
     to_fields(subscription.last_error, message.mutable_last_error(), message.mutable_last_error_ids());
@@ -41,9 +42,14 @@ Result<> set_subscription(SubscriptionStore& store, LagMonitor& monitor, const v
     if (!by) return by.error();
     const auto action = v1::SubscriptionAction_IsValid(request.action()) ? static_cast<outbox::SubscriptionAction>(request.action())
                                                                          : outbox::SubscriptionAction::unknown;
-    const auto entry = store.change(
-        {action, request.name(), {request.types().begin(), request.types().end()}, request.full(), request.position(), request.from_ns()},
-        *by);
+    const auto entry = store.change({action,
+                                     request.name(),
+                                     {request.types().begin(), request.types().end()},
+                                     request.full(),
+                                     request.position(),
+                                     request.from_ns(),
+                                     request.partition_by_payment()},
+                                    *by);
     if (!entry) return entry.error();
     fill_subscription(monitor.measure(*entry), *reply.mutable_subscription());
     return base::Ok{};

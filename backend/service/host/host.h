@@ -107,7 +107,8 @@ class Host {
     virtual void count_rejected(events::PaymentPtr /*payment*/, const Text& /*why*/) {}
 
     // True: no payment is committed, undecided or scheduled under this idempotency key. False: one may be. It does not use the read model.
-    virtual bool key_is_unused(const std::string& /*key*/) { return false; }
+    bool key_is_unused(const std::string& key) { return keys_are_unused({key}).front(); }
+    virtual std::vector<bool> keys_are_unused(const std::vector<std::string>& keys) { return std::vector<bool>(keys.size()); }
 
     // Asked before an order for all branches of a transaction is sent to `nodes`. After an error it is sent to none of them.
     virtual Result<> check_order(const Xid& /*xid*/, events::OrderKind /*kind*/, const std::vector<NodeId>& /*nodes*/) { return base::Ok{}; }

@@ -16,11 +16,13 @@ namespace {
 
 constexpr std::size_t shared_file_bytes_max = 1u << 20;
 // Other names in the store are ignored. The settings of accounts and of settlement are in the nodes' logs.
-constexpr std::array<std::string_view, 6> shared_files{storage::users_file, storage::types_file,  storage::risk_file,
-                                                       rules::book_file,    rules::notified_file, subscriptions::file_name};
+constexpr std::array<std::string_view, 7> shared_files{storage::users_file,   storage::types_file,  storage::risk_file,
+                                                       rules::book_file,      rules::notified_file, subscriptions::file_name,
+                                                       storage::feed_key_file};
 
-// The list of sent notifications only prevents repeats, and is read when a gateway becomes primary.
-bool needs_loading(std::string_view name) { return name != rules::notified_file; }
+// The list of sent notifications only prevents repeats, and is read when a gateway becomes primary. Each reader of the feed
+// reads the key anew.
+bool needs_loading(std::string_view name) { return name != rules::notified_file && name != storage::feed_key_file; }
 
 constexpr const char* version_file = SettingsStore::version_file;
 

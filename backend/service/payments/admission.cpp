@@ -89,6 +89,9 @@ Result<> validate_and_sign(PaymentRequest& request) {
     events::Payment& payment = request.payment;
     payment.queued = request.queued;
     payment.assessment.reset();
+    payment.chain_key.clear();
+    if (auto valid = events::validate_context(payment.metadata, payment.traceparent); !valid) return valid;
+    payment.traceparent = events::parse_traceparent(payment.traceparent);
     if (payment.idempotency_key.empty())
         return base::invalid_argument(
             msg("payment.idempotency_key: required; use a unique key for each payment, so that a retry cannot pay twice"));

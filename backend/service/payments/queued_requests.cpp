@@ -88,6 +88,9 @@ events::PaymentPtr with_rejection(const QueuedPayment& queued, const Progress& a
     payment->by_authenticated = queued.request.user.has_value();
     payment->recurrence.reset();
     payment->assessment.reset();
+    payment->chain_key.clear();
+    payment->traceparent = events::parse_traceparent(payment->traceparent);
+    if (!events::validate_context(payment->metadata, {})) payment->metadata.clear();
     payment->queued = std::make_shared<const events::QueuedRequest>(std::move(marker));
     return payment;
 }

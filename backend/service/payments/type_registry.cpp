@@ -5,6 +5,7 @@
 #include <atomic>
 #include <cstdlib>
 #include <filesystem>
+#include <unordered_set>
 
 #include "base/account_number.h"
 #include "base/nearest.h"
@@ -223,25 +224,49 @@ void TypeRegistry::expand(events::Payment payment, std::optional<events::Protoco
             failed_with(base::invalid_argument(type->begins() ? msg("%1 is not a follow-up type", type->name)
                                                               : msg("%1 is a follow-up type: specify the original payment", type->name))));
     if (const auto used = uses_all_fields(*types, *type, payment); !used) return progress(failed_with(used.error()));
-    Worker& worker = type->begins() ? m_worker : m_follow_ups;
-    const bool begins = type->begins();
-    const bool queued = worker.run([this, begins, payment = std::move(payment), protocol = std::move(protocol), progress]() mutable {
-        const auto done =
-            begins ? begin(std::move(payment), std::move(protocol), progress) : go_on(std::move(payment), std::move(protocol), progress);
-        if (!done) progress(failed_with(done.error()));
-    });
-    if (!queued) progress(failed_with(cluster_stopping()));
+    const auto enqueue = [&] {
+        if (!type->begins())
+            return m_follow_ups.run([this, payment = std::move(payment), protocol = std::move(protocol), progress]() mutable {
+                if (const auto done = go_on(std::move(payment), std::move(protocol), progress); !done) progress(failed_with(done.error()));
+            });
+        const std::lock_guard lock(m_waiting_mutex);
+        if (m_waiting.empty() && !m_worker.run([this] { begin_waiting(); })) return false;
+        m_waiting.push_back({std::move(payment), std::move(protocol), progress});
+        return true;
+    };
+    if (!enqueue()) progress(failed_with(cluster_stopping()));
 }
 
-Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+// Catching up and asking about keys each wait for the nodes, so the requests that have arrived meanwhile share one such wait.
+void TypeRegistry::begin_waiting() {
+    std::vector<Waiting> batch;
+    {
+        const std::lock_guard lock(m_waiting_mutex);
+        batch.swap(m_waiting);
+    }
+    std::vector<std::string> keys;
+    keys.reserve(batch.size());
+    for (const Waiting& request : batch) keys.push_back(request.payment.idempotency_key);
     m_host.hub().catch_up();
+    const std::vector<bool> unused = m_host.keys_are_unused(keys);
     const auto types = book();
-    if (!types) return types.error();
-    const types::Type* type = types->find(payment.type);
+    std::unordered_set<std::string_view> seen;
+    for (std::size_t i = 0; i < batch.size(); ++i) {
+        auto& [payment, protocol, progress] = batch[i];
+        const bool repeated = !seen.insert(keys[i]).second;
+        if (repeated) m_host.hub().catch_up();
+        const auto done = types ? begin(*types, std::move(payment), unused[i] && !repeated, std::move(protocol), progress) : types.error();
+        if (!done) progress(failed_with(done.error()));
+    }
+}
+
+Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, bool key_is_unused,
+                             std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+    const types::Type* type = types.find(payment.type);
     if (!type) return base::failed_precondition(msg("the payment types have just changed; try again"));
     // If the history is incomplete, the coordinator still rejects a used key.
-    const auto known = m_host.key_is_unused(payment.idempotency_key) ? Result<view::TransactionPtr>(view::TransactionPtr())
-                                                                     : payment_with_key(m_host, payment.idempotency_key);
+    const auto known =
+        key_is_unused ? Result<view::TransactionPtr>(view::TransactionPtr()) : payment_with_key(m_host, payment.idempotency_key);
     if (known && *known && (*known)->whole_payment && outcome_of(**known) != events::Outcome::abort) {
         const events::Payment& made = *(*known)->payment;
         const bool same_parties = m_host.hub().with_view([&](const view::View& view) {
@@ -399,6 +424,8 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
                 msg("payment.follows: a follow-up uses the accounts of the original payment, not %1", given->account));
     if (payment.amount.currency.empty()) payment.amount.currency = continued.amount.currency;
     if (payment.refs.reference.empty()) payment.refs.reference = continued.refs.reference;
+    if (payment.metadata.empty()) payment.metadata = continued.metadata;
+    if (!continued.follows.empty()) payment.chain_key = events::first_key_of_chain(continued);
     types::Asked asked;
     for (const auto& [party, into] : {std::pair(&continued.debtor, &asked.payer), std::pair(&continued.creditor, &asked.payee)}) {
         auto account = m_host.hub().with_view([&, whose = party](const view::View& view) { return account_of(view, continued, *whose); });

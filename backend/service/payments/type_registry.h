@@ -8,6 +8,7 @@
 #include <map>
 #include <mutex>
 #include <string>
+#include <vector>
 
 #include "payments/types/file.h"
 #include "payments/types/fill.h"
@@ -36,7 +37,15 @@ class TypeRegistry {
   private:
     using Number = std::optional<std::uint32_t>;  // in the key of a follow-up; empty if the client has chosen its own key
 
-    Result<> begin(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
+    struct Waiting {
+        events::Payment payment;
+        std::optional<events::ProtocolChoice> protocol;
+        ProgressCallback progress;
+    };
+
+    void begin_waiting();
+    Result<> begin(const types::Book& types, events::Payment payment, bool key_is_unused, std::optional<events::ProtocolChoice> protocol,
+                   const ProgressCallback& progress);
     Result<> go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
     // `payment` is the request as expanded by `type`. Opens the banks' internal accounts that it needs.
     Result<> pay(const events::Payment& payment, types::Type type, types::Asked asked, std::optional<events::ProtocolChoice> protocol,
@@ -65,6 +74,8 @@ class TypeRegistry {
         std::shared_ptr<std::atomic<State>> state;
     };
     std::multimap<std::string, Unanswered> m_unanswered;
+    std::mutex m_waiting_mutex;
+    std::vector<Waiting> m_waiting;  // for m_worker, in their order of arrival
     // Follow-ups run one at a time and search the logs. They have their own thread so that they delay no new payment.
     Worker m_worker{"operator-type"};
     Worker m_follow_ups{"operator-after"};

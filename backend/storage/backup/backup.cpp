@@ -103,7 +103,8 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
          {std::pair(std::string_view(storage::users_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
           std::pair(std::string_view(storage::types_file), &manifest.types),
           std::pair(std::string_view(storage::risk_file), &manifest.risk), std::pair(subscriptions::file_name, &manifest.subscriptions),
-          std::pair(std::string_view(storage::configuration_file), &manifest.configuration)}) {
+          std::pair(std::string_view(storage::configuration_file), &manifest.configuration),
+          std::pair(std::string_view(storage::feed_key_file), &manifest.feed_key)}) {
         const auto copied = copy_beside(name, source.data_directory, directory);
         if (!copied) return copied.error();
         *sum = *copied;
@@ -140,14 +141,12 @@ base::Result<> put_service_files(const Manifest& manifest, const std::filesystem
                                  bool replaces) {
     if (auto made = security::make_private_directory(data); !made) return made;
     if (auto put = put_journal(manifest, directory, data); !put) return put;
-    if (manifest.people)
-        if (auto copied = copy_beside(storage::users_file, directory, data); !copied) return copied.error();
-    if (manifest.configuration)
-        if (auto copied = copy_beside(storage::configuration_file, directory, data); !copied) return copied.error();
-    if (manifest.risk)
-        if (auto copied = copy_beside(storage::risk_file, directory, data); !copied) return copied.error();
-    if (manifest.types)
-        if (auto copied = copy_beside(storage::types_file, directory, data); !copied) return copied.error();
+    for (const auto& [name, saved] :
+         {std::pair(storage::users_file, manifest.people), std::pair(storage::configuration_file, manifest.configuration),
+          std::pair(storage::risk_file, manifest.risk), std::pair(storage::types_file, manifest.types),
+          std::pair(storage::feed_key_file, manifest.feed_key)})
+        if (saved)
+            if (auto copied = copy_beside(name, directory, data); !copied) return copied.error();
     const auto unchanged = +[](const std::string& content) { return content; };
     if (auto copied = copy_disabled(rules::book_file, replaces ? unchanged : rules::with_channels_off, directory, data); !copied)
         return copied;
@@ -217,7 +216,8 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
           std::pair(std::string_view(storage::types_file), manifest->types),
           std::pair(std::string_view(storage::risk_file), manifest->risk), std::pair(subscriptions::file_name, manifest->subscriptions),
           std::pair(std::string_view(storage::journal_file), manifest->journal),
-          std::pair(std::string_view(storage::configuration_file), manifest->configuration)}) {
+          std::pair(std::string_view(storage::configuration_file), manifest->configuration),
+          std::pair(std::string_view(storage::feed_key_file), manifest->feed_key)}) {
         if (!written) continue;
         const auto file = directory / name;
         const auto sum = sum_of(file);

@@ -59,7 +59,7 @@ std::string text(const Manifest& manifest) {
     for (const auto& [name, sum] :
          {std::pair("people ", manifest.people), std::pair("rules ", manifest.rules), std::pair("types ", manifest.types),
           std::pair("journal ", manifest.journal), std::pair("subscriptions ", manifest.subscriptions), std::pair("risk ", manifest.risk),
-          std::pair("configuration ", manifest.configuration)})
+          std::pair("configuration ", manifest.configuration), std::pair("feed-key ", manifest.feed_key)})
         if (sum) out << name << sum->bytes << " " << hex(sum->checksum, 8) << "\n";
     if (!manifest.journal_damage.empty()) out << "journal-damaged " << on_one_line(manifest.journal_damage) << "\n";
     const std::string lines = out.str();
@@ -97,8 +97,8 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
         } else if (word == "journal" || word == "subscriptions" || word == "risk") {
             FileSum& sum = (word == "journal" ? manifest.journal : word == "risk" ? manifest.risk : manifest.subscriptions).emplace();
             words >> sum.bytes >> std::hex >> sum.checksum;
-        } else if (word == "configuration") {
-            FileSum& sum = manifest.configuration.emplace();
+        } else if (word == "configuration" || word == "feed-key") {
+            FileSum& sum = (word == "feed-key" ? manifest.feed_key : manifest.configuration).emplace();
             words >> sum.bytes >> std::hex >> sum.checksum;
         } else if (word == "journal-damaged") {
             std::getline(words >> std::ws, manifest.journal_damage);

@@ -45,7 +45,7 @@ struct Manifest {
     std::optional<FileSum> journal = {};  // absent in older backups, or if it was damaged
     std::string journal_damage = {};      // why the journal could not be saved
     std::optional<FileSum> subscriptions = {};
-    std::optional<FileSum> risk = {}, configuration = {};
+    std::optional<FileSum> risk = {}, configuration = {}, feed_key = {};
     std::vector<base::NodeId> damaged() const;
 };
 

@@ -12,6 +12,7 @@ inline constexpr const char* protocol_file = "protocol";                 // the 
 inline constexpr const char* users_file = "people.json";                 // users, their tokens and permissions (service/access/users.h)
 inline constexpr const char* types_file = "types.txt";                   // user-defined payment types (service/payments/type_registry.h)
 inline constexpr const char* risk_file = "risk.txt";                     // the risk rules (service/payments/risk_control.h)
+inline constexpr const char* feed_key_file = "feed.key";                 // the secret from which the feed derives account ids
 inline constexpr const char* manifest_file = "backup";                   // marks a backup, which is not a data directory
 inline constexpr const char* host_marker = "host";                       // marks the data directory of one of several hosts
 inline constexpr const char* restored_file = "restored";                 // the time and origin of the backup that was restored here

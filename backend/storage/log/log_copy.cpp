@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/limits.h"
 #include "base/text.h"
 #include "storage/disk/file_lock.h"
 #include "storage/log/record_copy.h"
@@ -150,7 +151,7 @@ base::Result<LogCopy> copy_log(const std::string& from_path, std::int64_t until_
 }
 
 base::Incarnation copied_life(base::Incarnation last_life, std::uint64_t random) {
-    constexpr std::uint64_t lives = std::uint64_t{1} << 24, restarts = 1 << 16;
+    constexpr std::uint64_t lives = std::uint64_t{1} << 24, restarts = base::limits::copy_skips_incarnations;
     if (last_life + 2 * restarts >= lives) return last_life;
     return static_cast<base::Incarnation>(last_life + restarts + random % ((lives - last_life - restarts) / 16));
 }

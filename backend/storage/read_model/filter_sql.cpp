@@ -214,6 +214,7 @@ class FilterCompiler {
             case FilterField::party:
             case FilterField::bic:
             case FilterField::follows:
+            case FilterField::meta:
             case FilterField::account:
                 return texts(node);
             case FilterField::words:

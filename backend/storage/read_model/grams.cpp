@@ -77,6 +77,8 @@ std::string grams_of(const view::Transaction& payment) {
     for (const events::ReferenceKind& kind : events::reference_kinds) document.text(content.refs.*kind.text);
     document.text(content.idempotency_key);
     document.text(content.follows);
+    for (const events::MetadataEntry& entry : content.metadata) document.text(entry.text());
+    document.text(content.traceparent);
     for (const std::string* key : {&content.idempotency_key, &content.follows})
         if (!key->empty()) document.token(key_token(*key));
     document.text(content.remark.english());

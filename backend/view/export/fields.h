@@ -339,6 +339,7 @@ constexpr void visit_fields(V& v, In<V, Person>& x) {
     v.flag(5, "resolve", x.resolve);
     v.flag(6, "submit", x.submit);
     v.flag(7, "accounts", x.accounts);
+    v.flag(8, "publish", x.publish);
 }
 
 template <class V>

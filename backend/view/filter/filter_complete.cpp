@@ -64,6 +64,8 @@ void suggest_values(FilterCompletion& completion, const FilterFieldInfo& field, 
         if (field.field == FilterField::ref) offer(payment.refs.reference);
         if (field.field == FilterField::type) offer(payment.type);
         if (field.field == FilterField::follows) offer(payment.follows);
+        if (field.field == FilterField::meta)
+            for (const auto& entry : payment.metadata) offer(entry.text());
         if (field.field == FilterField::e2e) offer(payment.refs.end_to_end_id);
         if (field.field == FilterField::uetr) offer(payment.refs.uetr);
         if (field.field == FilterField::file) offer(payment.refs.file);

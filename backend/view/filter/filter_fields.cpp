@@ -55,6 +55,7 @@ const std::vector<FilterFieldInfo>& filter_fields() {
         {F::manager, "manager", T::text, "manager:", translatable("coordinator, or XA transaction manager such as narayana")},
         {F::type, "type", T::text, "type:", translatable("payment type, such as transfer or refund")},
         {F::follows, "follows", T::text, "follows:", translatable("idempotency key of the original payment; * for any")},
+        {F::meta, "meta", T::text, "meta:", translatable("the caller's metadata, as KEY=VALUE")},
     };
     return fields;
 }
@@ -66,6 +67,7 @@ struct OtherName {
     bool same = false;  // and not only near
 };
 constexpr OtherName other_names[] = {
+    {"metadata", "meta", true},
     {"status", "state", true},  {"server", "node", true},  {"reference", "ref", true}, {"iban", "account", true},   {"swift", "bic", true},      {"ccy", "currency", true}, {"endtoend", "e2e", true},
     {"end-to-end", "e2e", true}, {"operator", "by", true},   {"name", "party"},           {"customer", "party"},       {"debtor", "party"},       {"creditor", "party"},
     {"payer", "party"},         {"payee", "party"},         {"bank", "bic"},             {"date", "at"},              {"time", "at"},            {"day", "at"},

@@ -263,6 +263,8 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
         case FilterField::manager: return any_text(term, tx.xid.coordinator.name()) || (payment && payment->legs.empty() && any_text(term, payment->debtor.name));
         case FilterField::type: return payment && any_text(term, payment->type.empty() ? std::string_view("transfer") : std::string_view(payment->type));
         case FilterField::follows: return payment && !payment->follows.empty() && any_text(term, payment->follows);
+        case FilterField::meta:
+            return payment && std::ranges::any_of(payment->metadata, [&](const events::MetadataEntry& entry) { return any_text(term, entry.text()); });
         case FilterField::words: return words_match(term.values.front(), tx);
         case FilterField::kind:
         case FilterField::message:

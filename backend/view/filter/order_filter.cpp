@@ -57,8 +57,8 @@ std::string press_of(const events::OperatorNote& note, const base::Xid& xid) {
 }
 
 void add_text_terms(const FilterNodePtr& node, std::vector<FilterNodePtr>& terms) {
-    constexpr std::array texts{FilterField::words,   FilterField::ref,   FilterField::e2e, FilterField::uetr,   FilterField::file,
-                               FilterField::account, FilterField::party, FilterField::bic, FilterField::follows};
+    constexpr std::array texts{FilterField::words,   FilterField::ref,   FilterField::e2e, FilterField::uetr,    FilterField::file,
+                               FilterField::account, FilterField::party, FilterField::bic, FilterField::follows, FilterField::meta};
     if (!node || node->op == FilterNode::Op::none_of) return;
     if (node->op == FilterNode::Op::term && std::ranges::find(texts, node->field) != texts.end()) terms.push_back(node);
     for (const FilterNodePtr& child : node->children) add_text_terms(child, terms);

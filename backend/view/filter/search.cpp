@@ -83,6 +83,9 @@ bool SearchWord::fits(const Transaction& tx) const {
         if (m_needle.within(payment.refs.*kind.text)) return true;
     for (const std::string* one : {&payment.idempotency_key, &payment.debtor.name, &payment.creditor.name, &payment.debtor.bic, &payment.creditor.bic, &payment.remark.english()})
         if (m_needle.within(*one)) return true;
+    if (std::ranges::any_of(payment.metadata, [&](const events::MetadataEntry& entry) { return m_needle.within(entry.value); })) return true;
+    constexpr std::size_t trace_search_bytes_min = 16;  // A shorter word would match random trace ids.
+    if (m_needle.text().size() >= trace_search_bytes_min && m_needle.within(payment.traceparent)) return true;
     if (m_as_account) {
         if (fits_account(payment.debtor.account) || fits_account(payment.creditor.account)) return true;
         for (const auto& leg : payment.legs)

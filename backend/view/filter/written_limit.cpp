@@ -70,6 +70,7 @@ Holds holds(const FilterNode& term) {
         case FilterField::manager:
         case FilterField::type:
         case FilterField::follows:
+        case FilterField::meta:
             return Holds::always;
     }
     return Holds::always;

@@ -13,14 +13,15 @@ inline constexpr std::size_t users_max = 1000;
 struct Person {
     std::string name;
     bool act = false, approve = false, administer = false;
-    bool resolve = false, submit = false, accounts = false;  // as granted; `act` includes them, so check them with allows()
+    bool resolve = false, submit = false, accounts = false, publish = false;  // as granted; `act` includes them, so use allows()
     friend bool operator==(const Person&, const Person&) = default;
 };
 
 using Permission = bool Person::*;
 
 inline bool is_part_of_act(Permission permission) {
-    return permission == &Person::resolve || permission == &Person::submit || permission == &Person::accounts;
+    return permission == &Person::resolve || permission == &Person::submit || permission == &Person::accounts ||
+           permission == &Person::publish;
 }
 inline bool allows(const Person& person, Permission permission) { return person.*permission || (person.act && is_part_of_act(permission)); }
 

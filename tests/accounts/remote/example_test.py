@@ -5,10 +5,11 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
-from services import BIN, NODE, NODE_MODULES, OPENING, PYTHON, Check, Service, pb
+from services import BIN, NODE, NODE_MODULES, OPENING, PYTHON, Check, Service, grpc, pb
 from support.checks import eventually
 from support.daemon import Daemon
 from support.requirements import require, skip
@@ -76,6 +77,27 @@ class ExampleTest(unittest.TestCase):
         self.assertEqual(Check(anonymous).rules("failed"), ["valid-replies"])
         check = Check(f"{anonymous}&cert={files}/client.pem&key={files}/client.key")
         self.assertEqual(check.code, 0, check.output)
+
+    def test_a_service_gets_the_context_of_the_caller(self):
+        trace, seen = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01", []
+
+        class Recorder(grpc.GenericRpcHandler):
+            def service(self, details):
+                def relay(request, _):
+                    if details.method.endswith("/Prepare"):
+                        payment = pb.PrepareRequest.FromString(request).payment
+                        seen.append((dict(payment.metadata), payment.traceparent, dict(details.invocation_metadata).get("traceparent")))
+                    return channel.unary_unary(details.method)(request)
+                return grpc.unary_unary_rpc_method_handler(relay)
+
+        channel = self.enterContext(grpc.insecure_channel(Service(self, *COMMAND).listen, [("grpc.enable_http_proxy", 0)]))
+        server = grpc.server(ThreadPoolExecutor(4), [Recorder()])
+        port = server.add_insecure_port("127.0.0.1:0")
+        server.start()
+        self.addCleanup(server.stop, None)
+        daemon = self.enterContext(Daemon(BIN, "--accounts", f"A=grpc://127.0.0.1:{port}"))
+        eventually(lambda: daemon.run(*f"submit --from alice --from-node A --to bob --to-node A --amount 1 --key k --meta order=7 --traceparent {trace}".split()))
+        self.assertEqual(seen[-1], ({"order": "7"}, trace, trace))
 
     def test_a_daemon_pays_through_it(self):
         payer, payee = Service(self, *COMMAND), Service(self, *PYTHON)

@@ -22,8 +22,9 @@ METHODS = {
     "act|resolve": "Order ResolvePayment AcknowledgeAlert",
     "act|submit": "Submit Pay Enqueue WithdrawParked",
     "act|accounts": "OpenAccounts SetAccount",
+    "act|publish": "AckFeed",
     "act": """MarkPayment ControlNode AddFault ClearFaults SetRule RemoveRule TestWay AddSilence RemoveSilence RecordReconciliation
-        ResolveDifferences RepairStore Settle AckFeed SetSubscription""",
+        ResolveDifferences RepairStore Settle SetSubscription""",
     "approve": "DecideReview",
     "administer": "LoadTypes LoadRiskRules DownloadBackup ChangePeople",
 }
@@ -36,7 +37,7 @@ PAYMENT_ACTIONS = {
 NODE_ACTIONS = {"act": "UNSPECIFIED START STOP CRASH RESTART PAUSE RESUME KILL_HOST", "administer": "ACCEPT_LOSS"}
 STREAMS = "Watch Pay ExportTransactions ReadMoment ListCauses TryRule ReadFeed DownloadBackup"
 LOAN = {"payment": {"recurrence": {"loan": {"principal_minor": 100}}}}
-USERS = ["look", "resolve", "submit", "accounts", "act", "approve", "administer", "submit,accounts", "resolve,submit,accounts,approve,administer"]
+USERS = ["look", "resolve", "submit", "accounts", "publish", "act", "approve", "administer", "submit,accounts", "resolve,submit,accounts,publish,approve,administer"]
 
 
 def rows(table, declared, prefix=""):
@@ -54,7 +55,7 @@ def calls():
         yield "Order", {"action": action, "pays_file": True}, "act|submit" if action == "ORDER_ACTION_NOTE" else needs
     for action, needs in rows(NODE_ACTIONS, operator.NodeAction.keys(), "NODE_ACTION_"):
         yield "ControlNode", {"action": action}, needs
-    yield "ReadFeed", {"subscription": "books"}, "act"
+    yield "ReadFeed", {"subscription": "books"}, "act|publish"
     yield "Submit", {"payment": {"recurrence": {"every": "PERIOD_MONTH"}}}, "act|submit"
     yield "Submit", LOAN, "act|submit,accounts"
     yield "Pay", {"items": [{"id": 1}, {"id": 2} | LOAN]}, "act|submit,accounts"

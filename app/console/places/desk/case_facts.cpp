@@ -217,6 +217,8 @@ QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& se
     add(tr("remark"), feed::localized(p.remark));
     add(tr("idempotency key"), qs(p.idempotency_key), Tone::Mono);
     add(tr("created by"), qs(p.by));
+    for (const auto& entry : p.metadata) add(tr("metadata"), qs(entry.text()));
+    add(tr("trace context"), qs(p.traceparent), Tone::Mono);
     return rows;
 }
 

@@ -37,6 +37,7 @@ SubscriptionDialog::SubscriptionDialog(const feed::Context& context, Subscriptio
         m_name = addLine("name", tr("Name"));
         m_types = addLine("types", tr("Event types"), tr("optional, e.g. payment.committed, payment.aborted"));
         m_full = addRow("full", tr("Data"), new QCheckBox(tr("Include names and full account numbers")));
+        m_byPayment = addRow("partition", tr("Partitions"), new QCheckBox(tr("Keep a payment and its follow-ups in one partition")));
     } else {
         form()->addRow(tr("Subscription"), new widgets::TextLabel(feed::qs(m_change.name), theme::TextRole::Strong));
     }
@@ -64,6 +65,7 @@ void SubscriptionDialog::save() {
     if (m_name) {
         change.name = typed(m_name);
         change.full = m_full->isChecked();
+        change.partition_by_payment = m_byPayment->isChecked();
         for (const QString& type : m_types->text().split(QRegularExpression(QStringLiteral("[,\\s]+")), Qt::SkipEmptyParts))
             change.types.push_back(type.toStdString());
     }

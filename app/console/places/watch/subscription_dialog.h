@@ -22,7 +22,7 @@ class SubscriptionDialog : public feed::JobDialog {
     outbox::SubscriptionChange m_change;
     QLineEdit *m_name = nullptr, *m_types = nullptr, *m_time = nullptr, *m_reason = nullptr;
     QComboBox* m_start = nullptr;
-    QCheckBox* m_full = nullptr;
+    QCheckBox *m_full = nullptr, *m_byPayment = nullptr;
 };
 
 }  // namespace indoubt::console::watch

@@ -56,7 +56,7 @@ SubscriptionsPage::SubscriptionsPage(const feed::Context& context, QWidget* pare
                                       {"lag", tr("Lag"), 110, Qt::AlignRight},
                                       {"behind", tr("Records behind"), 130, Qt::AlignRight},
                                       {"types", tr("Event types"), 170},
-                                      {"data", tr("Data"), 90},
+                                      {"data", tr("Data"), 150},
                                       {"error", tr("Last error"), -1}},
                                      this);
     m_table = new widgets::DataTable("subscriptionsTable", tr("Subscriptions"), m_rows, this);
@@ -135,7 +135,7 @@ void SubscriptionsPage::showList() {
              {.text = outbox::lag_unknown(one) ? QString() : feed::countText(one.records_behind),
               .number = static_cast<qint64>(one.records_behind)},
              {types.isEmpty() ? tr("all") : feed::listed(types), widgets::Tone::Muted},
-             {one.full ? tr("full") : tr("masked"), widgets::Tone::Muted},
+             {feed::localized(outbox::data_text(one)), widgets::Tone::Muted},
              {feed::localized(one.last_error)}},
             needsAttention(one) ? widgets::RowTint::Blocked : widgets::RowTint::None,
             feed::qs(one.name)};

@@ -69,6 +69,7 @@ void UserDialog::addPermissions() {
         {&view::Person::resolve, "resolve", tr("resolve: handle stuck payments and force outcomes")},
         {&view::Person::submit, "submit", tr("submit: make and import payments")},
         {&view::Person::accounts, "accounts", tr("accounts: open, change and close accounts")},
+        {&view::Person::publish, "publish", tr("publish: read subscriptions to the event feed")},
         {&view::Person::act, "act", tr("act: all of the above, and control nodes, alerts and settlement")},
         {&view::Person::approve, "approve", tr("approve: approve forced outcomes, and review held payments")},
         {&view::Person::administer, "administer", tr("administer: manage users, payment types and risk rules")}};

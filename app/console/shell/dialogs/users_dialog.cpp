@@ -31,6 +31,7 @@ QString permissionsText(const view::Person& person) {
     if (person.resolve) may << UsersDialog::tr("resolve");
     if (person.submit) may << UsersDialog::tr("submit");
     if (person.accounts) may << UsersDialog::tr("accounts");
+    if (person.publish) may << UsersDialog::tr("publish");
     if (person.approve) may << UsersDialog::tr("approve");
     if (person.administer) may << UsersDialog::tr("administer");
     return may.isEmpty() ? UsersDialog::tr("view") : feed::listed(may);

@@ -192,6 +192,17 @@ class DeskForcedTest : public QObject {
         QCOMPARE(read.view.counters(read.view.last_hlc()).heuristic, 0u);  // nothing is left to forget
     }
 
+    void the_case_page_lists_the_context_of_the_caller() {
+        events::Payment payment;
+        payment.metadata = {{"order", "1042"}, {"shop", "<b>Velo</b>"}};
+        payment.traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
+        view::Transaction transaction;
+        transaction.payment = std::make_shared<const events::Payment>(payment);
+        QStringList values;
+        for (const auto& row : desk::referenceRows(transaction, feed::Session())) values << row.cells[1].text;
+        QCOMPARE(values.last(3), QStringList({"order=1042", "shop=<b>Velo</b>", QString::fromStdString(payment.traceparent)}));
+    }
+
     void damage_is_compensated_while_another_branch_still_waits() {
         auto made = decidedNotTold();
         made->order("A", DeskCase::Order::ForceRollback);

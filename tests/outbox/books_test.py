@@ -1,0 +1,201 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A reader keeps books from the default feed, by the rules of the manual, while outcomes are forced, logs are lost and backups are restored."""
+import hashlib
+import json
+import random
+import shutil
+import sys
+from collections import Counter
+from itertools import count
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from consumer import VALIDATOR, Consumer
+from hosts.harness import running_cluster
+from hosts.workload import pay
+from support.cases import run_parts
+from support.checks import equal, eventually, matches
+from support.daemon import Daemon
+
+ACCOUNTS = {"al": "A", "bo": "A", "cy": "B", "di": "B", "ed": "C"}  # The feed masks each of them as "..".
+OPENING = "500.00"
+
+
+class Bookkeeper:
+    def __init__(self, heeds_announcements=True):
+        self.events, self.heeds_announcements = {}, heeds_announcements
+
+    def take(self, event):
+        if event["id"] in self.events:
+            return
+        if self.heeds_announcements and (last := event["data"].get("void_after")):
+            def is_void(earlier):
+                node, incarnation, lsn, _ = earlier["position"].split(":")
+                return node == event["data"]["node"] and (int(incarnation), int(lsn)) > (last["incarnation"], last["lsn"])
+            self.events = {key: earlier for key, earlier in self.events.items() if not is_void(earlier)}
+        self.events[event["id"]] = event
+
+    def balances(self):
+        openings, booked = Counter(), Counter()
+        for event in self.events.values():
+            if "opening_balance" in (data := event["data"]):
+                openings[data["account_id"]] = int(data["opening_balance"]["minor"])
+            for leg in data["legs"] if event["type"] == "indoubt.branch.booked.v1" else ():
+                booked[leg["account_id"]] += int(leg["amount"]["minor"])
+        return {account: total for account in {*openings, *booked} if (total := openings[account] + booked[account])}
+
+
+def account_ids(client, subscription):
+    """Only the comparison with the ledger knows which account an id stands for."""
+    changes = [event["data"] for event in Consumer().read(client, subscription=subscription).distinct("account.changed")]
+    return {(data["node"], data["account"]): data["account_id"] for data in changes}
+
+
+class Bank(Daemon):
+    def set_up(self):
+        super().set_up()
+        self.numbers = count()
+        self.books, self.naive = Bookkeeper(), Bookkeeper(heeds_announcements=False)
+        for account, node in ACCOUNTS.items():
+            self.ctl("account", "open", account, "--node", node, "--holder", account, "--balance", OPENING)
+        self.ctl("subscription", "add", "books", "--since", "start")
+        self.ctl("subscription", "add", "names", "--since", "start", "--full")
+        self.ids = account_ids(self.client, "names")
+
+    def pay(self, payer="al", payee="cy", codes=(0,)):
+        number = next(self.numbers)
+        self.ctl("submit", "--from", payer, "--to", payee, "--amount", f"1.{number:02}", "--key", f"key-{number}", "--wait", "applied", codes=codes)
+        return f"key-{number}"
+
+    def force(self, outcome, decided, compensate=False):
+        """Forces A while the coordinator is down, before or after it has decided to commit."""
+        self.ctl("fault", "add", "crash", "after" if decided else "before", *"force COMMIT at T".split())
+        key = self.pay(codes=(1,))
+        eventually(lambda: self.ctl("tx", "resolve", key, f"--{outcome}", "--branch", "A", "--reason", "The customer called"))
+        self.ctl("node", "restart", "T")
+        if compensate:
+            eventually(lambda: self.ctl("tx", "compensate", key, "--reason", "It contradicts the decision"))
+        eventually(lambda: equal(self.json("tx", "list", "--filter", "state:in-doubt,blocked")["transactions"], []))
+
+    def lose_log(self, node, replacement=None):
+        self.ctl("node", "stop", node)
+        for suffix in "", "-wal", "-shm":
+            (self.data / f"{node}.db{suffix}").unlink(missing_ok=True)
+        for file in replacement.glob(f"{node}.db*") if replacement else ():
+            shutil.copy(file, self.data)
+        self.ctl("node", "restart", node, "--accept-loss", "--reason", "The disk failed")
+        payer = next(account for account in ACCOUNTS if ACCOUNTS[account] != node)
+        if not replacement:
+            for account in (account for account in ACCOUNTS if ACCOUNTS[account] == node):
+                eventually(lambda: self.ctl("account", "open", account, "--node", node, "--holder", account, "--balance", OPENING))
+        eventually(lambda: self.pay(payer, next(account for account in ACCOUNTS if ACCOUNTS[account] == node)))
+
+    def back_up(self):
+        name = f"backup-{next(self.numbers)}"
+        self.ctl("backup", name)
+        return name
+
+    def restored(self, backup):
+        name = f"copy-{next(self.numbers)}"
+        self.ctl("restore", backup, "--data", name)
+        return name
+
+    def restore(self, backup):
+        self.restart(self.restored(backup))
+        self.ctl("subscription", "resume", "books")
+
+    def check(self):
+        def agrees():
+            row = next(row for row in self.json("subscription", "list")["subscriptions"] if row["name"] == "books")
+            if row["state"] == "blocked":
+                self.ctl("subscription", "rewind", "books", "--to", row["last_error"].split()[-1])
+            for line in self.ctl("publish", "books", "--to", "-", "--once").splitlines():
+                VALIDATOR.validate(event := json.loads(line))
+                self.books.take(event)
+                self.naive.take(event)
+            return equal(self.books.balances(), {self.ids[account]: minor for account, minor in self.client.balances().items() if minor})
+        eventually(agrees)
+
+
+def account_ids_are_distinct_and_reveal_nothing(bank):
+    equal(len(set(bank.ids.values())), len(bank.client.balances()))
+    secret = (bank.data / "feed.key").read_text().strip()
+    equal(bank.ids["A", "al"], hashlib.sha256(f"{secret}A/al".encode()).hexdigest()[:32])
+    bank.check()
+    assert sum(event["data"].get("account") == ".." for event in bank.books.events.values()) >= len(ACCOUNTS)
+    with Daemon(bank.programs) as other:
+        other.ctl("subscription", "add", "names", "--since", "start", "--full")
+        equal(set(account_ids(other.client, "names").values()) & set(bank.ids.values()), set())
+    (bank.data / "feed.key").write_text("cut off")
+    matches("feed.key", bank.run("publish", "books", "--to", "-", "--once", codes=(1, 2)).messages)
+
+
+def forced_branches_are_booked_once_after_a_repair(bank):
+    bank.force("commit", decided=True)
+    bank.force("rollback", decided=True, compensate=True)
+    bank.force("commit", decided=False)  # The repair does not repeat this booking, because the payment has aborted.
+    bank.check()
+    equal(bank.naive.balances(), bank.books.balances())
+    bank.lose_log("A")
+    bank.check()
+    equal(bank.naive.balances()[bank.ids["A", "al"]] - bank.books.balances()[bank.ids["A", "al"]], -(100 + 101 + 102))
+
+
+def a_restore_voids_later_events(bank):
+    bank.pay()
+    bank.ctl("fault", "add", *"crash after force COMMIT at T".split())
+    bank.pay(codes=(1,))  # Both the original and the copy book it, under the same id.
+    backup = bank.back_up()
+    bank.ctl("node", "restart", "T")
+    for _ in range(3):  # The copies have random incarnations, so a later one can have a lower number.
+        eventually(bank.pay)
+        bank.ctl("account", "set", "bo", "--overdraft", "1.00", "--reason", "The customer asked")
+        bank.check()
+        bank.restore(backup)
+        bank.check()
+        assert bank.naive.balances() != bank.books.balances()
+    equal(Counter(event["type"] for event in bank.books.events.values())["indoubt.payment.committed.v1"], 2)
+    bank.ctl("subscription", "rewind", "books", "--to", "start")
+    bank.check()
+
+
+def random_history(bank):
+    dice, backup = random.Random(70), bank.back_up()
+
+    def replace_backup():
+        nonlocal backup
+        backup = bank.back_up()
+
+    steps = [lambda: bank.force("commit", decided=True), lambda: bank.force("commit", decided=False, compensate=True), replace_backup,
+             lambda: bank.restore(backup), lambda: bank.lose_log("A"), lambda: bank.lose_log("A", bank.directory / bank.restored(backup)),
+             bank.restart]
+    for step in dice.sample(2 * steps, 2 * len(steps)):
+        eventually(lambda: bank.pay(*dice.sample(list(ACCOUNTS), 2)))
+        if dice.random() < 0.7:
+            bank.check()
+        step()
+    bank.check()
+
+
+def gateways_and_backups_share_the_ids(cluster):
+    eventually(lambda: matches('already exists|"position"', cluster.ctl("subscription", "add", "names", "--since", "start", "--full").text))
+    first = cluster.primary()
+    pay(first.client, "one")
+    ids = eventually(lambda: account_ids(first.client, "names"))
+    cluster.retry("backup", "backup")
+    key = (cluster.directory / "backup/feed.key").read_text()
+    other = cluster.standby()
+    other.kill()
+    (other.data / "gateway/feed.key").write_text("0" * 64)  # A gateway that was added after a restore starts with another key.
+    other.start()
+    cluster.wait_until_healthy()
+    first.kill()
+    equal(cluster.primary(), other)
+    eventually(lambda: equal(account_ids(other.client, "names"), ids))
+    equal((other.data / "gateway/feed.key").read_text(), key)
+
+
+if __name__ == "__main__":
+    run_parts(__doc__, hosts=(running_cluster, [gateways_and_backups_share_the_ids]),
+              daemon=(Bank, [account_ids_are_distinct_and_reveal_nothing, forced_branches_are_booked_once_after_a_repair, a_restore_voids_later_events,
+                             random_history]))
