@@ -77,19 +77,21 @@ class StrictJson final : public nlohmann::json_sax<nlohmann::json> {
 
     bool start_object(std::size_t) override {
         m_keys.emplace_back();
+        m_in_map = m_last_key == "metadata";
         return m_keys.size() <= json_depth_max || fail(msg("the request is nested more than %1 levels deep", json_depth_max));
     }
     bool end_object() override {
         m_keys.pop_back();
+        m_in_map = false;
         return true;
     }
     bool start_array(std::size_t size) override { return start_object(size); }
     bool end_array() override { return end_object(); }
-    // A field has two names, such as idempotency_key and idempotencyKey.
+    // A field has two names, such as idempotency_key and idempotencyKey. The keys of a map are compared as they are.
     bool key(std::string& name) override {
-        std::string folded = absl::AsciiStrToLower(name);
-        std::erase(folded, '_');
-        return m_keys.back().insert(std::move(folded)).second || fail(msg("the field \"%1\" is given twice", base::beginning(name, 100)));
+        m_last_key = m_in_map ? name : absl::AsciiStrToLower(name);
+        if (!m_in_map) std::erase(m_last_key, '_');
+        return m_keys.back().insert(m_last_key).second || fail(msg("the field \"%1\" is given twice", base::beginning(name, 100)));
     }
     bool parse_error(std::size_t position, const std::string&, const nlohmann::json::exception&) override {
         return fail(msg("the request is not valid JSON at byte %1", position));
@@ -109,6 +111,8 @@ class StrictJson final : public nlohmann::json_sax<nlohmann::json> {
     }
 
     std::vector<std::set<std::string>> m_keys;
+    std::string m_last_key;
+    bool m_in_map = false;
     Text m_problem;
 };
 
@@ -161,13 +165,15 @@ std::unique_ptr<Message> new_message(const google::protobuf::Descriptor* type) {
 grpc::Status call(Stub& stub, grpc::ClientContext& context, const Request& request, const Message& message, Message& reply) {
     grpc::CompletionQueue queue;
     grpc::Status status;
-    const std::stop_callback cancel(request.stop, [&] { context.TryCancel(); });
     const auto reader = stub.PrepareUnaryCall(&context, request.path, message, &queue);
     reader->StartCall();
     reader->Finish(&reply, &status, &status);
     void* tag = nullptr;
     bool delivered = false;
-    queue.Next(&tag, &delivered);
+    // A call that nobody waits for would otherwise occupy one of the connections until its timeout.
+    while (queue.AsyncNext(&tag, &delivered, std::chrono::system_clock::now() + std::chrono::milliseconds(200)) ==
+           grpc::CompletionQueue::TIMEOUT)
+        if (request.abandoned()) context.TryCancel();
     return status;
 }
 

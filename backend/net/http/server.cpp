@@ -11,6 +11,7 @@
 #include <charconv>
 #include <cstring>
 #include <optional>
+#include <stop_token>
 #include <thread>
 
 #include "net/security/host_port.h"
@@ -24,6 +25,7 @@ using TlsContext = std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)>;
 constexpr std::chrono::seconds reply_time_max{10};
 constexpr std::chrono::milliseconds refusal_time_max{250};
 constexpr std::size_t refusing_threads = 16;
+constexpr std::size_t line_bytes_max = 8 << 10;  // httplib answers a longer one with an empty 400.
 
 struct Refusal {
     int status = 0;
@@ -64,6 +66,11 @@ class Connection final : public httplib::Stream {
             bytes > body_bytes_max)
             m_refusal = body_too_large();
         if (!encoding.empty() && encoding != "identity") m_refusal = {415, msg("a request cannot be compressed")};
+    }
+
+    bool abandoned() const {
+        pollfd closed{m_socket, POLLRDHUP, 0};
+        return m_stop.stop_requested() || ::poll(&closed, 1, 0) > 0;
     }
 
     std::optional<Refusal>& refusal() { return m_refusal; }
@@ -108,6 +115,11 @@ class Connection final : public httplib::Stream {
             return -1;
         }
         size = std::min({size, m_unread.size(), m_budget});
+        if (!m_in_body) m_line_bytes = m_unread.front() == '\n' ? 0 : m_line_bytes + size;  // httplib reads headers byte by byte.
+        if (m_line_bytes >= line_bytes_max) {
+            m_refusal = {431, msg("one header of a request can have at most %1 bytes", line_bytes_max)};
+            return -1;
+        }
         std::memcpy(into, m_unread.data(), size);
         m_unread.remove_prefix(size);
         m_budget -= size;
@@ -167,7 +179,7 @@ class Connection final : public httplib::Stream {
     std::string_view m_unread;
     std::string m_unsent;
     Clock::time_point m_deadline;
-    std::size_t m_budget = 0;
+    std::size_t m_budget = 0, m_line_bytes = 0;
     bool m_in_body = false;
     std::optional<Refusal> m_refusal;
 };
@@ -219,9 +231,10 @@ class BoundedServer final : public http::Server, private httplib::Server {
     void respond(const httplib::Request& request, httplib::Response& response) const {
         const auto header = [&](const char* name) { return request.get_header_value(name); };
         const Refusal too_large = body_too_large();
-        const Response answer = request.body.size() > body_bytes_max
-                                    ? m_handlers.refuse(too_large.status, too_large.why)
-                                    : m_handlers.serve({request.method, request.path, request.body, header, m_stop.get_token()});
+        const Response answer =
+            request.body.size() > body_bytes_max
+                ? m_handlers.refuse(too_large.status, too_large.why)
+                : m_handlers.serve({request.method, request.path, request.body, header, [] { return m_serving->abandoned(); }});
         response.status = answer.status;
         response.set_content(answer.body, answer.content_type.c_str());
         if (answer.status == 405) response.set_header("Allow", "POST");
@@ -237,6 +250,7 @@ class BoundedServer final : public http::Server, private httplib::Server {
     }
 
     void serve_requests(Connection& connection) {
+        m_serving = &connection;
         for (Clock::duration patience = request_time_max; connection.await_request(patience); patience = idle_time_max) {
             bool closed = false, body_is_read = false;
             const bool answered = process(*this, connection, closed, [&](httplib::Request& request) {
@@ -264,6 +278,7 @@ class BoundedServer final : public http::Server, private httplib::Server {
         return true;
     }
 
+    static inline thread_local const Connection* m_serving = nullptr;  // httplib does not pass the connection to a handler.
     TlsContext m_tls;
     http::Handlers m_handlers;
     std::string m_url;

@@ -4,7 +4,6 @@
 #include <chrono>
 #include <functional>
 #include <memory>
-#include <stop_token>
 #include <string>
 
 #include "base/result.h"
@@ -19,7 +18,7 @@ inline constexpr std::chrono::seconds idle_time_max{15};    // between two reque
 struct Request {
     std::string method, path, body;
     std::function<std::string(const char* name)> header;  // empty if it is absent
-    std::stop_token stop;                                 // the server is stopping
+    std::function<bool()> abandoned;                      // the client has disconnected, or the server is stopping
 };
 
 struct Response {

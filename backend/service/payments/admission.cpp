@@ -95,8 +95,8 @@ Result<> validate_and_sign(PaymentRequest& request) {
     if (payment.idempotency_key.empty())
         return base::invalid_argument(
             msg("payment.idempotency_key: required; use a unique key for each payment, so that a retry cannot pay twice"));
-    const bool names_two_accounts = !payment.debtor.account.empty() && !payment.creditor.account.empty();
-    if (payment.legs.empty() && payment.type.empty() && payment.follows.empty() && names_two_accounts) payment.type = "transfer";
+    const bool names_an_account = !payment.debtor.account.empty() || !payment.creditor.account.empty();
+    if (payment.legs.empty() && payment.type.empty() && payment.follows.empty() && names_an_account) payment.type = "transfer";
     const bool typed = needs_expansion(payment);
     if (!payment.follows.empty() && !typed)
         return base::invalid_argument(

@@ -81,7 +81,8 @@ def a_mistake_is_named_and_pays_nothing(daemon):
     for pattern, body in [("executonDate", transfer("k", executonDate="2100-01-01")), ("WAIT_SOON", good.replace("WAIT_APPLIED", "WAIT_SOON")),
                           ("12.5", good.replace("1250", "12.5")), ("minor.*twice", good.replace('"minor"', '"minor": 1, "minor"')),
                           ("twice", transfer("k", idempotency_key="other")), ("not valid JSON", good[:-1] + ",}"), ("not valid JSON", good + good),
-                          ("nested", '{"payment":' * 100_000), ("nested", "[" * 100_000), ("idempotency_key", "")]:
+                          ("nested", '{"payment":' * 100_000), ("nested", "[" * 100_000), ("idempotency_key", ""),
+                          ("creditor.account", transfer("k", creditor={})), ("debtor.account", transfer("k", debtor={}))]:
         status, error = daemon.curl("Submit", body)
         equal((status, error["code"]), (400, "invalid_argument"))
         matches(pattern, error["message"])
@@ -103,6 +104,7 @@ def oversized_and_stalled_requests_are_refused(daemon):
     equal(response_on(daemon.open_socket(head + b"Content-Length: 99999999999999999999999\r\n\r\n")), (413, "resource_exhausted"))
     equal(response_on(daemon.open_socket(head + b"X: y\r\n" * 5000)), (431, "resource_exhausted"))
     equal(response_on(daemon.open_socket(b"POST /" + b"x" * 20_000)), (431, "resource_exhausted"))
+    equal([daemon.curl("GetInfo", "{}", "-H", "X: " + "y" * size)[0] for size in (8187, 8188)], [200, 431])
     for megabytes in 5, 9:
         equal(daemon.curl("GetInfo", " " * (megabytes << 20), "-H", "Transfer-Encoding: chunked")[0], 413)
     equal(daemon.curl("GetInfo", "{}" + " " * ((4 << 20) - 2))[0], 200)
@@ -132,6 +134,19 @@ def connections_are_limited_and_do_not_delay_a_stop(daemon):
         connections[0].close()
         eventually(lambda: equal(get_info()[0], 200))
         equal(daemon.stop(), 0)
+
+
+def abandoned_calls_release_their_connections(daemon):
+    daemon.ctl("fault", "add", *"drop ACK from A to T always".split())
+    body = transfer("stuck")
+    request = (f"POST {PATH}Submit HTTP/1.1\r\nAuthorization: Bearer {daemon.owner_token}\r\nContent-Type: application/json\r\n"
+               f"Connect-Timeout-Ms: 3600000\r\nContent-Length: {len(body)}\r\n\r\n")
+    with ExitStack() as held:
+        for number in range(CONNECTIONS_MAX):
+            held.enter_context(daemon.open_socket((request + body.replace("stuck", f"{number:05}")).encode()))
+        eventually(lambda: equal(daemon.paid(), CONNECTIONS_MAX * 1250))
+        equal(daemon.curl("GetClock", "{}")[0], 503)
+    eventually(lambda: equal(daemon.curl("GetClock", "{}")[0], 200))
 
 
 def other_addresses_need_tls(daemon):
@@ -185,4 +200,4 @@ def a_standby_serves_http_through_a_failover(cluster):
 if __name__ == "__main__":
     run_parts(__doc__, connect_client=(HttpDaemon, [the_official_client_pays]), hosts=(running_cluster, [a_standby_serves_http_through_a_failover]),
               daemon=(HttpDaemon, [a_transfer_is_paid_once, a_mistake_is_named_and_pays_nothing, oversized_and_stalled_requests_are_refused,
-                                   connections_are_limited_and_do_not_delay_a_stop, other_addresses_need_tls]))
+                                   connections_are_limited_and_do_not_delay_a_stop, abandoned_calls_release_their_connections, other_addresses_need_tls]))
