@@ -8348,6 +8348,10 @@
         <translation>请求头最多为 %1 字节</translation>
     </message>
     <message>
+        <source>one header of a request can have at most %1 bytes</source>
+        <translation>请求的单个标头最多 %1 字节</translation>
+    </message>
+    <message>
         <source>http: cannot listen on %1; the address may be in use</source>
         <translation>http：无法监听 %1；该地址可能已被占用</translation>
     </message>
@@ -11246,6 +11250,10 @@
     <message>
         <source>state: this list does not know how a payment ended; use state:started, or `indoubtctl payment list`</source>
         <translation>state：此列表不知道支付的结果；请使用 state:started 或 `indoubtctl payment list`</translation>
+    </message>
+    <message>
+        <source>%1 has lost records: scheduled payments may be missing; resubmit those that were not executed</source>
+        <translation>%1 丢失了记录：部分预约支付可能缺失；请重新提交尚未执行的支付</translation>
     </message>
     <message>
         <source>%1 has lost records: scheduled payments that it accepted since %2 may be missing; resubmit those that were not executed</source>

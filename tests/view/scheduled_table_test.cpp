@@ -84,6 +84,13 @@ class ScheduledTableTest : public QObject {
         for (int i = 0; i < 3; ++i) others_until(may + 150 * a_day_ns);
         QVERIFY(!table.find("rent"));
     }
+    void losing_the_whole_log_after_a_part_keeps_the_warning() {
+        view::ScheduledTable table;
+        table.mark_incomplete(5);
+        table.mark_incomplete(0);
+        QCOMPARE(table.lost_ns(), 1);
+    }
+
     void a_payment_on_a_lost_disk_is_not_shown_as_waiting() {
         view::ScheduledTable table;
         QVERIFY(table.take(keeper, waits("own", 1, "2027-01-03", 1), 1));

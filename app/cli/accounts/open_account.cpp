@@ -97,7 +97,7 @@ void tell_unopened(Context& context, const std::vector<view::AccountRow>& accoun
         if (row.unopened) names += (names.empty() ? "" : ", ") + row.account + " at " + row.node.name();
     if (names.empty()) return;
     context.message("These accounts have lost their opening balance, which is missing from the balances shown: " + names +
-                    ". To restore it: indoubtctl account open ACCOUNT --balance AMOUNT");
+                    ". To restore it: indoubtctl account open ACCOUNT --balance AMOUNT. Their limits and any freeze are lost too");
 }
 
 void add_open_account(CLI::App& account, Context& context) {

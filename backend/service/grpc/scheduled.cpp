@@ -72,11 +72,15 @@ Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::List
     }
     reply.set_matched(matched);
     reply.set_today(events::date_text(host.today()));
-    if (const std::int64_t lost_ns = view.scheduled_lost_ns(); lost_ns != 0)
-        to_fields(
-            msg("%1 has lost records: scheduled payments that it accepted since %2 may be missing; resubmit those that were not executed",
-                host.facts().shape.coordinator.name(), events::date_text(events::day_of_ns(lost_ns))),
-            reply.mutable_missing(), reply.mutable_missing_ids());
+    if (const std::int64_t lost_ns = view.scheduled_lost_ns(); lost_ns != 0) {
+        const std::string node = host.facts().shape.coordinator.name();
+        const auto day = events::day_of_ns(lost_ns);  // 0: the whole log was lost
+        to_fields(day == 0 ? msg("%1 has lost records: scheduled payments may be missing; resubmit those that were not executed", node)
+                           : msg("%1 has lost records: scheduled payments that it accepted since %2 may be missing; resubmit those that "
+                                 "were not executed",
+                                 node, events::date_text(day)),
+                  reply.mutable_missing(), reply.mutable_missing_ids());
+    }
     return Status::OK;
 }
 

@@ -18,7 +18,7 @@ class ScheduledTable {
     bool lose(NodeId node, const events::Record& lost, std::int64_t hlc);
     // Payments that were scheduled from this time on may be missing.
     void mark_incomplete(std::int64_t since_ns) {
-        m_lost_ns = m_lost_ns == 0 ? std::max<std::int64_t>(since_ns, 1) : std::min(m_lost_ns, since_ns);
+        m_lost_ns = std::max<std::int64_t>(m_lost_ns == 0 ? since_ns : std::min(m_lost_ns, since_ns), 1);
     }
 
     std::vector<ScheduledRow> rows() const;
