@@ -442,6 +442,7 @@ constexpr void visit_fields(V& v, In<V, Parking>& x) {
     v.fixed(6, "held_ns", x.held_ns);
     v.list(7, "metadata", x.metadata, base::limits::metadata_entries_max);
     v.name(8, "traceparent", x.traceparent);
+    v.name(9, "chain_key", x.chain_key);
 }
 
 template <class V>

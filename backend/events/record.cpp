@@ -67,7 +67,7 @@ std::size_t rough_bytes(const Record& record) {
     if (record.order) bytes += 200 + 2 * (record.order->reason.size() + record.order->reason.ids().size());
     if (record.agreement)
         for (const LogEntry& entry : record.agreement->entries) bytes += entry.record ? rough_bytes(*entry.record) : 0;
-    if (record.parking) bytes += context_bytes(record.parking->metadata, record.parking->traceparent);
+    if (record.parking) bytes += context_bytes(record.parking->metadata, record.parking->traceparent) + record.parking->chain_key.size();
     if (!record.payment) return bytes;
     const Payment& payment = *record.payment;
     for (const ReferenceKind& kind : reference_kinds) bytes += (payment.refs.*kind.text).size();
@@ -102,6 +102,7 @@ std::uint64_t hash_value(const Record& record) {
         hasher.add(parking->why).add(parking->due).add(static_cast<std::uint64_t>(parking->end)).add(base::hash_value(parking->xid));
     if (record.parking && record.parking->reason != ParkingReason::dated) hasher.add(static_cast<std::uint64_t>(record.parking->reason));
     if (record.parking) hash_context(hasher, record.parking->metadata, record.parking->traceparent);
+    if (record.parking && !record.parking->chain_key.empty()) hasher.add(record.parking->chain_key);
     return hasher.value();
 }
 

@@ -32,9 +32,10 @@ struct Parking {
     base::Xid xid;  // started, refused: its transaction
     ParkingReason reason = ParkingReason::dated;
     std::int64_t held_ns = 0;  // since when it is or was held for review; 0: never
-    // If it ended without starting, these repeat the context of its payment, which the record of the end does not contain.
+    // If it ended without starting, these repeat fields of its payment, which the record of the end does not contain.
     Metadata metadata = {};
     std::string traceparent = {};
+    std::string chain_key = {};  // of a follow-up: first_key_of_chain()
     friend bool operator==(const Parking&, const Parking&) = default;
 };
 

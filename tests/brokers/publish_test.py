@@ -13,6 +13,7 @@ from kafka_mock import Kafka, KafkaProxy
 from proxy import Proxy
 from publishing import BATCH, Source, check_delivery, committed_keys, pay, read_feed, subscription, wait_until_published
 from servers import PASSWORD, USER, WRITER, RabbitMq, Redis, make_certificate, redis
+from support.api import SERVICE, queue_messages
 from support.cases import argument_parser, report
 from support.checks import equal, eventually, matches
 
@@ -390,10 +391,14 @@ def kafka_follow_ups(source, server, name):
         source.run("submit", "--type", "card-authorise", "--from", "A-000001", "--to", "B-000001", "--amount", "1.00", "--key", f"{chain}:card")
         for kind, original in ("card-capture", "card"), ("refund", "card-capture"):
             source.run("submit", "--type", kind, "--of", f"{chain}:{original}", "--key", f"{chain}:{kind}", "--wait", "applied")
+    refused = {"payment": {"idempotencyKey": "0:queued", "type": "card-capture", "follows": "0:card"}}  # A follow-up cannot be queued.
+    request = queue_messages.EnqueueRequest(messages=[{"body": json.dumps(refused).encode()}]).SerializeToString()
+    source.client.channel.unary_unary(f"/{SERVICE.full_name}/Enqueue")(request, 30, source.client.metadata)
+    eventually(lambda: matches("request.refused", str(read_feed(source.client)[-5:])))
     topic = Topic(server, name)
     source.once(name, topic.address)
     events = [event for event in map(json.loads, topic.read()) if "subject" in event]
-    equal(len({event["subject"] for event in events}), 3 * 8)
+    equal(len({event["subject"] for event in events}), 3 * 8 + 1)
     equal(len({(event["subject"][0], event["partitionkey"]) for event in events}), 8)
     equal(len({event["partitionkey"] for event in events}), 8)
 

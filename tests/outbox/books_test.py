@@ -21,19 +21,23 @@ ACCOUNTS = {"al": "A", "bo": "A", "cy": "B", "di": "B", "ed": "C"}  # The feed m
 OPENING = "500.00"
 
 
-class Bookkeeper:
-    def __init__(self, heeds_announcements=True):
-        self.events, self.heeds_announcements = {}, heeds_announcements
+def place(event):
+    node, incarnation, lsn, _ = event["position"].split(":")
+    return node, int(incarnation), int(lsn)
 
-    def take(self, event):
-        if event["id"] in self.events:
-            return
-        if self.heeds_announcements and (last := event["data"].get("void_after")):
-            def is_void(earlier):
-                node, incarnation, lsn, _ = earlier["position"].split(":")
-                return node == event["data"]["node"] and (int(incarnation), int(lsn)) > (last["incarnation"], last["lsn"])
-            self.events = {key: earlier for key, earlier in self.events.items() if not is_void(earlier)}
-        self.events[event["id"]] = event
+
+class Bookkeeper:
+    def __init__(self, received, heeds_announcements=True):
+        announcements = sorted((event for event in received if "kept" in event["data"] and heeds_announcements), key=lambda event: event["time"])
+        self.latest = {event["data"]["node"]: event for event in announcements}
+        self.events = {event["id"]: event for event in sorted(received, key=place) if self.is_valid(event)}
+
+    def is_valid(self, event):
+        node, incarnation, lsn = place(event)
+        if not (latest := self.latest.get(node)):
+            return True
+        kept = any(part["first_incarnation"] <= incarnation <= part["last_incarnation"] and lsn <= part["last_lsn"] for part in latest["data"]["kept"])
+        return kept or (incarnation >= place(latest)[1] and event["time"] >= latest["time"])
 
     def balances(self):
         openings, booked = Counter(), Counter()
@@ -55,7 +59,7 @@ class Bank(Daemon):
     def set_up(self):
         super().set_up()
         self.numbers = count()
-        self.books, self.naive = Bookkeeper(), Bookkeeper(heeds_announcements=False)
+        self.received = []
         for account, node in ACCOUNTS.items():
             self.ctl("account", "open", account, "--node", node, "--holder", account, "--balance", OPENING)
         self.ctl("subscription", "add", "books", "--since", "start")
@@ -111,8 +115,9 @@ class Bank(Daemon):
                 self.ctl("subscription", "rewind", "books", "--to", row["last_error"].split()[-1])
             for line in self.ctl("publish", "books", "--to", "-", "--once").splitlines():
                 VALIDATOR.validate(event := json.loads(line))
-                self.books.take(event)
-                self.naive.take(event)
+                self.received.append(event)
+            random.Random(len(self.received)).shuffle(self.received)  # The rules must not depend on the order of arrival.
+            self.books, self.naive = Bookkeeper(self.received), Bookkeeper(self.received, heeds_announcements=False)
             return equal(self.books.balances(), {self.ids[account]: minor for account, minor in self.client.balances().items() if minor})
         eventually(agrees)
 
@@ -159,16 +164,24 @@ def a_restore_voids_later_events(bank):
     bank.check()
 
 
+def backups_can_be_restored_in_any_order(bank):
+    """Each copy is backed up too, so the later backups belong to different histories."""
+    backups = []
+    for earlier in None, None, 0, 1, 2, 0, 3, 4:
+        if earlier is not None:
+            bank.restore(backups[earlier])
+        eventually(bank.pay)
+        bank.check()
+        backups.append(bank.back_up())
+        bank.pay()
+        bank.check()
+
+
 def random_history(bank):
-    dice, backup = random.Random(70), bank.back_up()
-
-    def replace_backup():
-        nonlocal backup
-        backup = bank.back_up()
-
-    steps = [lambda: bank.force("commit", decided=True), lambda: bank.force("commit", decided=False, compensate=True), replace_backup,
-             lambda: bank.restore(backup), lambda: bank.lose_log("A"), lambda: bank.lose_log("A", bank.directory / bank.restored(backup)),
-             bank.restart]
+    dice, backups = random.Random(70), [bank.back_up()]
+    steps = [lambda: bank.force("commit", decided=True), lambda: bank.force("commit", decided=False, compensate=True),
+             lambda: backups.append(bank.back_up()), lambda: bank.restore(backups[-1]), lambda: bank.lose_log("A"),
+             lambda: bank.lose_log("A", bank.directory / bank.restored(backups[-1])), bank.restart]
     for step in dice.sample(2 * steps, 2 * len(steps)):
         eventually(lambda: bank.pay(*dice.sample(list(ACCOUNTS), 2)))
         if dice.random() < 0.7:
@@ -186,7 +199,7 @@ def gateways_and_backups_share_the_ids(cluster):
     key = (cluster.directory / "backup/feed.key").read_text()
     other = cluster.standby()
     other.kill()
-    (other.data / "gateway/feed.key").write_text("0" * 64)  # A gateway that was added after a restore starts with another key.
+    (other.data / "gateway/feed.key").unlink()  # It starts with a new key, and must replace that.
     other.start()
     cluster.wait_until_healthy()
     first.kill()
@@ -198,4 +211,4 @@ def gateways_and_backups_share_the_ids(cluster):
 if __name__ == "__main__":
     run_parts(__doc__, hosts=(running_cluster, [gateways_and_backups_share_the_ids]),
               daemon=(Bank, [account_ids_are_distinct_and_reveal_nothing, forced_branches_are_booked_once_after_a_repair, a_restore_voids_later_events,
-                             random_history]))
+                             backups_can_be_restored_in_any_order, random_history]))

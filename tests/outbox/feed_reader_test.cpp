@@ -122,18 +122,16 @@ class FeedReaderTest : public QObject {
         }
     }
 
-    void only_a_copied_log_announces_a_restore() {
+    void a_copied_log_announces_what_it_has_kept() {
         WrittenLog log;
-        for (const base::Incarnation incarnation : {1U, 2U, 65'537U, 131'073U}) {
+        for (const base::Incarnation incarnation : {1U, 2U, 3U, 65'538U, 131'074U, 131'075U, 300'000U}) {
             log.incarnation = incarnation;
-            log.pay(incarnation, incarnation);
+            log.add(events::RecordKind::shape, 0);
+            log.add(incarnation == 3 ? events::RecordKind::lost : events::RecordKind::incarnation, 0);
         }
-        for (const outbox::Position& position : {outbox::Position(), log.at(6)}) {
-            outbox::Reader reader(log, position, {outbox::Type::log_restored});
-            const auto facts = drain(reader);
-            QCOMPARE(facts.size(), 1U);
-            QCOMPARE(facts[0].last_kept, log.at(6).at(bank));
-        }
+        outbox::Reader all(log, {}, {outbox::Type::log_restored}), last(log, log.at(12), {outbox::Type::log_restored});
+        QCOMPARE(drain(all).size(), 2U);
+        QVERIFY(drain(last).at(0).kept == std::vector<outbox::KeptRange>({{1, 2, 4}, {3, 65'538, 8}, {131'074, 131'075, 12}}));
     }
 
     void the_checksum_detects_a_reused_incarnation() {

@@ -16,7 +16,8 @@ import grpc
 with tempfile.TemporaryDirectory() as generated:
     subprocess.run(["protoc", "-I", ROOT / "proto", f"--python_out={generated}", *ROOT.glob("proto/indoubt/v1/*.proto")], check=True)
     sys.path.insert(0, generated)
-    from indoubt.v1 import event_pb2 as events, feed_pb2 as feed, operator_pb2 as operator, operator_service_pb2, statement_pb2 as statements
+    from indoubt.v1 import event_pb2 as events, feed_pb2 as feed, operator_pb2 as operator, operator_service_pb2, queue_pb2 as queue_messages
+    from indoubt.v1 import statement_pb2 as statements
     sys.path.remove(generated)
 
 SERVICE = operator_service_pb2.DESCRIPTOR.services_by_name["OperatorService"]

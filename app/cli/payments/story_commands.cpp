@@ -4,6 +4,7 @@
 #include <memory>
 #include <string>
 
+#include "base/shown_text.h"
 #include "cli/common/completeness.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
@@ -140,7 +141,7 @@ void show_story(Context& context, client::OperatorClient& client, const StoryOpt
     say("{}  {}  {} -> {}  {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency),
         party_name(payment.debtor), party_name(payment.creditor), view::label(view::status_of(row, story->now_hlc)));
     say("key {}\n", payment.idempotency_key);
-    for (const auto& entry : payment.metadata) say("metadata {}\n", entry.text());
+    for (const auto& entry : payment.metadata) say("metadata {}\n", base::shown(entry.text()));
     if (!payment.traceparent.empty()) say("trace context {}\n", payment.traceparent);
     Table table({{"TIME"}, {"STEP", Align::left, 44}, {"TRANSACTION"}, {"DETAILS", Align::left, 100}});
     for (const advice::StoryStep& step : steps)

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "base/duration_text.h"
+#include "base/shown_text.h"
 #include "cli/common/completeness.h"
 #include "cli/common/server_names.h"
 #include "cli/payments/risk_commands.h"
@@ -151,7 +152,7 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
     if (tx.label != events::FraudLabel::none) line("label", std::string(word(tx.label)));
     line("key", payment.idempotency_key);
     line("submitted by", payment.by);
-    for (const auto& entry : payment.metadata) line("metadata", entry.text());
+    for (const auto& entry : payment.metadata) line("metadata", base::shown(entry.text()));
     line("trace context", payment.traceparent);
     if (payment.expires_at_ns != 0) line("expires", local_time(payment.expires_at_ns));
 }

@@ -40,10 +40,10 @@ base::Result<> ServiceHost::prepare_service(const MemoryShares& shares) {
     return base::Ok{};
 }
 
-base::Result<> ServiceHost::prepare_feed_key(const std::string& shared_secret) {
+base::Result<> ServiceHost::prepare_feed_key(const std::string& seed) {
     const auto path = m_directory.path() / storage::feed_key_file;
     if (std::error_code code; std::filesystem::exists(path, code) || code) return base::Ok{};
-    const auto key = shared_secret.empty() ? security::make_token() : security::hash_of_token("feed key " + shared_secret);
+    const auto key = seed.empty() ? security::make_token() : security::hash_of_token("feed key " + seed);
     return key ? security::write_token_file(path, *key) : key.error();
 }
 

@@ -50,8 +50,8 @@ class ServiceHost : public operators::Host {
   protected:
     // Makes the token, chooses the address and limits the hub's memory.
     base::Result<> prepare_service(const MemoryShares& shares);
-    // Creates the feed key unless it exists. Gateways pass a secret that they share, so that they agree even without etcd.
-    base::Result<> prepare_feed_key(const std::string& shared_secret = {});
+    // Creates the feed key unless it exists. It is random, unless gateways without etcd pass a `seed` that they all have.
+    base::Result<> prepare_feed_key(const std::string& seed = {});
     base::Result<> serve();
     // Serves as a gateway instead. Call it again when the role may have changed, or after an error, but not during or after stop_serving().
     // A promotion or demotion restarts the service, which waits for the calls in progress.

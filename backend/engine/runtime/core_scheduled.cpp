@@ -323,6 +323,7 @@ void Core::end_scheduled(const RecordPtr& scheduled, ParkedEnd end, events::Reco
     if (end != ParkedEnd::started) {
         parking->metadata = scheduled->payment->metadata;
         parking->traceparent = scheduled->payment->traceparent;
+        if (!scheduled->payment->follows.empty()) parking->chain_key = events::first_key_of_chain(*scheduled->payment);
     }
     auto record = std::make_shared<events::Record>(std::move(over));
     record->kind = RecordKind::scheduled_over;

@@ -38,7 +38,8 @@ std::string masked_number(NodeId node, const std::string& number) {
 std::string partition_key(const Fact& fact, bool by_payment) {
     base::Hasher hasher;
     if (fact.type == Type::request_refused) {
-        hasher.add(fact.record->idempotency_key);
+        const std::string& chain = fact.record->parking->chain_key;
+        hasher.add(by_payment && !chain.empty() ? chain : fact.record->idempotency_key);
     } else if (by_payment && fact.origin) {
         hasher.add(events::first_key_of_chain(*fact.origin->payment));
     } else if (fact.type == Type::payment_committed || fact.type == Type::payment_aborted) {
@@ -84,10 +85,7 @@ class DataWriter {
             case Type::log_lost:
             case Type::log_restored:
                 m_json.text("node", m_fact.node.name());
-                m_json.open("void_after", '{');
-                m_json.number("incarnation", m_fact.last_kept.incarnation);
-                m_json.number("lsn", m_fact.last_kept.lsn);
-                return m_json.close('}');
+                return kept();
         }
     }
 
@@ -137,6 +135,17 @@ class DataWriter {
         m_json.text("node", m_fact.node.name());
         m_json.text(name, value);
         legs();
+    }
+    void kept() {
+        m_json.open("kept", '[');
+        for (const KeptRange& range : m_fact.kept) {
+            m_json.open({}, '{');
+            m_json.number("first_incarnation", range.first_incarnation);
+            m_json.number("last_incarnation", range.last_incarnation);
+            m_json.number("last_lsn", range.last_lsn);
+            m_json.close('}');
+        }
+        m_json.close(']');
     }
     void account_change(const events::AccountLine& line) {
         const bool opened = m_record.kind == events::RecordKind::account;

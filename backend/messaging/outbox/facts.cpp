@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "base/limits.h"
 #include "events/compensation.h"
 
 namespace indoubt::outbox {
@@ -61,9 +60,7 @@ std::vector<Type> candidate_types(const events::Record& record) {
 Result<std::vector<Fact>> facts_of(const events::Event& next, const RecordId& previous, const Types& selected, Logs& logs,
                                    Origins& origins) {
     std::vector<Type> types = candidate_types(*next.record());
-    // Only a copy of a log skips this many incarnations, so restores by every version are recognised.
-    if (previous.lsn != 0 && next.incarnation >= previous.incarnation + base::limits::copy_skips_incarnations)
-        types.insert(types.begin(), Type::log_restored);
+    if (previous.lsn != 0 && begins_copy(previous.incarnation, next.incarnation)) types.insert(types.begin(), Type::log_restored);
     std::vector<Fact> facts;
     for (const Type type : types) {
         if (!selected.empty() && !selected.contains(type)) continue;
@@ -73,9 +70,9 @@ Result<std::vector<Fact>> facts_of(const events::Event& next, const RecordId& pr
             continue;
         }
         if (type == Type::log_lost || type == Type::log_restored) {
-            const auto kept = last_record_before(logs, next.node, next.incarnation);
+            auto kept = kept_before(logs, next.node, next.incarnation);
             if (!kept) return kept.error();
-            fact.last_kept = *kept;
+            fact.kept = std::move(*kept);
         } else if (type != Type::request_refused) {
             auto origin = origins.find(next);
             if (!origin) return origin.error();

@@ -17,7 +17,7 @@ struct Fact {
     events::RecordPtr record;
     events::RecordPtr origin = nullptr;  // contains the payment, for the types payment.* and branch.*
     std::size_t line = 0;                // account.changed: an index into record->accounts
-    RecordId last_kept = {};             // log.*: the last record from before the loss or the restore
+    std::vector<KeptRange> kept = {};    // log.*
 };
 
 // The selected facts of a log's next record. DATA_LOSS: the origin of a branch is missing.

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/limits.h"
+
 namespace indoubt::outbox {
 namespace {
 
@@ -24,6 +26,16 @@ Result<RecordId> last_record_where(Logs& logs, NodeId node, const Predicate& bef
             last = middle - 1;
     }
     return found;
+}
+
+Result<RecordId> last_record_before(Logs& logs, NodeId node, base::Incarnation incarnation) {
+    return last_record_where(logs, node, [incarnation](const events::Event& record) { return record.incarnation < incarnation; });
+}
+
+// An incarnation writes its LOST record right after the shape, which is at `first_lsn`.
+bool may_begin_with_loss(Logs& logs, NodeId node, std::uint64_t first_lsn) {
+    const auto second = read_exactly(logs, node, first_lsn + 1, 1);
+    return !second || second->front().record()->kind == events::RecordKind::lost;
 }
 
 bool has_later_incarnation(Logs& logs, NodeId node, const RecordId& id) {
@@ -87,8 +99,18 @@ Result<> check_position(Logs& logs, const Position& position) {
                            position_text(missing), position_text(common))};
 }
 
-Result<RecordId> last_record_before(Logs& logs, NodeId node, base::Incarnation incarnation) {
-    return last_record_where(logs, node, [incarnation](const events::Event& record) { return record.incarnation < incarnation; });
+bool begins_copy(base::Incarnation previous, base::Incarnation next) { return next >= previous + base::limits::copy_skips_incarnations; }
+
+Result<std::vector<KeptRange>> kept_before(Logs& logs, NodeId node, base::Incarnation incarnation) {
+    std::vector<KeptRange> ranges;
+    for (;;) {
+        const auto last = last_record_before(logs, node, incarnation);
+        if (!last) return last.error();
+        if (last->lsn == 0) return std::vector(ranges.rbegin(), ranges.rend());
+        if (ranges.empty() || begins_copy(last->incarnation, incarnation) || may_begin_with_loss(logs, node, last->lsn + 1))
+            ranges.push_back({0, last->incarnation, last->lsn});
+        ranges.back().first_incarnation = incarnation = last->incarnation;
+    }
 }
 
 Result<Position> position_at(Logs& logs, std::int64_t time_ns) {

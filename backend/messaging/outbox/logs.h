@@ -34,8 +34,18 @@ Result<Records> read_exactly(Logs& logs, NodeId node, std::uint64_t from_lsn, st
 
 // Fails with OUT_OF_RANGE, and names the last common position, if a log does not contain the position. Unreadable logs are not checked.
 Result<> check_position(Logs& logs, const Position& position);
-// The last record of the incarnations before this one. LSN 0: there is none.
-Result<RecordId> last_record_before(Logs& logs, NodeId node, base::Incarnation incarnation);
+
+// Whether a log that continues with this incarnation is a copy. Copies by every version skip many numbers, and nothing else does.
+bool begins_copy(base::Incarnation previous, base::Incarnation next);
+// A part of a log without a restore or a loss. Records that these incarnations wrote after `last_lsn` are gone.
+struct KeptRange {
+    base::Incarnation first_incarnation = 0, last_incarnation = 0;
+    std::uint64_t last_lsn = 0;
+    friend bool operator==(const KeptRange&, const KeptRange&) = default;
+};
+// What the log has from before this incarnation, oldest first.
+Result<std::vector<KeptRange>> kept_before(Logs& logs, NodeId node, base::Incarnation incarnation);
+
 // The position before the first records that were written at or after this time.
 Result<Position> position_at(Logs& logs, std::int64_t time_ns);
 

@@ -188,6 +188,14 @@ bool filter_text_matches(const FilterValue& value, std::string_view text) {
     return value.needle.within(text);
 }
 
+// Metadata holds identifiers, so a value without `*` must be the whole entry or the whole key.
+static bool metadata_matches(const FilterNode& term, const events::MetadataEntry& entry) {
+    return std::ranges::any_of(term.values, [&entry, text = entry.text()](const FilterValue& value) {
+        const bool pattern = value.text.starts_with('*') || value.text.ends_with('*');
+        return pattern ? filter_text_matches(value, text) : value.needle.equals(text) || value.needle.equals(entry.key);
+    });
+}
+
 bool term_matches(const FilterNode& term, const Transaction& tx, const FilterContext& context) {
     const events::Payment* payment = tx.payment.get();
     switch (term.field) {
@@ -264,7 +272,7 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
         case FilterField::type: return payment && any_text(term, payment->type.empty() ? std::string_view("transfer") : std::string_view(payment->type));
         case FilterField::follows: return payment && !payment->follows.empty() && any_text(term, payment->follows);
         case FilterField::meta:
-            return payment && std::ranges::any_of(payment->metadata, [&](const events::MetadataEntry& entry) { return any_text(term, entry.text()); });
+            return payment && std::ranges::any_of(payment->metadata, [&](const events::MetadataEntry& entry) { return metadata_matches(term, entry); });
         case FilterField::words: return words_match(term.values.front(), tx);
         case FilterField::kind:
         case FilterField::message:

@@ -16,7 +16,7 @@ from support.checks import equal, eventually, matches
 TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736"
 TRACE = f"00-{TRACE_ID}-00f067aa0ba902b7-01"
 OTHER_TRACE = TRACE.replace("4bf9", "1111")
-METADATA = {"order": "1042", "Shop.name": 'Café "李" \\', "coupon": "", "z-9": "a=b"}
+METADATA = {"order": "1042", "Shop.name": 'Café "李" \\', "coupon": "", "z-9": "a=b", "shop_id": "1", "shopId": "2\nkey forged"}
 
 
 def contexts(client, subject):
@@ -40,7 +40,7 @@ def it_reaches_searches_reports_and_the_feed(daemon):
             for file in daemon.data.glob("payments.sqlite*"):
                 file.unlink()
             daemon.start()
-        for text, keys in {"meta:order=1042": ["first", "second"], "meta:*order=1042": ["first"], "meta:order=7": [], "not meta:order": ["plain"],
+        for text, keys in {"meta:order=1042": ["first"], "meta:order=1042*": ["first", "second"], "meta:der=1042": [], "meta:*=1042*": ["first", "second"], "not meta:order": ["plain"],
                            "cafe": ["first"], "李": ["first"], "10429": ["second"], TRACE_ID: ["first"], OTHER_TRACE: ["second"], "929d": []}.items():
             eventually(lambda: equal((text, found(daemon, text)), (text, keys)))
     equal(contexts(daemon.client, "first"), dict.fromkeys(["branch.booked", "payment.committed"], (METADATA, TRACE)))
@@ -50,6 +50,7 @@ def it_reaches_searches_reports_and_the_feed(daemon):
     equal(daemon.curl("GetPayment", '{"text": "first"}')[1]["payment"]["payment"]["metadata"], METADATA)
     for command in ("payment", "show"), ("tx", "show"), ("report", "payment"):
         matches(f"(?s)order=1042.*{TRACE}", daemon.ctl(*command, "first"))
+    assert "\nkey forged" not in daemon.ctl("payment", "show", "first") + daemon.ctl("tx", "show", "first")
 
 
 def it_stays_with_payments_that_wait_fail_or_follow(daemon):
