@@ -103,7 +103,8 @@ class StandardNamesTest : public QObject {
                                                               {"administer", false},
                                                               {"resolve", false},
                                                               {"submit", false},
-                                                              {"accounts", false}}));
+                                                              {"accounts", false},
+                                                              {"publish", false}}));
         QCOMPARE(first_of(users, "second_above")["amount_minor"].toInt(), 10000);
         for (const QString& command : QStringList{"approve", "decline"}) {
             const Answer answer = daemon.ctl(spelled("tx " + command + " NO-SUCH-PAYMENT --reason r --requested-at/--asked-at 1"));

@@ -50,6 +50,8 @@ class WatchIncidentsTest : public QObject {
         QVERIFY(console.untilLive());
         console.go(1);
         QVERIFY(chooseFault(console, "Slow down the disk of B"));
+        // On a busy machine, a payment before the fault would make slow payments look usual.
+        QTRY_VERIFY_WITH_TIMEOUT(!console.feed().newest().faults().empty(), patience_ms);
         const auto* band = console.window().findChild<console::widgets::EnvironmentBand*>();
         int number = 0;
         const auto payAndLook = [&] {
