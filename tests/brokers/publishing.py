@@ -43,7 +43,7 @@ def check_delivery(received, expected, duplicates_max=0, partitioned=False, by_a
     def sequences(bodies):
         found = defaultdict(list)
         for event in map(json.loads, dict.fromkeys(bodies)):
-            accounts = {leg.get("account_id") for leg in event["data"].get("legs", [event["data"]])}
+            accounts = {(leg.get("node"), leg.get("account")) for leg in event["data"].get("legs", [event["data"]])}
             for key in accounts if by_account else [partitioned and event["partitionkey"]]:
                 found[event["position"].split(":")[0], key].append(event["id"])
         return found

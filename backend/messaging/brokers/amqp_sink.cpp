@@ -11,15 +11,14 @@
 namespace indoubt::brokers {
 namespace {
 
-// Events that share a key must arrive in order. There is a key for each account in each log. An earlier daemon sends no
-// account ids. Its masked numbers can coincide, which is safe.
+// Events that share a key must arrive in order. There is a key for each account in each log. Masked numbers can coincide, which is safe.
 std::vector<std::string> order_keys(const outbox::Event& event) {
     auto json = nlohmann::json::parse(event.json, nullptr, /*allow_exceptions=*/false);
     if (!json.is_object()) return {event.partition_key};
     const std::string position = json["position"].dump(), log = position.substr(0, position.find(':'));
     std::vector<std::string> keys;
     const auto add = [&](nlohmann::json& item) {
-        if (item.contains("account")) keys.push_back(log + item["node"].dump() + item["account"].dump() + item["account_id"].dump());
+        if (item.contains("account")) keys.push_back(log + item["node"].dump() + item["account"].dump());
     };
     add(json["data"]);
     std::ranges::for_each(json["data"]["legs"], add);
