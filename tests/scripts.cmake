@@ -140,9 +140,12 @@ indoubt_script(bench.history_bench_test bench/history/history_bench_test.py ${bi
 
 # What the releases stored and printed.
 indoubt_script(compatibility.release compatibility/compatibility_test.py ${bin})
-indoubt_script(compatibility.daemon compatibility/deployments/daemon_test.py ${bin})
-indoubt_script(compatibility.databases compatibility/deployments/databases_test.py ${bin})
-indoubt_script(compatibility.hosts compatibility/deployments/hosts_test.py ${bin} HOSTS)
+foreach(schema 7 8)
+  indoubt_script(compatibility.daemon.${schema} compatibility/deployments/daemon_test.py ${bin} --schema ${schema})
+  indoubt_script(compatibility.databases.${schema} compatibility/deployments/databases_test.py ${bin} --schema ${schema})
+  indoubt_script(compatibility.hosts.${schema} compatibility/deployments/hosts_test.py ${bin} --schema ${schema} HOSTS)
+endforeach()
+indoubt_script(compatibility.forced.8 compatibility/deployments/forced_test.py ${bin} --schema 8)
 
 # Clusters on several hosts, with etcd and nginx.
 foreach(part commands client backup fence lease operations guards)

@@ -7,7 +7,7 @@ indoubt_label(outside
   "xa\\.(attaching|drill|server_tls|servers|typed_passwords)_test" "xa\\.(bitronix|first_use|interruptions|psycopg)\\..*"
   "cli\\.(branches_.*|database_.*|xa_advice_test)"
   "hosts\\.(commands|client|backup|fence|lease|operations|jepsen\\.short)"
-  "remote\\.(example\\.node|database_check\\..*)" "compatibility\\.(databases|hosts)" "notifications\\.daemon" "access\\.metrics\\.daemon"
+  "remote\\.(example\\.node|database_check\\..*)" "compatibility\\.(databases|hosts)\\..*" "notifications\\.daemon" "access\\.metrics\\.daemon"
   "docs\\.(install|payments-from-a-queue|publish-events|several-hosts|xa-recovery)"
   "http\\.connect_client" "lessons\\.html_export_test" "packaging\\.(completion|package)_test")
 

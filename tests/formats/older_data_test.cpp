@@ -149,9 +149,9 @@ class OlderDataTest : public QObject {
         QTest::newRow("3") << "3" << kinds;
         for (const char* version : {"4", "5"})
             QTest::newRow(version) << version << kinds + QStringList{"ACCOUNT-SET", "LOST", "PARKED", "PARKED-OVER"};
-        // Versions 6 and 7 were written by unmodified releases, which take no snapshot of so few records.
+        // Versions 6 and later were written by unmodified releases, which take no snapshot of so few records.
         for (const char* kind : {"FINISHED", "KEYS", "COUNTERS", "RAFT-SNAPSHOT"}) kinds.removeOne(QString::fromLatin1(kind));
-        for (const char* version : {"6", "7"})
+        for (const char* version : {"6", "7", "8"})
             QTest::newRow(version) << version << kinds + QStringList{"ACCOUNT-SET", "LOST", "PARKED", "PARKED-OVER"};
     }
     void every_kind_of_record_is_there() {

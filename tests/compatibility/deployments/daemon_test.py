@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Continues the loans, standing orders, reviews, imports, differences and subscriptions of a daemon of release 8fe5d3c8."""
+"""Continues the loans, standing orders, reviews, imports, differences and subscriptions of a released daemon."""
 import sys
 from pathlib import Path
 
@@ -75,14 +75,14 @@ def open_differences(bank):
 
 
 def correct(expected):
-    """The release showed the repaid principal of a loan as available, although only an overpayment can be paid out."""
+    """Release 8fe5d3c8 showed the repaid principal of a loan as available, although only an overpayment can be paid out."""
     for row in expected["account list"]["accounts"]:
         if row["kind"] == "loan":
             row["available_minor"] = max(0, row["posted_minor"])
 
 
 def check(programs, fixture):
-    if not fixture.record:
+    if fixture.schema == 7:
         correct(fixture.expected)
     with Bank(programs) as bank:
         def output(*command):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Continues with the tables and procedures that release 8fe5d3c8 created in PostgreSQL (B) and MariaDB (C)."""
+"""Continues with the tables and procedures that a release created in PostgreSQL (B) and MariaDB (C)."""
 import json
 import subprocess
 import sys

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The files that release 8fe5d3c8 wrote for one deployment, and the output that it gave for a copy of them."""
+"""The files that a release wrote for one deployment, and the output that it gave for a copy of them."""
 import json
 import shlex
 import subprocess
@@ -22,9 +22,9 @@ def subjects(output):
 
 
 class Fixture:
-    def __init__(self, name, record):
-        self.archive, self.output = (ROOT / "tests/formats/7/deployments" / (name + suffix) for suffix in (".tar.gz", ".json"))
-        self.record = record
+    def __init__(self, schema, name, record):
+        self.archive, self.output = (ROOT / f"tests/formats/{schema}/deployments" / (name + suffix) for suffix in (".tar.gz", ".json"))
+        self.schema, self.record = schema, record
         self.expected = {} if record else json.loads(self.output.read_text(encoding="utf-8"))
 
     def pack(self, directory, *names):
@@ -62,8 +62,9 @@ class Fixture:
 def main(description, name, write, check):
     parser = argument_parser(description)
     parser.add_argument("--record", action="store_true", help="write the fixture first; use the programs of the release")
+    parser.add_argument("--schema", type=int, required=True, help="the storage schema version of the release")
     arguments = parser.parse_args()
-    fixture = Fixture(name, arguments.record)
+    fixture = Fixture(arguments.schema, name, arguments.record)
     if arguments.record:
         if fixture.output.exists():
             parser.error(f"{fixture.output} exists, and a fixture is never rewritten")

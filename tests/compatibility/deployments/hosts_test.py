@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Continues a cluster of release 8fe5d3c8 on three hosts, with its etcd and a payment in doubt.
+"""Continues a cluster of a release on three hosts, with its etcd and a payment in doubt.
 
 The certificates and ports are new in each run. The snapshot of etcd was taken after all hosts had stopped, so it lacks no write.
 The hosts use the real clock, so nothing in this fixture expires or falls due before 2099.
@@ -78,8 +78,8 @@ def check(programs, fixture):
         fixture.compare_feed(text, opened)
 
         assert cluster.retry(*payment("held", 600)).json["held"]
-        # The release kept "distant" at one coordinator. Now the other two have it as well.
-        keeper, = (name for name, log in read_logs(cluster).items() if any(one.record.idempotency_key == "distant" for one in log))
+        # Release 8fe5d3c8 kept "distant" at one coordinator. Now the other two have it as well.
+        keeper = next(name for name, log in read_logs(cluster).items() if any(one.record.idempotency_key == "distant" for one in log))
         cluster.retry("node", "stop", keeper)
         for key in "distant", "held":
             def released():
