@@ -195,6 +195,49 @@ class PaidIndexTest : public QObject {
             QVERIFY(none && none->empty() && log.log->knows_all());
         }
     }
+
+    void a_changed_or_missing_row_is_found_and_rebuilt_from_the_log_data() {
+        QTest::addColumn<QString>("damage");
+        const QString one = " WHERE key = (SELECT key FROM paid LIMIT 1 OFFSET 70)";
+        QTest::newRow("key") << "UPDATE paid SET key = CAST(substr(key, 1, 15) || x'00' AS BLOB)" + one;
+        QTest::newRow("key in another bucket") << "UPDATE paid SET key = CAST(x'ffff' || substr(key, 3) AS BLOB)" + one;
+        QTest::newRow("xid") << "UPDATE paid SET xid = (SELECT xid FROM paid LIMIT 1)" + one;
+        QTest::newRow("payment") << "UPDATE paid SET payment = zeroblob(16)" + one;
+        QTest::newRow("time") << "UPDATE paid SET ended = ended + 1" + one;
+        QTest::newRow("row") << "DELETE FROM paid" + one;
+        QTest::newRow("all rows") << "DELETE FROM paid";
+        QTest::newRow("checksum") << "UPDATE paid_sums SET sum = sum + 1 WHERE bucket = (SELECT max(bucket) FROM paid_sums)";
+    }
+    void a_changed_or_missing_row_is_found_and_rebuilt_from_the_log() {
+        QFETCH(QString, damage);
+        constexpr std::uint64_t keys = 200;
+        storage::LogOptions options;
+        options.paid_reader = [] {
+            return [](const events::Event& event, std::vector<ports::Paid>& found) { found.push_back(paid(event.lsn)); };
+        };
+        for (const bool running : {false, true}) {
+            const QString path = fresh();
+            const auto is_intact = [&] {
+                return storage::LogReader::open(path.toStdString(), storage::LogReader::Beside::the_node)->has_intact_paid_keys().value();
+            };
+            {
+                tests::WaitedLog first(path.toStdString());
+                first.append_samples(keys);
+                QVERIFY(first.wait_synced(keys));
+                first.log().close();
+            }
+            auto log = std::make_unique<PaidLog>(path, options);
+            log->log->keep(list_of(1, keys));
+            QVERIFY(log->wait_kept(1) && is_intact());
+            if (!running) log.reset();
+            sql(path, qPrintable(damage));
+            QVERIFY(!is_intact());
+            if (!running) log = std::make_unique<PaidLog>(path, options);
+            for (std::uint64_t n = 1; n <= keys; ++n) QVERIFY(log->log->may_know(digest(n)) && log->knows(n));
+            const auto none = log->ask({0, digest(keys + 1)});
+            QVERIFY(none && none->empty() && is_intact());
+        }
+    }
 };
 
 INDOUBT_TEST(PaidIndexTest);
@@ -202,3 +245,4 @@ INDOUBT_TEST(PaidIndexTest);
 }  // namespace indoubt
 
 #include "paid_index_test.moc"
+#include "storage/tables/log_reader.h"

@@ -30,6 +30,10 @@ class Stream {
         }
         m_reader = std::make_unique<storage::LogReader>(std::move(*opened));
         if (const auto missing = m_reader->missing(); !m_until && missing.ok()) miss(*missing);
+        if (const auto intact = m_reader->has_intact_paid_keys(); !intact)
+            m_verdict.problems.push_back(intact.error().message.english());
+        else if (!*intact)
+            m_verdict.problems.emplace_back("its table of paid idempotency keys is damaged; restart the node to rebuild it from the log");
         auto snapshot = m_reader->snapshot();
         if (!snapshot) {
             fail(snapshot.error().message.english());

@@ -77,7 +77,7 @@ void Indexer::report(LogStats& stats) const {
 base::Result<> Indexer::check_whole() const {
     const std::lock_guard lock(m_mutex);
     if (m_position.lsn >= m_promised_lsn) return base::Ok{};
-    return base::unavailable(msg("the index %1 is damaged and is being rebuilt", IndexFile::path_for(m_log_path)));
+    return base::unavailable(msg("the index %1 is damaged or outdated, and is being rebuilt", IndexFile::path_for(m_log_path)));
 }
 
 // An index belongs to the log if that has the same record at its position. A record that cannot be read proves nothing.
@@ -97,7 +97,7 @@ base::Result<> Indexer::open() {
     }
     if (!position) return position.error();
     if (m_index.take_replaced() && m_settings.warn)
-        m_settings.warn(msg("the index %1 is damaged and is being rebuilt", IndexFile::path_for(m_log_path)));
+        m_settings.warn(msg("the index %1 is damaged or outdated, and is being rebuilt", IndexFile::path_for(m_log_path)));
     m_settings.anew = false;
     auto entries = IndexEntries::resume(m_index, m_log);
     if (!entries) return entries.error();

@@ -8,7 +8,7 @@
 #include "storage/disk/file_lock.h"
 #include "storage/log/record_copy.h"
 #include "storage/tables/examine.h"
-#include "storage/tables/paid_writer.h"
+#include "storage/tables/paid_table.h"
 #include "storage/tables/record_reader.h"
 #include "storage/tables/recovery.h"
 

@@ -342,6 +342,7 @@ base::Result<std::uint64_t> SqliteLog::Writer::start_paid() {
         m_wake.notify_one();
     };
     settings.failed = [this](base::Error error) { fail(std::move(error)); };
+    settings.warn = m_callbacks.warn;
     m_paid.start(std::move(settings), static_cast<std::uint64_t>(*unread));
     return static_cast<std::uint64_t>(*unread);
 }

@@ -34,8 +34,8 @@ std::uint64_t read_big_endian(std::string_view bytes) {
 view::PaymentStatus status_beyond_state(const view::Transaction& payment) {
     using view::PaymentStatus;
     const PaymentStatus status = payment.open() ? PaymentStatus::none : view::status_of(payment, 0);
-    return !view::is_request(payment.xid) && (status == PaymentStatus::paid || status == PaymentStatus::failed) ? PaymentStatus::none
-                                                                                                                : status;
+    const PaymentStatus implied = payment.state == view::PaymentState::committed ? PaymentStatus::paid : PaymentStatus::failed;
+    return !view::is_request(payment.xid) && status == implied ? PaymentStatus::none : status;
 }
 
 std::int64_t flags_of(const view::Transaction& payment) {

@@ -21,7 +21,7 @@
 namespace indoubt::read_model {
 
 // Increment the first number when a table, an encoding or the fold of a payment changes. A file of another version is rebuilt.
-inline constexpr int file_version = 9 * 1000 + base::spelling_version;
+inline constexpr int file_version = 10 * 1000 + base::spelling_version;
 extern const char* const payment_schema;
 
 // The flag of the rows that a list does not show.
@@ -36,7 +36,7 @@ namespace flag {
 inline constexpr std::int64_t due = 1 << 0;
 inline constexpr std::int64_t rule_hit = 1 << 1;    // a risk rule matched it
 inline constexpr std::int64_t refusal = 1 << 2;     // it is aborted, or it or a branch has a reason or a refusal
-inline constexpr std::int64_t own_status = 1 << 3;  // it is finished, and its status is neither paid nor failed
+inline constexpr std::int64_t own_status = 1 << 3;  // it is finished, and its state does not imply its status
 inline constexpr std::int64_t superseded = 1 << 4;
 inline constexpr std::int64_t request = 1 << 5;
 inline constexpr std::int64_t faulted = 1 << 6;

@@ -140,13 +140,13 @@ base::Result<> IndexEntries::add_record(const ports::AppendPtr& event) {
             return base::Ok{};
         case RecordKind::decision:
             if ((events::compensates(record) || events::books_again(record)) && commits && debits(record)) return pay_late(event);
-            return settle(event->xid, commits, false);
-        // A forced commit counts as paid until the decision contradicts it. A forced rollback leaves the payment undecided.
+            return settle(event->xid, commits, events::compensates(record) && !commits);
+        // A forced commit counts as paid until it is compensated. A forced rollback leaves the payment undecided.
         case RecordKind::heuristic:
             if (debits(record)) add_branch(event);  // Its PREPARED record is lost.
             return commits ? settle(event->xid, true, true) : base::Ok{};
         case RecordKind::damage:
-            return settle(event->xid, commits, true);
+            return commits ? settle(event->xid, true, true) : base::Ok{};
         case RecordKind::forget:
             return settle(event->xid, false, false);
         default:

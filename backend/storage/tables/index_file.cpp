@@ -15,7 +15,7 @@
 namespace indoubt::storage {
 namespace {
 
-constexpr int index_version = 2;        // Increment it when a table or a term changes.
+constexpr int index_version = 3;        // Increment it when a table or a term changes.
 constexpr std::uint64_t run_xids = 64;  // the XIDs that share a row of `places`
 
 // One connection does everything, so the write-ahead log needs no shared memory.
@@ -86,7 +86,7 @@ base::Error IndexFile::error() {
     const int code = m_connection.result_code();
     if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB || code == SQLITE_ERROR || code == SQLITE_CONSTRAINT) m_damaged = true;
     return base::unavailable(
-        m_damaged ? msg("the index %1 is damaged and is being rebuilt", m_path)
+        m_damaged ? msg("the index %1 is damaged or outdated, and is being rebuilt", m_path)
                   : msg("cannot use %1: %2", m_path, base::verbatim(m_connection.is_open() ? sqlite3_errmsg(m_connection.get()) : "")));
 }
 

@@ -3,6 +3,7 @@
 
 #include "storage/disk/file_lock.h"
 #include "storage/tables/examine.h"
+#include "storage/tables/paid_table.h"
 #include "storage/tables/record_reader.h"
 #include "storage/tables/recovery.h"
 
@@ -29,6 +30,8 @@ LogReader::~LogReader() {
 const std::string& LogReader::path() const { return m_parts->path; }
 
 base::Result<std::uint64_t> LogReader::last_lsn() { return last_record(m_parts->connection); }
+
+base::Result<bool> LogReader::has_intact_paid_keys() { return paid_table_is_intact(m_parts->connection); }
 
 base::Result<std::string> LogReader::missing() {
     const auto last = last_lsn();

@@ -50,6 +50,7 @@ class LogReader {
     // The same without decoding, until `take` returns false. Only the LSN and the checksum are verified.
     base::Result<> each(std::uint64_t from, const std::function<bool(const StoredRecord&)>& take);
     base::Result<StoredSnapshot> snapshot();
+    base::Result<bool> has_intact_paid_keys();
 
   private:
     struct Parts;

@@ -5,10 +5,10 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <limits>
 
 #include "base/text.h"
 #include "storage/tables/examine.h"
-#include "storage/tables/index_file.h"
 #include "storage/tables/schema.h"
 #include "wire/codec.h"
 
@@ -23,31 +23,7 @@ constexpr std::size_t old_keys = 1'000'000;                       // sorted at o
 
 bool by_key(const ports::Paid& a, const ports::Paid& b) { return a.key < b.key; }
 
-base::Digest128 digest_of(std::string_view bytes) {
-    base::Digest128 digest;
-    if (bytes.size() != 16) return digest;
-    for (std::size_t i = 0; i < 8; ++i) {
-        digest.high = digest.high << 8 | static_cast<unsigned char>(bytes[i]);
-        digest.low = digest.low << 8 | static_cast<unsigned char>(bytes[8 + i]);
-    }
-    return digest;
-}
-
-// SELECT key, xid, payment, ended
-ports::Paid paid_of(const Statement& row) {
-    return {digest_of(row.bytes(0)), xid_of(row.bytes(1)), row.number(3), digest_of(row.bytes(2))};
-}
-
 }  // namespace
-
-std::string digest_bytes(const base::Digest128& digest) {
-    std::string bytes(16, '\0');
-    for (std::size_t i = 0; i < 8; ++i) {
-        bytes[i] = static_cast<char>(digest.high >> (56 - 8 * i));
-        bytes[8 + i] = static_cast<char>(digest.low >> (56 - 8 * i));
-    }
-    return bytes;
-}
 
 void PaidIndex::start(Settings settings, std::uint64_t unread) {
     m_settings = std::move(settings);
@@ -65,7 +41,7 @@ void PaidIndex::stop() {
     }
     m_wake.notify_one();
     if (m_thread.joinable()) m_thread.join();
-    for (Statement* statement : {&m_by_key, &m_page, &m_keys}) statement->finalize();
+    m_buckets = PaidBuckets{};
     m_records = RecordReader{};
     m_connection.close(false);
 }
@@ -93,8 +69,9 @@ void PaidIndex::ask(ports::PaidQuestion question) {
 void PaidIndex::written(const PaidJob& job) {
     if (!job.lists.empty()) return;
     std::lock_guard lock(m_mutex);
-    m_writing_old = false;
-    if (job.read_until != 0) m_unread.store(0, std::memory_order_release);
+    if (m_clearing && !job.clears) return;  // The table is emptied after this job.
+    if (job.clears || job.read_until != 0) m_unread.store(job.clears ? job.read_until : 0, std::memory_order_release);
+    m_writing_old = m_clearing = false;
     m_wake.notify_one();
 }
 
@@ -116,11 +93,12 @@ base::Result<> PaidIndex::open() {
     auto connection = Connection::open(m_settings.path, Connection::Mode::read_only, m_settings.vfs.c_str());
     if (!connection.ok()) return connection.error();
     m_connection = std::move(*connection);
-    const auto prepared =
-        prepare_all(m_connection, {{&m_by_key, "SELECT key, xid, payment, ended FROM paid WHERE key = ?1"},
-                                   {&m_page, "SELECT key, xid, payment, ended FROM paid WHERE key > ?1 ORDER BY key LIMIT ?2"},
-                                   {&m_keys, "SELECT key FROM paid WHERE key > ?1 ORDER BY key LIMIT ?2"}});
-    if (!prepared.ok()) return prepared.error();
+    auto buckets = PaidBuckets::prepare(m_connection);
+    if (!buckets.ok()) return buckets.error();
+    m_buckets = std::move(*buckets);
+    const auto only_checks = m_connection.number("SELECT searchable = 2 FROM paid_unread");
+    if (!only_checks.ok()) return only_checks.error();
+    m_only_checks = *only_checks != 0;
     m_records = RecordReader(m_connection);
     if (!knows_all() && m_settings.reader) m_reader = m_settings.reader();
     return base::Ok{};
@@ -163,7 +141,7 @@ base::Result<> PaidIndex::work() {
         if (m_stop) return base::Ok{};
     }
     if (!m_filled) return fill_filter();
-    return may_read ? read_old() : base::Ok{};
+    return may_read && !m_clearing ? read_old() : base::Ok{};
 }
 
 void PaidIndex::gather(std::vector<ports::PaidList> lists) {
@@ -188,38 +166,54 @@ base::Result<> PaidIndex::answer(const ports::PaidQuestion& question) {
 
 base::Result<bool> PaidIndex::look_up(const ports::PaidQuestion& question, std::vector<ports::Paid>& found) {
     const bool whole = knows_all();  // before the table is read
-    if (question.page > 0 && !whole) return false;
-    const std::string key = digest_bytes(question.key);
-    Statement& select = question.page > 0 ? m_page : m_by_key;
-    select.bind(1, key);
-    if (question.page > 0) select.bind(2, static_cast<std::int64_t>(question.page));
-    auto step = select.step();
-    for (; step == Statement::Step::row; step = select.step()) found.push_back(paid_of(select));
-    if (step == Statement::Step::error) return m_connection.error(Operation::reading_paid);
-    select.reset();
+    if (m_clearing || (question.page > 0 && !whole)) return false;
+    const auto take = [&](const ports::Paid& paid) {
+        if (question.page > 0 ? question.key < paid.key && found.size() < question.page : paid.key == question.key) found.push_back(paid);
+    };
+    std::int64_t bucket = bucket_of(question.key);
+    do {
+        const auto next = m_buckets.read(m_connection, bucket, static_cast<std::int64_t>(question.page), take);
+        if (!next.ok()) return next.error();
+        if (!*next) {
+            if (auto begun = rebuild(); !begun.ok()) return begun.error();
+            return false;
+        }
+        bucket = **next;
+    } while (found.size() < question.page && bucket < paid_buckets);
     return whole || !found.empty();
 }
 
 base::Result<> PaidIndex::fill_filter() {
-    m_keys.bind(1, m_filled_to);
-    m_keys.bind(2, static_cast<std::int64_t>(fill_rows));
-    std::size_t rows = 0;
-    std::string last;
-    auto step = m_keys.step();
-    for (; step == Statement::Step::row; step = m_keys.step(), ++rows) {
-        m_filter.add(digest_of(m_keys.bytes(0)));
-        if (rows + 1 == fill_rows) last = m_keys.bytes(0);
-    }
-    if (step == Statement::Step::error) return m_connection.error(Operation::reading_paid);
-    m_keys.reset();
-    m_filled_to = std::move(last);
-    if (rows < fill_rows) m_filled.store(true, std::memory_order_release);
+    const auto next = m_buckets.read(m_connection, m_next_to_fill, fill_rows, [this](const ports::Paid& paid) { m_filter.add(paid.key); });
+    if (!next.ok()) return next.error();
+    if (!*next) return rebuild();
+    m_next_to_fill = **next;
+    if (m_next_to_fill == paid_buckets) m_filled.store(true, std::memory_order_release);
     return base::Ok{};
 }
 
-// Reads the records of a version that had no such index, from the first one on, because an entry is derived from several records.
+base::Result<> PaidIndex::rebuild() {
+    const Text damage = msg("the table of paid idempotency keys in %1 is damaged", m_settings.path);
+    if (std::exchange(m_rebuilt, true) || !m_settings.reader) return base::data_loss(msg("%1; %2", damage, put_back(m_settings.path)));
+    if (m_settings.warn) m_settings.warn(msg("%1, and is being rebuilt from the log; payments wait until then", damage));
+    {
+        std::lock_guard lock(m_mutex);
+        m_unread = std::numeric_limits<std::uint64_t>::max();
+        m_writing_old = m_clearing = true;
+    }
+    m_filled.store(true, std::memory_order_release);  // read_old() adds every key to the filter.
+    m_reader = m_settings.reader();
+    m_only_checks = false;
+    m_read_to = 0;
+    m_old.clear();
+    m_settings.write({.sorted = {}, .lists = {}, .clears = true});
+    return base::Ok{};
+}
+
+// Reads the records that the table lacks, from the first one on, because an entry is derived from several records.
 base::Result<> PaidIndex::read_old() {
     const std::uint64_t until = m_unread;
+    const bool may_skip = m_settings.accept_loss || m_only_checks;
     const auto unread = [this](const Text& what) {
         return base::data_loss(
             msg("%1, so duplicate payments cannot be detected; %2. To continue without the lost data: indoubtctl node restart %3 "
@@ -235,14 +229,13 @@ base::Result<> PaidIndex::read_old() {
         const auto event = whole ? wire::decode_event(record.event, wire::Origin::own) : base::Result<events::Event>(base::data_loss({}));
         if (event.ok())
             m_reader(*event, m_old);
-        else if (!m_settings.accept_loss)
+        else if (!may_skip)
             damaged = record.lsn;
         return damaged == 0 && ++rows < records_at_once;
     });
     if (damaged != 0) return unread(msg("record %1 of %2 is damaged", damaged, m_settings.path));
     if (const auto lost = m_records.lost(); !read.ok() && lost.last_lsn != 0) {
-        if (!m_settings.accept_loss)
-            return unread(msg("records %1 to %2 of %3 cannot be read", lost.first_lsn, lost.last_lsn, m_settings.path));
+        if (!may_skip) return unread(msg("records %1 to %2 of %3 cannot be read", lost.first_lsn, lost.last_lsn, m_settings.path));
         m_read_to = lost.last_lsn;
         return base::Ok{};
     }

@@ -2,7 +2,7 @@
 // The reading side of the index of committed payments (engine/ports/paid.h): a thread with its own connection. It answers lookups, batches
 // the entries that the core hands over, and keeps a filter in memory so that new payments rarely need a disk read. After a start it fills
 // the filter from the table, and indexes a file of an older version from its first record. Until both are done, every key needs a lookup,
-// and a lookup waits if its answer is not yet certain. Internal to storage/.
+// and a lookup waits if its answer is not yet certain. A damaged table is rebuilt from the records in the same way. Internal to storage/.
 #pragma once
 #include <atomic>
 #include <condition_variable>
@@ -17,8 +17,6 @@
 
 namespace indoubt::storage {
 
-std::string digest_bytes(const base::Digest128& digest);  // big-endian: sorts as the digest does
-
 class PaidIndex {
   public:
     struct Settings {
@@ -28,6 +26,7 @@ class PaidIndex {
         std::function<void(const ports::PaidAnswer&)> answered;
         std::function<void(PaidJob&&)> write;  // must only enqueue
         std::function<void(base::Error)> failed;
+        std::function<void(const Text&)> warn;
     };
     PaidIndex() = default;
     ~PaidIndex() { stop(); }
@@ -55,15 +54,18 @@ class PaidIndex {
     base::Result<> answer(const ports::PaidQuestion& question);
     base::Result<bool> look_up(const ports::PaidQuestion& question, std::vector<ports::Paid>& found);  // false: the answer is not known yet
     base::Result<> fill_filter();
+    base::Result<> rebuild();
     base::Result<> read_old();
 
     Settings m_settings;
     Connection m_connection;
-    Statement m_by_key, m_page, m_keys;
+    PaidBuckets m_buckets;
     RecordReader m_records;
     KeyFilter m_filter;
     std::atomic<bool> m_filled{false};
     std::atomic<std::uint64_t> m_unread{0};  // old records up to this LSN are unread, or their entries are unwritten
+
+    std::atomic<bool> m_clearing{false};  // the writer has yet to empty the damaged table
 
     std::mutex m_mutex;
     std::condition_variable m_wake;
@@ -75,7 +77,8 @@ class PaidIndex {
 
     // ---- used only by the index thread ----
     std::vector<ports::PaidQuestion> m_waiting;  // for old records to be read
-    std::string m_filled_to;
+    std::int64_t m_next_to_fill = 0;             // a bucket
+    bool m_rebuilt = false, m_only_checks = false;
     ports::PaidReader m_reader;
     std::uint64_t m_read_to = 0;
     std::vector<ports::Paid> m_old;

@@ -5,19 +5,16 @@
 #include <deque>
 
 #include "engine/ports/paid.h"
+#include "storage/tables/paid_table.h"
 #include "storage/tables/sqlite.h"
 
 namespace indoubt::storage {
-
-// Part of schema version 4. In paid_unread, the records up to `lsn` predate the index and must still be read for it. The column
-// `searchable` is no longer used.
-extern const char* const paid_tables;
-base::Result<> mark_all_unread(Connection& connection);
 
 struct PaidJob {
     std::vector<ports::Paid> sorted;
     std::vector<ports::PaidList> lists;  // its sources; empty if it was read from old records
     std::uint64_t read_until = 0;        // if not 0, the last old record; none is left unread
+    bool clears = false;                 // the table is damaged; the writer empties it, and sets `read_until` to the last record
 };
 
 class PaidWriter {
@@ -31,7 +28,7 @@ class PaidWriter {
     std::vector<PaidJob> take_done() { return std::exchange(m_done, {}); }
 
   private:
-    Statement m_insert;
+    PaidInserter m_inserter;
     std::deque<PaidJob> m_jobs;
     std::size_t m_next = 0;  // the next entry of the first job
     std::vector<PaidJob> m_done;

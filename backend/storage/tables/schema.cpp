@@ -5,7 +5,7 @@
 
 #include "base/reason_code.h"
 #include "base/text.h"
-#include "storage/tables/paid_writer.h"
+#include "storage/tables/paid_table.h"
 #include "storage/tables/record_stream.h"
 #include "storage/tables/schema_version.h"
 #include "wire/checksum.h"
@@ -27,9 +27,9 @@ constexpr const char* block_table =
     "checksum INTEGER NOT NULL, bytes BLOB NOT NULL);";
 
 base::Result<> create(Connection& connection) {
-    return connection.execute((std::string("BEGIN IMMEDIATE;") + tables_v1 + paid_tables + block_table + chunk_table + "PRAGMA application_id=" + std::to_string(application_id) +
-                               ";PRAGMA user_version=" + std::to_string(schema_version) + ";COMMIT")
-                                  .c_str());
+    if (auto made = connection.execute((std::string("BEGIN IMMEDIATE;") + tables_v1 + paid_tables + block_table + chunk_table).c_str()); !made.ok()) return made;
+    if (auto made = add_paid_sums(connection); !made.ok()) return made;
+    return connection.execute(("PRAGMA application_id=" + std::to_string(application_id) + ";PRAGMA user_version=" + std::to_string(schema_version) + ";COMMIT").c_str());
 }
 
 // Version 0 had one table log(lsn, event) without checksums.
@@ -94,6 +94,15 @@ base::Result<> from_7_to_8(Connection& connection) {
     return connection.execute((sql + "PRAGMA user_version=8;COMMIT").c_str());
 }
 
+// Version 9 has checksums for the table of paid keys. A key may have been damaged before, so the log is read again. Older programs would
+// add rows without their checksums, and would pay a key again after a forced commit.
+base::Result<> from_8_to_9(Connection& connection) {
+    if (auto begun = connection.execute("BEGIN IMMEDIATE"); !begun.ok()) return begun;
+    if (auto made = add_paid_sums(connection); !made.ok()) return made;
+    if (auto marked = mark_all_unread(connection, true); !marked.ok()) return marked;
+    return connection.execute("PRAGMA user_version=9;COMMIT");
+}
+
 base::Error of_another_program(const std::string& path) { return base::failed_precondition(msg("%1 is a database of another program; choose another data directory", path)); }
 
 base::Error of_a_newer_version(const std::string& path, std::int64_t version) {
@@ -106,7 +115,7 @@ struct Migration {
     base::Result<> (*run)(Connection&);
 };
 constexpr Migration migrations[] = {{0, from_0_to_1}, {1, from_1_to_2}, {2, from_2_to_3}, {3, from_3_to_4}, {4, from_4_to_5}, {5, from_5_to_6},
-                                    {6, from_6_to_7}, {7, from_7_to_8}};
+                                    {6, from_6_to_7}, {7, from_7_to_8}, {8, from_8_to_9}};
 
 }  // namespace
 
