@@ -20,6 +20,9 @@ enum class ReasonCode : unsigned char {
     request_declined,          // by an approver
     approved_not_carried_out,  // the request was approved, but the action then failed
 
+    // An outcome was forced under the idempotency key.
+    forced_outcome_pending,  // an operator has yet to close the case
+    key_spent,               // the case was closed without paying, and the key cannot pay again
     // A standby gateway cannot forward a call.
     no_primary,    // the call was not forwarded, so it had no effect
     primary_lost,  // the primary did not respond, so the call may have taken effect

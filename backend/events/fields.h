@@ -295,6 +295,7 @@ constexpr void visit_fields(V& v, In<V, ApprovalRequest>& x) {
     v.node(2, "branch", x.branch);
     v.flag(3, "all_branches", x.all_branches);
     v.flag(4, "safe_only", x.safe_only);
+    v.flag(5, "closes", x.closes);
 }
 
 template <class V>

@@ -44,6 +44,7 @@ struct ApprovalRequest {
     base::NodeId branch = {};                    // empty: every branch in doubt
     bool all_branches = false;                   // also those that are unreachable now; an approval is then the intent
     bool safe_only = false;                      // of an intent: nothing may be forced
+    bool closes = false;                         // it closes a forced payment instead (events/closing.h)
     friend bool operator==(const ApprovalRequest&, const ApprovalRequest&) = default;
 };
 
@@ -102,7 +103,7 @@ struct Reconciliation;  // events/reconciliation.h
 struct NoteFacts {
     NoteKind kind = NoteKind::none;
     Text comment = {};                           // the reason in the operator's own words; of a rejection, the error message
-    ApprovalRequest request = {};                // request, intent
+    ApprovalRequest request = {};                // request, intent, and the steps of a closing
     std::string approved_by = {};                // action, intent; empty: it needed no approval
     std::string previous_owner = {};             // claim, release; empty: the payment was not claimed
     std::vector<Text> informed = {};             // remark, request, forced outcome: the sentences given to the customer

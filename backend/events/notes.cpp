@@ -104,6 +104,7 @@ OperatorNote with_facts(OperatorNote note, NoteFacts facts) {
 
 Text whole_action(const ApprovalRequest& asked) {
     const bool commit = asked.kind == OrderKind::force_commit;
+    if (asked.closes) return commit ? msg("close as paid") : msg("close as unpaid");
     if (asked.safe_only) return commit ? msg("commit all branches") : msg("roll back all branches");
     return commit ? msg("force COMMIT at all branches") : msg("force ROLLBACK at all branches");
 }

@@ -56,6 +56,7 @@ constexpr Policy rpc_table[] = {
     {"DecideReview", Right::approve, primary, unsafe, translatable("review payment"), "payment"},
     {"Order", Right::resolve, primary, safe},
     {"ResolvePayment", Right::resolve, primary, safe, translatable("resolve all branches")},
+    {"ClosePayment", Right::resolve, primary, safe, translatable("close payment")},
     {"MarkPayment", Right::act, primary, unsafe, translatable("mark payment")},
     {"OpenAccounts", Right::accounts, primary, safe, translatable("open accounts")},
     {"SetAccount", Right::accounts, primary, unsafe, translatable("set account"), "account"},

@@ -1712,16 +1712,16 @@
         <translation>没有贷款“%1”；`indoubtctl loan list` 可列出所有贷款</translation>
     </message>
     <message>
+        <source>overdue</source>
+        <translation>已逾期</translation>
+    </message>
+    <message>
         <source>paid</source>
         <translation>已支付</translation>
     </message>
     <message>
         <source>cancelled</source>
         <translation>已取消</translation>
-    </message>
-    <message>
-        <source>overdue</source>
-        <translation>已逾期</translation>
     </message>
     <message>
         <source>planned</source>
@@ -2726,6 +2726,14 @@
     <message>
         <source>%1 payments totalling %2 were forced against the decision; the heuristic damage has been compensated.</source>
         <translation>%1 笔支付（合计 %2）的强制结果与决定相反；启发式不一致已补偿。</translation>
+    </message>
+    <message>
+        <source>1 payment of %1 was forced at every bank, and that outcome was kept.</source>
+        <translation>1 笔支付（%1）在所有银行都被强制处理，且该结果已保留。</translation>
+    </message>
+    <message>
+        <source>%1 payments totalling %2 were forced at every bank, and that outcome was kept.</source>
+        <translation>%1 笔支付（合计 %2）在所有银行都被强制处理，且该结果已保留。</translation>
     </message>
     <message>
         <source>1 payment of %1 was forced; it is not yet known whether this caused heuristic damage.</source>
@@ -3992,6 +4000,10 @@
         <translation>重新入账</translation>
     </message>
     <message>
+        <source>its records were lost; an operator had kept this outcome</source>
+        <translation>其记录已丢失；操作员此前保留了该结果</translation>
+    </message>
+    <message>
         <source>the lock file of its log is missing, so the log may be incomplete</source>
         <translation>其日志的锁文件缺失，日志可能不完整</translation>
     </message>
@@ -4996,10 +5008,6 @@
         <translation>该事务在本节点已结束</translation>
     </message>
     <message>
-        <source>its idempotency key belongs to %1</source>
-        <translation>其幂等键属于 %1</translation>
-    </message>
-    <message>
         <source>PREPARE contains no leg for this participant</source>
         <translation>PREPARE 中没有该参与者的分录</translation>
     </message>
@@ -5064,8 +5072,16 @@
         <translation>%1 的分支在外部账户中仍处于已准备状态：%2。如果持续如此，请核实支付结果并在那里结束该分支</translation>
     </message>
     <message>
-        <source>this idempotency key belongs to %1, which started before the coordinator restarted and is not decided yet; retry with the same key</source>
-        <translation>该幂等键属于 %1，该事务始于协调者重启之前，尚未决定；请使用同一幂等键重试</translation>
+        <source>its idempotency key belongs to %1</source>
+        <translation>其幂等键属于 %1</translation>
+    </message>
+    <message>
+        <source>an earlier attempt with its idempotency key is still in doubt here</source>
+        <translation>使用同一幂等键的较早尝试在此仍然存疑</translation>
+    </message>
+    <message>
+        <source>this idempotency key belongs to %1, whose result is not known yet; retry with the same key</source>
+        <translation>该幂等键属于 %1，其结果尚不明确；请使用同一幂等键重试</translation>
     </message>
     <message>
         <source>their opening records are lost</source>
@@ -5132,10 +5148,6 @@
         <translation>payment.execution_date：定期支付或贷款不能从过去的日期开始</translation>
     </message>
     <message>
-        <source>it could not start on its execution date or within the next %1 days; submit it again if it is still required</source>
-        <translation>在执行日期及其后 %1 天内均未能开始；如仍需支付，请重新发起</translation>
-    </message>
-    <message>
         <source>insufficient funds; the payment stays scheduled and is retried until the end of %1</source>
         <translation>余额不足；该支付保持预约状态，将重试至 %1 日终</translation>
     </message>
@@ -5186,6 +5198,14 @@
     <message>
         <source>the payment was not released in time</source>
         <translation>支付未及时放行</translation>
+    </message>
+    <message>
+        <source>the loan was not paid out</source>
+        <translation>贷款未发放</translation>
+    </message>
+    <message>
+        <source>it could not start on its execution date or within the next %1 days; submit it again if it is still required</source>
+        <translation>在执行日期及其后 %1 天内均未能开始；如仍需支付，请重新发起</translation>
     </message>
     <message>
         <source>the bank no longer permits this payment</source>
@@ -5894,6 +5914,14 @@
     <message>
         <source>%1; it counts %2</source>
         <translation>%1；统计范围：%2</translation>
+    </message>
+    <message>
+        <source>close as paid</source>
+        <translation>按已支付结案</translation>
+    </message>
+    <message>
+        <source>close as unpaid</source>
+        <translation>按未支付结案</translation>
     </message>
     <message>
         <source>commit all branches</source>
@@ -9448,6 +9476,26 @@
         <translation>期初余额</translation>
     </message>
     <message>
+        <source>no leg debits the account of the debtor, %1</source>
+        <translation>没有分录借记付款方的账户 %1</translation>
+    </message>
+    <message>
+        <source>no leg credits the account of the creditor, %1</source>
+        <translation>没有分录贷记收款方的账户 %1</translation>
+    </message>
+    <message>
+        <source>an own-out leg takes %1 from %2, which the payment's amount does not show</source>
+        <translation>一条自有账户转出分录从 %2 转出 %1，而支付金额未体现这一点</translation>
+    </message>
+    <message>
+        <source>it moves more than one currency</source>
+        <translation>它涉及多种货币</translation>
+    </message>
+    <message>
+        <source>it also moves money on the account %1</source>
+        <translation>它还变动了账户 %1 的资金</translation>
+    </message>
+    <message>
         <source>the original payment has no remaining amount</source>
         <translation>原支付已无剩余金额</translation>
     </message>
@@ -9474,6 +9522,10 @@
     <message>
         <source>%1 uses the entire remaining amount: omit the amount</source>
         <translation>%1 使用全部剩余金额：请勿指定金额</translation>
+    </message>
+    <message>
+        <source>%1: an own-out leg cannot take money from a customer's account; use a debit</source>
+        <translation>%1：自有账户转出分录不能从客户账户转出资金；请使用借记</translation>
     </message>
     <message>
         <source>%1 has a fixed amount in %2, but this payment is in %3</source>
@@ -9772,6 +9824,10 @@
         <translation>处置所有分支</translation>
     </message>
     <message>
+        <source>close payment</source>
+        <translation>支付结案</translation>
+    </message>
+    <message>
         <source>mark payment</source>
         <translation>标记支付</translation>
     </message>
@@ -10052,6 +10108,14 @@
         <translation>%1 不能作为 %2 类型支付的后续支付</translation>
     </message>
     <message>
+        <source>an outcome of payment %1 was forced; close that case first</source>
+        <translation>支付 %1 有被强制的结果；请先结案</translation>
+    </message>
+    <message>
+        <source>a branch of payment %1 was forgotten without compensation, so it was not paid in full; make a separate payment instead</source>
+        <translation>支付 %1 的一个分支未经补偿即被清除，因此未全额支付；请另行发起一笔支付</translation>
+    </message>
+    <message>
         <source>the original payment was not committed</source>
         <translation>原支付未提交</translation>
     </message>
@@ -10060,12 +10124,8 @@
         <translation>原支付尚未决定</translation>
     </message>
     <message>
-        <source>a branch of payment %1 was forced to roll back, so it was not paid in full; compensate it first</source>
-        <translation>支付 %1 的一个分支被强制回滚，因此未全额支付；请先补偿</translation>
-    </message>
-    <message>
-        <source>a branch of payment %1 was rolled back and then forgotten without compensation, so it was not paid in full; make a separate payment instead</source>
-        <translation>付款 %1 的一个分支已回滚，且未经补偿即被遗忘，因此未全额支付；请另行发起一笔付款</translation>
+        <source>%1 cannot undo payment %2, because %3; make a separate payment instead</source>
+        <translation>%1 无法撤销支付 %2，因为%3；请另行发起一笔支付</translation>
     </message>
     <message>
         <source>the authorisation has expired and can only be released</source>
@@ -10188,12 +10248,24 @@
         <translation>reason：此账户变更必须填写原因</translation>
     </message>
     <message>
+        <source>%1 has already chosen to %2</source>
+        <translation>%1 已选择%2</translation>
+    </message>
+    <message>
         <source>the branches of an XA transaction are resolved one by one</source>
         <translation>XA 事务的分支须逐个处置</translation>
     </message>
     <message>
+        <source>the case is already closed with this result</source>
+        <translation>已按此结果结案</translation>
+    </message>
+    <message>
         <source>every branch already has this outcome</source>
         <translation>所有分支均已是该结果</translation>
+    </message>
+    <message>
+        <source>reason: required to close a case</source>
+        <translation>原因：结案时必须填写</translation>
     </message>
     <message>
         <source>reason: required for a forced outcome</source>
@@ -10292,8 +10364,12 @@
         <translation>%1 已于 %3 提交审批请求（%2）；须先批准或驳回该请求</translation>
     </message>
     <message>
-        <source>the request is made: a forced outcome of more than %1 requires four-eyes approval; %2. The request expires if any of these facts changes: %3</source>
-        <translation>审批请求已提交：超过 %1 的强制结果需要双人审批；%2。以下任一事实变化时，请求即过期：%3</translation>
+        <source>the request is made: %1 of more than %2 requires four-eyes approval; %3. The request expires if any of these facts changes: %4</source>
+        <translation>审批请求已提交：金额超过 %2 时，%1需要双人审批；%3。以下任一事实变化时，请求即过期：%4</translation>
+    </message>
+    <message>
+        <source>closing a payment</source>
+        <translation>支付结案</translation>
     </message>
     <message>
         <source>done: the request was approved</source>
@@ -10690,6 +10766,10 @@
     <message>
         <source>the scheduled payment was already executed as %1; only a reverse payment can return the money</source>
         <translation>该预约支付已执行，即 %1；只能通过反向支付退回资金</translation>
+    </message>
+    <message>
+        <source>an outcome of its attempt %1 was forced; close that case first</source>
+        <translation>其尝试 %1 有被强制的结果；请先结案</translation>
     </message>
     <message>
         <source>the action was accepted but has not completed yet; check the result before retrying</source>
@@ -11188,6 +11268,10 @@
         <translation>请指定 xid 或 text 之一</translation>
     </message>
     <message>
+        <source>result: specify paid or unpaid</source>
+        <translation>结果：请指定 paid 或 unpaid</translation>
+    </message>
+    <message>
         <source>order_by: payments cannot be sorted by "%1"</source>
         <translation>order_by：无法按“%1”对支付排序</translation>
     </message>
@@ -11320,6 +11404,22 @@
         <translation>%1，存在启发式不一致</translation>
     </message>
     <message>
+        <source>the payment history is still being read, so earlier forced outcomes are unknown; try again shortly</source>
+        <translation>仍在读取支付历史，因此尚不知道此前的强制结果；请稍后重试</translation>
+    </message>
+    <message>
+        <source>an outcome of payment %1 was forced, and its result is pending until an operator closes the case; no new payment was made. Retry with the same idempotency key</source>
+        <translation>支付 %1 有被强制的结果，在操作员结案之前其结果待定；未发起新的支付。请使用同一幂等键重试</translation>
+    </message>
+    <message>
+        <source>payment %1 was closed as unpaid, and its idempotency key is spent; use a new key to pay</source>
+        <translation>支付 %1 已按未支付结案，其幂等键已用尽；如需支付请使用新的幂等键</translation>
+    </message>
+    <message>
+        <source>payment %1 was settled by hand, and its idempotency key is spent; check its bookings before you pay again</source>
+        <translation>支付 %1 已人工了结，其幂等键已用尽；再次支付前请核对其入账记录</translation>
+    </message>
+    <message>
         <source>the journal cannot be opened, so earlier outages, faults and rejections are unknown and new ones are not saved: %1</source>
         <translation>无法打开运行日志，此前的停机、故障和拒绝记录未知，新的记录也不会保存：%1</translation>
     </message>
@@ -11424,8 +11524,8 @@
         <translation>无法读取节点 %2 的第 %1 条记录</translation>
     </message>
     <message>
-        <source>the forced outcome agrees with the decision; forget the forced branches to close the case</source>
-        <translation>强制结果与决定一致；清除被强制的分支即可结案</translation>
+        <source>the forced outcome agrees with the decision; close the case</source>
+        <translation>强制结果与决定一致；请结案</translation>
     </message>
     <message>
         <source>%1, but %2; try again in a few seconds</source>
@@ -11670,6 +11770,14 @@
     <message>
         <source>the same row of the same file, imported with another column mapping</source>
         <translation>同一文件的同一行，曾以另一种列映射导入</translation>
+    </message>
+    <message>
+        <source>payment.legs: %1; nothing was paid</source>
+        <translation>payment.legs：%1；未支付任何款项</translation>
+    </message>
+    <message>
+        <source>the account %1 cannot be compared with that of the earlier payment while %2 is down; try again</source>
+        <translation>%2 停机期间，无法将账户 %1 与较早支付的账户进行比较；请重试</translation>
     </message>
     <message>
         <source>the coordinator has not confirmed that the request is stored</source>
@@ -12064,8 +12172,8 @@
         <translation>%1 属于另一个集群，已重命名为 %2</translation>
     </message>
     <message>
-        <source>the index %1 is damaged and is being rebuilt</source>
-        <translation>索引 %1 已损坏，正在重建</translation>
+        <source>the index %1 is damaged or outdated, and is being rebuilt</source>
+        <translation>索引 %1 已损坏或已过时，正在重建</translation>
     </message>
     <message>
         <source>%1; nothing was changed</source>
@@ -12186,6 +12294,14 @@
     <message>
         <source>the index %1 is not open</source>
         <translation>索引 %1 未打开</translation>
+    </message>
+    <message>
+        <source>the table of paid idempotency keys in %1 is damaged</source>
+        <translation>%1 中的已支付幂等键表已损坏</translation>
+    </message>
+    <message>
+        <source>%1, and is being rebuilt from the log; payments wait until then</source>
+        <translation>%1，正在根据日志重建；在此之前支付将等待</translation>
     </message>
     <message>
         <source>%1, so duplicate payments cannot be detected; %2. To continue without the lost data: indoubtctl node restart %3 --accept-loss --reason TEXT</source>
@@ -12704,16 +12820,16 @@
         <translation>%1 没有收到 %3 的 ACK 就清除了 %2</translation>
     </message>
     <message>
+        <source>the payment with the key %1 is booked twice: %2 and %3</source>
+        <translation>幂等键为 %1 的支付入账了两次：%2 和 %3</translation>
+    </message>
+    <message>
         <source>%1 is posted at %2 to an account for which it has no leg</source>
         <translation>%1 在 %2 上记入了不在其分录中的账户</translation>
     </message>
     <message>
         <source>%1 is posted twice at %2</source>
         <translation>%1 在 %2 入账了两次</translation>
-    </message>
-    <message>
-        <source>the payment with the key %1 is committed twice: %2 and %3</source>
-        <translation>幂等键为 %1 的支付提交了两次：%2 和 %3</translation>
     </message>
     <message>
         <source>%1 recovers %2 for %3, but its postings add up to %4</source>
@@ -13764,6 +13880,86 @@
         <translation>回滚命令</translation>
     </message>
     <message>
+        <source>no outcome was forced, so there is no case to close</source>
+        <translation>没有被强制的结果，因此无需结案</translation>
+    </message>
+    <message>
+        <source>the decision is still unknown; start the coordinator, or resolve the branches that are in doubt</source>
+        <translation>决定仍然未知；请启动协调者，或处理存疑的分支</translation>
+    </message>
+    <message>
+        <source>its damage was forgotten without compensation; settle it with a separate payment</source>
+        <translation>其不一致未经补偿即被清除；请另行发起一笔支付予以了结</translation>
+    </message>
+    <message>
+        <source>it is already closed as unpaid</source>
+        <translation>已按未支付结案</translation>
+    </message>
+    <message>
+        <source>it is already closed as paid</source>
+        <translation>已按已支付结案</translation>
+    </message>
+    <message>
+        <source>%1 has not booked the payment, and no decision allows it to; close it as unpaid</source>
+        <translation>%1 尚未入账该支付，且没有允许其入账的决定；请按未支付结案</translation>
+    </message>
+    <message>
+        <source>%1 has not rolled back the payment, and no decision allows it to; close it as paid</source>
+        <translation>%1 尚未回滚该支付，且没有允许其回滚的决定；请按已支付结案</translation>
+    </message>
+    <message>
+        <source>the branch at %1 was forgotten, so it can no longer be compensated</source>
+        <translation>%1 的分支已被清除，因此无法再补偿</translation>
+    </message>
+    <message>
+        <source>No balance changes. The forced commit is kept, and the payment counts as paid.</source>
+        <translation>余额不变。保留强制提交，该支付计为已支付。</translation>
+    </message>
+    <message>
+        <source>No balance changes. The forced rollback is kept, and the payment counts as unpaid.</source>
+        <translation>余额不变。保留强制回滚，该支付计为未支付。</translation>
+    </message>
+    <message>
+        <source>Nothing is compensated, because the forced outcome agrees with the decision.</source>
+        <translation>强制结果与决定一致，因此无需补偿。</translation>
+    </message>
+    <message>
+        <source>The missing legs are booked, and the payment counts as paid.</source>
+        <translation>补记缺失的分录，该支付计为已支付。</translation>
+    </message>
+    <message>
+        <source>The forced bookings are reversed, and the payment counts as unpaid.</source>
+        <translation>冲正强制入账的分录，该支付计为未支付。</translation>
+    </message>
+    <message>
+        <source>booked</source>
+        <translation>已入账</translation>
+    </message>
+    <message>
+        <source>not booked</source>
+        <translation>未入账</translation>
+    </message>
+    <message>
+        <source>unreachable; it follows when it is back</source>
+        <translation>不可达；恢复后跟进</translation>
+    </message>
+    <message>
+        <source>in doubt; it receives the decision</source>
+        <translation>存疑；将收到决定</translation>
+    </message>
+    <message>
+        <source>%1; this stays</source>
+        <translation>%1；保持不变</translation>
+    </message>
+    <message>
+        <source>will debit %1</source>
+        <translation>将借记 %1</translation>
+    </message>
+    <message>
+        <source>will credit %1</source>
+        <translation>将贷记 %1</translation>
+    </message>
+    <message>
         <source>Your payment is pending. The amount is no longer reserved and has not been debited. Please do not pay again until we confirm.</source>
         <translation>您的支付结果尚待确认。款项已解除冻结，且未扣款。在我们确认之前，请勿重复支付。</translation>
     </message>
@@ -14210,10 +14406,6 @@
     <message>
         <source>has not voted, and holds nothing</source>
         <translation>尚未投票，未冻结任何款项</translation>
-    </message>
-    <message>
-        <source>unreachable; it follows when it is back</source>
-        <translation>不可达；恢复后跟进</translation>
     </message>
     <message>
         <source>the outcome is already known to be %1</source>
@@ -14664,8 +14856,8 @@
         <translation>有分支与决定相反</translation>
     </message>
     <message>
-        <source>its last attempt aborted</source>
-        <translation>最后一次尝试已中止</translation>
+        <source>its last attempt aborted, or was closed as unpaid</source>
+        <translation>最后一次尝试已中止，或已按未支付结案</translation>
     </message>
     <message>
         <source>an amount is reserved</source>
@@ -14690,6 +14882,10 @@
     <message>
         <source>paid, and paid back in full</source>
         <translation>已支付，已全额退回</translation>
+    </message>
+    <message>
+        <source>its damage was forgotten without compensation</source>
+        <translation>其不一致未经补偿即被清除</translation>
     </message>
     <message>
         <source>scheduled or held</source>
@@ -15316,6 +15512,10 @@
         <translation>强制结果曾与决定不一致，现已补偿</translation>
     </message>
     <message>
+        <source>the forced outcome was kept instead of the decision</source>
+        <translation>保留了强制结果，而非决定</translation>
+    </message>
+    <message>
         <source>%1: %2 at risk</source>
         <translation>%1：风险金额 %2</translation>
     </message>
@@ -15508,6 +15708,10 @@
         <translation>已还清</translation>
     </message>
     <message>
+        <source>the payout was not booked, or its forced outcome is not closed yet</source>
+        <translation>放款未入账，或其强制结果尚未结案</translation>
+    </message>
+    <message>
         <source>forced, decision unknown</source>
         <translation>已强制，决定未知</translation>
     </message>
@@ -15522,6 +15726,10 @@
     <message>
         <source>partly refunded</source>
         <translation>部分退款</translation>
+    </message>
+    <message>
+        <source>settled by hand</source>
+        <translation>已人工了结</translation>
     </message>
     <message>
         <source>older events are folded into the state here</source>
@@ -16706,6 +16914,38 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>this idempotency key belongs to %1, which started before the coordinator restarted and is not decided yet; retry with the same key</source>
+        <translation type="vanished">该幂等键属于 %1，该事务始于协调者重启之前，尚未决定；请使用同一幂等键重试</translation>
+    </message>
+    <message>
+        <source>a branch of payment %1 was forced to roll back, so it was not paid in full; compensate it first</source>
+        <translation type="vanished">支付 %1 的一个分支被强制回滚，因此未全额支付；请先补偿</translation>
+    </message>
+    <message>
+        <source>a branch of payment %1 was rolled back and then forgotten without compensation, so it was not paid in full; make a separate payment instead</source>
+        <translation type="vanished">付款 %1 的一个分支已回滚，且未经补偿即被遗忘，因此未全额支付；请另行发起一笔付款</translation>
+    </message>
+    <message>
+        <source>the request is made: a forced outcome of more than %1 requires four-eyes approval; %2. The request expires if any of these facts changes: %3</source>
+        <translation type="vanished">审批请求已提交：超过 %1 的强制结果需要双人审批；%2。以下任一事实变化时，请求即过期：%3</translation>
+    </message>
+    <message>
+        <source>the forced outcome agrees with the decision; forget the forced branches to close the case</source>
+        <translation type="vanished">强制结果与决定一致；清除被强制的分支即可结案</translation>
+    </message>
+    <message>
+        <source>the index %1 is damaged and is being rebuilt</source>
+        <translation type="vanished">索引 %1 已损坏，正在重建</translation>
+    </message>
+    <message>
+        <source>the payment with the key %1 is committed twice: %2 and %3</source>
+        <translation type="vanished">幂等键为 %1 的支付提交了两次：%2 和 %3</translation>
+    </message>
+    <message>
+        <source>its last attempt aborted</source>
+        <translation type="vanished">最后一次尝试已中止</translation>
     </message>
     <message>
         <source>a member of etcd fails</source>

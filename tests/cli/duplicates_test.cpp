@@ -51,6 +51,8 @@ QString import_counts(const Answer& answer) {
 class DuplicatesTest : public QObject {
     Q_OBJECT
   private slots:
+    // Guarantee: Importing a file again pays only the rows that have not been paid, even if the file was corrected, sorted or exported
+    // again.
     void a_corrected_file_pays_what_was_corrected() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

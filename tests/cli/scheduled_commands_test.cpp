@@ -38,6 +38,7 @@ class ScheduledCommandsTest : public QObject {
   private slots:
     void init() { avoid_utc_midnight(); }
 
+    // Guarantee: A scheduled payment is stored durably and is never paid before its date.
     void a_scheduled_payment_survives_a_kill_and_is_paid_on_its_date() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

@@ -9,6 +9,7 @@ class PowerCutTest : public QObject {
     Q_OBJECT
 
   private slots:
+    // Guarantee: An acknowledged payment survives a crash or a power failure.
     void a_cluster_keeps_its_promises_over_power_cuts() {
         PowerRun run;
         run.cuts = 6;

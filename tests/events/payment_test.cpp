@@ -32,6 +32,7 @@ class PaymentTest : public QObject {
 
   private slots:
     void a_payment_whose_legs_sum_to_zero_is_good() { QCOMPARE(why(wheel()), QString()); }
+    // Guarantee: The legs of a payment sum to zero.
     void legs_that_do_not_sum_to_zero_are_named_with_the_difference() {
         Payment payment = wheel();
         payment.legs[1].amount.minor -= 1;

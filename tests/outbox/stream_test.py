@@ -43,7 +43,7 @@ def every_type(source):
     equal(eventually(read_full).subjects(), ["paid"])
     source.run("node", "restart", "T")
     eventually(lambda: equal(read_full().subjects(), ["damaged", "paid"]))
-    eventually(lambda: source.run("tx", "compensate", "damaged", "--reason", "T had committed"))
+    eventually(lambda: source.run("tx", "close", "damaged", "--as", "paid", "--reason", "T had committed"))
     full, masked = eventually(read_full), Consumer().read(source.client)
 
     equal({event["type"] for event in masked.events}, TYPES - {"indoubt.log.lost.v1", "indoubt.log.restored.v1"})

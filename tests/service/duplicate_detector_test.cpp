@@ -298,6 +298,7 @@ class DuplicateDetectorTest : public QObject {
         duplicate_detector.stop();
     }
 
+    // Guarantee: A suspected duplicate is paid only if you confirm it.
     void a_suspected_duplicate_is_paid_only_where_it_is_allowed() {
         Bank bank;
         DuplicateDetector duplicate_detector = detector_for(bank);

@@ -4,6 +4,7 @@
 #include "cli/common/render.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
+#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::cli {
 
@@ -63,6 +64,9 @@ void print_owed(client::OperatorClient& client, const view::Transaction& tx) {
     say("To compensate the heuristic damage by posting the decided outcome: indoubtctl tx compensate {} --reason TEXT\n", tx.xid.text());
 }
 
-std::string damage_word(const view::Transaction& tx) { return view::compensated(tx) ? "  damage compensated" : tx.damage ? "  HEURISTIC DAMAGE" : ""; }
+std::string damage_word(const view::Transaction& tx) {
+    if (const auto kept = view::kept_outcome(tx); kept != events::Outcome::none) return kept == events::Outcome::commit ? "  closed as paid" : "  closed as unpaid";
+    return view::compensated(tx) ? "  damage compensated" : tx.damage ? "  HEURISTIC DAMAGE" : "";
+}
 
 }  // namespace indoubt::cli

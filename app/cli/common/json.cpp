@@ -12,6 +12,7 @@
 #include "view/fold/accounts/account_choice.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/export/fields.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/queries/iso_status.h"
 
 namespace indoubt::cli {
@@ -94,6 +95,7 @@ Json to_json(const view::Transaction& tx, std::int64_t now_hlc, const view::Brok
     json["damage"] = tx.damage;
     json["damage_minor"] = tx.damage_minor;
     json["compensated"] = view::compensated(tx);
+    json["booked_result"] = view::word(view::booked_result(tx));
     json["cause"] = view::why(tx, broken);
     json["age_ms"] = tx.begun_hlc == 0 ? Json() : Json(tx.age_ns(now_hlc) / 1'000'000);
     json["due_at"] = nullable(payment.due_at_ns);

@@ -160,6 +160,7 @@ const std::map<std::string, std::string>& examples() {
         {"tx abort", "tx abort INV-2042 --reason 'the customer called' --ticket CASE-7"},
         {"tx approve", "tx approve INV-2042 --reason 'compared with the bank'"},
         {"tx claim", "tx claim INV-2042"},
+        {"tx close", "tx close INV-2042 --as unpaid --reason 'T had decided ABORT' --ticket CASE-8"},
         {"tx compensate", "tx compensate INV-2042 --reason 'T had decided COMMIT' --ticket CASE-8"},
         {"tx decline", "tx decline INV-2042 --reason 'T will be up in ten minutes'"},
         {"tx deliver", "tx deliver INV-2042 --reason 'T is down, A has logged COMMIT'"},

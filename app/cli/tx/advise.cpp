@@ -16,6 +16,7 @@
 #include "view/advice/whole_outcome.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/forced_outcomes.h"
 #include "view/fold/xa.h"
 
@@ -30,9 +31,9 @@ using commit::Verdict;
 std::string forced_next(const commit::Advice& advice, const view::Transaction& transaction) {
     const std::string payment = transaction.xid.text();  // short ones may be alike
     switch (advice.ground) {
-        case Ground::forced_for_good: return transaction.forced_open() ? "indoubtctl tx forget " + payment + " --branch NODE --reason TEXT; once for each branch" : "";
-        case Ground::forced_apart: return "indoubtctl tx resolve " + payment + " --commit --branch NODE --reason TEXT, or --rollback; "
-                                                                               "once for each branch with the other outcome";
+        case Ground::forced_for_good:
+            return transaction.forced_open() ? "indoubtctl tx close " + payment + (transaction.state == view::PaymentState::committed ? " --as paid" : " --as unpaid") + " --reason TEXT" : "";
+        case Ground::forced_apart: return "indoubtctl tx close " + payment + " --as paid --reason TEXT, or --as unpaid";
         case Ground::records_lost: return "indoubtctl tx resolve " + payment + " --commit --branch NODE --reason TEXT, or --rollback; "
                                                                                "once for each branch, with the same outcome";
         default: return {};
@@ -150,7 +151,9 @@ void advise(Context& context, const base::Xid& xid) {
         return context.message(missing_coverage(coverage));
     }
     if (!against.branches.empty()) say("{}.\n", damage_text(*payment, against));
-    if (against.branches.empty() || advice.verdict != Verdict::settled)
+    if (const auto kept = view::kept_outcome(*payment); kept != events::Outcome::none)
+        say("Closed as {}: the forced outcome was kept at every bank.\n", kept == events::Outcome::commit ? "paid" : "unpaid");
+    else if (against.branches.empty() || advice.verdict != Verdict::settled)
         say("{}: {}.\n", capitalized(advice::verdict_text(advice, against)), advice::reason_of(advice));
     if (const auto stake = advice::at_stake(*payment, advice); !stake.empty()) say("{} at risk: any step that could produce the "
                                                                                    "opposite outcome is unsafe.\n", amounts(stake));
@@ -164,10 +167,9 @@ void advise(Context& context, const base::Xid& xid) {
     else if (advice.ground == Ground::ended_apart) print_apart(*payment);
     else if (advice.ground == Ground::forced_apart) {
         print_apart(*payment);
-        say("Choose the outcome that the customers were told: {}\nThe branches with the other outcome then have heuristic damage. To "
-            "compensate it: indoubtctl tx compensate {} --reason TEXT\n", next, xid.text());
+        say("Choose the outcome that the customers were told: {}\nThe branches with the other outcome are then compensated.\n", next);
     }
-    else if (advice.ground == Ground::forced_for_good && !next.empty()) say("To remove it from the lists (it stays in the log): {}\n", next);
+    else if (advice.ground == Ground::forced_for_good && !next.empty()) say("To close the case: {}\n", next);
     say("Customer message: {}\n", customer);
     print_evidence(*payment, readings, quorum);
     context.message(missing_coverage(coverage));

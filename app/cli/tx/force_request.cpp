@@ -3,17 +3,16 @@
 
 #include "base/reason_code.h"
 #include "cli/common/render.h"
+#include "events/notes.h"
 #include "view/fold/outcomes/force_request.h"
 
 namespace indoubt::cli {
 
 void print_request(const view::ForceRequest& request) {
     using End = view::ForceRequest::End;
-    say("\nApproval requested by {} to {}{}, at {}: {}\n", request.asked_by, events::word(request.kind()),
-        request.facts.request.all_branches ? " at all branches"
-        : request.branch.empty()           ? ""
-                                           : " at " + request.branch.name(),
-        local_time(request.asked_hlc), request.reason);
+    say("\nApproval requested by {} to {}{}, at {}: {}\n", request.asked_by,
+        request.facts.request.all_branches ? events::whole_action(request.facts.request).english() : events::word(request.kind()),
+        request.branch.empty() ? "" : " at " + request.branch.name(), local_time(request.asked_hlc), request.reason);
     say("  evidence: {}\n", request.evidence);
     if (request.end == End::approved)
         say("  approved by {}\n", request.ended_by);

@@ -39,17 +39,21 @@ void resolve_all_branches(Context& context, client::OperatorClient& client, cons
     if (!context.take(xid)) return;
     request.xid = *xid;
     request.actor = context.actor;
-    const auto preview = client::resolve_whole(client, {.xid = *xid, .commit = request.commit, .preview = true, .actor = context.actor});
+    const auto preview = client::resolve_whole(
+        client, {.xid = *xid, .commit = request.commit, .preview = true, .actor = context.actor, .closes = request.closes});
     if (!preview && preview.error().code == base::ErrorCode::permission_denied) {
         context.fail(preview.error());
         return context.fail_expectation();
     }
     if (!context.take(preview)) return;
+    const char* result_word = request.commit ? "paid" : "unpaid";
     const bool needs_approval = !preview->approval_above.currency.empty();
     if (!context.json && (request.preview || preview->refusal.empty())) {
-        say("{} all branches of {}. {}\n", request.commit ? "Commit" : "Roll back", xid->short_text(),
+        say("{}. {}\n",
+            request.closes ? fmt::format("Close {} as {}", xid->short_text(), result_word)
+                           : fmt::format("{} all branches of {}", request.commit ? "Commit" : "Roll back", xid->short_text()),
             preview->refusal.empty() ? preview->way.english() : "This is not possible: " + preview->refusal.english() + ".");
-        print_branches(*preview, "NOW");
+        print_branches(*preview, request.closes && preview->refusal.empty() ? "PLAN" : "NOW");
         if (needs_approval && request.preview) say("It requires four-eyes approval.\n");
     }
     if (request.idempotency_key.empty()) request.idempotency_key = Context::new_key();
@@ -57,7 +61,7 @@ void resolve_all_branches(Context& context, client::OperatorClient& client, cons
     auto result = request.preview ? preview : client::resolve_whole(client, request);
     // A key gets its first answer only with the same request, whose preview may have differed. No other invalid request depends on this
     // flag.
-    if (!result && result.error().code == base::ErrorCode::invalid_argument) {
+    if (!result && !request.closes && result.error().code == base::ErrorCode::invalid_argument) {
         request.may_force = !request.may_force;
         result = client::resolve_whole(client, request);
     }
@@ -72,6 +76,12 @@ void resolve_all_branches(Context& context, client::OperatorClient& client, cons
                       {"resolved", has_outcome_everywhere(*result)},
                       {"refusal", nullable(result->refusal.english())},
                       {"branches", list_of(result->branches, branch_result_json)}};
+        if (request.closes) {
+            document.erase("outcome");
+            document.erase("forces");
+            document["result"] = result_word;
+            document["keeps_forced_outcome"] = result->forces;
+        }
         if (request.preview) document["needs_approval"] = needs_approval;
         if (!request.preview) document["idempotency_key"] = request.idempotency_key;
         return context.print(document);
@@ -83,6 +93,8 @@ void resolve_all_branches(Context& context, client::OperatorClient& client, cons
         say("Stopped: {}.\n", result->refusal);
     else if (!has_outcome_everywhere(*result))
         say("Not finished. The intent is logged, and the cluster completes it unless the evidence changes. {}\n", result->way);
+    else if (request.closes)
+        say("The case is closed as {}.\n", result_word);
     else if (preview->forces && forced)
         say("The decision is still unknown, so the customer must not pay again yet.\n");
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// tx resolve --all-branches: one outcome for the whole payment.
+// tx resolve --all-branches and tx close: one outcome for the whole payment.
 #pragma once
 #include <string>
 

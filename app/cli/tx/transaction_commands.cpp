@@ -47,6 +47,7 @@ namespace {
 
 struct PaymentOptions {
     std::string filter, reference, branch, reason, ticket, key, at, due;
+    std::string result;
     bool commit = false, rollback = false, yes = false, csv = false, informed = false, all_branches = false, dry_run = false;
     std::size_t limit = 100;
     std::int64_t asked_at = 0;
@@ -405,6 +406,21 @@ void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOp
     });
 }
 
+void add_close(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOptions>& options) {
+    auto* command = on_payment(tx, options, "close", "end a payment with forced branches as paid or unpaid: compensate or keep them, and forget them. "
+                                                     "Above the approval threshold, this only creates an approval request (exit code 1)");
+    command->add_option("--as", options->result, "the result of the payment")->required()->check(CLI::IsMember({"paid", "unpaid"}))->type_name("RESULT");
+    command->add_flag("--dry-run", options->dry_run, "only show the preview");
+    command->add_option("--reason", options->reason, "the reason to record in the audit log; required, except with --dry-run")->type_name("TEXT");
+    command->add_option("--ticket", options->ticket, "a ticket number to record in the audit log");
+    command->add_option("--key", options->key, "the idempotency key of the action (default: a new key)");
+    command->callback([&context, options, command] {
+        if (!options->dry_run && command->count("--reason") == 0) return context.fail(base::invalid_argument("--reason is required"));
+        context.connected(resolve_all_branches, options->reference,
+                          client::WholeRequest{{}, options->result == "paid", options->dry_run, false, {}, options->reason, options->ticket, options->key, {}, true});
+    });
+}
+
 }  // namespace
 
 void add_transaction_commands(CLI::App& app, Context& context) {
@@ -437,7 +453,8 @@ void add_transaction_commands(CLI::App& app, Context& context) {
     add_order(tx, context, options, "abort", "abort a payment at its coordinator; always safe, and rejected after the decision", client::Action::abort,
               false);
     add_resolve(tx, context, options);
-    add_order(tx, context, options, "approve", "approve and carry out a forced outcome that another user requested", events::OrderKind::approve_request, false);
+    add_close(tx, context, options);
+    add_order(tx, context, options, "approve", "approve and carry out a forced outcome or a closing that another user requested", events::OrderKind::approve_request, false);
     add_order(tx, context, options, "decline", "decline an approval request, or withdraw your own", events::OrderKind::decline_request, false);
     add_order(tx, context, options, "forget", "forget a finished branch with a forced outcome; requires --reason if the outcome "
                                               "contradicts the decision", client::Action::forget, true);

@@ -25,9 +25,29 @@ constexpr void visit_fields(V& v, base::In<V, WholeRequest>& x) {
     v.text(9, "informed", x.informed);
 }
 
+struct CloseRequest : WholeRequest {
+    static constexpr std::string_view method = "ClosePayment";
+    std::uint32_t result = 0;
+};
+
+template <class V>
+constexpr void visit_fields(V& v, base::In<V, CloseRequest>& x) {
+    v.part(1, "xid", x.xid);
+    v.number(2, "result", x.result);
+    v.flag(3, "preview", x.preview);
+    v.text(5, "actor", x.actor);
+    v.text(6, "reason", x.reason);
+    v.text(7, "ticket", x.ticket);
+    v.text(8, "idempotency_key", x.idempotency_key);
+    v.text(9, "informed", x.informed);
+}
+
 Result<view::PaymentStory> story_of(OperatorClient& client, const StoryQuery& query) { return call(client, query); }
 
-Result<view::WholeOutcome> resolve_whole(OperatorClient& client, const WholeRequest& request) { return call(client, request); }
+Result<view::WholeOutcome> resolve_whole(OperatorClient& client, const WholeRequest& request) {
+    constexpr std::uint32_t paid = 1, unpaid = 2;
+    return request.closes ? call(client, CloseRequest{request, request.commit ? paid : unpaid}) : call(client, request);
+}
 
 Result<> require_series(OperatorClient& client) {
     const auto info = client.info();

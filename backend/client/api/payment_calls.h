@@ -23,6 +23,7 @@ struct WholeRequest {
     Xid xid;
     bool commit = false, preview = false, may_force = false;
     std::string actor = {}, reason = {}, ticket = {}, idempotency_key = {}, informed = {};
+    bool closes = false;  // ClosePayment instead: `commit` means paid
 };
 Result<view::WholeOutcome> resolve_whole(OperatorClient& client, const WholeRequest& request);
 

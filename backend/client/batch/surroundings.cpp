@@ -10,6 +10,7 @@
 #include "client/api/type_calls.h"
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/causes/reachability.h"
+#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::batch {
 
@@ -88,7 +89,7 @@ void add_follow_ups(client::OperatorClient& client, std::vector<events::Event>& 
     for (const auto& event : events) alone.fold(event);
     for (std::size_t i = 0; i < alone.size(); ++i) {
         const view::Transaction& payment = alone.at(i);
-        if (!payment.payment || payment.decision != events::Outcome::commit) continue;
+        if (!payment.payment || view::standing_outcome(payment) != events::Outcome::commit) continue;
         const auto chain = client::chain_of(client, payment.xid);
         if (!chain) continue;  // an older cluster has no payment types
         std::vector<std::string> keys{payment.payment->idempotency_key};

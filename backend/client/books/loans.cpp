@@ -11,6 +11,7 @@
 #include "events/likeness.h"
 #include "events/loan.h"
 #include "events/series.h"
+#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::books {
 namespace {
@@ -18,7 +19,7 @@ namespace {
 using TakePayout = std::function<void(const events::PaymentPtr&)>;
 using FindPayouts = std::function<base::Result<view::CompleteUntil>(const TakePayout&)>;
 
-// Null if no payment has committed under the key.
+// Null if no payment has committed under the key, by a decision or by a forced commit that was kept.
 base::Result<events::PaymentPtr> committed_loan_payment(client::OperatorClient& client, const std::string& key) {
     const auto xids = client.exact_matches(key);
     if (!xids && xids.error().code != base::ErrorCode::not_found) return xids.error();
@@ -26,7 +27,7 @@ base::Result<events::PaymentPtr> committed_loan_payment(client::OperatorClient& 
         const auto found = client.show(xid);
         if (!found) return found.error();
         const view::Transaction& made = **found;
-        const bool committed = made.state == view::PaymentState::committed || made.state == view::PaymentState::committing;
+        const bool committed = view::standing_outcome(made) == events::Outcome::commit || made.decision == events::Outcome::commit;
         if (committed && made.payment && made.payment->idempotency_key == key && made.payment->recurrence &&
             made.payment->recurrence->is_loan())
             return made.payment;
@@ -43,6 +44,19 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
         if (payout && events::is_of_loan(*payout)) loans[payout->refs.reference] = {.latest = payout, .paid = true};
     });
     if (!complete_until) return complete_until.error();
+    std::vector<events::PaymentPtr> unbooked;
+    const auto forced = client.export_payments({.filter = "type:loan-pay-out,loan-repay is:heuristic"}, [&](const auto& rows) {
+        for (const view::TransactionPtr& row : rows) {
+            if (!row->payment || !events::is_of_loan(*row->payment)) continue;
+            const bool paid = view::booked_outcome(*row) == events::Outcome::commit;
+            if (paid && !events::is_instalment(*row->payment)) loans[row->payment->refs.reference] = {.latest = row->payment, .paid = true};
+            const bool left_schedule =
+                row->decision == events::Outcome::commit || view::booked_result(*row) == view::BookedResult::dismissed;
+            if (!paid && left_schedule) unbooked.push_back(row->payment);
+        }
+        return true;
+    });
+    if (!forced) return forced.error();
     const auto listed = client.scheduled("type:loan-pay-out,loan-repay", all);
     if (!listed) return listed.error();
     for (const client::ParkedPayment& row : listed->payments) {  // The list is sorted by date.
@@ -51,6 +65,8 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
         const bool paid = row.state == "started" || (facts.paid && !events::is_instalment(*row.payment));
         facts = {.latest = row.payment, .waits = row.state == "waiting", .paid = paid, .reason = row.reason};
     }
+    for (const events::PaymentPtr& payment : unbooked)
+        loans.try_emplace(payment->refs.reference, view::LoanFacts{payment}).first->second.unpaid.insert(payment->recurrence->number);
     const auto accounts = client.accounts("kind:loan", all);
     if (!accounts) return accounts.error();
     const auto info = client.info();
@@ -125,10 +141,11 @@ base::Result<std::uint32_t> count_paid_instalments(client::OperatorClient& clien
 
 std::string_view instalment_state(const view::Loan& loan, std::uint32_t number, std::uint32_t paid) {
     using view::LoanState;
+    if (loan.unpaid.contains(number)) return translatable("overdue");
     if (number <= paid) return translatable("paid");
     if (loan.state == LoanState::stopped || loan.state == LoanState::failed || loan.state == LoanState::repaid)
         return translatable("cancelled");
-    return number < loan.next + loan.overdue_instalments ? translatable("overdue") : translatable("planned");
+    return number < loan.next + loan.overdue_instalments - loan.unpaid.size() ? translatable("overdue") : translatable("planned");
 }
 
 std::string rate_text(const view::Loan& loan) {

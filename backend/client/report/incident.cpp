@@ -109,7 +109,7 @@ Text waited_text(const RangeSummary& range) {
 
 // The forced outcomes and their consequences, most severe first.
 std::vector<Text> forced_sentences(const RangeSummary& range) {
-    const auto& [damaged, compensated, unsure, forced, at_stake] = range.forced;
+    const auto& [damaged, compensated, unsure, forced, at_stake, kept] = range.forced;
     std::vector<Text> sentences;
     if (damaged.count == 1)
         sentences.push_back(
@@ -123,6 +123,10 @@ std::vector<Text> forced_sentences(const RangeSummary& range) {
     if (compensated.count > 1)
         sentences.push_back(msg("%1 payments totalling %2 were forced against the decision; the heuristic damage has been compensated.",
                                 count_text(compensated.count), sum_of(compensated)));
+    if (kept.count == 1) sentences.push_back(msg("1 payment of %1 was forced at every bank, and that outcome was kept.", sum_of(kept)));
+    if (kept.count > 1)
+        sentences.push_back(
+            msg("%1 payments totalling %2 were forced at every bank, and that outcome was kept.", count_text(kept.count), sum_of(kept)));
     if (unsure.count == 1)
         sentences.push_back(msg("1 payment of %1 was forced; it is not yet known whether this caused heuristic damage.", sum_of(unsure)));
     if (unsure.count > 1)

@@ -43,10 +43,9 @@ base::Result<> RoutingHost::submit(events::PaymentPtr payment, std::optional<eve
 }
 
 std::vector<bool> RoutingHost::keys_are_unused(const std::vector<std::string>& keys) {
-    if (!m_admission) return keys_are_unused_at(m_roster.coordinator(), keys);
-    std::vector<bool> unused;
-    unused.reserve(keys.size());
-    for (const std::string& key : keys) unused.push_back(m_admission->is_unused(key));
+    std::vector<bool> unused = m_admission ? std::vector<bool>(keys.size()) : keys_are_unused_at(m_roster.coordinator(), keys);
+    for (std::size_t i = 0; i < keys.size(); ++i)
+        unused[i] = (m_admission ? m_admission->is_unused(keys[i]) : unused[i]) && !m_hub.forced_keys().contains(keys[i]);
     return unused;
 }
 
@@ -185,7 +184,7 @@ base::Result<> RoutingHost::withdraw_scheduled(const std::string& idempotency_ke
 base::Result<> RoutingHost::order(base::NodeId id, runtime::OperatorOrder order, operators::AnswerCallback answer) {
     auto life = m_roster.reach(id);
     if (!life) return life.error();
-    return (*life)->request(std::move(order), std::move(answer));
+    return (*life)->request(std::move(order), notifying_schedule({id, {}}, std::move(answer)));
 }
 
 base::Result<> RoutingHost::open_accounts(base::NodeId id, std::vector<events::AccountLine> lines, const events::OperatorNote& note,
@@ -209,14 +208,17 @@ base::Result<> RoutingHost::set_account(base::NodeId id, const std::string& acco
     auto life = m_roster.reach(id);
     if (!life) return life.error();
     // A higher overdraft limit may cover a scheduled payment that lacked funds.
-    auto notify = [this, id, account, answer = std::move(answer)](const runtime::OutAnswer& done) {
+    return (*life)->request(runtime::SetAccount{0, account, settings, std::make_shared<const events::OperatorNote>(note)},
+                            notifying_schedule({id, account}, std::move(answer)));
+}
+
+operators::AnswerCallback RoutingHost::notifying_schedule(runtime::AccountChanged change, operators::AnswerCallback answer) {
+    return [this, change = std::move(change), answer = std::move(answer)](const runtime::OutAnswer& done) {
         if (done.code == base::ErrorCode::ok)
             for (const Member* keeper : m_roster.beginners())
-                if (const auto there = keeper->endpoint()) there->post(runtime::AccountChanged{id, account});
+                if (const auto there = keeper->endpoint()) there->post(change);
         answer(done);
     };
-    return (*life)->request(runtime::SetAccount{0, account, settings, std::make_shared<const events::OperatorNote>(note)},
-                            std::move(notify));
 }
 
 base::Result<> RoutingHost::remark(base::NodeId id, const base::Xid& xid, std::shared_ptr<const events::OperatorNote> note,

@@ -63,6 +63,7 @@ class RoutingHost : public ServiceHost {
     void publish_pending() override { m_rejections.report(); }
     base::Result<> begin_or_count(Submission submission);  // counts it as rejected if no coordinator is up
     base::Result<> begin(Submission submission);
+    operators::AnswerCallback notifying_schedule(runtime::AccountChanged change, operators::AnswerCallback answer);
     base::NodeId leader();                                            // of the Raft group, as the view showed it a moment ago; empty: none
     base::NodeId node_below_reserve(const events::Payment& payment);  // one that would have to log the payment; empty: none
 

@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "engine/runtime/repair_records.h"
+#include "events/closing.h"
 
 namespace indoubt::cluster {
 
@@ -75,7 +76,7 @@ void LogRepairer::run() {
         if (!life || (*life)->losses().any()) m_task.wake(between_looks);
         if (!life) continue;
         RepairState& state = m_states[node];
-        if (state.incarnation != (*life)->incarnation()) state = {(*life)->incarnation(), (*life)->losses().unread(), {}, {}, 0, {}};
+        if (state.incarnation != (*life)->incarnation()) state = {(*life)->incarnation(), (*life)->losses().unread(), {}, {}, 0, {}, {}};
         repair(*node, **life, state);
     }
 }
@@ -108,7 +109,7 @@ void LogRepairer::repair(Member& node, Endpoint& life, RepairState& state) {
 
 bool LogRepairer::ask(Member& witness, Member& node, Endpoint& life, RepairState& state) {
     const auto there = witness.reach();
-    if (!there || !settled((*there)->log())) return false;
+    if (!there || !settled((*there)->log()) || !restore_kept(node, life, state)) return false;
     for (std::uint64_t added = 1; added > 0;) {  // Repeat, because a restored in-doubt branch can end only in the next pass.
         const auto reported = read_through(**there, life, node.id(), state.unproved);
         if (!reported) return false;
@@ -127,6 +128,48 @@ bool LogRepairer::ask(Member& witness, Member& node, Endpoint& life, RepairState
     state.read.insert(witness.id());
     state.unread.insert(ask_too.begin(), ask_too.end());
     return true;
+}
+
+bool LogRepairer::restore_kept(const Member& node, Endpoint& life, RepairState& state) {
+    if (!m_members.shape().participates(node.id())) return true;
+    for (Member* other : m_members.all()) {
+        const auto there = other->reach();
+        if (other == &node || !there || state.searched.contains(other->id())) continue;
+        std::map<base::Xid, events::Outcome> kept;
+        for (std::uint64_t lsn = first_from(**there, life.whole_until() - apart_most_ns), read = page_records; read == page_records;) {
+            const auto page = (*there)->read(lsn, page_records);
+            if (!page || m_task.stopping()) return false;
+            for (const events::Event& event : *page)
+                if (const auto result = events::kept_result(event.record()->order.get()); result != events::Outcome::none)
+                    kept[event.record()->xid] = result;
+            lsn += read = page->size();
+        }
+        for (const auto& [xid, result] : kept) {
+            const events::OperatorNote note{"indoubt", msg("its records were lost; an operator had kept this outcome"), {}, {}, {}, 0};
+            const auto forget = runtime::kept_branch(node.id(), records_elsewhere(node, xid), result, note);
+            for (bool first = true; forget; first = false) {
+                std::vector<events::RecordPtr> one{forget};
+                const auto steps = write_records(life, one);
+                if (!steps || (*steps > 0 && m_members.shape().has_external_accounts(node.id()))) return false;  // They confirm later.
+                if (*steps == 0) break;
+                state.written += first ? 1 : 0;
+                std::this_thread::sleep_for(between_syncs);
+            }
+        }
+        state.searched.insert(other->id());
+    }
+    return true;
+}
+
+std::vector<events::Event> LogRepairer::records_elsewhere(const Member& node, const base::Xid& xid) const {
+    std::vector<events::Event> records;
+    for (const Member* other : m_members.all()) {
+        const auto there = other == &node ? nullptr : other->endpoint();
+        if (!there) continue;
+        there->log().catch_up(index_most_ms);
+        if (auto found = there->log().payment(xid)) std::ranges::move(found->events, std::back_inserter(records));
+    }
+    return records;
 }
 
 std::vector<base::NodeId> LogRepairer::others_to_ask(const Endpoint& witness, const Member& node, const Endpoint& life,
@@ -177,13 +220,7 @@ std::optional<std::uint64_t> LogRepairer::read_through(Endpoint& witness, Endpoi
 std::uint64_t LogRepairer::suppose(const Member& node, Endpoint& life, RepairState& state) {
     std::uint64_t all = 0;
     for (auto xid = state.unproved.begin(); xid != state.unproved.end();) {
-        std::vector<events::Event> records;
-        for (const Member* other : m_members.all()) {
-            const auto there = other == &node ? nullptr : other->endpoint();
-            if (!there) continue;
-            if (auto found = there->log().payment(*xid)) std::move(found->events.begin(), found->events.end(), std::back_inserter(records));
-        }
-        const auto decision = runtime::supposed(node.id(), records, note_of());
+        const auto decision = runtime::supposed(node.id(), records_elsewhere(node, *xid), note_of());
         std::vector<events::RecordPtr> one{decision};
         const auto reported = decision ? write_records(life, one) : std::nullopt;
         all += reported.value_or(0);

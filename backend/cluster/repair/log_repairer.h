@@ -24,11 +24,15 @@ class LogRepairer {
         std::map<base::NodeId, std::uint64_t> unbooked;  // the count when each witness was last read
         std::uint64_t written = 0;
         std::set<base::Xid> unproved;
+        std::set<base::NodeId> searched;  // for forced outcomes that were kept
     };
     void run();
     void repair(Member& node, Endpoint& life, RepairState& state);
     // Writes all that the witness's log proves. Returns false if either node went down meanwhile.
     bool ask(Member& witness, Member& node, Endpoint& life, RepairState& state);
+    // Restores the forced outcomes that any reachable log shows as kept. Returns false if that is not finished.
+    bool restore_kept(const Member& node, Endpoint& life, RepairState& state);
+    std::vector<events::Event> records_elsewhere(const Member& node, const base::Xid& xid) const;
     // If the witness has lost records too, the remaining nodes must be asked as well.
     std::vector<base::NodeId> others_to_ask(const Endpoint& witness, const Member& node, const Endpoint& life,
                                             const RepairState& state) const;

@@ -44,6 +44,7 @@ void Core::step(const CoreInput& input, std::uint64_t token, Outputs& outputs) {
                    [&](const DayBegan& began) { on_day(began.day, token, outputs); },
                    [&](const WithdrawParked& withdraw) { on_withdraw(withdraw, token, outputs); },
                    [&](const AccountChanged& changed) {
+                       if (changed.account.empty()) return m_scheduled.waiting() > 0 ? try_scheduled_again(token, outputs) : void();
                        m_due.funds_changed({changed.node, changed.account}, m_host_ns);
                        arm_due_timer(outputs);
                    },
@@ -65,6 +66,7 @@ void Core::on_timer(const TimerFired& timer, std::uint64_t token, Outputs& outpu
     }
     if (timer.kind != TimerKind::lock) return disarmed(key, timer.kind) ? void() : run(key, commit::Timeout{timer.kind}, token, outputs);
     if (timer.coordinator) return recheck_queued(timer.xid, token, outputs);
+    if (give_up_key(timer.xid, token, outputs)) return;
     std::vector<ledger::Granted> list;
     const ledger::Verdict verdict = m_books.give_up(timer.xid, m_config.lock_timeout_ms, list);
     run({timer.xid, false}, commit::LocalVote{verdict.vote, verdict.refusal, verdict.text}, token, outputs);
@@ -174,8 +176,15 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     const KeyState state = look_up(submit, digest, answer);
     if (state == KeyState::answered) tell(std::move(answer));
     if (state != KeyState::unused || park(submit, digest, token, outputs)) return;
-    if (submit.scheduled && end_unpayable(digest, submit.screening, token, outputs)) return;
-    if (submit.screening == Screening::unavailable) {
+    const Screening& screening = submit.screening;
+    if (screening.forced == ForcedOutcomes::booked) {
+        answer.xid = screening.attempt;
+        answer.outcome = events::Outcome::commit;
+        return tell(std::move(answer));
+    }
+    if (submit.scheduled && end_unpayable(digest, screening, token, outputs)) return;
+    const bool may_start = screening.lists == BlockLists::passed && (screening.forced == ForcedOutcomes::none || screening.forced == ForcedOutcomes::unknown);
+    if (!may_start) {
         answer.code = base::ErrorCode::unavailable;
         return tell(std::move(answer));
     }
@@ -199,6 +208,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
 
     const Xid xid{m_config.self, m_incarnation, m_next_counter++, m_config.shape->tag()};
     const Key key{xid, true};
+    INDOUBT_CHECK(!m_open_keys.contains(digest) && !m_keys.find(digest), "an attempt starts only under a key that is neither open nor paid");
     const auto choice = submit.protocol ? *submit.protocol : m_config.shape->protocol;
     Instance& instance = m_instances[key];
     instance.machine = protocol->make_coordinator(context(m_config.self), xid, choice);
@@ -244,11 +254,14 @@ void Core::on_message(const events::Message& message, std::uint64_t token, Outpu
     // Where a group replicates decisions, whoever began a transaction may have lost the lead: its mark says nothing of what is acknowledged.
     const bool replicated = m_instances.contains({Xid{}, true});
     if (key.coordinator && message.low_water != 0 && message.xid.coordinator != m_config.self && !replicated) ended_elsewhere(message.xid, message.low_water, &outputs);
-    if (const auto found = m_instances.find(key); found != m_instances.end() && message.refusal == Refusal::paid_before && message.agreement && !message.agreement->entries.empty())
+    if (const auto found = m_instances.find(key); found != m_instances.end() && key.coordinator && message.refusal == Refusal::paid_before && message.agreement && !message.agreement->entries.empty())
         found->second.paid = message.agreement->entries.front();
     if (m_instances.contains(key)) {
         // A branch of before the loss only waits for the outcome: nobody knows any more whether it had said YES, or NO since.
         if (message.kind == MessageKind::prepare && m_losses.cover(message.xid, m_config.self)) return;
+        // The lost records may include a forced outcome that was kept. The repair finds that, and delivers every other outcome.
+        const bool hearsay = message.kind == MessageKind::peer_answer || (message.presumed && message.kind != MessageKind::undecided);
+        if (hearsay && !key.coordinator && m_losses.open() && m_losses.cover(message.xid, m_config.self)) return;
         const bool votes = message.kind == MessageKind::vote_yes || message.kind == MessageKind::vote_no || message.kind == MessageKind::vote_read_only;
         if (votes) m_vote_queue.voted(message, queue_time());
         run(key, message, token, outputs);
@@ -289,18 +302,14 @@ void Core::start_participant(const events::Message& prepare, const ports::Paid* 
     if (m_finished.contains(prepare.xid)) return refuse_prepare(prepare, Refusal::already_finished, msg("this transaction has already finished here"), token, outputs);
     const auto protocol = commit::find_protocol(prepare.protocol.name);
     if (!protocol) return refuse_prepare(prepare, Refusal::injected, protocol.error().message, token, outputs);
-    if (const auto holder = holder_of_key(prepare, paid); !holder.xid.empty()) {
-        auto says = std::make_shared<events::Agreement>();
-        says->entries.push_back(holder);
-        return refuse_prepare(prepare, Refusal::paid_before, msg("its idempotency key belongs to %1", holder.xid.short_text()), token, outputs, std::move(says));
-    }
     const bool mine = prepare.payment && !prepare.payment->legs.empty() &&
                       std::all_of(prepare.payment->legs.begin(), prepare.payment->legs.end(), [&](const auto& leg) { return leg.node == m_config.self; });
     if (!mine || prepare.xid.coordinator != prepare.from) return refuse_prepare(prepare, Refusal::unknown_account, msg("PREPARE contains no leg for this participant"), token, outputs);
     const Key key{prepare.xid, false};
     Instance& branch = m_instances[key];
     branch.machine = (*protocol)->make_participant(context(prepare.from), prepare.xid, prepare.protocol);
-    if (m_guards_keys && !prepare.payment->idempotency_key.empty()) branch.key = key_digest(prepare.payment->idempotency_key);
+    branch.after_loss = prepare.lost;
+    if (!prepare.payment->idempotency_key.empty()) branch.key = key_digest(prepare.payment->idempotency_key);
     if (paid && branch.key == paid->key) branch.paid = holder_entry(*paid);
     run(key, prepare, token, outputs);
 }

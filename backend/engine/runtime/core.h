@@ -53,19 +53,32 @@ struct CoreConfig : commit::Tuning {
     bool is_coordinator() const { return shape && shape->coordinator == self; }
     bool manages() const { return shape && shape->manages(self); }  // may host the coordinator's half
     bool participates() const { return shape && shape->participates(self); }
-    bool guards_keys() const;  // a branch here votes NO on a second payment under one key: core_keys.cpp
+    bool keeps_all_keys() const;  // a branch here stores the key of every commit, and not only of those without a decision: core_keys.cpp
 };
 
 // ---- inputs ----
 // What the block lists say about a stored payment that is about to start. If they are unavailable, it is offered again later.
-enum class Screening : std::uint8_t { passed, blocked, unavailable };
+enum class BlockLists : std::uint8_t { passed, blocked, unavailable };
+// What forced outcomes mean for such a payment. The coordinator knows only its decisions.
+enum class ForcedOutcomes : std::uint8_t {
+    none,
+    unknown,      // it may start, because its banks guard the key, but it must not end unpaid
+    pending,      // it waits until an operator closes the case
+    booked,       // an earlier attempt has spent its key
+    loan_unpaid,  // it is an instalment of a loan that was not paid out
+};
+struct Screening {
+    BlockLists lists = BlockLists::passed;
+    ForcedOutcomes forced = ForcedOutcomes::none;
+    Xid attempt = {};  // if `forced` is `booked`
+};
 struct Submit {  // coordinator
     std::uint64_t request = 0;  // who asked; the answer names it
     events::PaymentPtr payment;
     std::optional<events::ProtocolChoice> protocol;  // none: the cluster's
     std::optional<ports::Paid> paid = {};            // under this key, as the index on disk or another node says
     bool scheduled = false;                             // its day has come: nobody waits for the answer
-    Screening screening = Screening::passed;         // with `scheduled`
+    Screening screening = {};                        // with `scheduled`
     std::int64_t start_by_ns = 0;                    // on the host clock; it is rejected if it has waited longer. 0: no limit
 };
 struct PaidPrepare { events::Message message; ports::Paid paid; };  // a PREPARE whose key was used before, as the index on disk says
@@ -95,7 +108,8 @@ struct ExternalVote { Xid xid; commit::LocalVote vote; events::PaymentPtr branch
 struct DayBegan { events::Day day = 0; };  // as the driver's clock says. Payments that waited for it begin, and those with a later date wait
 // The payment that waits under this key is not to begin any more. If the note's action kind is a review, it is released or rejected.
 struct WithdrawParked { std::uint64_t request = 0; std::string idempotency_key; std::shared_ptr<const events::OperatorNote> note = nullptr; };
-// The settings of an account have changed, so scheduled payments that it could not cover may succeed now.
+// The settings of an account have changed, so scheduled payments that it could not cover may succeed now. Without an account, a forced
+// branch has changed, and those that waited for it are tried again.
 struct AccountChanged { NodeId node; std::string account; };
 struct RecoverAccounts {};  // Asks the external accounts for their prepared branches, and repeats the bookings that have failed.
 using CoreInput = std::variant<Submit, events::Message, PaidPrepare, TimerFired, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, RepairRecords, PeerUp, PeerDown, ExternalVote, DayBegan, WithdrawParked, AccountChanged,
@@ -154,10 +168,9 @@ class Core {
     void synced(std::uint64_t lsn, Outputs& outputs);
     // What the driver's clocks show. UTC dates idempotency keys, and the host clock paces scheduled payments. No part of the state's value.
     void tell_time(std::int64_t now_ns, std::int64_t host_ns) { m_now_ns = now_ns, m_host_ns = host_ns; }
-    // The idempotency keys of late: keys.h says how they get into the index on disk. Where branches guard keys, PREPAREs rest on them too.
+    // The idempotency keys of late: keys.h says how they get into the index on disk. PREPAREs rest on them too.
     KeyTable& keys() { return m_keys; }
     const KeyTable& keys() const { return m_keys; }
-    bool guards_keys() const { return m_guards_keys; }
     // What this node knows of a key. `indexed` is the answer of its index on disk.
     KeyUse use_of(const base::Digest128& key, const std::optional<ports::Paid>& indexed) const;
     // The keys that the index on disk may lack: those of recent, open and scheduled payments.
@@ -229,7 +242,8 @@ class Core {
         std::vector<events::RecordPtr> records;       // for snapshots and restart
         std::vector<std::uint64_t> requests;          // clients and operators waiting for its answer
         std::uint64_t begun_by = 0;                   // the request that made it in this life; whoever else submits the key asks again
-        std::optional<base::Digest128> key;           // of its idempotency key; branch: where branches guard keys
+        std::optional<base::Digest128> key;           // of its idempotency key
+        bool after_loss = false;                      // branch: its coordinator has lost records
         std::optional<events::LogEntry> paid;         // by which transaction this key was used, and how that ended: as a branch says, or at a branch as the index does
         events::PaymentPtr payment;                   // coordinator: what it was submitted with
         std::uint64_t refused_lsn = 0;                // participant: of its lazy refusal
@@ -248,7 +262,7 @@ class Core {
     enum class KeyState : std::uint8_t { unused, under_way, answered };
     KeyState look_up(const Submit& submit, const base::Digest128& digest, OutAnswer& answer);
     void inform(const events::Message& asked, events::Message& reply) const;
-    void refuse_prepare(const events::Message& prepare, events::Refusal refusal, Text text, std::uint64_t token, Outputs& outputs, events::AgreementPtr says = nullptr);
+    void refuse_prepare(const events::Message& prepare, events::Refusal refusal, Text text, std::uint64_t token, Outputs& outputs);
     void presume(const events::Message& message, std::uint64_t token, Outputs& outputs);
     // ---- halves at managers other than the one that began, and the Raft group: core_managers.cpp ----
     void over(const Xid& xid, events::Outcome outcome);
@@ -257,8 +271,12 @@ class Core {
     void tell(const commit::Tell& tell, std::uint64_t token, Outputs& outputs);
     static void silence(Instance& instance);
     // ---- branches that guard idempotency keys: core_keys.cpp ----
-    bool guard_key(const Key& key, Instance& instance, std::uint64_t token, Outputs& outputs);
-    void guard_again(const Key& key, Instance& instance, const events::Record& prepared);
+    bool guard_key(const Key& key, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs);
+    Xid open_holder(const base::Digest128& key, const Xid& except = {}) const;
+    bool may_wait_for(const Xid& holder, const Xid& waiter) const;
+    void wake_key_waiters(Outputs& outputs);
+    bool give_up_key(const Xid& waiter, std::uint64_t token, Outputs& outputs);
+    void guard_again(const Key& key, Instance& instance, const events::Record& record);
     void unguard(const Key& key, const Instance& instance);
     void name_payer(const Key& key, const Instance& instance, events::Message& no) const;
     bool answer_paid(Instance& instance, OutAnswer& out) const;
@@ -286,13 +304,13 @@ class Core {
     bool outdated(const Key& key, const Instance& instance) const;
     bool distrusts(const Xid& xid) const;
     bool may_have_known(const events::Message& message, const Key& key, std::uint64_t token, Outputs& outputs);
-    events::LogEntry holder_of_key(const events::Message& prepare, const ports::Paid* paid) const;
     void keep_key_of_orphan(const Key& key, const Instance& instance);
     bool ends_alone(const events::Record& record) const;
     void book_again(const events::Record& record, std::vector<ledger::Granted>& granted);
     void open_unknown(const events::Payment& payment, std::uint64_t token, Outputs& outputs);
     void stand_again(const events::RecordPtr& record, std::uint64_t token, Outputs& outputs);
     bool settle_again(const events::RecordPtr& decision, std::vector<ledger::Granted>& granted, std::uint64_t token, Outputs& outputs);
+    bool keep_again(const events::Record& forget, std::uint64_t token, Outputs& outputs);
     void open_again(const std::vector<events::AccountLine>& lines);
     void on_repair_records(const RepairRecords& repair, std::uint64_t token, Outputs& outputs);
     const commit::Protocol& protocol_of(const Key& key, const events::ProtocolChoice& choice) const;
@@ -326,7 +344,7 @@ class Core {
     base::Result<> decide_review(const WithdrawParked& decision, std::uint64_t token, Outputs& outputs);
     bool answer_stored(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
     bool is_unpayable(const ScheduledPayments::Entry& entry) const;
-    bool end_unpayable(const base::Digest128& key, Screening screening, std::uint64_t token, Outputs& outputs);
+    bool end_unpayable(const base::Digest128& key, const Screening& screening, std::uint64_t token, Outputs& outputs);
     void make_group();
     static void keep_record(Instance& instance, const events::RecordPtr& record);
     void learn_key(const events::LogEntry& entry, std::int64_t ended_ns);
@@ -384,8 +402,10 @@ class Core {
     KeyTable m_keys;
     std::map<std::uint64_t, Xid> m_lazy_refusals;     // unsynced lsn -> whose: until then nobody may build on it
     std::map<base::Digest128, Key> m_open_keys;
-    bool m_guards_keys = false;                       // of the shape: core_keys.cpp
-    std::map<base::Digest128, Xid> m_guarded;         // by open branches here; follows from the instances
+    bool m_keeps_all_keys = false;                    // of the shape: core_keys.cpp
+    std::multimap<base::Digest128, Xid> m_guarded;    // by open branches here; follows from the instances
+    struct KeyWaiter { events::PaymentPtr payment; std::uint64_t token; };
+    std::map<Xid, KeyWaiter> m_key_waiters;           // branches that vote once an earlier attempt has released their key
     std::uint64_t m_order_hash = 0;
     Books m_books;
     struct ForcedAnswer { events::Outcome outcome; OutAnswer answer; std::shared_ptr<const events::OperatorNote> note; std::uint64_t token; };

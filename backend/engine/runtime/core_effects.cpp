@@ -8,6 +8,7 @@
 
 #include "base/overloaded.h"
 #include "engine/runtime/digest.h"
+#include "events/compensation.h"
 
 namespace indoubt::runtime {
 
@@ -131,7 +132,7 @@ void Core::release(const Key& key, Outputs& outputs) {
         auto* out = front.reply ? nullptr : std::get_if<commit::Append>(&front.effect);
         if (out && front.lsn == 0) {
             auto record = std::make_shared<events::Record>(std::move(out->record));
-            if (record->coordinator || m_guards_keys || ends_alone(*record)) record->at_ns = m_now_ns;  // dates an idempotency key
+            if (record->coordinator || m_keeps_all_keys || ends_alone(*record)) record->at_ns = m_now_ns;  // dates an idempotency key
             if (record->kind == RecordKind::prepared && !record->coordinator) record->text = base::verbatim(m_books.counts_on(key.xid));
             const bool forced = record->forced, binds = binds_outcome(record->kind), refused = record->kind == RecordKind::refused;
             if (!record->coordinator && record->outcome == events::Outcome::commit && m_losses.cover(key.xid, m_config.self))
@@ -165,6 +166,7 @@ void Core::release(const Key& key, Outputs& outputs) {
     instance.held.clear();
     instance.head = 0;
     if (instance.finishing) finish(key, instance, 0, outputs);
+    if (!m_key_waiters.empty()) wake_key_waiters(outputs);
 }
 
 void Core::perform(const Key& key, Instance& instance, Held&& held, Outputs& outputs) {
@@ -245,7 +247,7 @@ void Core::send_answer(const Key& key, Instance& instance, const commit::Answer&
 
 void Core::ask_vote(const Key& key, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs) {
     const std::uint64_t after = m_instances.at(key).released_by;
-    if (!guard_key(key, m_instances.at(key), token, outputs)) return;
+    if (!guard_key(key, payment, token, outputs)) return;
     if (m_books.external()) return prepare_externally(key.xid, payment, token, outputs);
     std::vector<ledger::Touch> touched;
     const std::optional<ledger::Verdict> verdict = m_books.prepare(key.xid, payment, touched);
@@ -302,7 +304,8 @@ void Core::settle(const Key& key, Instance& instance, events::Outcome outcome, s
     std::vector<ledger::Granted> list;
     const auto touches = m_books.settle(key.xid, outcome, list);
     const bool post = outcome == events::Outcome::commit;
-    if (instance.machine->phase() == commit::Phase::heuristic) instance.posted = post;
+    INDOUBT_CHECK(!post || !instance.posted || events::compensates(*instance.records.back()), "a branch posts its legs once");
+    if (!instance.records.empty() && instance.records.back()->kind == RecordKind::heuristic) instance.posted = post;
     for (const auto& touch : touches) {
         if (touch.amount.minor != 0) observe(key.xid, post ? events::EventKind::apply : events::EventKind::undo, touched_note(touch), instance.released_by, token, outputs);
         observe(key.xid, events::EventKind::unlock, touched_note(touch), instance.released_by, token, outputs);

@@ -24,6 +24,18 @@ bool tells_decision(const events::RecordPtr& record) {
     return record->kind == RecordKind::decision || record->kind == RecordKind::pre_committed;
 }
 
+// The PREPARED record of the branch whose legs `proof` has.
+events::RecordPtr prepared_like(const events::Record& proof) {
+    auto prepared = std::make_shared<events::Record>();
+    prepared->kind = RecordKind::prepared;
+    prepared->forced = true;
+    prepared->xid = proof.xid;
+    prepared->protocol = proof.protocol;
+    prepared->enrolled = proof.enrolled;
+    prepared->payment = proof.payment;
+    return prepared;
+}
+
 }  // namespace
 
 // A coordinator instance that is undecided in an old copy of the log may have decided after the copy was made.
@@ -78,13 +90,11 @@ bool Core::may_have_known(const events::Message& message, const Key& key, std::u
     }
 }
 
-void Core::refuse_prepare(const events::Message& prepare, events::Refusal refusal, Text text, std::uint64_t token, Outputs& outputs,
-                          events::AgreementPtr says) {
-    // These two reasons are temporary, so a duplicate PREPARE could succeed later. It must get a NO too: the payment has finished by then,
+void Core::refuse_prepare(const events::Message& prepare, events::Refusal refusal, Text text, std::uint64_t token, Outputs& outputs) {
+    // This reason is temporary, so a duplicate PREPARE could succeed later. It must get a NO too: the payment has finished by then,
     // and under presumed commit a YES would be answered with COMMIT. The record is lazy, because a later incarnation refuses the PREPARE
     // anyway.
-    const bool passes = refusal == events::Refusal::lock_timeout || refusal == events::Refusal::paid_before;
-    if (passes && !m_finished.contains(prepare.xid)) {
+    if (refusal == events::Refusal::lock_timeout && !m_finished.contains(prepare.xid)) {
         auto refused = std::make_shared<events::Record>();
         refused->kind = RecordKind::refused;
         refused->xid = prepare.xid;
@@ -95,31 +105,9 @@ void Core::refuse_prepare(const events::Message& prepare, events::Refusal refusa
         m_lazy_refusals.emplace(append(std::move(refused), {}, token, 0, outputs), prepare.xid);
     }
     events::Message no = commit::Identity{context(prepare.from), prepare.xid, prepare.protocol}.to(prepare.from, MessageKind::vote_no);
-    no.agreement = std::move(says);
     no.refusal = refusal;
     no.text = std::move(text);
     send(std::move(no), 0, token, outputs);
-}
-
-// A coordinator that has lost records may have started this payment before. Its branches then still hold the idempotency key, or have kept
-// it because they ended without the coordinator's decision. Returns the key's holder at this node, or an empty entry.
-events::LogEntry Core::holder_of_key(const events::Message& prepare, const ports::Paid* paid) const {
-    events::LogEntry holder;
-    if (!prepare.lost || !prepare.payment || prepare.payment->idempotency_key.empty()) return holder;
-    const std::string& wanted = prepare.payment->idempotency_key;
-    if (const auto recent = m_keys.find(key_digest(wanted)))
-        holder = holder_entry({{}, recent->xid, recent->ended_s, recent->payment});
-    else if (paid)
-        holder = holder_entry(*paid);
-    if (!holder.xid.empty()) return holder.xid == prepare.xid ? events::LogEntry{} : holder;
-    for (const auto& [key, instance] : m_instances) {
-        if (key.coordinator || key.xid == prepare.xid || key.xid.incarnation >= prepare.xid.incarnation) continue;
-        for (const auto& record : instance.records)
-            if (record->kind == RecordKind::prepared && record->payment->idempotency_key == wanted &&
-                (holder.xid.empty() || key.xid < holder.xid))
-                holder.xid = key.xid;
-    }
-    return holder;
 }
 
 // A branch that committed without its coordinator's decision keeps the idempotency key, because it may be the only node that knows the key
@@ -146,7 +134,7 @@ bool Core::ends_alone(const events::Record& record) const {
 void Core::book_again(const events::Record& record, std::vector<ledger::Granted>& granted) {
     m_books.post(record.xid, record.payment, granted);
     m_finished.finish(record.xid, events::Knowledge::committed);
-    if (m_guards_keys && !record.payment->idempotency_key.empty())
+    if (m_keeps_all_keys && !record.payment->idempotency_key.empty())
         m_keys.put(key_digest(record.payment->idempotency_key), {record.xid, record.at_ns / 1'000'000'000, {}});
 }
 
@@ -200,7 +188,7 @@ void Core::stand_again(const events::RecordPtr& record, std::uint64_t token, Out
     else
         open_unknown(*record->payment, token, outputs);
     Instance& branch = m_instances[key];
-    if (record->kind == RecordKind::prepared) guard_again(key, branch, *record);
+    guard_again(key, branch, *record);
     branch.machine = protocol_of(key, record->protocol).make_participant(context(key.xid.coordinator), key.xid, record->protocol);
     branch.held.emplace_back(commit::Append{*record, {}}, token);
     commit::Effects effects;
@@ -228,14 +216,7 @@ bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::G
     if (decision->outcome != Outcome::commit || m_finished.contains(decision->xid)) return false;
     // External accounts know whether they posted it, so the branch is restored as prepared and Commit is repeated.
     if (m_books.external()) {
-        auto prepared = std::make_shared<events::Record>();
-        prepared->kind = RecordKind::prepared;
-        prepared->forced = true;
-        prepared->xid = decision->xid;
-        prepared->protocol = decision->protocol;
-        prepared->enrolled = decision->enrolled;
-        prepared->payment = decision->payment;
-        stand_again(prepared, token, outputs);
+        stand_again(prepared_like(*decision), token, outputs);
         return deliver();
     }
     open_unknown(*decision->payment, token, outputs);
@@ -264,6 +245,22 @@ bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::G
     return deliver();
 }
 
+// Takes the next steps that restore a forced outcome which an operator has kept. Returns false if none is left.
+bool Core::keep_again(const events::Record& forget, std::uint64_t token, Outputs& outputs) {
+    const Xid& xid = forget.xid;
+    if (!m_losses.cover(xid, m_config.self) || (!instance(xid, false) && m_finished.contains(xid))) return false;
+    if (!instance(xid, false)) stand_again(prepared_like(forget), token, outputs);
+    bool progressed = false;
+    for (const auto kind : {forget.order->facts.request.kind, commit::OrderKind::forget}) {
+        const commit::Machine* branch = instance(xid, false);
+        const commit::Order step{kind, forget.order, 0, {}};
+        if (!branch || !branch->permits(step) || !can_book(*this, step, xid)) continue;
+        on_order({0, xid, kind, forget.order, 0, {}}, token, outputs);
+        progressed = true;
+    }
+    return progressed || writes(xid, false) || (m_books.external() && instance(xid, false));
+}
+
 void Core::on_repair_records(const RepairRecords& repair, std::uint64_t token, Outputs& outputs) {
     const std::uint64_t before = m_next_lsn;
     std::uint64_t done = 0;
@@ -271,6 +268,10 @@ void Core::on_repair_records(const RepairRecords& repair, std::uint64_t token, O
     for (const auto& record : repair.records) {
         if (record->kind == RecordKind::decision) {
             done += settle_again(record, list, token, outputs) ? 1 : 0;
+            continue;
+        }
+        if (record->kind == RecordKind::forget) {
+            done += keep_again(*record, token, outputs) ? 1 : 0;
             continue;
         }
         if (record->kind == RecordKind::prepared) {

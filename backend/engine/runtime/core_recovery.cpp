@@ -31,7 +31,7 @@ base::Result<Core> Core::replay_log(CoreConfig config, const ports::Recovered& l
     const bool external = core.m_config.shape && core.m_config.shape->has_external_accounts(core.m_config.self);
     core.m_books = Books(external ? Voter::external_accounts : core.m_config.voter);
     core.m_several_managers = core.m_config.shape && core.m_config.shape->managers().size() > 1;
-    core.m_guards_keys = core.m_config.guards_keys();
+    core.m_keeps_all_keys = core.m_config.keeps_all_keys();
     core.m_uses_store = core.m_config.shape && commit::declared_of(core.m_config.shape->protocol.name).uses_store;
     const bool replicates = core.m_config.shape && commit::declared_of(core.m_config.shape->protocol.name).replicates;
     core.m_replicates_schedule = replicates || (core.m_uses_store && core.m_several_managers);
@@ -187,6 +187,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
             std::vector<ledger::Granted> nobody;
             Instance& instance = m_instances[key];
             instance.records.push_back(record);
+            guard_again(key, instance, *record);
             instance.posted = record->outcome == Outcome::commit;
             m_books.settle(record->xid, record->outcome, nobody);
             break;

@@ -155,13 +155,6 @@ void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
             outputs.push_back({OutBegin{scheduled}, 0, token});
             continue;
         }
-        if (!events::is_stored_first(*scheduled->payment) && next->due + events::scheduled_late_days < m_today && !may_be_paid(key)) {
-            events::Record over;
-            over.text = msg("it could not start on its execution date or within the next %1 days; submit it again if it is still required",
-                            events::scheduled_late_days);
-            end_scheduled(scheduled, ParkedEnd::expired, std::move(over), std::nullopt, token, outputs);
-            continue;
-        }
         const auto& legs = scheduled->payment->legs;
         const bool connecting = std::any_of(
             legs.begin(), legs.end(), [this](const events::Leg& leg) { return !m_peers.contains(leg.node) && !m_away.contains(leg.node); });

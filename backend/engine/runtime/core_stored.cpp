@@ -74,15 +74,22 @@ bool Core::answer_stored(const Submit& submit, const base::Digest128& key, std::
 bool Core::is_unpayable(const ScheduledPayments::Entry& entry) const {
     if (entry.stopped_by_rules()) return true;
     if (const events::Payment& payment = *entry.scheduled->payment; !payment.queued)
-        return events::is_stored_first(payment) && !events::is_instalment(payment) && entry.due + events::scheduled_late_days < m_today;
+        return !events::is_instalment(payment) && entry.due + events::scheduled_late_days < m_today;
     const events::QueuedRequest& request = *entry.scheduled->payment->queued;
     return !request.rejection.empty() || (request.expires_at_ns != 0 ? request.expires_at_ns <= m_now_ns : entry.due + 1 < m_today);
 }
 
 // Call it only if the key is unused: an attempt from before a crash or a change of leader may have committed, or may still commit.
-bool Core::end_unpayable(const base::Digest128& key, Screening screening, std::uint64_t token, Outputs& outputs) {
+bool Core::end_unpayable(const base::Digest128& key, const Screening& screening, std::uint64_t token, Outputs& outputs) {
     const auto* entry = m_scheduled.find(key);
-    if (!entry || (screening != Screening::blocked && !is_unpayable(*entry)) || may_be_paid(key)) return false;
+    const bool blocked = screening.lists == BlockLists::blocked, loan_unpaid = screening.forced == ForcedOutcomes::loan_unpaid;
+    if (!entry || (!blocked && !loan_unpaid && !is_unpayable(*entry)) || may_be_paid(key)) return false;
+    if (screening.forced == ForcedOutcomes::pending || screening.forced == ForcedOutcomes::unknown) {  // A bank may have booked it.
+        OutAnswer postponed;
+        postponed.code = base::ErrorCode::unavailable;
+        scheduled_answered(key, postponed, token, outputs);
+        return true;
+    }
     const events::RecordPtr scheduled = entry->scheduled;
     const events::QueuedRequest* request = scheduled->payment->queued.get();
     bool expired = true;
@@ -96,7 +103,15 @@ bool Core::end_unpayable(const base::Digest128& key, Screening screening, std::u
         expired = false;
         over.refusal = request->refusal;
         over.text = request->rejection;
-    } else if (screening == Screening::blocked) {
+    } else if (loan_unpaid) {
+        expired = false;
+        over.refusal = events::Refusal::operator_order;
+        over.text = msg("the loan was not paid out");
+    } else if (!events::is_stored_first(*scheduled->payment) && is_unpayable(*entry)) {
+        over.outcome = events::Outcome::none;
+        over.text = msg("it could not start on its execution date or within the next %1 days; submit it again if it is still required",
+                        events::scheduled_late_days);
+    } else if (blocked) {
         expired = false;
         over.refusal = events::Refusal::risk_control;
         over.text = msg("the bank no longer permits this payment");

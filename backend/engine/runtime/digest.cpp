@@ -10,6 +10,7 @@
 #include <tuple>
 #include <vector>
 
+#include "base/account_number.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "base/utf8.h"
@@ -126,6 +127,12 @@ std::string request_digest(const events::Payment& sent) {
 }
 
 bool repeats_stored(const events::Payment& stored, const events::Payment& asked) {
+    const auto at_other_bank = [&](const events::Leg& leg) {
+        const auto same_number = [&](const events::Leg& other) { return other.kind == leg.kind && other.account == leg.account && !other.bank.empty(); };
+        const auto same_account = [&](const events::Leg& other) { return same_number(other) && base::bank_code(other.bank) == base::bank_code(leg.bank); };
+        return !leg.bank.empty() && std::ranges::any_of(stored.legs, same_number) && std::ranges::none_of(stored.legs, same_account);
+    };
+    if (std::ranges::any_of(asked.legs, at_other_bank)) return false;  // No digest covers the banks.
     if (stored.queued && asked.queued && stored.queued->digest == asked.queued->digest) return true;
     return is_payment(payment_digest(stored), asked);
 }

@@ -15,8 +15,7 @@ bool Driver::submit(Submit&& submit) {
 
 bool Driver::deliver(events::Envelope&& envelope, bool faults) {
     const events::Message& message = *envelope.message;
-    // The key is also checked if the coordinator has lost records, because this branch may have the only record of its use.
-    const bool guarded = message.kind == events::MessageKind::prepare && message.payment && (m_core.guards_keys() || message.lost);
+    const bool guarded = message.kind == events::MessageKind::prepare && message.payment;
     if (!guarded || message.payment->idempotency_key.empty() || !m_paid_lookup.must_ask(m_core.keys(), message.payment->idempotency_key))
         return receive(std::move(envelope), faults, std::nullopt);
     m_paid_lookup.ask(WaitingPrepare{std::move(envelope), faults});

@@ -22,7 +22,7 @@ class Reader {
   public:
     explicit Reader(const CoreConfig& config)
         : m_shape(config.shape),
-          m_guards_keys(config.guards_keys()),
+          m_keeps_all_keys(config.keeps_all_keys()),
           m_uses_store(m_shape && commit::declared_of(m_shape->protocol.name).uses_store) {}
 
     void read(const events::Event& event, std::vector<Paid>& found) {
@@ -76,7 +76,7 @@ class Reader {
     }
 
     // As in Core::unguard, a finished branch keeps its key if it committed, by decision or heuristically, and the commit was not reversed.
-    // If branches do not guard keys, it keeps the key only if the commit did not come from its coordinator.
+    // With a single manager, it keeps the key only if the commit did not come from its coordinator.
     void branch(const Record& record, std::int64_t at_s, std::vector<Paid>& found) {
         if (record.kind == RecordKind::prepared) {
             if (record.payment && !record.payment->idempotency_key.empty())
@@ -86,7 +86,7 @@ class Reader {
         }
         const auto at = m_branches.find(record.xid);
         if (at == m_branches.end()) {
-            if (m_guards_keys && events::books_again(record) && !record.payment->idempotency_key.empty())
+            if (m_keeps_all_keys && events::books_again(record) && !record.payment->idempotency_key.empty())
                 found.push_back({key_digest(record.payment->idempotency_key), record.xid, at_s, {}});
             return;
         }
@@ -100,7 +100,7 @@ class Reader {
         if (alone(record)) branch.paid_alone = record.outcome == Outcome::commit;
         const bool over = record.kind == RecordKind::forget || (decides && (!branch.forced || events::compensates(record)));
         if (!over) return;
-        if (branch.paid.ended_s != 0 && !taken_back && (m_guards_keys || branch.paid_alone)) found.push_back(branch.paid);
+        if (branch.paid.ended_s != 0 && !taken_back && (m_keeps_all_keys || branch.paid_alone)) found.push_back(branch.paid);
         m_branches.erase(at);
     }
 
@@ -115,7 +115,7 @@ class Reader {
     }
 
     const std::shared_ptr<const events::ClusterShape> m_shape;
-    const bool m_guards_keys, m_uses_store;
+    const bool m_keeps_all_keys, m_uses_store;
     std::map<base::Digest128, base::Digest128> m_scheduled;  // The digest of each waiting payment, by its key.
     std::unordered_map<Xid, base::Digest128, base::IdHash> m_begun;
     std::unordered_map<Xid, Branch, base::IdHash> m_branches;

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "engine/commit/machine.h"
 #include "engine/runtime/digest.h"
+#include "events/closing.h"
 #include "events/compensation.h"
 
 namespace indoubt::runtime {
@@ -15,8 +16,20 @@ using events::Outcome;
 using events::RecordKind;
 
 namespace {
+
 constexpr std::size_t keys_of_a_record = 256;
+
+// The payment with the lost branch's legs that move money, and the other branches' legs in `elsewhere`. Null if the lost branch has no such
+// legs, or if this copy of the payment does not include them.
+events::PaymentPtr lost_part(const events::Payment& payment, base::NodeId lost) {
+    events::Payment all = payment;
+    all.legs.insert(all.legs.end(), payment.elsewhere.begin(), payment.elsewhere.end());
+    auto part = std::make_shared<events::Payment>(events::branch_of(all, lost));
+    std::erase_if(part->legs, [](const events::Leg& leg) { return !leg.moves_money(); });
+    return part->legs.empty() ? nullptr : part;
 }
+
+}  // namespace
 
 base::Incarnation last_life_in(const ports::Recovered& log) {
     base::Incarnation life = 0;
@@ -135,6 +148,25 @@ events::RecordPtr supposed(base::NodeId lost, const std::vector<events::Event>& 
     return decision;
 }
 
+events::RecordPtr kept_branch(base::NodeId lost, const std::vector<events::Event>& records, Outcome kept, events::OperatorNote note) {
+    for (const events::Event& event : records) {
+        const events::Record& origin = *event.record();
+        const bool has_legs = origin.payment && (origin.kind == RecordKind::begin || origin.kind == RecordKind::prepared);
+        const auto part = has_legs ? lost_part(*origin.payment, lost) : nullptr;
+        if (!part) continue;
+        note.facts.request = events::closing(kept, true);
+        auto forget = std::make_shared<events::Record>();
+        forget->kind = RecordKind::forget;
+        forget->xid = origin.xid;
+        forget->protocol = origin.protocol;
+        forget->enrolled = origin.enrolled;
+        forget->payment = part;
+        forget->order = std::make_shared<const events::OperatorNote>(std::move(note));
+        return forget;
+    }
+    return nullptr;
+}
+
 void Proofs::read(const events::Event& event, std::vector<events::RecordPtr>& found) {
     const events::Record& record = *event.record();
     if (record.xid.empty()) return;
@@ -154,16 +186,6 @@ events::RecordPtr Proofs::first_of(const base::Xid& xid, RecordKind kind) {
     return nullptr;
 }
 
-// The payment with the lost branch's legs that move money, and the other branches' legs in `elsewhere`. Null if the lost branch has no such
-// legs, or if this copy of the payment does not include them.
-events::PaymentPtr Proofs::lost_part(const events::Payment& payment) const {
-    events::Payment all = payment;
-    all.legs.insert(all.legs.end(), payment.elsewhere.begin(), payment.elsewhere.end());
-    auto part = std::make_shared<events::Payment>(events::branch_of(all, m_lost));
-    std::erase_if(part->legs, [](const events::Leg& leg) { return !leg.moves_money(); });
-    return part->legs.empty() ? nullptr : part;
-}
-
 events::RecordPtr Proofs::decided(const events::Event& event, const events::Record& begun) const {
     const events::Record& record = *event.record();
     auto decision = std::make_shared<events::Record>();
@@ -177,7 +199,7 @@ events::RecordPtr Proofs::decided(const events::Event& event, const events::Reco
     decision->proof_lsn = event.lsn;
     decision->order = m_note;
     decision->at_ns = event.at_ns;
-    if (record.outcome == Outcome::commit) decision->payment = lost_part(*begun.payment);
+    if (record.outcome == Outcome::commit) decision->payment = lost_part(*begun.payment, m_lost);
     return decision;
 }
 
@@ -231,8 +253,8 @@ void Proofs::of_peer(const events::Event& event, std::vector<events::RecordPtr>&
 void Proofs::of_branch(const events::Event& event, std::vector<events::RecordPtr>& found) {
     const events::Record& record = *event.record();
     if (record.kind == RecordKind::prepared) m_open[record.xid] = std::get<events::RecordPtr>(event.payload);
-    const bool ends = record.kind == RecordKind::decision || record.kind == RecordKind::refused;
-    if (!ends && record.kind != RecordKind::heuristic) return;
+    // A forced commit is no proof, because it may be compensated. Its branch guards the key.
+    if (record.kind != RecordKind::decision && record.kind != RecordKind::refused && record.kind != RecordKind::damage) return;
     if (record.outcome != Outcome::commit) return void(m_open.erase(record.xid));
     const auto prepared = first_of(record.xid, RecordKind::prepared);
     if (!prepared || !prepared->payment || prepared->payment->idempotency_key.empty()) return;
@@ -260,7 +282,7 @@ void Proofs::end(std::vector<events::RecordPtr>& found) {
         if (begun->coordinator && commit::declared_of(begun->protocol.name).keepers != commit::Keepers::managers && !m_ready[xid])
             m_ready[xid] = begun;
     for (const auto& [xid, ready] : m_ready) {
-        const auto payment = ready ? lost_part(*ready->payment) : nullptr;
+        const auto payment = ready ? lost_part(*ready->payment, m_lost) : nullptr;
         if (!payment) continue;
         auto prepared = std::make_shared<events::Record>();
         prepared->kind = RecordKind::prepared;

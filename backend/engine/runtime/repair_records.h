@@ -46,6 +46,11 @@ std::vector<events::RecordPtr> was_read(base::NodeId witness, bool whole, const 
 // an operator to repair. Null if the other logs do not allow the inference.
 events::RecordPtr supposed(base::NodeId lost, const std::vector<events::Event>& records, std::shared_ptr<const events::OperatorNote> note);
 
+// The FORGET record from which a lost branch restores a forced outcome that an operator has kept (events/closing.h). `records` are as
+// above. Null if the branch moved no money. It must be restored before any proof is read, because the decision says the opposite.
+events::RecordPtr kept_branch(base::NodeId lost, const std::vector<events::Event>& records, events::Outcome kept,
+                              events::OperatorNote note);
+
 class Proofs {
   public:
     // Looks up the records of a payment that began before the part of the log that is being read. It may find nothing.
@@ -69,7 +74,6 @@ class Proofs {
     bool concerns(const events::Record& ready) const;
     events::RecordPtr first_of(const base::Xid& xid, events::RecordKind kind);
     void tell_keys(std::vector<events::RecordPtr>& found);
-    events::PaymentPtr lost_part(const events::Payment& payment) const;
     events::RecordPtr decided(const events::Event& event, const events::Record& begun) const;
 
     const base::NodeId m_lost;

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "events/clearing_leg.h"
+#include "events/closing.h"
 #include "events/iso_status.h"
 #include "messaging/outbox/json_writer.h"
 
@@ -42,7 +43,7 @@ std::string partition_key(const Fact& fact, bool by_payment) {
         hasher.add(by_payment && !chain.empty() ? chain : fact.record->idempotency_key);
     } else if (by_payment && fact.origin) {
         hasher.add(events::first_key_of_chain(*fact.origin->payment));
-    } else if (fact.type == Type::payment_committed || fact.type == Type::payment_aborted) {
+    } else if (fact.type == Type::payment_committed || fact.type == Type::payment_aborted || fact.type == Type::payment_closed) {
         const auto legs = legs_of(fact);
         const auto payer = std::ranges::find(legs, events::LegKind::debit, &events::Leg::kind);
         if (payer == legs.end()) return fact.node.name();
@@ -68,6 +69,9 @@ class DataWriter {
             case Type::payment_aborted:
                 payment();
                 return m_json.text("reason_code", events::iso_reason(m_record.refusal, m_record.text.english(), *m_fact.origin->payment));
+            case Type::payment_closed:
+                payment();
+                return m_json.text("result", events::closing_result(m_record.order.get()) == events::Outcome::commit ? "paid" : "unpaid");
             case Type::branch_booked:
                 return branch("cause", booking_cause(m_record));
             case Type::branch_forced:

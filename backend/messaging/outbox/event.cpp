@@ -8,9 +8,9 @@
 namespace indoubt::outbox {
 namespace {
 
-constexpr std::array<std::string_view, 9> type_names = {"payment.committed", "payment.aborted", "branch.booked",
-                                                        "branch.forced",     "branch.damaged",  "request.refused",
-                                                        "account.changed",   "log.lost",        "log.restored"};
+constexpr std::array<std::string_view, 10> type_names = {"payment.committed", "payment.aborted", "branch.booked",   "branch.forced",
+                                                         "branch.damaged",    "request.refused", "account.changed", "log.lost",
+                                                         "log.restored",      "payment.closed"};
 
 base::Result<Type> parse_type(const std::string& name) {
     std::string known;

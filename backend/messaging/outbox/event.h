@@ -21,6 +21,7 @@ enum class Type : std::uint8_t {
     account_changed,
     log_lost,
     log_restored,
+    payment_closed,
 };
 std::string_view short_name(Type type);  // "payment.committed"
 std::string full_name(Type type);        // "indoubt.payment.committed.v1"

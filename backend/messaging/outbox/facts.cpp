@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "events/closing.h"
 #include "events/compensation.h"
 
 namespace indoubt::outbox {
@@ -32,7 +33,8 @@ std::vector<Type> candidate_types(const events::Record& record) {
     switch (record.kind) {
         case RecordKind::decision:
             if (record.coordinator) return commits ? std::vector<Type>() : std::vector{payment_aborted};
-            if (events::compensates(record)) return {branch_booked};
+            if (events::compensates(record))
+                return events::ends_closing(record) ? std::vector{branch_booked, payment_closed} : std::vector{branch_booked};
             if (!commits) return {};
             // A forced commit has posted the money already.
             return record.heuristic == events::Heuristic::none ? std::vector{branch_booked, payment_committed}
@@ -41,6 +43,10 @@ std::vector<Type> candidate_types(const events::Record& record) {
             return commits ? std::vector{branch_forced, branch_booked} : std::vector{branch_forced};
         case RecordKind::damage:
             return commits ? std::vector{branch_damaged, payment_committed} : std::vector{branch_damaged};
+        case RecordKind::forget:
+            if (!events::ends_closing(record)) return {};
+            if (events::kept_result(record.order.get()) == events::Outcome::commit) return {payment_committed, payment_closed};
+            return {payment_closed};
         case RecordKind::scheduled_over:
             if (!record.parking || record.parking->end == events::ParkedEnd::started) return {};
             return {request_refused};
@@ -74,13 +80,14 @@ Result<std::vector<Fact>> facts_of(const events::Event& next, const RecordId& pr
             if (!kept) return kept.error();
             fact.kept = std::move(*kept);
         } else if (type != Type::request_refused) {
-            auto origin = origins.find(next);
+            auto origin = type == Type::payment_closed ? origins.find_first(next) : origins.find(next);
             if (!origin) return origin.error();
             fact.origin = std::move(*origin);
             if (!fact.origin && type == Type::payment_aborted) continue;
             if (!fact.origin)
                 return base::data_loss(msg("the PREPARED record of payment %1 is damaged or missing", fact.record->xid.text()));
-            if (type == Type::payment_committed && lead_branch(*fact.origin) != next.node) continue;
+            const bool announced_by_lead = type == Type::payment_committed && fact.record->kind != RecordKind::forget;
+            if (announced_by_lead && lead_branch(*fact.origin) != next.node) continue;
         }
         facts.push_back(std::move(fact));
     }
@@ -95,6 +102,8 @@ std::string id_of(const Fact& fact) {
             return record.xid.text() + "/committed";
         case Type::payment_aborted:
             return record.xid.text() + "/aborted";
+        case Type::payment_closed:
+            return record.xid.text() + "/closed";
         case Type::branch_booked:
             return fmt::format("{}/{}/booked/{}", record.xid.text(), fact.node.name(), booking_cause(record));
         case Type::branch_forced:
@@ -120,7 +129,7 @@ std::vector<const events::Leg*> legs_of(const Fact& fact) {
             if (leg.moves_money()) legs.push_back(&leg);
     };
     add(fact.origin->payment->legs);
-    if (fact.type == Type::payment_committed) add(fact.origin->payment->elsewhere);
+    if (fact.type == Type::payment_committed || fact.type == Type::payment_closed) add(fact.origin->payment->elsewhere);
     return legs;
 }
 

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "events/compensation.h"
+
 namespace indoubt::outbox {
 namespace {
 
@@ -19,16 +21,22 @@ bool is_origin(const events::Record& record) {
            (record.kind == RecordKind::begin || record.kind == RecordKind::prepared || record.kind == RecordKind::heuristic);
 }
 
+// The last record that needs the origin. A forced branch outlives the decision.
 bool is_outcome(const events::Record& record, NodeId node) {
-    return (record.kind == RecordKind::decision || record.kind == RecordKind::damage) &&
-           (!record.coordinator || record.xid.coordinator == node);
+    if (record.coordinator) return record.kind == RecordKind::decision && record.xid.coordinator == node;
+    const bool unforced_decision = record.kind == RecordKind::decision && record.heuristic == events::Heuristic::none;
+    return unforced_decision || events::compensates(record) || record.kind == RecordKind::forget;
 }
 
 }  // namespace
 
 Result<events::RecordPtr> Origins::find(const events::Event& next) {
     const events::Record& record = *next.record();
-    if (record.payment) return std::get<events::RecordPtr>(next.payload);
+    return record.payment ? std::get<events::RecordPtr>(next.payload) : find_first(next);
+}
+
+Result<events::RecordPtr> Origins::find_first(const events::Event& next) {
+    const events::Record& record = *next.record();
     if (record.coordinator && record.xid.coordinator != m_node) return events::RecordPtr();
     const Key key{record.xid, record.coordinator};
     for (int pages = 0;; ++pages) {

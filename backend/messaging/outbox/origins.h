@@ -16,6 +16,8 @@ class Origins {
 
     // Returns the origin of the next record, or null if the log has none. It searches backwards if the origin has not been passed.
     Result<events::RecordPtr> find(const events::Event& next);
+    // The same, but a compensation is not its own origin.
+    Result<events::RecordPtr> find_first(const events::Event& next);
     void pass(const events::Event& next);
 
   private:

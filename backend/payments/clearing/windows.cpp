@@ -4,12 +4,15 @@
 #include <algorithm>
 
 #include "events/clearing_leg.h"
+#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::clearing {
 
 namespace {
 
-bool commits(const view::Transaction& tx) { return tx.payment && tx.decision == events::Outcome::commit && tx.decision_durable; }
+bool commits(const view::Transaction& tx) {
+    return tx.payment && view::standing_outcome(tx) == events::Outcome::commit && tx.decision_durable;
+}
 
 }  // namespace
 

@@ -10,6 +10,7 @@
 #include "payments/types/bank_books.h"
 #include "payments/types/type.h"
 #include "view/fold/accounts/account_identity.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/text_match.h"
 
 namespace indoubt::risk {
@@ -132,7 +133,9 @@ std::optional<Observation> observe(const events::Payment& payment, std::int64_t 
 std::optional<Observation> observe(const view::Transaction& transaction, bool committed) {
     if (!transaction.payment) return std::nullopt;
     const events::Payment& payment = *transaction.payment;
+    const events::Outcome kept = view::kept_outcome(transaction);
     committed = committed || transaction.state == view::PaymentState::committing || transaction.state == view::PaymentState::committed;
+    if (kept != events::Outcome::none) committed = kept == events::Outcome::commit;
     const std::int64_t decided_ns = first_booked_ns(transaction);
     if (committed && !payment.follows.empty() && payment.reason_code == "FRAD") return returned_for_fraud(payment, decided_ns);
     const events::Assessment* assessment = payment.assessment.get();
@@ -141,7 +144,8 @@ std::optional<Observation> observe(const view::Transaction& transaction, bool co
     seen->started = !assessment || assessment->verdict != events::RiskVerdict::review;
     if (committed)
         seen->committed_ns = decided_ns;
-    else if (transaction.state == view::PaymentState::aborting || transaction.state == view::PaymentState::aborted)
+    else if (kept == events::Outcome::abort || transaction.state == view::PaymentState::aborting ||
+             transaction.state == view::PaymentState::aborted)
         seen->aborted_ns = decided_ns;
     seen->label = transaction.label;
     seen->labelled_ns = transaction.labelled_hlc;

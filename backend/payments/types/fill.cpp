@@ -97,6 +97,8 @@ base::Result<events::Payment> fill(const Type& type, Asked asked) {
     std::size_t rest = type.legs.size();
     for (std::size_t i = 0; i < type.legs.size(); ++i) {
         const auto& [kind, place, share] = type.legs[i];
+        if (kind == LegKind::own_out && place.own.empty())
+            return invalid_argument(msg("%1: an own-out leg cannot take money from a customer's account; use a debit", type.name));
         events::Leg leg = leg_at(place, kind, asked);
         leg.amount = {0, payment.amount.currency};
         leg.exempt = gives_back(type, type.legs[i]);

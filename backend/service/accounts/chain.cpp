@@ -8,8 +8,10 @@
 #include <set>
 
 #include "base/account_number.h"
+#include "base/reason_code.h"
 #include "base/text.h"
 #include "payments/types/bank_books.h"
+#include "payments/types/contradictions.h"
 #include "service/history/past.h"
 #include "view/filter/lookups.h"
 #include "view/fold/outcomes/damage.h"
@@ -22,7 +24,7 @@ namespace {
 constexpr auto chain_most = std::chrono::seconds(5);
 constexpr std::size_t chained_at_once = 256, links_most = 1000;
 
-bool aborted(const view::Transaction& payment) { return outcome_of(payment) == events::Outcome::abort; }
+bool aborted(const view::Transaction& payment) { return view::booked_outcome(payment) == events::Outcome::abort; }
 
 using PaymentFits = std::function<bool(const events::Payment&)>;
 
@@ -55,7 +57,8 @@ std::vector<view::TransactionPtr> in_the_view(const view::View& view, const Paym
 
 // A time before which no follow-up of the payment began. 0: there may be some from before this process.
 std::int64_t follow_ups_since(const view::Transaction& payment, std::int64_t from_ns) {
-    const bool paid_here = payment.whole_payment && payment.begun_hlc >= from_ns && outcome_of(payment) == events::Outcome::commit;
+    const bool paid_here =
+        payment.whole_payment && payment.begun_hlc >= from_ns && view::booked_outcome(payment) == events::Outcome::commit;
     return paid_here ? payment.begun_hlc : 0;
 }
 
@@ -77,19 +80,6 @@ Result<view::TransactionPtr> payment_by_xid(Host& host, const Xid& xid) {
 
 }  // namespace
 
-events::Outcome outcome_of(const view::Transaction& payment) {
-    switch (payment.state) {
-        case view::PaymentState::aborting:
-        case view::PaymentState::aborted:
-            return events::Outcome::abort;
-        case view::PaymentState::committing:
-        case view::PaymentState::committed:
-            return events::Outcome::commit;
-        default:
-            return payment.decision_durable ? payment.decision : events::Outcome::none;  // a crash may still undo it
-    }
-}
-
 std::set<NodeId> chain_banks(const events::Payment& payment) {
     std::set<NodeId> all, of_parties;
     for (const events::Leg& leg : payment.legs) {
@@ -101,30 +91,24 @@ std::set<NodeId> chain_banks(const events::Payment& payment) {
     return of_parties.empty() ? all : of_parties;
 }
 
-bool is_misbooked(const events::ClusterShape& shape, const view::Transaction& payment) {
-    return std::ranges::any_of(payment.branches, [&](const view::Branch& branch) {
-        return view::contradicts(payment, branch) && (view::forced_open(payment, branch) || !shape.has_external_accounts(branch.node));
-    });
-}
-
-Result<> may_continue(const events::ClusterShape& shape, const types::Type& type, const view::Transaction& before, std::int64_t now_ns) {
+Result<> may_continue(const types::Type& type, const view::Transaction& before, std::int64_t now_ns) {
     const events::Payment& continued = *before.payment;
     if (!types::continues(type, continued))
         return base::failed_precondition(msg("%1 is not a valid follow-up of a payment of type %2", type.name, types::type_of(continued)));
-    if (outcome_of(before) != events::Outcome::commit)
-        return base::failed_precondition(outcome_of(before) == events::Outcome::abort ? msg("the original payment was not committed")
-                                                                                      : msg("the original payment is not decided yet"));
-    const auto compensable = [&](const view::Branch& branch) {
-        return view::contradicts(before, branch) && view::forced_open(before, branch);
-    };
-    if (std::ranges::any_of(before.branches, compensable))
-        return base::failed_precondition(msg(
-            "a branch of payment %1 was forced to roll back, so it was not paid in full; compensate it first", before.xid.short_text()));
-    if (is_misbooked(shape, before))
+    const view::BookedResult result = view::booked_result(before);
+    if (result == view::BookedResult::pending)
+        return base::failed_precondition(msg("an outcome of payment %1 was forced; close that case first", before.xid.short_text()),
+                                         base::ReasonCode::forced_outcome_pending);
+    if (result == view::BookedResult::dismissed)
         return base::failed_precondition(
-            msg("a branch of payment %1 was rolled back and then forgotten without compensation, so it was not paid in full; make a "
-                "separate payment instead",
+            msg("a branch of payment %1 was forgotten without compensation, so it was not paid in full; make a separate payment instead",
                 before.xid.short_text()));
+    if (const events::Outcome outcome = view::booked_outcome(before); outcome != events::Outcome::commit)
+        return base::failed_precondition(outcome == events::Outcome::abort ? msg("the original payment was not committed")
+                                                                           : msg("the original payment is not decided yet"));
+    if (const Text why = types::why_not_reversible(type, continued); !why.empty())
+        return base::failed_precondition(
+            msg("%1 cannot undo payment %2, because %3; make a separate payment instead", type.name, before.xid.short_text(), why));
     if (continued.expires_at_ns != 0 && continued.expires_at_ns <= now_ns && !type.releases())
         return base::failed_precondition(msg("the authorisation has expired and can only be released"));
     return base::Ok{};
@@ -161,11 +145,10 @@ Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::
     return found;
 }
 
-ChainLink with_rest(const events::ClusterShape& shape, view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups) {
+ChainLink with_rest(view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups) {
     std::vector<types::FollowUp> all;
     // A partly booked follow-up counts as undecided: it uses up its amount, but gives nothing back yet.
-    for (const auto& one : follow_ups)
-        all.push_back({one->xid, one->payment, is_misbooked(shape, *one) ? events::Outcome::none : outcome_of(*one)});
+    for (const auto& one : follow_ups) all.push_back({one->xid, one->payment, view::booked_outcome(*one)});
     auto left = types::remainder_of(payment->payment, all);
     return {std::move(payment), std::move(left)};
 }
@@ -187,9 +170,9 @@ static Result<std::vector<ChainLink>> open_among(Host& host, std::vector<view::T
         }
         auto follow_ups = continuing(host, keys, banks, since_hlc);
         if (!follow_ups) return follow_ups.error();
-        std::erase_if(*follow_ups, [](const auto& next) { return outcome_of(*next) != events::Outcome::commit; });
+        std::erase_if(*follow_ups, [](const auto& next) { return view::booked_outcome(*next) != events::Outcome::commit; });
         for (const auto& one : some)
-            if (ChainLink link = with_rest(host.facts().shape, one, *follow_ups); link.left.left_minor > 0) open.push_back(std::move(link));
+            if (ChainLink link = with_rest(one, *follow_ups); link.left.left_minor > 0) open.push_back(std::move(link));
     }
     return open;
 }
@@ -238,7 +221,7 @@ Result<std::vector<ChainLink>> chain_of(Host& host, const Xid& xid, std::int64_t
         next.pop_back();
         auto follow_ups = follow_ups_of(host, *payment, from_ns);
         if (!follow_ups) return follow_ups.error();
-        chain.push_back(with_rest(host.facts().shape, payment, *follow_ups));
+        chain.push_back(with_rest(payment, *follow_ups));
         std::erase_if(*follow_ups, [&](const auto& one) { return one->payment->follows != payment->payment->idempotency_key; });
         if (!aborted(*payment)) next.insert(next.end(), follow_ups->rbegin(), follow_ups->rend());
     }

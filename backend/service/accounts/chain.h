@@ -11,6 +11,7 @@
 #include "payments/types/type.h"
 #include "service/host/host.h"
 #include "view/filter/filter.h"
+#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::operators {
 
@@ -19,16 +20,11 @@ struct ChainLink {
     types::Remainder left;
 };
 
-events::Outcome outcome_of(const view::Transaction& payment);  // none: not decided yet
-
 // The banks whose logs show the payment's follow-ups: those at which it moves money of the payer, of the payee or of a reservation.
 std::set<NodeId> chain_banks(const events::Payment& payment);
 
-// A branch was forced against the decision and has not been compensated, so the accounts do not show what was decided.
-// In external accounts, forgetting the branch declares that it was corrected by hand.
-bool is_misbooked(const events::ClusterShape& shape, const view::Transaction& payment);
 // Fails with FAILED_PRECONDITION if the payment cannot have a follow-up of this type now, regardless of its remaining amount.
-Result<> may_continue(const events::ClusterShape& shape, const types::Type& type, const view::Transaction& before, std::int64_t now_ns);
+Result<> may_continue(const types::Type& type, const view::Transaction& before, std::int64_t now_ns);
 
 // Selects at least the payments that move reserved money.
 view::Filter reserving_filter();
@@ -39,7 +35,7 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
 
 // The payment's direct follow-ups, and the returns of its refunds. `from_ns` is the start time of this process.
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::Transaction& payment, std::int64_t from_ns);
-ChainLink with_rest(const events::ClusterShape& shape, view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups);
+ChainLink with_rest(view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups);
 
 // The authorisations for which a bank has reserved money, or may soon. `left` counts only committed follow-ups. `from_ns` is as above.
 Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::TransactionPtr> authorisations, std::int64_t from_ns);

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "base/text.h"
+#include "events/closing.h"
 #include "events/notes.h"
 #include "service/access/permissions.h"
 #include "service/actions/approvals.h"
@@ -17,6 +18,7 @@
 #include "service/history/payment_history.h"
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
+#include "view/advice/closing.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::operators {
@@ -50,6 +52,10 @@ class ActionPipeline::Job {
         if (auto fresh = competitor.reject_duplicate(*plan); !fresh) return fresh.error();
         if (forces_outcome(m_action))
             if (const auto threshold = m_users.second_above(*m_payment)) return approvals().request(forced_outcome(), *threshold);
+        if (m_action == Action::compensate && events::kept_result(m_payment->intent.get()) != events::Outcome::none)
+            return base::failed_precondition(msg("%1 has already chosen to %2", m_payment->intent->actor, m_payment->intent->action));
+        if (m_action == Action::forget)
+            if (const auto logged = log_kept_result(*plan); !logged) return logged.error();
         auto reply = execute_plan(m_host, m_action, m_note, *m_payment, *plan);
         if (!reply) return competitor.explain(reply.error(), *plan);
         record(plan->steps, reply->missed);
@@ -59,18 +65,39 @@ class ActionPipeline::Job {
   private:
     using Whole = ActionRequest::Whole;
 
+    // Forgetting the last forced branches by hand keeps their outcome, just as closing the case does.
+    Result<> log_kept_result(const OrderPlan& plan) {
+        std::vector<NodeId> branches;
+        for (const OrderStep& step : plan.steps) branches.push_back(step.node);
+        const auto kept =
+            m_host.hub().with_view([&](const view::View& view) { return advice::kept_by_forgetting(view, *m_payment, branches); });
+        if (kept == events::Outcome::none) return base::Ok{};
+        m_note.facts.request = events::closing(kept, true);
+        const events::OperatorNote intent =
+            events::with_facts({m_note.actor, {}, m_note.ticket, {}, {}},
+                               {.kind = events::NoteKind::intent, .comment = m_note.facts.comment, .request = m_note.facts.request});
+        const auto written = write_down(m_host, m_xid, m_payment.get(), intent);
+        return written ? Result<>(base::Ok{}) : written.error();
+    }
+
     Result<ActionReply> resolve_whole() {
         if (view::is_xa(m_xid)) return base::failed_precondition(msg("the branches of an XA transaction are resolved one by one"));
-        events::ApprovalRequest asked{m_action, {}, true};
+        events::ApprovalRequest asked{m_action, {}, true, false, m_request.closes};
+        auto report = std::make_shared<view::WholeOutcome>(plan_whole(m_host, *m_payment, asked).report);
+        if (asked.closes) asked.safe_only = !report->forces;
         if (m_request.whole != Whole::preview)
             if (auto earlier = replay_whole(asked)) return std::move(*earlier);
-        auto report = std::make_shared<view::WholeOutcome>(plan_whole(m_host, *m_payment, asked).report);
-        const auto threshold = report->forces ? m_users.second_above(*m_payment) : std::nullopt;
+
+        const auto threshold = report->forces || asked.closes ? m_users.second_above(*m_payment) : std::nullopt;
         if (threshold) report->approval_above = *threshold;
-        if (report->refusal.empty() && report->way.empty()) report->refusal = msg("every branch already has this outcome");
+        if (report->refusal.empty() && report->way.empty())
+            report->refusal =
+                asked.closes ? msg("the case is already closed with this result") : msg("every branch already has this outcome");
         if (m_request.whole == Whole::preview) return ActionReply{.text = {}, .whole = report};
 
-        if (m_note.facts.comment.empty()) return base::invalid_argument(msg("reason: required for a forced outcome"));
+        if (m_note.facts.comment.empty())
+            return base::invalid_argument(asked.closes ? msg("reason: required to close a case")
+                                                       : msg("reason: required for a forced outcome"));
         if (!m_lock->acquired())
             return base::unavailable(msg("another action on this payment is in progress; check its state, then try again"));
         if (!report->refusal.empty()) return base::failed_precondition(report->refusal);
@@ -92,7 +119,7 @@ class ActionPipeline::Job {
         const auto requested = earlier->requested(asked);
         if (!requested) return requested.error();
         if (*requested) return approvals().replay_request(asked);
-        const auto intended = earlier->intended(m_action);
+        const auto intended = earlier->intended(asked);
         if (!intended) return intended.error();
         if (!*intended) return std::nullopt;
         return whole_reply(m_host, *m_payment, **intended);
@@ -249,7 +276,8 @@ void ActionPipeline::resume_intents() {
     std::erase_if(m_failed_intents, [now](const auto& entry) { return entry.second <= now; });
     const auto pending = m_host.hub().with_view([](const view::View& view) {
         std::vector<Xid> xids = view.open_transactions();
-        std::erase_if(xids, [&](const Xid& xid) { return !view.find(xid)->intent; });
+        std::ranges::copy_if(view.forced_transactions(), std::back_inserter(xids), [&](const Xid& xid) { return !view.find(xid)->open(); });
+        std::erase_if(xids, [&](const Xid& xid) { return !advice::has_unfinished_intent(*view.find(xid)); });
         return xids;
     });
     for (const Xid& xid : pending) {

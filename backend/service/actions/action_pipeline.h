@@ -10,8 +10,8 @@
 //   execute     send the steps and wait for the answers (execution.h)
 //   record      remember the action for the next one on this payment
 //
-// An outcome for all branches is planned as a whole, and logged as an intent before its first step (intents.h).
-// Notes and claims involve no state machine: after the replay stage they are checked (remarks.h) and written to a log.
+// An outcome for all branches, or the closing of a forced payment, is planned as a whole, and logged as an intent before its first step
+// (intents.h). Notes and claims involve no state machine: after the replay stage they are checked (remarks.h) and written to a log.
 #pragma once
 #include <cstdint>
 #include <map>
@@ -35,6 +35,7 @@ struct ActionRequest {
     std::vector<Text> informed = {};  // the sentences given to the customer (events::NoteFacts)
     // Whether a forced outcome is meant for all branches, and how far it may go.
     enum class Whole : std::uint8_t { no, preview, safe_only, may_force } whole = Whole::no;
+    bool closes = false;  // with `whole`: it closes a forced payment instead, as paid if the action is force_commit
 };
 
 class ActionPipeline {

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/reason_code.h"
+#include "events/closing.h"
 #include "events/notes.h"
 #include "service/actions/intents.h"
 #include "service/history/past.h"
@@ -98,8 +99,9 @@ base::Error Approvals::request(const events::ApprovalRequest& asked, const event
     if (const auto written = write(content, facts); !written) return written.error();
     const auto updated = m_serializer.with_recent_writes(m_host, std::make_shared<view::Transaction>(m_payment));
     const Approvals now(m_host, m_users, m_serializer, m_caller, *updated, m_note);
-    return provisional(base::failed_precondition(msg("the request is made: a forced outcome of more than %1 requires four-eyes approval; "
-                                                     "%2. The request expires if any of these facts changes: %3",
+    return provisional(base::failed_precondition(msg("the request is made: %1 of more than %2 requires four-eyes approval; "
+                                                     "%3. The request expires if any of these facts changes: %4",
+                                                     asked.closes ? msg("closing a payment") : msg("a forced outcome"),
                                                      base::text(above, true), now.how_to_approve(), events::text(facts)),
                                                  ReasonCode::approval_pending));
 }
@@ -109,7 +111,7 @@ Result<ActionReply> Approvals::replay_request(const events::ApprovalRequest& ask
     const bool newest = !request || (request->asked_by == m_note.actor && request->reason == m_note.reason &&
                                      request->kind() == asked.kind && request->branch == asked.branch);
     if (newest) return current_state();
-    if (is_forced(m_payment, asked)) return cluster_wide_reply(msg("done: the request was approved"));
+    if (!asked.closes && is_forced(m_payment, asked)) return cluster_wide_reply(msg("done: the request was approved"));
     return provisional(
         base::failed_precondition(msg("not carried out: superseded by a request from %1 to %2", request->asked_by, wanted(*request)),
                                   ReasonCode::request_superseded));
@@ -197,6 +199,9 @@ Result<ActionReply> Approvals::approve_whole() const {
     if (const auto written = write(m_note.facts, evidence()); !written) return written.error();
     view::Transaction approved = m_payment;
     view::take_request(approved, m_note, m_host.now_ns());
+    // The repair of a lost log looks for the intent itself.
+    if (events::kept_result(approved.intent.get()) != events::Outcome::none)
+        if (const auto written = write_down(m_host, m_payment.xid, &m_payment, *approved.intent); !written) return written.error();
     return whole_reply(m_host, m_payment, asked, carry_out_intent(m_host, m_payment.xid, *approved.intent, false));
 }
 

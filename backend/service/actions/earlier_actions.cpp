@@ -203,11 +203,11 @@ Result<bool> EarlierAttempts::requested(const events::ApprovalRequest& asked) co
     return false;
 }
 
-Result<std::optional<events::ApprovalRequest>> EarlierAttempts::intended(Action action) const {
+Result<std::optional<events::ApprovalRequest>> EarlierAttempts::intended(const events::ApprovalRequest& asked) const {
     if (m_records.empty()) return std::optional<events::ApprovalRequest>();
     const events::OperatorNote& known = *m_records.front().record()->order;
-    if (known.facts.kind != events::NoteKind::intent || known.facts.request.kind != action || !same_words(known, m_note))
-        return another_order(known);
+    const bool same_choice = known.facts.request.kind == asked.kind && known.facts.request.closes == asked.closes;
+    if (known.facts.kind != events::NoteKind::intent || !same_choice || !same_words(known, m_note)) return another_order(known);
     return std::optional(known.facts.request);
 }
 

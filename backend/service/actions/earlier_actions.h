@@ -24,7 +24,7 @@ class EarlierAttempts {
     // Whether an earlier attempt became a request for the approval of this forced outcome.
     Result<bool> requested(const events::ApprovalRequest& asked) const;
     // The intent that an earlier attempt logged for this outcome at all branches.
-    Result<std::optional<events::ApprovalRequest>> intended(Action action) const;
+    Result<std::optional<events::ApprovalRequest>> intended(const events::ApprovalRequest& asked) const;
     // The steps that took effect, if any, and the branches that were in doubt at the time but did not receive one.
     Result<OrderPlan> executed(Action action, std::optional<NodeId> branch, const view::Transaction& transaction) const;
 

@@ -74,7 +74,11 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
     if (proved) (void)host.hub().catch_up();  // events reach the history after the view, from which the plan was made
     const auto proofs = proved ? host.hub().events_of(transaction.xid) : std::vector<events::Event>();
     const events::OperatorNote logged = forces_outcome(action) ? naming_unreachable(host, note, transaction) : note;
-    for (const auto& step : plan.steps) sent.push_back(send(host, logged, transaction, step, proofs));
+    for (const auto& step : plan.steps) {
+        events::OperatorNote of_step = logged;
+        if (&step != &plan.steps.back()) of_step.facts.request.all_branches = false;  // Only one record ends a closing.
+        sent.push_back(send(host, of_step, transaction, step, proofs));
+    }
     std::vector<OrderStep> done;
     Text refused, warning;
     std::optional<base::Error> worst;

@@ -6,6 +6,8 @@
 #include <memory>
 #include <utility>
 
+#include "base/limits.h"
+#include "events/closing.h"
 #include "events/notes.h"
 #include "service/host/barrier.h"
 
@@ -14,9 +16,17 @@ namespace {
 
 Result<ActionReply> take_step(Host& host, const view::Transaction& payment, const advice::WholePlan& plan,
                               const events::OperatorNote& intent) {
-    const events::OperatorNote note =
+    events::OperatorNote note =
         events::with_facts({intent.actor, {}, intent.ticket, {}, {}},
                            {.kind = events::NoteKind::action, .comment = intent.facts.comment, .approved_by = intent.facts.approved_by});
+    if (!plan.closing_steps.empty()) {
+        note.facts.request = events::closing(advice::outcome_of(intent.facts.request), plan.report.forces);
+        note.facts.request.all_branches = plan.ends_closing;
+        OrderPlan steps{{}, {}, true};
+        for (const advice::ClosingStep& step : plan.closing_steps)
+            steps.steps.push_back({step.node, step.kind, step.proof_lsn, step.proof_node});
+        return execute_plan(host, events::asked_for(steps.steps.front().kind), note, payment, steps);
+    }
     if (plan.safe_step) {
         const auto branch = plan.safe_step->branch.empty() ? std::nullopt : std::optional(plan.safe_step->branch);
         const auto steps = plan_order(plan.safe_step->order, branch, note.reason.english(), payment, host.nodes());
@@ -31,28 +41,30 @@ Result<ActionReply> take_step(Host& host, const view::Transaction& payment, cons
 }  // namespace
 
 advice::WholePlan plan_whole(Host& host, const view::Transaction& payment, const events::ApprovalRequest& asked) {
-    return host.hub().with_view([&](const view::View& view) { return advice::plan_whole(view, payment, advice::outcome_of(asked)); });
+    return host.hub().with_view([&](const view::View& view) { return advice::plan_intent(view, payment, asked); });
 }
 
 Result<> carry_out_intent(Host& host, const Xid& xid, const events::OperatorNote& intent, bool resumed) {
-    constexpr int rounds_max = 20;
+    const int rounds_max = intent.facts.request.closes ? 20 + 2 * base::limits::participants_max : 20;
     constexpr std::chrono::milliseconds pause{50};
     Result<> last = base::Ok{};
-    std::vector<std::optional<advice::Remedy>> taken;  // each kind of step once
+    std::vector<std::pair<std::optional<advice::Remedy>, std::vector<advice::ClosingStep>>> taken;  // each kind of step once
     for (int round = 0; round < rounds_max; ++round) {
         if (auto current = await_barrier(host); !current) return current;
         if (!host.hub().catch_up()) return base::unavailable(msg("the cluster is busy and the payment's state may be out of date"));
         const view::TransactionPtr payment = host.hub().find(xid);
         if (!payment) return last;
         const advice::WholePlan plan = plan_whole(host, *payment, intent.facts.request);
-        if (!plan.safe_step && (plan.to_force.empty() || intent.facts.request.safe_only)) return base::Ok{};
-        const bool repeated = std::ranges::count(taken, plan.safe_step) > 0;
+        const bool may_force = !plan.to_force.empty() && !intent.facts.request.safe_only;
+        if (!plan.safe_step && !may_force && plan.closing_steps.empty()) return base::Ok{};
+        const bool repeated = std::ranges::count(taken, std::pair(plan.safe_step, plan.closing_steps)) > 0;
+        if (repeated && !last && !plan.closing_steps.empty()) return last;
         if (resumed && (repeated || (plan.safe_step && plan.safe_step->order == Action::retry))) return last;
         if (repeated) {
             host.clock().sleep_for(pause);  // The protocol's own messages are under way.
             continue;
         }
-        taken.push_back(plan.safe_step);
+        taken.emplace_back(plan.safe_step, plan.closing_steps);
         const auto reply = take_step(host, *payment, plan, intent);
         last = !reply ? reply.error() : reply->missed.empty() || plan.safe_step ? Result<>(base::Ok{}) : base::unavailable(reply->text);
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Carries out the logged intent to commit or roll back all branches (view/advice/whole_outcome.h). The steps are not atomic, so each is
-// planned from the evidence at its time. These functions block, and the caller holds the payment's lock.
+// Carries out the logged intent to commit or roll back all branches (view/advice/whole_outcome.h), or to close a forced payment. The steps
+// are not atomic, so each is planned from the evidence at its time. These functions block, and the caller holds the payment's lock.
 #pragma once
 #include "service/actions/execution.h"
 #include "view/advice/whole_outcome.h"

@@ -4,11 +4,14 @@
 #include <algorithm>
 #include <chrono>
 
+#include "base/reason_code.h"
 #include "base/text.h"
 #include "events/references.h"
 #include "events/series.h"
 #include "service/access/permissions.h"
+#include "service/history/forced_attempts.h"
 #include "service/host/barrier.h"
+#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::operators {
 namespace {
@@ -53,6 +56,18 @@ view::TransactionPtr begun_as(const view::View& view, const std::string& key) {
 base::Error paid_already(const Xid& xid) {
     return base::failed_precondition(
         msg("the scheduled payment was already executed as %1; only a reverse payment can return the money", xid.short_text()));
+}
+
+// An attempt that was aborted may have been booked by force.
+Result<> require_unbooked(Host& host, const view::ScheduledRow& row) {
+    if (row.over || events::day_of(row.due()) > host.today()) return base::Ok{};
+    if (auto known = require_forced_keys(host); !known) return known;
+    const auto holder = forced_holder(host, row.key());
+    if (!holder) return holder.error();
+    if (!*holder) return base::Ok{};
+    if (view::booked_result(**holder) != view::BookedResult::pending) return paid_already((*holder)->xid);
+    return base::failed_precondition(msg("an outcome of its attempt %1 was forced; close that case first", (*holder)->xid.short_text()),
+                                     base::ReasonCode::forced_outcome_pending);
 }
 
 Result<view::ScheduledRow> find_unpaid(Host& host, const std::string& name) {
@@ -107,6 +122,7 @@ Result<DecidedPayment> withdraw_scheduled(Host& host, const Users& users, const 
     if (!row) return row.error();
     if (const auto& series = row->payment()->recurrence; series && series->is_loan())
         if (auto allowed = authorise(users, caller, {.rights = Right::submit, .loan = true}); !allowed) return allowed.error();
+    if (auto unbooked = require_unbooked(host, *row); !unbooked) return unbooked.error();
     const view::View payments = host.hub().snapshot();
     if (const auto begun = begun_as(payments, row->key())) {
         if (begun->state == view::PaymentState::committing || begun->state == view::PaymentState::committed)

@@ -5,6 +5,7 @@
 
 #include "base/utf8.h"
 #include "engine/runtime/faults.h"
+#include "events/closing.h"
 #include "events/notes.h"
 #include "indoubt/v1/feed.pb.h"
 #include "indoubt/v1/operator.pb.h"
@@ -73,6 +74,11 @@ Attempt attempt_of(const Message& request) {
         const auto xid = from_message(whole->xid());
         const auto kind = whole->commit() ? events::OrderKind::force_commit : events::OrderKind::force_rollback;
         return {events::whole_action({kind, {}, true, !whole->may_force()}), {}, xid ? *xid : Xid(), whole->idempotency_key()};
+    }
+    if (const auto* closing = request_as<v1::ClosePaymentRequest>(request)) {
+        const auto xid = from_message(closing->xid());
+        const auto result = closing->result() == v1::ClosePaymentRequest::RESULT_PAID ? events::Outcome::commit : events::Outcome::abort;
+        return {events::whole_action(events::closing(result, false)), {}, xid ? *xid : Xid(), closing->idempotency_key()};
     }
     if (const auto* control = request_as<v1::ControlNodeRequest>(request)) {
         constexpr std::size_t node_bytes_max = 8;

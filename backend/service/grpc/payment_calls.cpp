@@ -36,17 +36,31 @@ grpc::Status get_payment(Host& host, const v1::GetPaymentRequest& request, v1::G
     return grpc::Status::OK;
 }
 
-Result<> resolve_payment(ActionPipeline& pipeline, const Caller& caller, const v1::ResolvePaymentRequest& request,
-                         v1::ResolvePaymentReply& reply) {
+template <class Request>
+static Result<> act_on_whole(ActionPipeline& pipeline, const Caller& caller, const Request& request, bool commit, bool may_force,
+                             v1::ResolvePaymentReply& reply) {
     using Whole = ActionRequest::Whole;
-    ActionRequest asked{request.commit() ? Action::force_commit : Action::force_rollback, from_message(request.xid()),
-                        requester_of(request)};
-    asked.whole = request.preview() ? Whole::preview : request.may_force() ? Whole::may_force : Whole::safe_only;
+    ActionRequest asked{commit ? Action::force_commit : Action::force_rollback, from_message(request.xid()), requester_of(request)};
+    asked.whole = request.preview() ? Whole::preview : may_force ? Whole::may_force : Whole::safe_only;
+    asked.closes = std::is_same_v<Request, v1::ClosePaymentRequest>;
     if (!request.informed().empty()) asked.informed.push_back(base::verbatim(request.informed()));
     const auto done = pipeline.run(caller, asked);
     if (!done) return done.error();
     if (done->whole) wire::to_generated(*done->whole, reply);
     return base::Ok{};
+}
+
+Result<> resolve_payment(ActionPipeline& pipeline, const Caller& caller, const v1::ResolvePaymentRequest& request,
+                         v1::ResolvePaymentReply& reply) {
+    return act_on_whole(pipeline, caller, request, request.commit(), request.may_force(), reply);
+}
+
+Result<> close_payment(ActionPipeline& pipeline, const Caller& caller, const v1::ClosePaymentRequest& request,
+                       v1::ResolvePaymentReply& reply) {
+    const bool paid = request.result() == v1::ClosePaymentRequest::RESULT_PAID;
+    if (!paid && request.result() != v1::ClosePaymentRequest::RESULT_UNPAID)
+        return base::invalid_argument(msg("result: specify paid or unpaid"));
+    return act_on_whole(pipeline, caller, request, paid, true, reply);
 }
 
 }  // namespace indoubt::operators

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The handlers of GetPayment and ResolvePayment. They block, so they run on a worker.
+// The handlers of GetPayment, ResolvePayment and ClosePayment. They block, so they run on a worker.
 #pragma once
 #include <grpcpp/support/status.h>
 
@@ -12,5 +12,7 @@ namespace indoubt::operators {
 grpc::Status get_payment(Host& host, const v1::GetPaymentRequest& request, v1::GetPaymentReply& reply, const GivenUp& given_up);
 Result<> resolve_payment(ActionPipeline& pipeline, const Caller& caller, const v1::ResolvePaymentRequest& request,
                          v1::ResolvePaymentReply& reply);
+Result<> close_payment(ActionPipeline& pipeline, const Caller& caller, const v1::ClosePaymentRequest& request,
+                       v1::ResolvePaymentReply& reply);
 
 }  // namespace indoubt::operators

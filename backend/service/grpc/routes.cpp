@@ -61,6 +61,9 @@ void add_payment_routes(UnaryCalls& calls, Components& c) {
     calls.add_change<v1::ResolvePaymentRequest, v1::ResolvePaymentReply>(
         c.orders,
         [&c](const auto& request, auto& reply, const Call& call) { return resolve_payment(c.actions, call.caller, request, reply); });
+    calls.add_change<v1::ClosePaymentRequest, v1::ResolvePaymentReply>(c.orders, [&c](const auto& request, auto& reply, const Call& call) {
+        return close_payment(c.actions, call.caller, request, reply);
+    });
     calls.add_query<v1::GetTimelineRequest, v1::GetTimelineReply>(
         c.payments, [&c](const auto& request, auto& reply, const Call&) { return get_timeline(c.host, request, reply); });
     calls.add<v1::KeepTraceRequest, v1::KeepTraceReply>(c.queries, [&c](const auto& request, auto& reply, const Call&) {

@@ -68,12 +68,12 @@ grpc::Status get_follow_ups(Host& host, TypeRegistry& type_registry, const v1::G
     rpcs::Chain listed;
     for (const ChainLink& link : *chain) {
         if (link.transaction->payment->idempotency_key.empty()) continue;  // Another program's XA transaction has no follow-ups.
-        const events::Outcome outcome = outcome_of(*link.transaction);
+        const events::Outcome outcome = view::booked_outcome(*link.transaction);
         const std::int64_t left_minor = outcome == events::Outcome::abort ? 0 : link.left.left_minor;
         listed.payments.push_back({link.transaction->xid, link.transaction->payment, outcome, left_minor, link.left.next_key()});
         if (outcome != events::Outcome::commit || left_minor <= 0) continue;
         for (const types::Type& type : book->types)
-            if (may_continue(host.facts().shape, type, *link.transaction, host.now_ns()) && types::left_for(type, link.left) > 0)
+            if (may_continue(type, *link.transaction, host.now_ns()) && types::left_for(type, link.left) > 0)
                 listed.payments.back().types.push_back(type.name);
     }
     wire::to_generated(listed, reply);

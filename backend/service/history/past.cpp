@@ -64,9 +64,22 @@ view::View fold_account(const view::AccountRow& row, const Host::Past& past) {
     return alone;
 }
 
+// The fold must know which participants have external accounts.
+static events::Event assumed_shape(const Host& host) {
+    events::Record record;
+    record.kind = events::RecordKind::shape;
+    record.shape = std::make_shared<const events::ClusterShape>(host.facts().shape);
+    events::Event event;
+    event.node = record.shape->coordinator;
+    event.kind = events::EventKind::append;
+    event.payload = std::make_shared<const events::Record>(std::move(record));
+    return event;
+}
+
 PastTransaction past_transaction(Host& host, const Xid& xid, bool wait) {
     const auto past = host.past_payment(xid, wait);
     view::View alone;
+    if (!past.events.empty()) alone.fold(assumed_shape(host));
     for (const auto& event : past.events) alone.fold(event);
     return {alone.find(xid), past.complete, past.missing};
 }

@@ -13,6 +13,7 @@
 #include "view/filter/lookups.h"
 #include "view/filter/order_filter.h"
 #include "view/filter/search.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/queries/payment_status.h"
 #include "view/queries/same_payer.h"
 
@@ -74,19 +75,21 @@ class StoryReader {
         const auto groups = payments_with(m_story.payment->payment->follows);
         if (!groups) return groups.error();
         for (const view::PaymentGroup& group : *groups)
-            if (group.lead->state == view::PaymentState::committed) m_story.original = group.lead;
+            if (!group.lead->open() && view::standing_outcome(*group.lead) == events::Outcome::commit) m_story.original = group.lead;
         return base::Ok{};
     }
 
     Result<> add_follow_ups() {
-        if (m_story.payment->decision != events::Outcome::commit) return base::Ok{};
+        if (view::standing_outcome(*m_story.payment) != events::Outcome::commit) return base::Ok{};
         std::vector<std::string> keys{m_story.payment->payment->idempotency_key};
         for (std::size_t next = 0; next < keys.size(); ++next) {
             const std::string key = keys[next];
             const auto rows = m_reading.related(key);
             if (!rows) return rows.error();
             for (const view::TransactionPtr& row : *rows) {
-                if (row->payment->follows != key || (view::is_superseded(*row) && row->state != view::PaymentState::committed)) continue;
+                if (row->payment->follows != key ||
+                    (view::is_superseded(*row) && (row->open() || view::booked_outcome(*row) != events::Outcome::commit)))
+                    continue;
                 m_story.follow_ups.push_back(*row);
                 const std::string& own = row->payment->idempotency_key;
                 if (keys.size() <= story_follow_ups_max && std::ranges::count(keys, own) == 0) keys.push_back(own);
@@ -106,7 +109,7 @@ class StoryReader {
         const auto amount = own.payment->amount;
         if (const auto exact = view::Filter::parse("amount:" + base::decimal_text(amount.minor, amount.currency.minor_digits(), false)))
             alike = alike.with(*exact);
-        const std::string unfinished = "state:scheduled,held,in-progress,stuck,forced,damaged";
+        const std::string unfinished = "state:scheduled,held,in-progress,stuck,forced,damaged,dismissed";
         const auto scan = [&](const std::string& states, bool finished) {
             const auto add = [&](const view::TransactionPtr& other) {
                 const bool likely = !finished || view::may_be_same(own, *other);
@@ -143,7 +146,7 @@ class StoryReader {
             m_story.advice = advice::advice_on_request(own);
         else if (!own.open() && own.forced_open() && view::status_of(own, 0) != view::PaymentStatus::damaged &&
                  own.decision != events::Outcome::none)
-            m_story.advice = msg("the forced outcome agrees with the decision; forget the forced branches to close the case");
+            m_story.advice = msg("the forced outcome agrees with the decision; close the case");
         else if (own.open() || own.forced_open())
             m_story.advice = advice::reason_of(advice::advise(view, own), true);
         if (const Text intent = advice::intent_text(view, own); !intent.empty()) m_story.advice = msg("%1. %2", m_story.advice, intent);

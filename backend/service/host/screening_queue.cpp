@@ -24,7 +24,7 @@ void ScreeningQueue::answer(const ScreeningAnswer& given) {
     if (m_waiting.empty() || m_waiting.front().request.number != given.number) return;
     m_waiting.front().resume(given.result);
     m_waiting.pop_front();
-    m_postponed = m_postponed || given.result == runtime::Screening::unavailable;
+    m_postponed = m_postponed || given.result.lists == runtime::BlockLists::unavailable;
 }
 
 bool ScreeningQueue::take_postponed() {

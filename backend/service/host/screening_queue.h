@@ -19,7 +19,7 @@ struct ScreeningRequest {
 
 struct ScreeningAnswer {
     std::uint64_t number = 0;
-    runtime::Screening result = runtime::Screening::passed;
+    runtime::Screening result = {};
 };
 
 class ScreeningQueue {

@@ -260,6 +260,8 @@ void Hub::fold(const events::Event& event) {
         if (const auto payment = m_view.find(event.xid); !payment || !payment->faulted) m_node_events.push_back(event);
     auto unsynced = event.kind == events::EventKind::restart ? m_view.unsynced(event.node) : std::vector<events::Event>();
     m_view.fold(event);
+    if (event.record() && event.record()->kind == events::RecordKind::heuristic)
+        if (const auto forced = m_view.find(event.record()->xid)) m_forced_keys.add(*forced);
     if (m_record_observer && event.record()) m_record_observer(m_view, event);
     for (auto& abort : presumed_aborts(m_view, event, std::move(unsynced)))
         if (m_lost_records.size() < node_events_max) m_lost_records.push_back(std::move(abort));

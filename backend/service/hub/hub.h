@@ -14,6 +14,7 @@
 #include <thread>
 #include <vector>
 
+#include "service/hub/forced_keys.h"
 #include "service/hub/history.h"
 
 namespace indoubt::operators {
@@ -73,6 +74,7 @@ class Hub {
     // When the hub last took in something that the read model may have to store. It is no earlier than the time of that event.
     std::int64_t changed_hlc() const { return m_changed_hlc; }
     bool has_other_account_names() const { return m_other_names; }  // as the view says, without waiting for a fold
+    ForcedKeys& forced_keys() { return m_forced_keys; }
     bool has_seen_scheduled_payments() const { return m_scheduled_seen; }  // likewise
     // Reads the view as of the last fold. `read` must be quick and must not call the hub.
     template <class Read>
@@ -178,6 +180,7 @@ class Hub {
 
     mutable std::mutex m_view_mutex;
     view::View m_view;
+    ForcedKeys m_forced_keys;
     std::atomic<bool> m_other_names{false}, m_scheduled_seen{false}, m_behind{false};
     std::vector<events::Event> m_node_events;           // m_view_mutex; taken by one reader, else its beginning stays
     std::vector<events::Event> m_rejections;           // m_view_mutex

@@ -8,11 +8,13 @@
 #include "engine/ledger/ledger.h"
 #include "engine/ledger/wording.h"
 #include "events/likeness.h"
+#include "payments/types/contradictions.h"
 #include "service/accounts/aliases.h"
 #include "service/accounts/client_legs.h"
 #include "service/history/payment_history.h"
 #include "service/payments/account_resolver.h"
 #include "service/payments/series_admission.h"
+#include "view/fold/accounts/account_choice.h"
 #include "view/fold/causes/reachability.h"
 
 namespace indoubt::operators {
@@ -32,6 +34,16 @@ std::optional<Progress> withdrawn_before(Host& host, const events::Payment& paym
     return aborted_with(
         events::Refusal::suspected_duplicate,
         msg("%1; this submission was not accepted. To pay anyway, submit it with another key", withdrawn_words(*row->over)));
+}
+
+// A party may go by an alias of the account that its leg names.
+Text contradiction_in(Host& host, const events::Payment& payment) {
+    if (types::contradiction_in(payment).empty()) return {};
+    events::Payment named = payment;
+    for (events::Party* party : {&named.debtor, &named.creditor})
+        if (const auto row = host.hub().with_view([&](const view::View& view) { return view::find_party(view, *party).row; }))
+            party->account = row->account;
+    return types::contradiction_in(named);
 }
 
 // The checks of the accounts that a preview reports.
@@ -133,6 +145,7 @@ void PaymentAdmission::stop() {
     m_types.stop();
     m_slowing.stop();
     m_worker.stop();
+    m_keys.stop();
     m_risk.stop();
 }
 
@@ -189,15 +202,19 @@ Result<> PaymentAdmission::open_loan(PaymentRequest&& request, ProgressCallback 
 
 void PaymentAdmission::check_preview(std::vector<PreviewedRow> rows) {
     const view::View view = m_host.hub().snapshot();
+    const auto as_admitted = [&](const events::PaymentPtr& payment) {
+        const auto named = name_accounts(view, m_host.facts().shape, payment);
+        return m_cleared.with_positions(named ? named->payment : payment);
+    };
     std::erase_if(rows, [&](const PreviewedRow& row) {
         const auto admitted = check_previewed(m_host, view, *row.payment);
         if (!admitted && !row.is_suspected()) *row.answer = failed_with(admitted.error());
-        return !admitted;
+        if (!admitted || !m_host.hub().forced_keys().contains(row.payment->idempotency_key)) return !admitted;
+        const auto answer = m_keys.early_answer(*as_admitted(row.payment), {});
+        if (answer) *row.answer = *answer;
+        return answer.has_value();
     });
-    m_risk.preview(view, rows, [&](const events::PaymentPtr& payment) {
-        const auto named = name_accounts(view, m_host.facts().shape, payment);
-        return m_cleared.with_positions(named ? named->payment : payment);
-    });
+    m_risk.preview(view, rows, as_admitted);
 }
 
 NextStep PaymentAdmission::admission_of(LegsBy by) {
@@ -218,8 +235,14 @@ Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<event
     const bool would_overtake = waited != Waited::for_banks && m_resolving != 0 && events::comes_from_file(*payment);
     if (!named->unowned.empty() || would_overtake)
         return admit_on_worker(std::move(payment), std::move(named->unowned), std::move(protocol), std::move(progress), by);
+    Text contradiction = by == LegsBy::client ? contradiction_in(m_host, *named->payment) : Text();
     payment = m_cleared.with_positions(std::move(named->payment));
     if (auto fits = check_leg_count(*payment); !fits) return fits;
+    return m_keys.submit(std::move(payment), std::move(protocol), std::move(progress), std::move(contradiction));
+}
+
+Result<> PaymentAdmission::check_and_assess(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
+                                            ProgressCallback progress) {
     const auto verdict = check_if_scheduled(m_host, *payment);
     if (!verdict) return verdict.error();
     if (verdict->vote != events::Vote::no) return m_risk.submit(std::move(payment), std::move(protocol), std::move(progress));

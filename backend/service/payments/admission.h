@@ -18,6 +18,7 @@
 #include "service/host/worker.h"
 #include "service/payments/account_resolver.h"
 #include "service/payments/duplicate_detector.h"
+#include "service/payments/key_guard.h"
 #include "service/payments/risk_control.h"
 #include "service/payments/type_registry.h"
 
@@ -60,6 +61,7 @@ class PaymentAdmission {
     Result<> admit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by,
                    Waited waited = Waited::not_yet);
     Result<> admit_slowly(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);
+    Result<> check_and_assess(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
     // Stores the banks of the accounts in `unowned`, and then admits the original payment again.
     Result<> admit_on_worker(events::PaymentPtr payment, decltype(NamedPayment::unowned) unowned,
                              std::optional<events::ProtocolChoice> protocol, ProgressCallback progress, LegsBy by);
@@ -68,6 +70,7 @@ class PaymentAdmission {
     const std::function<bool()> m_overloaded;
     Cleared m_cleared;
     RiskControl m_risk{m_host, [this] { return m_types.book(); }};
+    KeyGuard m_keys{m_host, std::bind_front(&PaymentAdmission::check_and_assess, this)};
     std::atomic<std::size_t> m_resolving = 0;  // payments that wait for m_worker
     std::atomic<std::size_t> m_slowed = 0;     // payments that wait for m_slowing; later payments do not overtake them
     Worker m_worker{"operator-bank"}, m_slowing{"operator-slow"};

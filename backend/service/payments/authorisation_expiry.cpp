@@ -103,8 +103,8 @@ bool AuthorisationExpiry::expire(const Entry& entry) {
     if (!open) return false;
     if (open->empty()) return true;
     const auto follow_ups = follow_ups_of(m_host, authorisation, m_started_ns);
-    if (!follow_ups || outcome_of(authorisation) != events::Outcome::commit) return false;
-    if (const ChainLink link = with_rest(m_host.facts().shape, *found, *follow_ups); link.left.left_minor > 0) m_release(link);
+    if (!follow_ups || view::booked_outcome(authorisation) != events::Outcome::commit) return false;
+    if (const ChainLink link = with_rest(*found, *follow_ups); link.left.left_minor > 0) m_release(link);
     return false;
 }
 

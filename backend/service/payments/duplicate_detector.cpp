@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <chrono>
 
+#include "service/history/forced_attempts.h"
 #include "service/host/barrier.h"
 #include "service/payments/corrected_rows.h"
+#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::operators {
 namespace {
@@ -21,6 +23,25 @@ base::NodeId payer_of(const events::Payment& payment) {
     for (const auto& leg : payment.legs)
         if (leg.kind == events::LegKind::debit) return leg.node;
     return {};
+}
+
+// The payer's log knows only the payer's side of a forced payment.
+Progress booked_answer_of(Host& host, const Judged& judged) {
+    if (judged.repeat != DuplicateKind::paid_before) return answer_of(judged);
+    const auto holder = forced_holder(host, judged.earlier->like.key);
+    if (!holder) return failed_with(holder.error());
+    const bool paid = !*holder || view::booked_outcome(**holder) == events::Outcome::commit;
+    return paid ? answer_of(judged) : answer_by_bookings(**holder);
+}
+
+base::Result<> drop_unpaid(Host& host, std::vector<EarlierPayment>& found) {
+    if (auto known = found.empty() ? base::Ok{} : require_forced_keys(host); !known) return known;
+    std::erase_if(found, [&](EarlierPayment& one) {
+        const auto holder = forced_holder(host, one.like.key);
+        if (holder && *holder) one.decided = true;  // Waiting would not help, and booked_answer_of() has the answer.
+        return holder && *holder && view::booked_outcome(**holder) == events::Outcome::abort;
+    });
+    return base::Ok{};
 }
 
 std::vector<Likeness> likes_of(const std::vector<FileRow>& rows) {
@@ -140,7 +161,7 @@ void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
     std::vector<Progress> answers(file.size());
     std::vector<PreviewedRow> payable;
     for (std::size_t i = 0; i < file.size(); ++i) {
-        answers[i] = answer_of(judged[i]);
+        answers[i] = booked_answer_of(m_host, judged[i]);
         if (!replaced[i].empty()) answers[i].text = replaced[i];
         const PreviewedRow row{file[i].payment, &answers[i]};
         if (judged[i].repeat == DuplicateKind::none || judged[i].repeat == DuplicateKind::tried_before || row.is_suspected())
@@ -177,7 +198,7 @@ void DuplicateDetector::judge_rows(const std::shared_ptr<Import>& import, std::v
             std::lock_guard lock(m_mutex);
             leave_group(*import, rows[i].like.money);
         }
-        rows[i].progress(known ? answer_of(judged[i]) : failed_with(found.unknown.at(payer_of(*rows[i].payment))));
+        rows[i].progress(known ? booked_answer_of(m_host, judged[i]) : failed_with(found.unknown.at(payer_of(*rows[i].payment))));
     }
 }
 
@@ -311,6 +332,7 @@ DuplicateDetector::Earlier DuplicateDetector::look_up_remapped(const events::Sou
 // restarts, the decision may take a moment.
 base::Result<> DuplicateDetector::settle_undecided(base::NodeId payer, Earlier& found) {
     using view::PaymentState;
+    if (auto dropped = drop_unpaid(m_host, found); !dropped) return dropped;
     const auto until = m_host.clock().now() + undecided_most;
     for (;;) {
         const auto is_open = [](const EarlierPayment& one) { return !one.decided; };

@@ -11,6 +11,7 @@
 #include "engine/runtime/digest.h"
 #include "events/likeness.h"
 #include "events/series.h"
+#include "service/history/forced_attempts.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
 #include "service/payments/admission_step.h"
@@ -135,6 +136,11 @@ std::vector<Result<StoredRequest>> store_queued(Host& host, PaymentAdmission& ad
         if (const std::string& key = requests[i]->request.payment.idempotency_key; events::series_key(key) != key) continue;
         pending[i] = first_result([&](const ProgressCallback& progress) -> Result<> {
             if (answer.code == base::ErrorCode::not_found && !accounts_known) return accounts_known.error();
+            // The feed must not report a key as refused if a bank has booked money under it.
+            const std::string& key = requests[i]->request.payment.idempotency_key;
+            if (auto known = require_forced_keys(host); !known) return known;
+            if (const auto holder = forced_holder(host, key); !holder || *holder)
+                return holder ? runtime::key_used_by(key, (*holder)->xid) : holder.error();
             return host.submit(with_rejection(*requests[i], answer), std::nullopt, progress);
         });
     }

@@ -9,6 +9,7 @@
 #include "payments/risk/file_forecast.h"
 #include "payments/risk/warnings.h"
 #include "payments/types/file.h"
+#include "service/history/forced_attempts.h"
 #include "service/history/past.h"
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
@@ -204,26 +205,30 @@ Text RiskControl::holding() {
 }
 
 void RiskControl::screen_waiting() {
-    for (const ScreeningRequest& request : m_host.screening().waiting_after(0))
-        m_host.screening().answer({request.number, screen(*request.payment)});
+    for (const ScreeningRequest& request : m_host.screening().waiting_after(0)) {
+        runtime::Screening result = screen_forced_outcomes(m_host, *request.payment);
+        if (result.forced == runtime::ForcedOutcomes::none || result.forced == runtime::ForcedOutcomes::unknown)
+            result.lists = screen(*request.payment);
+        m_host.screening().answer({request.number, result});
+    }
 }
 
-runtime::Screening RiskControl::screen(const events::Payment& payment) {
+runtime::BlockLists RiskControl::screen(const events::Payment& payment) {
     const auto current = loaded();
     auto seen = risk::observe_for_block_lists(payment, m_host.now_ns());
-    if (seen && current->damage) return runtime::Screening::unavailable;
+    if (seen && current->damage) return runtime::BlockLists::unavailable;
     if (const risk::RuleSet& lists = current->block_lists; seen && !lists.rules.empty()) {
         const auto is_known = [this](const events::Leg& leg) {
             return m_host.facts().shape.has_external_accounts(leg.node) ||
                    m_host.hub().with_view([&](const view::View& view) { return view.account(leg.node, leg.name()).has_value(); });
         };
         // Directly after a start, the view may not have the account's other names yet.
-        if (!std::ranges::all_of(payment.legs, is_known) && !m_host.hub().catch_up()) return runtime::Screening::unavailable;
+        if (!std::ranges::all_of(payment.legs, is_known) && !m_host.hub().catch_up()) return runtime::BlockLists::unavailable;
         if (lists.assess(with_names(std::move(*seen), payment, lists), risk::History()).verdict == events::RiskVerdict::reject)
-            return runtime::Screening::blocked;
+            return runtime::BlockLists::blocked;
     }
     if (current->history) current->history->start_stored(payment);
-    return runtime::Screening::passed;
+    return runtime::BlockLists::passed;
 }
 
 void RiskControl::preview(const view::View& view, const std::vector<PreviewedRow>& rows,

@@ -55,7 +55,7 @@ class RiskControl {
     Result<std::optional<events::Assessment>> assess(const events::Payment& payment, ProgressCallback& answers);
     void assess_held();
     bool assess_again(const Loaded& current, const view::ScheduledRow& row);  // false: try again later
-    runtime::Screening screen(const events::Payment& payment);
+    runtime::BlockLists screen(const events::Payment& payment);
     void screen_waiting();
     Result<> assess_and_submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
 

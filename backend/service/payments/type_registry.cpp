@@ -84,10 +84,10 @@ bool has_same_expiry(const events::Payment& asked, const view::Transaction& made
 }
 
 // The amount that remained before that follow-up began.
-types::Remainder left_before(const events::ClusterShape& shape, const view::TransactionPtr& continued,
-                             std::vector<view::TransactionPtr> follow_ups, const view::Transaction& follow_up) {
+types::Remainder left_before(const view::TransactionPtr& continued, std::vector<view::TransactionPtr> follow_ups,
+                             const view::Transaction& follow_up) {
     std::erase_if(follow_ups, [&](const auto& one) { return one->begun_hlc >= follow_up.begun_hlc; });
-    return with_rest(shape, continued, follow_ups).left;
+    return with_rest(continued, follow_ups).left;
 }
 
 base::Error key_was_used(const std::string& key, const Xid& other) {
@@ -267,7 +267,7 @@ Result<> TypeRegistry::begin(const types::Book& types, events::Payment payment, 
     // If the history is incomplete, the coordinator still rejects a used key.
     const auto known =
         key_is_unused ? Result<view::TransactionPtr>(view::TransactionPtr()) : payment_with_key(m_host, payment.idempotency_key);
-    if (known && *known && (*known)->whole_payment && outcome_of(**known) != events::Outcome::abort) {
+    if (known && *known && (*known)->whole_payment && view::booked_outcome(**known) != events::Outcome::abort) {
         const events::Payment& made = *(*known)->payment;
         const bool same_parties = m_host.hub().with_view([&](const view::View& view) {
             return (!type->asks_payer() || is_party_of(view, payment.debtor, made, made.debtor)) &&
@@ -393,8 +393,8 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     if (!type) return base::failed_precondition(msg("the payment types have just changed; try again"));
     const std::string follows = payment.follows;
     for (const auto& one : *follow_ups) {
-        if (one->payment->idempotency_key != payment.idempotency_key || outcome_of(*one) == events::Outcome::abort) continue;
-        if (!is_repeated(*type, payment, *one, left_before(m_host.facts().shape, *before, *follow_ups, *one)))
+        if (one->payment->idempotency_key != payment.idempotency_key || view::booked_outcome(*one) == events::Outcome::abort) continue;
+        if (!is_repeated(*type, payment, *one, left_before(*before, *follow_ups, *one)))
             return number ? base::failed_precondition(msg(
                                 "another follow-up of this payment was submitted concurrently; check the remaining amount, then try again"))
                           : key_was_used(payment.idempotency_key, one->xid);
@@ -405,16 +405,16 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
         return start_follow_up(follows, number, as_duplicate,
                                [&](const ProgressCallback& on_progress) { return m_next(one->payment, protocol, on_progress); });
     }
-    const ChainLink link = with_rest(m_host.facts().shape, *before, *follow_ups);
+    const ChainLink link = with_rest(*before, *follow_ups);
     if (types::is_numbered_key(payment.idempotency_key) && (!number || *number > link.left.next))
         return base::invalid_argument(
             msg("payment.idempotency_key: the next follow-up of this payment must use the key \"%1\"", link.left.next_key()));
     if (!number && !m_host.key_is_unused(payment.idempotency_key)) {
         const auto other = payment_with_key(m_host, payment.idempotency_key);
         if (!other) return other.error();
-        if (*other && outcome_of(**other) != events::Outcome::abort) return key_was_used(payment.idempotency_key, (*other)->xid);
+        if (*other && view::booked_outcome(**other) != events::Outcome::abort) return key_was_used(payment.idempotency_key, (*other)->xid);
     }
-    if (auto may = may_continue(m_host.facts().shape, *type, **before, m_host.now_ns()); !may) return may;
+    if (auto may = may_continue(*type, **before, m_host.now_ns()); !may) return may;
     const events::Payment& continued = *(*before)->payment;
     const bool back = type->goes_back();
     for (const auto& [given, known] : {std::pair(&payment.debtor, back ? &continued.creditor : &continued.debtor),

@@ -250,7 +250,7 @@ Result<> SettlementScheduler::pay_to_guarantee(NodeId bank, const SettlementOrde
     if (!bank.empty()) {
         const auto paid_before = [&] {  // a retry gets the first answer, although the debt is now smaller
             const auto known = payment_with_key(m_host, *key);
-            return known && *known && outcome_of(**known) != events::Outcome::abort;
+            return known && *known && view::booked_outcome(**known) != events::Outcome::abort;
         };
         const events::Amount owed{standing->bank(bank) ? standing->bank(bank)->owes_fund_minor : 0, currency};
         if (amount->minor > owed.minor && !paid_before())

@@ -91,6 +91,37 @@ std::map<std::string, int> moving_legs(const events::Payment* payment, NodeId no
 
 }  // namespace
 
+// A booking stands from a commit, by decision or by force, until it is compensated. A coordinator's COMMIT promises bookings, so it counts
+// as one. Bookings of two transactions must never stand under one key.
+static void check_bookings_per_key(const Trace& trace, Finding& finding) {
+    struct Change {
+        const Story* story;
+        const Written* written;
+    };
+    std::multimap<Index, Change> changes;
+    for (const Story& story : trace.stories()) {
+        if (!story.payment || story.payment->idempotency_key.empty()) continue;
+        // Where every leg only checks, nothing is made, however often it is asked.
+        if (std::ranges::none_of(story.payment->legs, &Leg::moves_money)) continue;
+        for (const auto* list : {&story.decisions, &story.heuristics})
+            for (const Written& w : *list)
+                if (in_force(w) != never && (w.record->coordinator || w.gone == never)) changes.emplace(in_force(w), Change{&story, &w});
+    }
+    std::map<std::string, std::set<std::pair<Xid, NodeId>>> standing;  // by idempotency key
+    for (const auto& [at, change] : changes) {
+        const events::Record& record = *change.written->record;
+        const std::string& key = change.story->payment->idempotency_key;
+        const std::pair booking(change.story->xid, record.coordinator ? NodeId() : change.written->node);
+        if (events::compensates(record) && record.outcome == Outcome::abort) standing[key].erase(booking);
+        if (record.outcome != Outcome::commit) continue;
+        finding.exercised();
+        const auto other = std::ranges::find_if(standing[key], [&](const auto& one) { return one.first != booking.first; });
+        if (other != standing[key].end())
+            finding.broken(change.written->append, msg("the payment with the key %1 is booked twice: %2 and %3", key, other->first.short_text(), booking.first.short_text()));
+        standing[key].insert(booking);
+    }
+}
+
 // 10. At most one ledger effect per (XID, participant) under duplication, reordering and restart: no leg is posted twice, and
 // the balances that a restart recovers are those that the postings made.
 void check_exactly_once(const Trace& trace, const CheckContext&, Finding& finding) {
@@ -121,19 +152,7 @@ void check_exactly_once(const Trace& trace, const CheckContext&, Finding& findin
             }
         }
     }
-    std::map<std::string, Xid> paid;  // by idempotency key
-    for (const Story& story : trace.stories()) {
-        if (!story.payment || story.payment->idempotency_key.empty()) continue;
-        // Where every leg only checks, nothing is made, however often it is asked.
-        if (std::none_of(story.payment->legs.begin(), story.payment->legs.end(), [](const auto& leg) { return leg.moves_money(); })) continue;
-        for (const Written& decision : story.decisions) {
-            if (!decision.record->coordinator || decision.record->outcome != Outcome::commit || in_force(decision) == never) continue;
-            finding.exercised();
-            const auto [first, is_new] = paid.try_emplace(story.payment->idempotency_key, story.xid);
-            if (!is_new && first->second != story.xid)
-                finding.broken(decision.append, msg("the payment with the key %1 is committed twice: %2 and %3", story.payment->idempotency_key, first->second.short_text(), story.xid.short_text()));
-        }
-    }
+    check_bookings_per_key(trace, finding);
     if (!trace.whole()) return;  // what others posted between is not here
     std::map<AccountKey, std::int64_t> balances;
     for (Index i = 0; i < trace.size(); ++i) {

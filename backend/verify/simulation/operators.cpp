@@ -28,10 +28,19 @@ std::vector<Xid> branches_in(Phase phase, const runtime::Core& core) {
 
 }  // namespace
 
-void Clients::plan(std::int64_t at_ns, events::PaymentPtr payment) {
+void Clients::plan(std::int64_t at_ns, const events::PaymentPtr& payment) {
     auto client = std::make_shared<Client>();
-    client->payment = std::move(payment);
+    client->payment = m_planned[payment->idempotency_key] = payment;
     m_world->scheduler().at(at_ns, [this, client] { submit(client); });
+}
+
+void Clients::repeat(const std::string& key) {
+    const auto planned = m_planned.find(key);
+    if (!retries || planned == m_planned.end()) return;
+    for (const std::int64_t after_ms : {200, 2000})
+        m_world->scheduler().after(after_ms * ms, [this, payment = planned->second] {
+            if (m_world->submit(payment, std::nullopt, [](const runtime::OutAnswer&) {})) ++m_coverage->faults["retry after a forced outcome"];
+        });
 }
 
 void Clients::submit(const std::shared_ptr<Client>& client) {
@@ -60,6 +69,9 @@ void Operators::give(NodeId node, const Xid& xid, OrderKind kind, const char* co
     order.note = std::move(note);
     if (const runtime::Core* core = m_world->core(m_world->coordinator()))
         if (const auto* records = core->records(xid, true); records && !records->empty()) order.enrolled = records->front()->enrolled;
+    const auto* branch = m_world->core(node) ? m_world->core(node)->records(xid, false) : nullptr;
+    const bool forces = kind == OrderKind::force_commit || kind == OrderKind::force_rollback;
+    if (forces && clients && branch && !branch->empty() && branch->front()->payment) clients->repeat(branch->front()->payment->idempotency_key);
     m_world->order(node, std::move(order), [this, counted](const runtime::OutAnswer& answer) {
         if (answer.code == base::ErrorCode::ok) ++m_coverage->faults[counted];
     });

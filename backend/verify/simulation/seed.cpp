@@ -52,6 +52,7 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
     Scheduler& scheduler = world.scheduler();
     Clients clients(world, prng, run.coverage);
     Operators operators(world, prng, run.coverage);
+    operators.clients = &clients;
     FaultPlan faults(world, prng, run.coverage, operators);
     const std::vector<NodeId>& participants = world.participants();
 
@@ -75,7 +76,7 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
     for (std::uint64_t i = 0; i < run.payments; ++i) {
         events::PaymentPtr payment = std::make_shared<const events::Payment>(seed_payment(prng, participants, i + 1));
         if (counts) payment = treasurer.counted(std::move(payment));
-        clients.plan(trouble_from_ns + prng.between(0, rush_ms) * ms, std::move(payment));
+        clients.plan(trouble_from_ns + prng.between(0, rush_ms) * ms, payment);
     }
     plan_account_lifecycles(world, run.coverage, seed, trouble);
     if (cards) plan_cards(world, run.coverage, seed, trouble, options.clerks_ignore_numbers ? Numbers::ignored : Numbers::kept);

@@ -21,7 +21,7 @@ void plan_dated(World& world, Clients& clients, Coverage& coverage, std::uint64_
         auto payment = std::make_shared<events::Payment>(seed_payment(prng, world.participants(), numbers_from + i));
         payment->execution_date = tomorrow;
         const std::string key = payment->idempotency_key;
-        clients.plan(prng.between(trouble.from_ns, midnight_ns), std::move(payment));
+        clients.plan(prng.between(trouble.from_ns, midnight_ns), payment);
         if (!prng.chance(200)) continue;
         world.scheduler().at(prng.between(trouble.from_ns, midnight_ns + 200 * ms), [&world, &coverage, key] {
             world.withdraw_scheduled(key, [&coverage](const runtime::OutAnswer& answer) {

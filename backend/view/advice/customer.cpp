@@ -10,6 +10,7 @@
 #include "view/advice/evidence.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/reachability.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/queries/payment_status.h"
 #include "view/queries/same_payer.h"
@@ -117,12 +118,12 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
             waiting = msg("The same payment is scheduled for %1: please do not pay again.", other.stored->due);
         const bool sent_again = same_key || (other.begun_hlc > t.begun_hlc && !view::shared_reference(failed).empty());
         const bool stands = status == PaymentStatus::paid || status == PaymentStatus::partly_refunded ||
-                            status == PaymentStatus::authorised || status == PaymentStatus::captured || status == PaymentStatus::damaged;
+                            status == PaymentStatus::authorised || status == PaymentStatus::captured || status == PaymentStatus::damaged ||
+                            status == PaymentStatus::dismissed;
         similar_paid = similar_paid || (stands && view::may_be_same(t, other));
         if (other.stored || status == PaymentStatus::failed || !sent_again) continue;
-        if (other.state == view::PaymentState::committed || other.state == view::PaymentState::committing)
-            if (status != PaymentStatus::forced)
-                return msg("Another attempt, for %1, was successful: please do not pay again.", base::text(other.payment->amount));
+        if (view::booked_outcome(other) == events::Outcome::commit)
+            return msg("Another attempt, for %1, was successful: please do not pay again.", base::text(other.payment->amount));
         attempt_open = true;
     }
     const auto others = view::open_of_same_payer(view, t);
@@ -154,7 +155,7 @@ Later later_of(const view::View& view, const view::Transaction& t, const OtherAt
     const std::size_t place = view.index_of(t.xid);
     for (const view::Transaction* row : rows_beside(view, place == view::View::npos ? 0 : place + 1, attempts)) {
         const view::Transaction& other = *row;
-        if (!other.payment || other.payment->follows.empty() || other.decision != events::Outcome::commit) continue;
+        if (!other.payment || other.payment->follows.empty() || view::booked_outcome(other) != events::Outcome::commit) continue;
         const events::Payment& one = *other.payment;
         const auto before = went_back.find(one.follows);
         if (before == went_back.end()) continue;
@@ -288,6 +289,8 @@ OtherAttempts others_in(const view::PaymentStory& story) {
 
 Sentences customer_words(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     if (t.stored) return of_request(view, t, attempts);
+    if (const events::Outcome kept = view::kept_outcome(t); kept != events::Outcome::none)
+        return kept == events::Outcome::commit ? committed(view, t, attempts) : not_carried_out(view, t, attempts, false);
     const auto advised = advise(view, t);
     const auto verdict = advised.verdict;
     if (advised.ground == commit::Ground::ended_apart)

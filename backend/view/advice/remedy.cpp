@@ -171,8 +171,9 @@ base::NodeId start_first(const view::View& view, const commit::Advice& advice) {
 
 std::string next_command(const view::View& view, const view::Transaction& transaction, const commit::Advice& advice) {
     const std::string payment = transaction.xid.text();  // short XIDs may be ambiguous
-    if (std::ranges::any_of(transaction.branches, [&](const view::Branch& branch) { return view::damage_open(transaction, branch); }))
-        return "indoubtctl tx compensate " + payment + " --reason TEXT";
+    if (transaction.damage_open() || (transaction.forced_open() && !transaction.open() && transaction.decision != events::Outcome::none))
+        return "indoubtctl tx close " + payment + (transaction.decision == events::Outcome::commit ? " --as paid" : " --as unpaid") +
+               " --reason TEXT";
     if (!forced_at_risk(transaction, advice).empty()) return {};
     if (const auto node = start_first(view, advice); !node.empty())
         return (view.node(node)->state == view::NodeState::suspended ? "indoubtctl node resume " : "indoubtctl node restart ") +

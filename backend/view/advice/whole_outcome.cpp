@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "view/advice/closing.h"
 #include "view/advice/evidence.h"
 #include "view/fold/outcomes/damage.h"
 
@@ -106,10 +107,18 @@ WholePlan plan_whole(const view::View& view, const view::Transaction& transactio
     return plan;
 }
 
+WholePlan plan_intent(const view::View& view, const view::Transaction& transaction, const events::ApprovalRequest& asked) {
+    return asked.closes ? plan_closing(view, transaction, outcome_of(asked)) : plan_whole(view, transaction, outcome_of(asked));
+}
+
+bool has_unfinished_intent(const view::Transaction& transaction) {
+    return transaction.intent && (transaction.open() || (transaction.intent->facts.request.closes && transaction.forced_open()));
+}
+
 Text intent_text(const view::View& view, const view::Transaction& transaction) {
-    if (!transaction.intent || !transaction.open()) return {};
+    if (!has_unfinished_intent(transaction)) return {};
     const events::OperatorNote& intent = *transaction.intent;
-    const view::WholeOutcome report = plan_whole(view, transaction, outcome_of(intent.facts.request)).report;
+    const view::WholeOutcome report = plan_intent(view, transaction, intent.facts.request).report;
     const bool needs_force = intent.facts.request.safe_only && report.forces;
     const Text refusal = needs_force ? msg("the safe way is no longer available, and nothing was forced") : report.refusal;
     if (!refusal.empty()) return msg("%1 chose to %2. That has stopped: %3.", intent.actor, intent.action, refusal);

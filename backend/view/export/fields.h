@@ -76,6 +76,7 @@ constexpr void visit_fields(V& v, In<V, Branch>& x) {
     v.ids(36, "accounts_wait_ids", x.accounts_wait);
     v.word(37, "booking", x.booking, any_value);
     v.flag(38, "ended_externally", x.ended_externally);
+    v.flag(39, "corrected_by_hand", x.corrected_by_hand);
 }
 
 template <class V>

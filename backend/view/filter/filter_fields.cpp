@@ -169,9 +169,10 @@ OwnFields fields_of(Scope scope) {
             translatable("waiting for its execution date or a retry"), translatable("held for review"), translatable("rejected, or its retries have ended"),
             translatable("cancelled before it was paid"), translatable("could not start in time"), translatable("an attempt is under way"),
             translatable("an attempt has been open for more than two seconds"), translatable("an outcome was forced, and the decision is unknown"),
-            translatable("a branch contradicts the decision"), translatable("its last attempt aborted"), translatable("an amount is reserved"),
+            translatable("a branch contradicts the decision"), translatable("its last attempt aborted, or was closed as unpaid"), translatable("an amount is reserved"),
             translatable("an authorisation that was captured"), translatable("an authorisation that was released"), translatable("paid, and not refunded"),
-            translatable("paid, and partly paid back"), translatable("paid, and paid back in full")};
+            translatable("paid, and partly paid back"), translatable("paid, and paid back in full"),
+            translatable("its damage was forgotten without compensation")};
         std::vector<FilterChoice> all;
         for (int i = 0; i < payment_statuses; ++i) all.push_back({word(static_cast<PaymentStatus>(i + 1)), meanings[i]});
         for (const FilterChoice& state : filter_choices(FilterField::state)) all.push_back(state);

@@ -29,8 +29,9 @@ enum class PaymentStatus : std::uint8_t {
     paid,
     partly_refunded,
     refunded,
+    dismissed,
 };
-inline constexpr int payment_statuses = 16;  // the highest value
+inline constexpr int payment_statuses = 17;  // the highest value
 
 // A request that a coordinator has stored, or that was rejected during an outage. Its row has the times and the reason for its end.
 struct StoredRequest {

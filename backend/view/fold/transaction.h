@@ -67,6 +67,7 @@ struct Branch {
     Text accounts_wait = {};                 // why it waits for its external accounts, as they reported it
     Outcome booking = Outcome::none;         // its external accounts have not confirmed this outcome, and the node retries
     bool ended_externally = false;           // `heuristic` happened in its external accounts, not through Indoubt
+    bool corrected_by_hand = false;          // it was forgotten with damage in external accounts, which declares that they were corrected there
 
     std::string_view state() const;  // "prepared", "pre-committed", ...: where it stands
     // Voted YES on disk and knows no outcome.

@@ -8,6 +8,7 @@
 
 #include "events/loan.h"
 #include "view/fold/causes/rejections.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/tables/state.h"
 
 namespace indoubt::view {
@@ -22,7 +23,7 @@ void find_begun(const View& view, std::span<ScheduledRow> rows) {
         if (row.over && events::is_end_after_loss(*row.over)) unknown.emplace(row.key(), &row);
     for (std::size_t i = view.size(); !unknown.empty() && i-- > 0;) {
         const Transaction& payment = view.at(i);
-        if (!payment.payment || payment.state == PaymentState::aborting || payment.state == PaymentState::aborted) continue;
+        if (!payment.payment || booked_outcome(payment) == Outcome::abort) continue;
         const auto found = unknown.find(payment.payment->idempotency_key);
         if (found == unknown.end()) continue;
         ScheduledRow& row = *found->second;
@@ -179,6 +180,12 @@ std::vector<Xid> View::take_changed() {
 std::vector<Xid> View::open_transactions() const {
     std::vector<Xid> xids;
     for (const auto slot : m_state->payments.open_slots()) xids.push_back(m_state->payments.get(slot)->xid);
+    return xids;
+}
+
+std::vector<Xid> View::forced_transactions() const {
+    std::vector<Xid> xids;
+    for (const auto slot : m_state->payments.forced()) xids.push_back(m_state->payments.get(slot)->xid);
     return xids;
 }
 

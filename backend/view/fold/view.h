@@ -208,6 +208,7 @@ class View {
     std::vector<Xid> take_changed();
 
     std::vector<Xid> open_transactions() const;               // oldest first
+    std::vector<Xid> forced_transactions() const;             // with a forced branch that is not closed yet
     std::vector<Cause> causes(std::int64_t now_hlc) const;
     // Whether causes() would count the payment to this one: named by its id, or by how that begins ("cut-link.T.B").
     bool waits_for(const Transaction& tx, std::string_view cause, std::int64_t now_hlc) const;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "events/iso_status.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
 
 namespace indoubt::view {
@@ -17,6 +18,7 @@ std::string_view iso_reason(const Transaction& tx) {
 }
 
 std::string iso_text(const Transaction& tx) {
+    if (booked_result(tx) != BookedResult::as_decided) return std::string(events::iso_status(kept_outcome(tx)));
     if (tx.decision == Outcome::abort) return std::string(events::iso_status(tx.decision)).append(" ").append(iso_reason(tx));
     return std::string(events::iso_status(booked(tx) ? tx.decision : Outcome::none));
 }

@@ -3,6 +3,7 @@
 #pragma once
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,6 +22,7 @@ struct LoanFacts {
     bool schedule_known = true;              // false if a coordinator that may hold a later payment cannot be asked
     std::optional<AccountRow> account = {};  // empty if its balance is unknown
     Text reason = {};                        // why `latest` was cancelled or has failed
+    std::set<std::uint32_t> unpaid = {};     // these payments committed, but their bookings do not stand; the payout has the number 0
 };
 
 struct Loan {
@@ -30,7 +32,8 @@ struct Loan {
     std::uint32_t next = 0;                                  // the number of the first unpaid instalment; 0: none is collected
     std::int64_t outstanding_minor = 0, overpaid_minor = 0;  // of the principal
     std::uint32_t overdue_instalments = 0;
-    std::int64_t arrears_minor = 0;  // their sum, including interest
+    std::int64_t arrears_minor = 0;       // their sum, including interest
+    std::set<std::uint32_t> unpaid = {};  // as in LoanFacts; they are overdue, but the schedule does not collect them again
 
     const std::string& name() const { return payment->refs.reference; }
     const events::Recurrence& series() const { return *payment->recurrence; }

@@ -6,6 +6,7 @@
 
 #include "payments/types/bank_books.h"
 #include "payments/types/type.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
 
 namespace indoubt::view {
@@ -44,8 +45,8 @@ PaymentStatus status_of_committed(const events::Payment& payment) {
 
 std::string_view word(PaymentStatus status) {
     static constexpr std::array<std::string_view, payment_statuses + 1> words{
-        "unknown", "scheduled", "held",       "rejected", "cancelled", "expired", "in-progress",     "stuck",   "forced",
-        "damaged", "failed",    "authorised", "captured", "released",  "paid",    "partly-refunded", "refunded"};
+        "unknown", "scheduled", "held",       "rejected", "cancelled", "expired", "in-progress",     "stuck",    "forced",
+        "damaged", "failed",    "authorised", "captured", "released",  "paid",    "partly-refunded", "refunded", "dismissed"};
     const auto index = static_cast<std::size_t>(status);
     return words.at(index < words.size() ? index : 0);
 }
@@ -67,7 +68,8 @@ Text label(PaymentStatus status) {
                                                                           translatable("authorisation released"),
                                                                           translatable("paid"),
                                                                           translatable("partly refunded"),
-                                                                          translatable("refunded")};
+                                                                          translatable("refunded"),
+                                                                          translatable("settled by hand")};
     const auto index = static_cast<std::size_t>(status);
     return base::term(labels.at(index < labels.size() ? index : 0));
 }
@@ -79,7 +81,8 @@ PaymentStatus status_of(const Transaction& row, std::int64_t now_hlc) {
     if (row.decision == Outcome::none && row.forced_open()) return PaymentStatus::forced;
     if (row.open())
         return row.age_ns(now_hlc) > base::limits::stuck_after_ms * 1'000'000 ? PaymentStatus::stuck : PaymentStatus::in_progress;
-    if (row.state == PaymentState::aborted) return PaymentStatus::failed;
+    if (booked_result(row) == BookedResult::dismissed) return PaymentStatus::dismissed;
+    if (booked_outcome(row) != Outcome::commit) return PaymentStatus::failed;
     return row.payment ? status_of_committed(*row.payment) : PaymentStatus::paid;
 }
 

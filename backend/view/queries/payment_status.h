@@ -17,7 +17,7 @@ PaymentStatus status_of(const Transaction& row, std::int64_t now_hlc);
 // It has no attempt under way, and will get one.
 constexpr bool is_waiting(PaymentStatus status) { return status == PaymentStatus::scheduled || status == PaymentStatus::held; }
 // Its money has reached the payee. A later refund is a payment of its own.
-constexpr bool is_paid(PaymentStatus status) { return status >= PaymentStatus::paid; }
+constexpr bool is_paid(PaymentStatus status) { return status >= PaymentStatus::paid && status <= PaymentStatus::refunded; }
 
 // The row of a request has an id in place of an XID, so that lists can sort and select it. No coordinator can have this name.
 inline constexpr NodeId request_issuer = NodeId::of("-request");

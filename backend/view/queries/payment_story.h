@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The answers of GetPayment and ResolvePayment. The messages in payment.proto describe each member.
+// The answers of GetPayment, ResolvePayment and ClosePayment. The messages in payment.proto describe each member.
 #pragma once
 #include <cstdint>
 #include <vector>

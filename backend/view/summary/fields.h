@@ -73,6 +73,7 @@ constexpr void visit_fields(V& v, In<V, Forced>& x) {
     visit_one(v, 3, "undecided", x.undecided);
     visit_one(v, 4, "harmless", x.harmless);
     v.list(5, "at_stake", x.at_stake, entries_most);
+    visit_one(v, 6, "kept", x.kept);
 }
 
 template <class V>

@@ -64,6 +64,7 @@ struct StateTotal {
 struct Forced {
     Figure damaged, compensated, undecided, harmless;
     Sums at_stake;  // of the damaged ones
+    Figure kept = {};
 };
 
 // An outage, a delay, a forced outcome or an alert. Its times are not clipped to the range.

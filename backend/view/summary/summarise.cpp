@@ -12,6 +12,7 @@
 #include "base/limits.h"
 #include "events/alert_names.h"
 #include "view/fold/causes/rejections.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/forced_outcomes.h"
 #include "view/fold/xa.h"
@@ -97,6 +98,11 @@ class PaymentPass {
     };
 
     // It began in the range, or was open at its start.
+    static bool ended_unpaid(const view::Transaction& payment) {
+        const events::Outcome kept = view::kept_outcome(payment);
+        return kept == events::Outcome::none ? payment.state == view::PaymentState::aborted : kept == events::Outcome::abort;
+    }
+
     bool in_range(const view::Transaction& payment) const {
         return payment.begun_hlc <= m_span.until_hlc && (payment.begun_hlc >= m_span.from_hlc || end_of(payment) > m_span.from_hlc);
     }
@@ -114,8 +120,7 @@ class PaymentPass {
         m_flow.add(tally);
         if (payment.begun_hlc >= m_span.from_hlc) add_totals(tally);
         if (!waited || !add_attempt(payment)) add_aborted(tally);
-        if (waited && payment.state != view::PaymentState::aborted)
-            (payment.open() ? m_result.impact.stuck : m_result.impact.delayed).add(payment);
+        if (waited && !ended_unpaid(payment)) (payment.open() ? m_result.impact.stuck : m_result.impact.delayed).add(payment);
         const std::int64_t commit = committed_hlc(payment);
         if (payment.open() && commit != 0 && commit >= m_span.from_hlc && commit <= m_span.until_hlc) ++m_unbooked;
 
@@ -139,7 +144,7 @@ class PaymentPass {
         if (!attempt.payment || attempt.payment->idempotency_key.empty()) return false;
         const std::string& key = attempt.payment->idempotency_key;
         if (m_waited_keys.size() == retried_keys_most && !m_waited_keys.contains(key)) return false;
-        if (attempt.state != view::PaymentState::aborted) {
+        if (!ended_unpaid(attempt)) {
             m_waited_keys[key].reset();
             return true;
         }

@@ -7,6 +7,7 @@
 
 #include "events/clearing_leg.h"
 #include "events/order_record.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/queries/party_nodes.h"
 #include "view/queries/payment_status.h"
 
@@ -70,6 +71,8 @@ std::int64_t Histogram::percentile(std::uint64_t percent) const {
 }
 
 std::int64_t committed_hlc(const view::Transaction& payment) {
+    if (const events::Outcome kept = view::kept_outcome(payment); kept != events::Outcome::none)
+        return kept == events::Outcome::commit ? decided_hlc(payment) : 0;
     return payment.decision == events::Outcome::commit || payment.state == view::PaymentState::committed ? decided_hlc(payment) : 0;
 }
 
@@ -105,7 +108,8 @@ void Tally::add(const view::Transaction& payment) {
     if (!view::is_superseded(payment) && !(payment.payment && events::is_of_clearing(*payment.payment)))
         summary::add(payments, {view::status_of(payment, 0), {volume_of(payment)}});
     if (payment.stored) return;
-    const Outcome outcome = payment.open()                                   ? Outcome::none
+    const Outcome kept = view::kept_outcome(payment);
+    const Outcome outcome = payment.open() || kept != Outcome::none          ? kept
                             : payment.state == view::PaymentState::committed ? Outcome::commit
                                                                              : Outcome::abort;
     first_begun_hlc = totals.empty() ? payment.begun_hlc : std::min(first_begun_hlc, payment.begun_hlc);

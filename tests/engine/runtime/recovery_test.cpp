@@ -55,6 +55,7 @@ class RecoveryTest : public QObject {
         QCOMPARE(cluster.posted("B", "LU1"), std::int64_t{0});
     }
 
+    // Guarantee: A compensation is posted at most once.
     void damage_is_compensated_once_by_what_was_decided_and_a_restart_knows_it() {
         HandCluster cluster;
         cluster.open_story_accounts();

@@ -82,6 +82,7 @@ class CsvAmountsTest : public QObject {
         QCOMPARE(amounts_of(with_amounts({"812.450", "1.000,500"}, "KWD")), std::string("812450.000 KWD, 1000.500 KWD"));
     }
 
+    // Guarantee: An ambiguous date or amount is never guessed.
     void an_ambiguous_file_is_rejected_with_both_readings_and_the_user_can_choose() {
         workload::FileRefusal refusal;
         const std::string why = amounts_of(with_amounts({"500", "1.234"}), {}, &refusal);

@@ -121,6 +121,7 @@ class CsvDatesTest : public QObject {
         QCOMPARE(days_of(dated({"05/05/2026", ""})), std::string("2026-05-05 "));
     }
 
+    // Guarantee: An ambiguous date or amount is never guessed.
     void an_ambiguous_file_is_rejected_with_both_readings_and_the_user_can_choose() {
         workload::FileRefusal refusal;
         const std::string why = days_of(dated({"05/05/2026", "03/04/2026"}), {}, &refusal);

@@ -105,7 +105,8 @@ class StandbyTest : public QObject {
                 "ReadFeed AckFeed ListSubscriptions SetSubscription "
                 "GetRiskRules LoadRiskRules MarkPayment "
                 "RecordReconciliation ResolveDifferences AddSilence RemoveSilence AcknowledgeAlert "
-                "Order ResolvePayment ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople Settle")
+                "Order ResolvePayment ClosePayment ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople "
+                "Settle")
                 .split(' ');
         GatewayPair pair;
         pair.second.follow({}, "etcd has no majority");

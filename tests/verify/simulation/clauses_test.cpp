@@ -159,7 +159,7 @@ const std::vector<Lie>& lies() {
              return true;
          }},
         // 10
-        {"one key pays twice", "2pc-pa", "Exactly once", "is committed twice",
+        {"one key pays twice", "2pc-pa", "Exactly once", "is booked twice",
          [](Trace& trace) {
              std::string key;
              for (Event& event : trace) {

@@ -49,6 +49,7 @@ class ExploreAdvisorTest : public QObject {
     Q_OBJECT
 
   private slots:
+    // Guarantee: A missing record of an unreachable node is never treated as evidence.
     void treating_an_unreachable_node_as_down_is_caught() {
         using namespace indoubt::events;
         ClusterSetup setup;

@@ -8,6 +8,10 @@ class SeedsFirstHalfTest : public QObject {
 
   private slots:
     void random_lives_keep_every_invariant_data() { indoubt::tests::SeedBatch::rows(1, 15000); }
+    // Guarantee: A payment commits at every participant or at none, unless an operator forces an outcome.
+    // Guarantee: Crashes and repeated messages never book a payment twice.
+    // Guarantee: The total per currency changes only when an account is opened with a balance, or while heuristic damage is
+    // uncompensated.
     void random_lives_keep_every_invariant() { m_batch.run(); }
     void every_fault_kind_crash_point_and_invariant_was_hit() { m_batch.verify_everything_was_hit(); }
 };

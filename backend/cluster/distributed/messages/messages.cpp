@@ -187,7 +187,9 @@ void visit_fields(V& v, In<V, operators::ScreeningRequest>& x) {
 template <class V>
 void visit_fields(V& v, In<V, operators::ScreeningAnswer>& x) {
     v.fixed(1, "number", x.number);
-    v.word(2, "result", x.result, any_word);
+    v.word(2, "lists", x.result.lists, any_word);
+    v.word(3, "forced", x.result.forced, any_word);
+    v.part(4, "attempt", x.result.attempt);
 }
 
 template <class V>

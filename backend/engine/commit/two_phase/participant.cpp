@@ -6,6 +6,7 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "events/closing.h"
 #include "events/compensation.h"
 #include "events/stake.h"
 
@@ -310,6 +311,8 @@ base::Result<> Participant::permits(const Order& order) const {
             return base::failed_precondition(msg("only a prepared branch can be forced; the branch at %1 is %2", here, stands));
         case OrderKind::forget:
             if (m_phase == Phase::heuristic && (m_known != Outcome::none || m_orphaned)) return base::Ok{};
+            // An outcome that is kept stands whatever the decision is.
+            if (m_phase == Phase::heuristic && events::kept_result(order.note.get()) != Outcome::none) return base::Ok{};
             if (m_phase == Phase::heuristic)
                 return base::failed_precondition(msg("%1 has not received the coordinator's decision yet, so forgetting the branch "
                                                      "could hide heuristic damage. Retry when %2 responds", here, m_id.context.coordinator.name()));

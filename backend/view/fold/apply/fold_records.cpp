@@ -4,10 +4,12 @@
 
 #include "base/text.h"
 #include "engine/commit/declared.h"
+#include "events/closing.h"
 #include "events/compensation.h"
 #include "events/notes.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/apply/folds.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::view {
@@ -274,6 +276,7 @@ void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const ev
         case RecordKind::forget:
             branch.phase = BranchPhase::forgotten;
             branch.closed_by = record.order;
+            branch.corrected_by_hand = declares_correction(m_nodes.shape(), branch) && events::kept_result(record.order.get()) == Outcome::none;
             if (record.order) order_given(tx, record.order, hlc);
             tx.last_event = msg("%1 forgotten", node.name());
             return;

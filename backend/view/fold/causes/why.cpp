@@ -13,6 +13,7 @@
 #include "view/fold/node_names.h"
 #include "view/fold/xa.h"
 #include "view/fold/causes/obstacles.h"
+#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::view {
 
@@ -150,6 +151,7 @@ Text why(const Transaction& tx, const Broken& broken) {
 Text why(const Transaction& tx, const Branch& branch, const Broken& broken) {
     using base::term;
     if (compensated(tx, branch)) return msg("the forced outcome contradicted the decision and was compensated");
+    if (branch.heuristic != Heuristic::none && kept_outcome(tx) != Outcome::none) return msg("the forced outcome was kept instead of the decision");
     if (branch.damage) {
         const events::Sums stake = tx.payment ? events::stake_of(*tx.payment, branch.node) : events::Sums{};
         const Text harm = stake.empty() ? term(meaning::contradicts) : msg("%1: %2 at risk", term(meaning::contradicts), amounts(stake));

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/types/contradictions.h"
+
+#include <algorithm>
+
+#include "base/account_number.h"
+#include "payments/types/bank_books.h"
+
+namespace indoubt::types {
+
+namespace {
+
+bool is_account_of(const events::Party& party, const events::Leg& leg) {
+    const auto number = [](const std::string& name) { return base::account_number(base::parts_of(name).number); };
+    return party.account == leg.account || number(party.account) == number(leg.account);
+}
+
+bool is_customer_leg(const events::Leg& leg) { return leg.moves_money() && purpose_of(leg.node, leg.account).empty(); }
+
+Text parties_against_legs(const events::Payment& payment) {
+    if (std::ranges::none_of(payment.legs, &events::Leg::moves_money)) return {};
+    const auto has_leg = [&](const events::Party& party, bool (*direction)(events::LegKind)) {
+        const auto fits = [&](const events::Leg& leg) { return direction(leg.kind) && is_account_of(party, leg); };
+        return party.account.empty() || std::ranges::any_of(payment.legs, fits);
+    };
+    const bool pays_from_reservation = !payment.follows.empty();
+    if (!pays_from_reservation && !has_leg(payment.debtor, events::takes))
+        return msg("no leg debits the account of the debtor, %1", payment.debtor.account);
+    if (!has_leg(payment.creditor, events::gives)) return msg("no leg credits the account of the creditor, %1", payment.creditor.account);
+    return {};
+}
+
+Text hidden_debit(const events::Leg& leg) {
+    return msg("an own-out leg takes %1 from %2, which the payment's amount does not show", base::text(leg.amount, true), leg.name());
+}
+
+}  // namespace
+
+Text contradiction_in(const events::Payment& payment) {
+    const auto hidden = std::ranges::find(payment.legs, events::LegKind::own_out, &events::Leg::kind);
+    return hidden == payment.legs.end() ? parties_against_legs(payment) : hidden_debit(*hidden);
+}
+
+Text why_not_reversible(const Type& type, const events::Payment& payment) {
+    if (!type.goes_back()) return {};
+    if (Text why = parties_against_legs(payment); !why.empty()) return why;
+    for (const events::Leg& leg : payment.legs) {
+        if (leg.kind == events::LegKind::own_out && is_customer_leg(leg)) return hidden_debit(leg);
+        if (type.name != return_type || !leg.moves_money() || leg.kind == events::LegKind::fee) continue;
+        if (leg.amount.currency != payment.amount.currency) return msg("it moves more than one currency");
+        const bool of_party = is_account_of(payment.debtor, leg) || (events::gives(leg.kind) && is_account_of(payment.creditor, leg));
+        if (is_customer_leg(leg) && !of_party) return msg("it also moves money on the account %1", leg.name());
+    }
+    return {};
+}
+
+}  // namespace indoubt::types

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Finds the attempts whose bookings do not follow their decision. A coordinator knows only its decisions, so its answer about the key of
+// such an attempt can be wrong. These functions may read the logs, and run on a worker.
+#pragma once
+#include <string>
+
+#include "service/host/host.h"
+
+namespace indoubt::operators {
+
+// Adds the forced keys of the payment history to the hub's. Returns true if the history was exact, so that a later call would add nothing.
+bool load_forced_keys(Host& host);
+// Fails with UNAVAILABLE unless the hub has those keys, or gets them now.
+Result<> require_forced_keys(Host& host);
+
+// The attempt that holds the key although, or otherwise than, its decision says. Null if the hub's forced keys show none.
+Result<view::TransactionPtr> forced_holder(Host& host, const std::string& key);
+// What a request under the key of that attempt is told.
+Progress answer_by_bookings(const view::Transaction& holder);
+// Whether a stored payment may start or end.
+runtime::Screening screen_forced_outcomes(Host& host, const events::Payment& stored);
+
+}  // namespace indoubt::operators

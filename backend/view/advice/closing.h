@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How to close a payment with forced branches as paid or unpaid (events/closing.h). Pure; any thread.
+#pragma once
+#include "view/advice/whole_outcome.h"
+
+namespace indoubt::advice {
+
+// `report.forces` means that the forced outcome is kept. An empty `report.way` without a refusal means that the case is closed.
+WholePlan plan_closing(const view::View& view, const view::Transaction& payment, events::Outcome result);
+
+// The outcome that is kept once these branches are forgotten by hand; none if that does not complete such a closing.
+events::Outcome kept_by_forgetting(const view::View& view, view::Transaction payment, const std::vector<base::NodeId>& branches);
+
+}  // namespace indoubt::advice
