@@ -2489,6 +2489,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>ended externally</source>
         <translation>已在外部结束</translation>
     </message>
+    <message>
+        <source>closed as paid</source>
+        <translation>已按已支付结案</translation>
+    </message>
+    <message>
+        <source>closed as unpaid</source>
+        <translation>已按未支付结案</translation>
+    </message>
 </context>
 <context>
     <name>XaDetails</name>
@@ -2878,10 +2886,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 未入账 %2。</translation>
     </message>
     <message>
-        <source>Choose the outcome, then run indoubtctl tx resolve for each branch that contradicts it. Those branches are then marked as heuristic damage and can be compensated here.</source>
-        <translation>先确定最终结果，再对每个与之相反的分支运行 indoubtctl tx resolve。这些分支将被标记为启发式不一致，随后可在此补偿。</translation>
-    </message>
-    <message>
         <source>Mixed outcome</source>
         <translation>分支结果不一致</translation>
     </message>
@@ -3066,16 +3070,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>已中止</translation>
     </message>
     <message>
-        <source>No decision exists other than the forced outcome. Forgetting it removes it from the queues; it stays in the log.</source>
-        <translation>除强制结果外没有其他决定。清除后它将从队列中移除，但仍保留在日志中。</translation>
-    </message>
-    <message>
         <source>The forced outcome matches the decision: no damage. %1</source>
         <translation>强制结果与决定一致，未造成不一致。%1</translation>
-    </message>
-    <message>
-        <source>Review it, then forget the branch.</source>
-        <translation>请在核对后清除该分支。</translation>
     </message>
     <message>
         <source>Nothing was posted, and no funds are on hold for this payment.</source>
@@ -3933,6 +3929,42 @@ All views will show that point in time. The history starts at %1.</source>
         <source>trace context</source>
         <translation>追踪上下文</translation>
     </message>
+    <message>
+        <source>Close the case with the result that the customers were told. The branches that contradict it are then compensated.</source>
+        <translation>请按已告知客户的结果结案。与之相反的分支随后将得到补偿。</translation>
+    </message>
+    <message>
+        <source>Closed as paid</source>
+        <translation>已按已支付结案</translation>
+    </message>
+    <message>
+        <source>Closed as unpaid</source>
+        <translation>已按未支付结案</translation>
+    </message>
+    <message>
+        <source>The forced outcome was kept at every bank, and the payment&apos;s state follows it.</source>
+        <translation>所有银行都保留了强制结果，支付状态以该结果为准。</translation>
+    </message>
+    <message>
+        <source>All banks have the same outcome, so the accounts balance.</source>
+        <translation>所有银行的结果相同，因此账户是平衡的。</translation>
+    </message>
+    <message>
+        <source>No decision exists other than the forced outcome. Closing the case removes it from the queues; it stays in the log.</source>
+        <translation>除强制结果外没有其他决定。结案后它将从队列中移除，但仍保留在日志中。</translation>
+    </message>
+    <message>
+        <source>Review it, then close the case.</source>
+        <translation>请在核对后结案。</translation>
+    </message>
+    <message>
+        <source>Close as paid...</source>
+        <translation>按已支付结案...</translation>
+    </message>
+    <message>
+        <source>Close as unpaid...</source>
+        <translation>按未支付结案...</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -4186,6 +4218,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Force an outcome at one branch...</source>
         <translation>在单个分支强制结果...</translation>
+    </message>
+    <message>
+        <source>Show actions for single banks</source>
+        <translation>显示针对单个银行的操作</translation>
     </message>
 </context>
 <context>
@@ -6384,6 +6420,34 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Close as paid</source>
+        <translation>按已支付结案</translation>
+    </message>
+    <message>
+        <source>Close as unpaid</source>
+        <translation>按未支付结案</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>no change</source>
+        <translation>无变化</translation>
+    </message>
+    <message>
+        <source>Request approval</source>
+        <translation>请求审批</translation>
+    </message>
+    <message>
+        <source>Approval requested for %1; the case is still open.</source>
+        <translation>已为 %1 请求审批；尚未结案。</translation>
+    </message>
+    <message>
+        <source>Done. The case is closed.</source>
+        <translation>完成。已结案。</translation>
     </message>
 </context>
 <context>
@@ -17494,6 +17558,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Reason: %1.</source>
         <translation>原因：%1。</translation>
+    </message>
+    <message>
+        <source>Every forced outcome agrees with its decision. The cases only need to be closed.</source>
+        <translation>每个强制结果都与其决定一致，只需结案即可。</translation>
     </message>
 </context>
 <context>

@@ -71,6 +71,15 @@ QList<AdviceAction> inPlace(const QList<AdviceAction>& before, QList<AdviceActio
     return all;
 }
 
+// Closing the case does all that these actions do, so more than two of them are shown only on request.
+void foldBankActions(QList<AdviceAction>& actions, const QString& label) {
+    const auto closes = [](const AdviceAction& action) { return action.act == Act::ClosePaid || action.act == Act::CloseUnpaid; };
+    const auto atOneBank = [](const AdviceAction& action) { return action.act == Act::Forget || action.act == Act::Compensate; };
+    if (std::ranges::none_of(actions, closes) || std::ranges::count_if(actions, atOneBank) <= 2) return;
+    actions.removeIf(atOneBank);
+    actions << AdviceAction{Act::ShowBanks, label, {}};
+}
+
 // Towards the end of the payment, by the rules of its protocol.
 bool leadsOn(Act act) {
     return act == Act::AskCoordinator || act == Act::Restart || act == Act::Deliver || act == Act::AbortAtCoordinator || act == Act::AskToRefuse;
@@ -169,7 +178,7 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     connect(context.selection, &feed::Selection::paymentChanged, this, [this] {
         m_order.reset();
         m_resultBox->hide();
-        m_explained = false;
+        m_explained = m_showsBanks = false;
         m_watching = false;
         refresh();
         m_scroll->verticalScrollBar()->setValue(0);
@@ -308,8 +317,9 @@ void AdvicePane::refresh() {
     auto words = transaction->stored ? wordsOfRequest(view, *transaction, others) : wordsOf(view, *transaction, advice, m_context.session->faultsAllowed(), others);
     // "Committed" says too little of an authorisation, or of a payment that was refunded.
     if (const auto& story = m_context.selection->story(); story && story->payment->xid == m_xid)
-        if (const auto status = view::status_of(*story->payment, 0); status >= view::PaymentStatus::authorised && status != view::PaymentStatus::paid)
+        if (const auto status = view::status_of(*story->payment, 0); status >= view::PaymentStatus::authorised && status != view::PaymentStatus::paid && status != view::PaymentStatus::dismissed)
             words.title = capitalized(view::label(status));
+    if (!m_showsBanks) foldBankActions(words.actions, tr("Show actions for single banks"));
     for (auto& action : words.actions)
         if (action.act == Act::Restart && off.isEmpty() && action.whyNot.isEmpty()) action.whyNot = m_context.session->whyNot(&view::Person::act);
     const auto put = [](TextLabel* label, const QString& text) {
@@ -521,6 +531,15 @@ void AdvicePane::act(const AdviceAction& action) {
         case Act::Compensate:
             compensate(action);
             break;
+        case Act::ClosePaid:
+        case Act::CloseUnpaid:
+            openWhole(action.act == Act::ClosePaid ? events::Outcome::commit : events::Outcome::abort, true);
+            break;
+        case Act::ShowBanks:
+            m_showsBanks = true;
+            m_placed.removeIf([](const AdviceAction& placed) { return placed.act == Act::ShowBanks; });
+            refresh();
+            break;
         case Act::ReadLog:
             readLog(action);
             break;
@@ -634,8 +653,8 @@ QString AdvicePane::whyNotWhole(const view::Transaction& transaction, events::Ou
     return plan.way.empty() ? tr("every branch already has this outcome") : QString();
 }
 
-void AdvicePane::openWhole(events::Outcome outcome) {
-    if (m_context.feed->view().find(m_xid)) (new WholeDialog(m_context, m_xid, outcome, this))->open();
+void AdvicePane::openWhole(events::Outcome outcome, bool closes) {
+    if (m_context.feed->view().find(m_xid)) (new WholeDialog(m_context, m_xid, outcome, this, closes))->open();
 }
 
 // From any place, for the selected payment. They open what the buttons open: nothing is decided here.

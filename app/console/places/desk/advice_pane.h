@@ -58,7 +58,7 @@ class AdvicePane : public widgets::Surface {
     // Why no outcome of this payment can be forced, whoever asks; empty: one can.
     QString whyNotForce(const view::Transaction& transaction, commit::Verdict verdict) const;
     QString whyNotWhole(const view::Transaction& transaction, events::Outcome outcome) const;
-    void openWhole(events::Outcome outcome);
+    void openWhole(events::Outcome outcome, bool closes = false);
     void showForcing(const view::Transaction& transaction, commit::Verdict verdict, const QString& off);
     void openForce(const base::Xid& xid, const Force& force);
     void sayOf(const base::Xid& xid, const QString& text, bool problem = false);
@@ -106,7 +106,7 @@ class AdvicePane : public widgets::Surface {
     bool m_resultForces = false;   // it tells of what is forced a moment later
     bool m_resultStays = false;  // somebody else was first: that says why the payment has moved on
     QPushButton *m_force, *m_rollBack, *m_commit, *m_copyCustomer;
-    bool m_watching = false, m_explained = false;
+    bool m_watching = false, m_explained = false, m_showsBanks = false;
     bool m_fromTop = false;  // what comes of the order is read from the top on
     bool m_awaits = false;  // the next step: the focus waits for it at what came of the one before
     QPointer<QWidget> m_step;

@@ -13,6 +13,7 @@
 #include "feed/text/discrepancy.h"
 #include "feed/text/localized.h"
 #include "feed/queries/vote_time.h"
+#include "view/advice/closing.h"
 #include "view/advice/story_steps.h"
 #include "view/advice/whole_outcome.h"
 #include "view/fold/outcomes/damage.h"
@@ -22,6 +23,8 @@
 #include "view/queries/same_payer.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/causes/reachability.h"
+#include "view/fold/outcomes/booked_result.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::console::desk {
 
@@ -83,8 +86,7 @@ void fillApart(AdviceWords& words, const view::View& view, const view::Transacti
         words.reason.add((commits ? tr("%1 has posted %2.") : tr("%1 has not posted %2.")).arg(nodeTitle(view, branch.node), feed::amountsText(events::stake_of(*t.payment, branch.node))));
     }
     words.settles = feed::ended(tr("an operator's decision, applied to every branch"));
-    words.rule = tr("Choose the outcome, then run indoubtctl tx resolve for each branch that contradicts it. Those branches are then "
-                    "marked as heuristic damage and can be compensated here.");
+    words.rule = tr("Close the case with the result that the customers were told. The branches that contradict it are then compensated.");
 }
 
 // "Mara Lindholm has 120.00 EUR too much."
@@ -276,7 +278,11 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
     if (t.damage || !against.branches.empty())
         words.rule = tr("The decision and the forced outcome that contradicts it are both logged and final. The branches have different "
                         "outcomes.");
-    if (view::compensated(t) && against.branches.empty()) {
+    if (const auto kept = view::kept_outcome(t); kept != events::Outcome::none) {
+        words.title = kept == events::Outcome::commit ? tr("Closed as paid") : tr("Closed as unpaid");
+        words.reason = tr("The forced outcome was kept at every bank, and the payment's state follows it.") + orderedText(t, events::OrderKind::forget);
+        words.rule = tr("All banks have the same outcome, so the accounts balance.");
+    } else if (view::compensated(t) && against.branches.empty()) {
         words.title = tr("Damage compensated");
         words.reason = tr("A forced outcome contradicted the decision, with %1 at risk. All accounts now match the decision.").arg(feed::amountsText(t.damages())) + orderedText(t, events::OrderKind::compensate);
     } else if (t.damage || !against.branches.empty()) {
@@ -287,11 +293,10 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
         words.title = commits ? tr("Committed") : tr("Aborted");
         const auto forced = std::count_if(t.branches.begin(), t.branches.end(), [](const view::Branch& b) { return b.heuristic != events::Heuristic::none; });
         if (advice.ground == Ground::forced_for_good) {
-            words.rule = tr("No decision exists other than the forced outcome. Forgetting it removes it from the queues; it stays in "
-                            "the log.");
+            words.rule = tr("No decision exists other than the forced outcome. Closing the case removes it from the queues; it stays in the log.");
         } else if (view::ended_externally(t)) {
-            words.reason = tr("The heuristic outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then forget the branch.") : QString());
-        } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then forget the branch.") : QString());
+            words.reason = tr("The heuristic outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then close the case.") : QString());
+        } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then close the case.") : QString());
         else words.reason = commits ? tr("Every branch has committed. This payment needs no action.") : tr("Nothing was posted, and no funds are on hold for this payment.");
         if (!commits && !t.reason.empty()) words.reason.add(tr("Abort reason: %1.").arg(feed::localized(view::why_aborted(t))));
     }
@@ -301,6 +306,18 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
         words.actions << AdviceAction{Act::Forget, (branch.ended_externally ? tr("Forget the branch at %1") : tr("Forget the forced branch at %1")).arg(id), branch.node,
                                       branch.heard || advice.ground == Ground::forced_for_good ? QString() : tr("%1 has not received the decision from %2 yet. Forgetting now could hide heuristic damage.").arg(id, qs(t.xid.coordinator.name()))};
     }
+}
+
+// The result that follows the decision comes first. Delivering the decision to the branches in doubt is the more urgent step.
+void offerClosing(AdviceWords& words, const view::View& view, const view::Transaction& t) {
+    if (!t.forced_open() || t.open() || view::is_xa(t.xid)) return;
+    qsizetype place = 0;
+    for (const bool keeps : {false, true})
+        for (const bool paid : {false, true}) {
+            const auto plan = advice::plan_closing(view, t, paid ? events::Outcome::commit : events::Outcome::abort).report;
+            if (!plan.refusal.empty() || plan.forces != keeps) continue;
+            words.actions.insert(place++, {paid ? Act::ClosePaid : Act::CloseUnpaid, paid ? tr("Close as paid...") : tr("Close as unpaid..."), {}});
+        }
 }
 
 // Adds what external accounts have reported. A branch that waits for a booking rejects every action.
@@ -397,6 +414,7 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
         case Verdict::safe_once_fenced: fillFence(words, view, t, advice, faultsAllowed); break;
         case Verdict::settled: fillSettled(words, view, t, advice); break;
     }
+    offerClosing(words, view, t);
     addExternal(words, view, t, advice);
     if (const Text intent = advice::intent_text(view, t); !intent.empty()) words.reason.add(feed::localized(intent));
     if (t.label == events::FraudLabel::fraud) words.reason.add(tr("It is marked as fraud."));

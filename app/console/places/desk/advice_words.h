@@ -11,7 +11,7 @@
 
 namespace indoubt::console::desk {
 
-enum class Act { None, AskCoordinator, Restart, TellMe, Deliver, AbortAtCoordinator, AskToRefuse, ShowRecord, Forget, ReadLog, Compensate };
+enum class Act { None, AskCoordinator, Restart, TellMe, Deliver, AbortAtCoordinator, AskToRefuse, ShowRecord, Forget, ReadLog, Compensate, ClosePaid, CloseUnpaid, ShowBanks };
 
 struct AdviceAction {
     Act act = Act::None;

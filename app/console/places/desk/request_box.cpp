@@ -18,6 +18,7 @@
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/labels.h"
+#include "view/advice/whole_outcome.h"
 #include "view/fold/outcomes/force_request.h"
 #include "view/queries/approval_threshold.h"
 
@@ -31,8 +32,9 @@ using widgets::Markup;
 
 namespace {
 
-// The damage if the decision was the opposite one, worded as in the preview.
-QString riskText(const view::Transaction& payment, const view::ForceRequest& request) {
+// What a closing does, or the damage if the decision was the opposite one, worded as in the preview.
+QString riskText(const view::View& view, const view::Transaction& payment, const view::ForceRequest& request) {
+    if (request.facts.request.closes) return feed::localized(advice::plan_intent(view, payment, request.facts.request).report.way);
     if (!payment.payment) return {};
     advice::Forcing forcing{request.commit ? events::Outcome::commit : events::Outcome::abort, {}};
     for (const auto& branch : payment.branches)
@@ -132,7 +134,7 @@ QString RequestBox::words(const view::Transaction& payment) const {
         above ? tr("Amounts above %1 require four-eyes approval.").arg(feed::amountText(above->minor, above->currency)) : QString(),
         (request.stands() ? tr("Expires if this evidence changes: %1") : tr("Evidence at the time: %1"))
             .arg(feed::localized(request.evidence))};
-    if (request.stands()) lines << riskText(payment, request);
+    if (request.stands()) lines << riskText(m_context.feed->view(), payment, request);
     lines.removeAll(QString());
     return lines.join(u'\n');
 }

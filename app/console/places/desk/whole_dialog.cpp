@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "base/reason_code.h"
+#include "events/compensation.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/desk/request_box.h"
@@ -15,16 +16,27 @@
 #include "ui/theme/metrics.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
+#include "view/advice/closing.h"
+#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::console::desk {
 
 using BankResult = view::BranchResult::Kind;
 
-WholeDialog::WholeDialog(const feed::Context& context, const base::Xid& xid, events::Outcome outcome, QWidget* parent)
-    : CaseDialog(context, xid, "whole", outcome == events::Outcome::commit ? tr("Commit at all banks") : tr("Roll back at all banks"),
-                 parent),
+QString WholeDialog::title(events::Outcome outcome, bool closes) {
+    if (closes) return outcome == events::Outcome::commit ? tr("Close as paid") : tr("Close as unpaid");
+    return outcome == events::Outcome::commit ? tr("Commit at all banks") : tr("Roll back at all banks");
+}
+
+view::WholeOutcome WholeDialog::plan(const view::Transaction& payment) const {
+    return (m_closes ? advice::plan_closing : advice::plan_whole)(m_context.feed->view(), payment, m_outcome).report;
+}
+
+WholeDialog::WholeDialog(const feed::Context& context, const base::Xid& xid, events::Outcome outcome, QWidget* parent, bool closes)
+    : CaseDialog(context, xid, "whole", title(outcome, closes), parent),
       m_outcome(outcome),
-      m_shown(advice::plan_whole(context.feed->view(), *m_payment, outcome).report),
+      m_closes(closes),
+      m_shown(plan(*m_payment)),
       m_banks(new widgets::CellsModel({{"bank", tr("bank"), 150}, {"state", tr("state"), 310}, {"effect", tr("effect"), -1}}, this)) {
     setMinimumWidth(760);
     const QString amount =
@@ -36,7 +48,7 @@ WholeDialog::WholeDialog(const feed::Context& context, const base::Xid& xid, eve
     table->setFixedHeight(theme::grid::tableHead + std::clamp(static_cast<int>(m_shown.branches.size()), 1, 8) * theme::grid::row + 1);
     body()->addWidget(table);
     showBanks(m_shown, true);
-    if (m_shown.forces) addRisk();
+    if (m_shown.forces && !closes) addRisk();
     addFields();
     connect(this, &DialogFrame::acted, this, &WholeDialog::carryOut);
     connect(context.feed, &feed::Feed::advanced, this, &WholeDialog::review);
@@ -61,11 +73,12 @@ void WholeDialog::addFields() {
     m_ticket->setMaximumWidth(220);
     beginRow();
     m_informed = addField(tr("What the customer was told"), false);
-    if (m_shown.forces) addAmountCheck();
+    if (m_shown.forces && !m_closes) addAmountCheck();
     endRow();
     m_remark = widgets::wrappedLabel("wholeRemark", theme::TextRole::Body, widgets::Ink::Text, this);
     m_remark->hide();
     body()->addWidget(m_remark);
+    if (m_closes) return setButtons(tr("Cancel"), title(m_outcome, true), true);
     setButtons(tr("Keep waiting"), m_outcome == events::Outcome::commit ? tr("Commit payment") : tr("Roll back payment"), true);
 }
 
@@ -73,6 +86,17 @@ QString WholeDialog::effectAt(base::NodeId bank) const {
     if (!m_payment->payment) return {};
     const bool commits = m_outcome == events::Outcome::commit;
     QStringList effects;
+    if (m_closes) {
+        const view::Branch* branch = m_payment->branch(bank);
+        if (!branch || view::is_booked(*m_payment, *branch) == commits) return tr("no change");
+        for (const events::Leg& leg : events::compensation_of(*m_payment->payment, bank, m_outcome).legs) {
+            const auto account = m_context.feed->view().account(leg.node, leg.name());
+            const bool named = account && !account->holder.empty();
+            effects << QStringLiteral("%1: %2").arg(named ? feed::qs(account->holder) : feed::accountText(leg.account, *m_context.session),
+                                                    feed::amountText(leg.signed_minor(), leg.amount.currency, true));
+        }
+        return feed::listed(effects);
+    }
     for (const events::Leg& leg : m_payment->payment->legs) {
         if (leg.node != bank || !leg.moves_money()) continue;
         const QString effect = events::takes(leg.kind) ? (commits ? tr("%1 is debited") : tr("the hold of %1 is released"))
@@ -100,6 +124,7 @@ void WholeDialog::showBanks(const view::WholeOutcome& report, bool preview) {
 
 client::WholeRequest WholeDialog::request(bool preview) const {
     client::WholeRequest asked{m_xid, m_outcome == events::Outcome::commit, preview, m_shown.forces};
+    asked.closes = m_closes;
     m_context.session->sign(asked, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
     asked.informed = m_informed->text().trimmed().toStdString();
     return asked;
@@ -120,7 +145,9 @@ void WholeDialog::askForApproval() {
                 tr("Amounts above %1 require four-eyes approval. Approvers: %2.")
                     .arg(feed::amountText(above.minor, above.currency), approversText(people, m_context.session->actor(), people.owner)));
             m_remark->show();
-            setActButton(m_outcome == events::Outcome::commit ? tr("Request COMMIT") : tr("Request ROLLBACK"));
+            setActButton(m_closes                               ? tr("Request approval")
+                         : m_outcome == events::Outcome::commit ? tr("Request COMMIT")
+                                                                : tr("Request ROLLBACK"));
         });
 }
 
@@ -128,7 +155,7 @@ void WholeDialog::askForApproval() {
 void WholeDialog::review() {
     const auto payment = m_context.feed->view().find(m_xid);
     if (m_sent || !payment) return;
-    const view::WholeOutcome now = advice::plan_whole(m_context.feed->view(), *payment, m_outcome).report;
+    const view::WholeOutcome now = plan(*payment);
     showBanks(now, true);
     if (!now.refusal.empty())
         setBlockedWhy(tr("This is no longer possible: %1.").arg(feed::localized(now.refusal)));
@@ -155,7 +182,9 @@ void WholeDialog::carryOut() {
         if (error.reason != base::ReasonCode::approval_pending)
             return setBlockedWhy(unknown ? tr("The result is unknown; check the payment. %1").arg(feed::errorText(error))
                                          : notCarriedOut(error));
-        m_context.navigator->say(tr("Approval requested for %1; nothing has been forced yet.").arg(m_reference));
+        m_context.navigator->say((m_closes ? tr("Approval requested for %1; the case is still open.")
+                                           : tr("Approval requested for %1; nothing has been forced yet."))
+                                     .arg(m_reference));
         accept();
     });
 }
@@ -165,7 +194,9 @@ void WholeDialog::showResult(const view::WholeOutcome& result) {
     for (QLineEdit* field : findChildren<QLineEdit*>()) field->setEnabled(false);
     m_remark->setText(!result.refusal.empty() ? tr("Stopped: %1.").arg(feed::localized(result.refusal))
                       : !result.way.empty()
-                          ? tr("Not finished. The intent is logged, and the cluster completes it unless the evidence changes.")
+                          ? tr("Not finished. The intent is logged, and the cluster completes it unless the evidence changes.") +
+                                (m_closes ? u' ' + feed::localized(result.way) : QString())
+                      : m_closes       ? tr("Done. The case is closed.")
                       : m_shown.forces ? tr("Done. The decision is still unknown, so the customer must not pay again yet.")
                                        : tr("Done. Nothing was forced."));
     m_remark->show();

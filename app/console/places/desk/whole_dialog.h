@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Commits or rolls back all branches of a payment: one preview, one reason, and then the result at each bank. GUI thread.
+// Commits or rolls back all branches of a payment, or closes a forced one as paid or unpaid: one preview, one reason, and then the result
+// at each bank. GUI thread.
 #pragma once
 #include "client/api/payment_calls.h"
 #include "places/desk/force_dialog.h"
@@ -12,9 +13,11 @@ class WholeDialog : public CaseDialog {
     Q_OBJECT
   public:
     // The payment must be in the view.
-    WholeDialog(const feed::Context& context, const base::Xid& xid, events::Outcome outcome, QWidget* parent);
+    WholeDialog(const feed::Context& context, const base::Xid& xid, events::Outcome outcome, QWidget* parent, bool closes = false);
 
   private:
+    static QString title(events::Outcome outcome, bool closes);
+    view::WholeOutcome plan(const view::Transaction& payment) const;
     void addRisk();
     void addFields();
     void showBanks(const view::WholeOutcome& report, bool preview);
@@ -26,6 +29,7 @@ class WholeDialog : public CaseDialog {
     client::WholeRequest request(bool preview) const;
 
     const events::Outcome m_outcome;
+    const bool m_closes;
     const view::WholeOutcome m_shown;  // the preview
     widgets::CellsModel* m_banks;
     widgets::TextLabel* m_remark = nullptr;

@@ -16,6 +16,7 @@
 #include "places/timeline/legs_preview.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
+#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::console::timeline {
 
@@ -112,7 +113,7 @@ const client::ChainedPayment* FollowUps::own() const {
 
 void FollowUps::setPayment(const view::TransactionPtr& payment) {
     const base::Xid xid = payment ? payment->xid : base::Xid();
-    const bool paid = payment && payment->decision == events::Outcome::commit;
+    const bool paid = payment && view::standing_outcome(*payment) == events::Outcome::commit;
     if (xid == m_xid && paid == m_paid) return;
     m_xid = xid;
     m_paid = paid;

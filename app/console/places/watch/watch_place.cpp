@@ -33,6 +33,7 @@
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/segmented_control.h"
+#include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::console::watch {
 
@@ -268,6 +269,14 @@ void WatchPlace::showAlert() {
         const QString summary = QStringList{words.sentence, words.best, words.remark}.join(u' ');
         return m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(summary) : summary);
     }
+    const auto onlyAwaitsClosing = [&view](const view::Cause& cause) {
+        return cause.kind == view::Cause::Kind::heuristic && std::ranges::all_of(cause.payments, [&view](const base::Xid& xid) {
+                   const auto payment = view.find(xid);
+                   return payment && !payment->open() && payment->decision_durable && view::booked_result(*payment) == view::BookedResult::as_decided;
+               });
+    };
+    if (std::ranges::all_of(open, onlyAwaitsClosing))
+        return m_alert->setCalm(tr("Every forced outcome agrees with its decision. The cases only need to be closed."));
     const auto count = alerted->payments.size();
     const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment stuck"), tr("%1 payments stuck"));
     using Kind = view::Cause::Kind;
