@@ -66,7 +66,16 @@ def write(programs, fixture):
         fixture.pack(bank.directory, "data")
 
 
+def correct(expected):
+    """The release reported a payment as pending although its forced rollback had been kept."""
+    for row in expected["tx list --filter state:committed"]["transactions"]:
+        if row["refs"]["reference"] == "rolled-back":
+            row["iso_status"] = "RJCT"
+
+
 def check(programs, fixture):
+    if not fixture.record:
+        correct(fixture.expected)
     with Bank(programs) as bank:
         fixture.unpack(bank.directory)
         bank.restart(OPENED_ON)
@@ -79,9 +88,10 @@ def check(programs, fixture):
             return bank.pay(key, AMOUNTS[key], "--wait", "applied", codes=codes)
 
         before = balances(bank)
-        for key, reason in ("open", "FORCED_OUTCOME_PENDING"), ("partial", "FORCED_OUTCOME_PENDING"), ("rolled-back", "KEY_SPENT"), ("dismissed", "KEY_SPENT"):
-            eventually(lambda: equal(retry(key, codes=(1, 2, 3))["error"]["reason"], reason))
-        for key in "kept", "completed", "twice":
+        for reason, keys in ("FORCED_OUTCOME_PENDING", ("open", "partial", "twice")), ("KEY_SPENT", ("rolled-back", "dismissed")):
+            for key in keys:
+                equal(retry(key, codes=(1,))["error"]["reason"], reason)
+        for key in "kept", "completed":
             assert retry(key)["duplicate"]
         assert bank.pay("numbered", 1, payee="1001@AAAADEFF")["duplicate"]
         bank.pay("numbered", 1, payee="1001@BBBBDEFF", codes=(1, 2))
@@ -95,10 +105,12 @@ def check(programs, fixture):
         equal(balances(bank), before)
 
         bank("tx", "close", "partial", "--as", "unpaid", "--reason", "the payee received nothing")
+        bank("tx", "close", "twice", "--as", "unpaid", "--reason", "a second attempt has paid it")
+        assert retry("twice")["duplicate"]
         for key in "partial", "undone":
             equal([retry(key)["duplicate"] for _ in range(2)], [False, True])
-        bank.expect_balances({"PAYER": before["PAYER"] - 100 * AMOUNTS["undone"], "BYSTANDER": 0,
-                              "PAYEE": before["PAYEE"] + 100 * (AMOUNTS["undone"] + AMOUNTS["partial"])})
+        bank.expect_balances({"PAYER": before["PAYER"] + 100 * (AMOUNTS["twice"] - AMOUNTS["undone"]), "BYSTANDER": 0,
+                              "PAYEE": before["PAYEE"] + 100 * (AMOUNTS["undone"] + AMOUNTS["partial"] - AMOUNTS["twice"])})
         assert bank("log", "verify")["whole"]
 
 
