@@ -23,6 +23,11 @@ inline Outcome kept_result(const OperatorNote* note) {
     return note && !note->facts.request.safe_only ? closing_result(note) : Outcome::none;
 }
 
+// Whether the note proves that this branch keeps its forced outcome. A note that names a branch concerns only that one.
+inline bool keeps_branch(const OperatorNote* note, base::NodeId branch) {
+    return kept_result(note) != Outcome::none && (note->facts.request.branch.empty() || note->facts.request.branch == branch);
+}
+
 inline bool ends_closing(const Record& record) {
     const bool ends_branch = record.kind == RecordKind::forget || compensates(record);
     return ends_branch && closing_result(record.order.get()) != Outcome::none && record.order->facts.request.all_branches;

@@ -10348,6 +10348,10 @@
         <translation>审批人：%1</translation>
     </message>
     <message>
+        <source>done: request declined; the case is still open</source>
+        <translation>完成：请求已拒绝；尚未结案</translation>
+    </message>
+    <message>
         <source>done: request withdrawn</source>
         <translation>完成：请求已撤回</translation>
     </message>
@@ -11416,8 +11420,16 @@
         <translation>支付 %1 已按未支付结案，其幂等键已用尽；如需支付请使用新的幂等键</translation>
     </message>
     <message>
-        <source>payment %1 was settled by hand, and its idempotency key is spent; check its bookings before you pay again</source>
-        <translation>支付 %1 已人工了结，其幂等键已用尽；再次支付前请核对其入账记录</translation>
+        <source>payment %1 was dismissed without compensation, and its idempotency key is spent; check its bookings before you pay again</source>
+        <translation>支付 %1 未经补偿即被清除，其幂等键已用尽；再次支付前请核对其入账记录</translation>
+    </message>
+    <message>
+        <source>%1 keeps its forced commit</source>
+        <translation>%1 保留其强制提交</translation>
+    </message>
+    <message>
+        <source>%1 keeps its forced rollback</source>
+        <translation>%1 保留其强制回滚</translation>
     </message>
     <message>
         <source>the journal cannot be opened, so earlier outages, faults and rejections are unknown and new ones are not saved: %1</source>
@@ -11522,10 +11534,6 @@
     <message>
         <source>record %1 of node %2 cannot be read</source>
         <translation>无法读取节点 %2 的第 %1 条记录</translation>
-    </message>
-    <message>
-        <source>the forced outcome agrees with the decision; close the case</source>
-        <translation>强制结果与决定一致；请结案</translation>
     </message>
     <message>
         <source>%1, but %2; try again in a few seconds</source>
@@ -11777,7 +11785,7 @@
     </message>
     <message>
         <source>the account %1 cannot be compared with that of the earlier payment while %2 is down; try again</source>
-        <translation>%2 停机期间，无法将账户 %1 与较早支付的账户进行比较；请重试</translation>
+        <translation>%2 宕机期间，无法将账户 %1 与较早支付的账户进行比较；请重试</translation>
     </message>
     <message>
         <source>the coordinator has not confirmed that the request is stored</source>
@@ -13928,6 +13936,10 @@
         <translation>补记缺失的分录，该支付计为已支付。</translation>
     </message>
     <message>
+        <source>The forced bookings are reversed. The payment is still scheduled, so a new attempt then pays it.</source>
+        <translation>冲正强制入账的分录。该支付仍在计划中，因此随后会发起新的尝试来支付。</translation>
+    </message>
+    <message>
         <source>The forced bookings are reversed, and the payment counts as unpaid.</source>
         <translation>冲正强制入账的分录，该支付计为未支付。</translation>
     </message>
@@ -13958,6 +13970,38 @@
     <message>
         <source>will credit %1</source>
         <translation>将贷记 %1</translation>
+    </message>
+    <message>
+        <source>closed as paid; the forced commit was kept at every bank</source>
+        <translation>已按已支付结案；所有银行都保留了强制提交</translation>
+    </message>
+    <message>
+        <source>closed as unpaid; the forced rollback was kept at every bank</source>
+        <translation>已按未支付结案；所有银行都保留了强制回滚</translation>
+    </message>
+    <message>
+        <source>its damage was forgotten without compensation</source>
+        <translation>其不一致未经补偿即被清除</translation>
+    </message>
+    <message>
+        <source>the forced outcome agrees with the decision; close the case</source>
+        <translation>强制结果与决定一致；请结案</translation>
+    </message>
+    <message>
+        <source>the forced rollback contradicts the decision; close the case as paid to book what is missing</source>
+        <translation>强制回滚与决定相反；请按已支付结案以补记缺失的分录</translation>
+    </message>
+    <message>
+        <source>the forced commit contradicts the decision; close the case as unpaid to reverse it</source>
+        <translation>强制提交与决定相反；请按未支付结案以将其冲正</translation>
+    </message>
+    <message>
+        <source>%1, or as unpaid to keep it</source>
+        <translation>%1，或按未支付结案以保留该结果</translation>
+    </message>
+    <message>
+        <source>%1, or as paid to keep it</source>
+        <translation>%1，或按已支付结案以保留该结果</translation>
     </message>
     <message>
         <source>Your payment is pending. The amount is no longer reserved and has not been debited. Please do not pay again until we confirm.</source>
@@ -14884,10 +14928,6 @@
         <translation>已支付，已全额退回</translation>
     </message>
     <message>
-        <source>its damage was forgotten without compensation</source>
-        <translation>其不一致未经补偿即被清除</translation>
-    </message>
-    <message>
         <source>scheduled or held</source>
         <translation>已排期或待审核</translation>
     </message>
@@ -15476,6 +15516,14 @@
         <translation>强制结果曾与决定不一致，现已补偿</translation>
     </message>
     <message>
+        <source>closed as paid</source>
+        <translation>已按已支付结案</translation>
+    </message>
+    <message>
+        <source>closed as unpaid</source>
+        <translation>已按未支付结案</translation>
+    </message>
+    <message>
         <source>a branch was ended outside Indoubt, against the decision</source>
         <translation>有分支在 Indoubt 之外被结束，且与决定不一致</translation>
     </message>
@@ -15708,8 +15756,8 @@
         <translation>已还清</translation>
     </message>
     <message>
-        <source>the payout was not booked, or its forced outcome is not closed yet</source>
-        <translation>放款未入账，或其强制结果尚未结案</translation>
+        <source>an outcome of its payout was forced, and the case is not closed yet</source>
+        <translation>其放款有被强制的结果，且尚未结案</translation>
     </message>
     <message>
         <source>forced, decision unknown</source>
@@ -15728,8 +15776,8 @@
         <translation>部分退款</translation>
     </message>
     <message>
-        <source>settled by hand</source>
-        <translation>已人工了结</translation>
+        <source>dismissed</source>
+        <translation>未补偿即清除</translation>
     </message>
     <message>
         <source>older events are folded into the state here</source>

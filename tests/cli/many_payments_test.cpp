@@ -250,6 +250,7 @@ class ManyPaymentsTest : public QObject {
                 auto payment = story_payment(std::string("INV-") + other + std::to_string(i), 100, 10);
                 std::erase_if(payment.legs, [&](const auto& leg) { return leg.node.name() != "A" && leg.node.name() != other; });
                 payment.legs.back().amount.minor = 100;
+                payment.creditor.account = payment.legs.back().account;
                 QVERIFY(client->submit(payment, std::nullopt, client::Wait::none).ok());
             }
         const auto matched = [&](const char* filter) {

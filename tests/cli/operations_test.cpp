@@ -155,12 +155,12 @@ class OperationsTest : public QObject {
 
         // First it shows what is wrong, by how much, and what it would book; nothing happens.
         const Answer advised = m_daemon->ctl({"tx", "advise", "INV-2042"});
-        QVERIFY2(advised.out.startsWith("Heuristic damage: the decision is COMMIT, and A was forced to the opposite outcome") && advised.out.contains("indoubtctl tx compensate") && !advised.out.contains("no action is needed"), advised.text());
+        QVERIFY2(advised.out.startsWith("Heuristic damage: the decision is COMMIT, and A was forced to the opposite outcome") && advised.out.contains("indoubtctl tx close") && !advised.out.contains("no action is needed"), advised.text());
         const Answer seen = m_daemon->ctl({"tx", "compensate", "INV-2042"});
         QVERIFY2(seen.code == 0 && seen.out.contains("Mara Lindholm") && seen.out.contains("120.00 EUR too much") && seen.out.contains("-120.00 EUR") && seen.out.contains("--reason"), seen.text());
         const Answer read = m_daemon->json({"tx", "compensate", "INV-2042"});
         QVERIFY2(read.json().value("owed").toArray().at(0).toObject().value("amount_minor").toInteger() == -12000 && !read.json().value("booked").toBool(true), read.text());
-        QVERIFY(m_daemon->ctl({"tx", "show", "INV-2042"}).out.contains("tx compensate"));
+        QVERIFY(m_daemon->ctl({"tx", "show", "INV-2042"}).out.contains("--as paid"));
         QCOMPARE(m_daemon->total("EUR"), 248000 + 31075 + 12000);
 
         const Answer wrong = m_daemon->ctl({"tx", "compensate", "INV-2042", "--branch", "B", "--reason", "x"});

@@ -124,12 +124,11 @@ class UnfitPaymentsTest : public QObject {
         QVERIFY(open(b, "B/outside", Kind::outside, 0, "till").contains("cannot have an alias"));
         QVERIFY(open(b, "TILL", Kind::outside).contains("begin with B/"));
 
-        // Nor does a refund of a payment that only calls it its payee.
+        // Nor can a payment call it its payee, so that a refund would debit it.
         events::Payment labelled = with_legs(a, mara, b, shop);
         labelled.type = "card-capture";
         labelled.creditor.account = "A/outside";
-        QCOMPARE(reported(send(labelled)), "paid");
-        QVERIFY(reported(send(after(labelled, 1, "refund", 100))).contains("internal account"));
+        QVERIFY(reported(send(labelled)).contains("no leg credits the account of the creditor"));
         QCOMPARE(posted("A/outside"), -500);
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "formats/log_listing.h"
 
-#include <sqlite3.h>
 #include <algorithm>
 
 #include <QCryptographicHash>
@@ -10,6 +9,7 @@
 
 #include "engine/runtime/core.h"
 #include "storage/log/sqlite_log.h"
+#include "storage/tables/log_reader.h"
 #include "wire/codec_parts.h"
 
 namespace indoubt::tests {
@@ -29,18 +29,13 @@ void list(std::ostream& out, const events::Record& record) {
     out << "\n";
 }
 
-// Reads the raw records from the file, because the program's own reader would hide what it does not know.
+// Lists the stored bytes of each record, because decoding alone would hide what the program does not know.
 base::Result<> list_records(const std::string& database, std::ostream& out) {
-    sqlite3* db = nullptr;
-    sqlite3_stmt* select = nullptr;
+    auto log = storage::LogReader::open(database, storage::LogReader::Beside::the_node);
+    if (!log) return log.error();
     base::Result<> done = base::Ok{};
-    if (sqlite3_open_v2(database.c_str(), &db, SQLITE_OPEN_READONLY, nullptr) != SQLITE_OK ||
-        sqlite3_prepare_v2(db, "SELECT lsn, event FROM records ORDER BY lsn", -1, &select, nullptr) != SQLITE_OK)
-        done = base::data_loss(database + ": " + sqlite3_errmsg(db));
-    while (done.ok() && sqlite3_step(select) == SQLITE_ROW) {
-        const std::string lsn = std::to_string(sqlite3_column_int64(select, 0));
-        const std::string bytes(static_cast<const char*>(sqlite3_column_blob(select, 1)),
-                                static_cast<std::size_t>(sqlite3_column_bytes(select, 1)));
+    const auto read = log->each(1, [&](const storage::StoredRecord& stored) {
+        const std::string lsn = std::to_string(stored.lsn), bytes(stored.event);
         const auto event = wire::decode_event(bytes, wire::Origin::own);
         if (!event.ok())
             done = base::data_loss("record " + lsn + ": " + event.error().message);
@@ -48,10 +43,9 @@ base::Result<> list_records(const std::string& database, std::ostream& out) {
             done = base::data_loss("record " + lsn + " is written otherwise today");
         else
             list(out << lsn << " " << fingerprint(bytes) << " ", *event->record());
-    }
-    sqlite3_finalize(select);
-    sqlite3_close(db);
-    return done;
+        return done.ok();
+    });
+    return read.ok() ? done : read;
 }
 
 base::Result<> list_state(const ports::Recovered& recovered, std::ostream& out) {
@@ -80,7 +74,7 @@ base::Result<std::string> list_log(const std::string& database) {
     std::ostringstream out;
     if (auto listed = list_records(database, out); !listed) return listed.error();
     if (std::cmp_not_equal(std::ranges::count(out.view(), '\n'), opened->recovered.last_lsn))
-        return base::data_loss(database + " has records in chunks or blocks");
+        return base::data_loss(database + " has records that are not listed");
     if (opened->recovered.snapshot_lsn > 0) out << "snapshot of " << opened->recovered.snapshot_lsn << "\n";
     for (const auto& record : opened->recovered.snapshot) list(out << fingerprint(wire::encode_part(*record)) << " ", *record);
     if (auto listed = list_state(opened->recovered, out); !listed) return listed.error();

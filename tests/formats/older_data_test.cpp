@@ -36,6 +36,17 @@ const QStringList payment_facts{"xid",        "refs",     "debtor",       "credi
                                 "held_minor", "votes",    "amount_minor", "currency", "iso_status"};
 const QStringList account_facts{"node", "account", "holder", "currency", "posted_minor", "held_minor", "available_minor", "limit_minor"};
 
+// Releases up to 0.4.0 reported a payment as rejected even while a bank kept its forced booking.
+QJsonArray with_corrected_status(const QJsonArray& payments) {
+    QJsonArray corrected;
+    for (const auto& one : payments) {
+        QJsonObject row = one.toObject();
+        if (row.value("damage").toBool() && !row.value("compensated").toBool()) row["iso_status"] = "PDNG";
+        corrected << row;
+    }
+    return corrected;
+}
+
 // The first difference, or empty if every earlier row is present and unchanged.
 QString difference(const QJsonArray& before, const QJsonArray& now, const QStringList& identity, const QStringList& facts) {
     QHash<QString, QJsonObject> found;
@@ -175,7 +186,8 @@ class OlderDataTest : public QObject {
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
 
-        const QJsonArray payments = kept_list(version, cluster, "payments"), accounts = kept_list(version, cluster, "accounts");
+        const QJsonArray payments = with_corrected_status(kept_list(version, cluster, "payments"));
+        const QJsonArray accounts = kept_list(version, cluster, "accounts");
         QVERIFY(payments.size() > 1 && accounts.size() > 3);
         // A key that was used outside the Raft log is known only to the leader of that time. Another replica begins a payment when the
         // request is repeated, and the payer's bank rejects it, which adds a new row.
@@ -200,12 +212,15 @@ class OlderDataTest : public QObject {
         for (const auto& row : daemon.json({"tx", "list", "--limit", "100000"}).json().value("transactions").toArray())
             QVERIFY2(version.toInt() >= 5 || !row.toObject().contains("by"), "nobody had noted who made it");
 
-        // A repeated request returns the same payment; a new one is paid.
+        // A repeated request returns the same payment, or is refused if that is only partly booked. A new one is paid.
         for (const auto& one : payments) {
             const QString reference = one.toObject().value("refs").toObject().value("reference").toString();
             if (one.toObject().value("state") != "committed" || reference.isEmpty() || reference != reference.toUpper()) continue;
             const Answer again = daemon.json({"submit", "--first", "--reference", reference, "--key", "key-" + reference});
-            QVERIFY2(again.json().value("duplicate").toBool() && again.json().value("xid") == one.toObject().value("xid"), again.text());
+            const bool is_partly_booked = one.toObject().value("iso_status") == "PDNG";
+            const bool is_same_payment =
+                again.json().value("duplicate").toBool() && again.json().value("xid") == one.toObject().value("xid");
+            QVERIFY2(is_partly_booked ? again.code == 1 && again.json().contains("error") : is_same_payment, again.text());
         }
         QCOMPARE(changed(), QString());
         const Answer fresh = daemon.json({"submit", "--first", "--reference", "TODAY", "--wait", "applied"});

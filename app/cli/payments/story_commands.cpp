@@ -13,6 +13,7 @@
 #include "client/api/payment_lists.h"
 #include "view/advice/story_steps.h"
 #include "view/fold/causes/why.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::cli {
@@ -57,6 +58,7 @@ std::string status_detail(const view::Transaction& row, view::PaymentStatus stat
     if (row.whole && row.whole->captured_minor > 0) return money(row.whole->captured_minor, payment.amount.currency) + " captured";
     if (row.stored && row.stored->ended_by) return row.stored->ended_by->actor + ": " + events::display_text(row.stored->ended_by->reason);
     if (row.stored) return events::display_text(row.reason);
+    if (view::kept_outcome(row) != events::Outcome::none) return view::why(row, {}).english();
     return !row.reason.empty() ? view::why_aborted(row).english() : payment.follows.empty() ? "" : payment.type;
 }
 

@@ -13,10 +13,10 @@
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
+#include "view/advice/closing.h"
 #include "view/advice/whole_outcome.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
-#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/forced_outcomes.h"
 #include "view/fold/xa.h"
 
@@ -151,8 +151,8 @@ void advise(Context& context, const base::Xid& xid) {
         return context.message(missing_coverage(coverage));
     }
     if (!against.branches.empty()) say("{}.\n", damage_text(*payment, against));
-    if (const auto kept = view::kept_outcome(*payment); kept != events::Outcome::none)
-        say("Closed as {}: the forced outcome was kept at every bank.\n", kept == events::Outcome::commit ? "paid" : "unpaid");
+    if (const Text standing = advice::case_text(known, *payment); !standing.empty())
+        say("{}.\n", capitalized(standing));
     else if (against.branches.empty() || advice.verdict != Verdict::settled)
         say("{}: {}.\n", capitalized(advice::verdict_text(advice, against)), advice::reason_of(advice));
     if (const auto stake = advice::at_stake(*payment, advice); !stake.empty()) say("{} at risk: any step that could produce the "

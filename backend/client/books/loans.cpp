@@ -44,12 +44,14 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
         if (payout && events::is_of_loan(*payout)) loans[payout->refs.reference] = {.latest = payout, .paid = true};
     });
     if (!complete_until) return complete_until.error();
-    std::vector<events::PaymentPtr> unbooked;
+    std::vector<events::PaymentPtr> unbooked, pending_payouts;
     const auto forced = client.export_payments({.filter = "type:loan-pay-out,loan-repay is:heuristic"}, [&](const auto& rows) {
         for (const view::TransactionPtr& row : rows) {
             if (!row->payment || !events::is_of_loan(*row->payment)) continue;
             const bool paid = view::booked_outcome(*row) == events::Outcome::commit;
             if (paid && !events::is_instalment(*row->payment)) loans[row->payment->refs.reference] = {.latest = row->payment, .paid = true};
+            if (view::booked_result(*row) == view::BookedResult::pending && !events::is_instalment(*row->payment))
+                pending_payouts.push_back(row->payment);
             const bool left_schedule =
                 row->decision == events::Outcome::commit || view::booked_result(*row) == view::BookedResult::dismissed;
             if (!paid && left_schedule) unbooked.push_back(row->payment);
@@ -67,6 +69,8 @@ base::Result<LoanBook> read_loan_book(client::OperatorClient& client, const Find
     }
     for (const events::PaymentPtr& payment : unbooked)
         loans.try_emplace(payment->refs.reference, view::LoanFacts{payment}).first->second.unpaid.insert(payment->recurrence->number);
+    for (const events::PaymentPtr& payout : pending_payouts)
+        loans.try_emplace(payout->refs.reference, view::LoanFacts{payout}).first->second.payout_pending = true;
     const auto accounts = client.accounts("kind:loan", all);
     if (!accounts) return accounts.error();
     const auto info = client.info();

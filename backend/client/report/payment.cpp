@@ -13,6 +13,7 @@
 #include "engine/commit/declared.h"
 #include "events/notes.h"
 #include "events/references.h"
+#include "view/advice/closing.h"
 #include "view/advice/customer.h"
 #include "view/advice/evidence.h"
 #include "view/advice/remedy.h"
@@ -75,7 +76,9 @@ void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t
     facts.push_back({msg("discrepancy"), against.stake.empty() ? "" : amounts_text(against.stake)});
     const auto advised = advice::advise(view, t);
     // otherwise the verdict would hide that a repair is still needed
-    if (against.branches.empty() || advised.verdict != commit::Verdict::settled) {
+    if (const Text standing = advice::case_text(view, t); !standing.empty()) {
+        facts.push_back({msg("advice"), standing});
+    } else if (against.branches.empty() || advised.verdict != commit::Verdict::settled) {
         facts.push_back({msg("advice"), advice::verdict_text(advised, against)});
         facts.push_back({msg("rationale"), advice::reason_of(advised)});
     }

@@ -135,18 +135,20 @@ bool LogRepairer::restore_kept(const Member& node, Endpoint& life, RepairState& 
     for (Member* other : m_members.all()) {
         const auto there = other->reach();
         if (other == &node || !there || state.searched.contains(other->id())) continue;
-        std::map<base::Xid, events::Outcome> kept;
+        std::map<base::Xid, events::ApprovalRequest> kept;
         for (std::uint64_t lsn = first_from(**there, life.whole_until() - apart_most_ns), read = page_records; read == page_records;) {
             const auto page = (*there)->read(lsn, page_records);
             if (!page || m_task.stopping()) return false;
             for (const events::Event& event : *page)
-                if (const auto result = events::kept_result(event.record()->order.get()); result != events::Outcome::none)
-                    kept[event.record()->xid] = result;
+                if (events::keeps_branch(event.record()->order.get(), node.id()))
+                    kept[event.record()->xid] = event.record()->order->facts.request;
             lsn += read = page->size();
         }
-        for (const auto& [xid, result] : kept) {
-            const events::OperatorNote note{"indoubt", msg("its records were lost; an operator had kept this outcome"), {}, {}, {}, 0};
-            const auto forget = runtime::kept_branch(node.id(), records_elsewhere(node, xid), result, note);
+        for (const auto& [xid, request] : kept) {
+            events::OperatorNote note{"indoubt", msg("its records were lost; an operator had kept this outcome"), {}, {}, {}, 0};
+            note.facts.request = request;
+            note.facts.request.all_branches = request.branch.empty();
+            const auto forget = runtime::kept_branch(node.id(), records_elsewhere(node, xid), note);
             for (bool first = true; forget; first = false) {
                 std::vector<events::RecordPtr> one{forget};
                 const auto steps = write_records(life, one);

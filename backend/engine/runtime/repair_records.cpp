@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "engine/commit/machine.h"
 #include "engine/runtime/digest.h"
-#include "events/closing.h"
 #include "events/compensation.h"
 
 namespace indoubt::runtime {
@@ -148,13 +147,12 @@ events::RecordPtr supposed(base::NodeId lost, const std::vector<events::Event>& 
     return decision;
 }
 
-events::RecordPtr kept_branch(base::NodeId lost, const std::vector<events::Event>& records, Outcome kept, events::OperatorNote note) {
+events::RecordPtr kept_branch(base::NodeId lost, const std::vector<events::Event>& records, events::OperatorNote note) {
     for (const events::Event& event : records) {
         const events::Record& origin = *event.record();
         const bool has_legs = origin.payment && (origin.kind == RecordKind::begin || origin.kind == RecordKind::prepared);
         const auto part = has_legs ? lost_part(*origin.payment, lost) : nullptr;
         if (!part) continue;
-        note.facts.request = events::closing(kept, true);
         auto forget = std::make_shared<events::Record>();
         forget->kind = RecordKind::forget;
         forget->xid = origin.xid;

@@ -46,10 +46,9 @@ std::vector<events::RecordPtr> was_read(base::NodeId witness, bool whole, const 
 // an operator to repair. Null if the other logs do not allow the inference.
 events::RecordPtr supposed(base::NodeId lost, const std::vector<events::Event>& records, std::shared_ptr<const events::OperatorNote> note);
 
-// The FORGET record from which a lost branch restores a forced outcome that an operator has kept (events/closing.h). `records` are as
+// The FORGET record from which a lost branch restores a forced outcome that an operator has kept, as `note` says. `records` are as
 // above. Null if the branch moved no money. It must be restored before any proof is read, because the decision says the opposite.
-events::RecordPtr kept_branch(base::NodeId lost, const std::vector<events::Event>& records, events::Outcome kept,
-                              events::OperatorNote note);
+events::RecordPtr kept_branch(base::NodeId lost, const std::vector<events::Event>& records, events::OperatorNote note);
 
 class Proofs {
   public:

@@ -3,21 +3,15 @@
 
 #include <algorithm>
 
-#include "base/account_number.h"
 #include "payments/types/bank_books.h"
 
 namespace indoubt::types {
 
 namespace {
 
-bool is_account_of(const events::Party& party, const events::Leg& leg) {
-    const auto number = [](const std::string& name) { return base::account_number(base::parts_of(name).number); };
-    return party.account == leg.account || number(party.account) == number(leg.account);
-}
-
 bool is_customer_leg(const events::Leg& leg) { return leg.moves_money() && purpose_of(leg.node, leg.account).empty(); }
 
-Text parties_against_legs(const events::Payment& payment) {
+Text parties_against_legs(const events::Payment& payment, const IsAccountOf& is_account_of) {
     if (std::ranges::none_of(payment.legs, &events::Leg::moves_money)) return {};
     const auto has_leg = [&](const events::Party& party, bool (*direction)(events::LegKind)) {
         const auto fits = [&](const events::Leg& leg) { return direction(leg.kind) && is_account_of(party, leg); };
@@ -36,14 +30,14 @@ Text hidden_debit(const events::Leg& leg) {
 
 }  // namespace
 
-Text contradiction_in(const events::Payment& payment) {
+Text contradiction_in(const events::Payment& payment, const IsAccountOf& is_account_of) {
     const auto hidden = std::ranges::find(payment.legs, events::LegKind::own_out, &events::Leg::kind);
-    return hidden == payment.legs.end() ? parties_against_legs(payment) : hidden_debit(*hidden);
+    return hidden == payment.legs.end() ? parties_against_legs(payment, is_account_of) : hidden_debit(*hidden);
 }
 
-Text why_not_reversible(const Type& type, const events::Payment& payment) {
+Text why_not_reversible(const Type& type, const events::Payment& payment, const IsAccountOf& is_account_of) {
     if (!type.goes_back()) return {};
-    if (Text why = parties_against_legs(payment); !why.empty()) return why;
+    if (Text why = parties_against_legs(payment, is_account_of); !why.empty()) return why;
     for (const events::Leg& leg : payment.legs) {
         if (leg.kind == events::LegKind::own_out && is_customer_leg(leg)) return hidden_debit(leg);
         if (type.name != return_type || !leg.moves_money() || leg.kind == events::LegKind::fee) continue;

@@ -2,15 +2,20 @@
 // Lists and follow-ups go by a payment's amount and parties, but money moves by its legs. These functions find where the two disagree, and
 // return an empty text if they do not. Pure.
 #pragma once
+#include <functional>
+
 #include "base/text.h"
 #include "events/payment.h"
 #include "payments/types/type.h"
 
 namespace indoubt::types {
 
+// Whether the leg is on the party's account. Only the ledger's accounts can tell that for an alias, or for a number with its bank.
+using IsAccountOf = std::function<bool(const events::Party&, const events::Leg&)>;
+
 // For the legs of a client, whose accounts have the ledger's names.
-Text contradiction_in(const events::Payment& payment);
+Text contradiction_in(const events::Payment& payment, const IsAccountOf& is_account_of);
 // Why a follow-up of this type would not send back what each party of the payment has received. Fees are not sent back.
-Text why_not_reversible(const Type& type, const events::Payment& payment);
+Text why_not_reversible(const Type& type, const events::Payment& payment, const IsAccountOf& is_account_of);
 
 }  // namespace indoubt::types

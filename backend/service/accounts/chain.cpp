@@ -14,6 +14,7 @@
 #include "payments/types/contradictions.h"
 #include "service/history/past.h"
 #include "view/filter/lookups.h"
+#include "view/fold/accounts/account_identity.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/queries/own_accounts.h"
 
@@ -91,7 +92,19 @@ std::set<NodeId> chain_banks(const events::Payment& payment) {
     return of_parties.empty() ? all : of_parties;
 }
 
-Result<> may_continue(const types::Type& type, const view::Transaction& before, std::int64_t now_ns) {
+bool is_account_of(Host& host, const events::Party& party, const events::Leg& leg) {
+    const auto number = [](const std::string& name) { return base::account_number(base::parts_of(name).number); };
+    const bool same_number = party.account == leg.account || number(party.account) == number(leg.account);
+    if (same_number && base::parts_of(party.account).bank.empty()) return true;
+    return host.hub().with_view([&](const view::View& view) {
+        const auto named = view::find_party(view, party).row;
+        if (!named) return same_number;
+        const auto booked = view::choose_account(view::accounts_of(view, leg.node, leg.account), leg.bank).row;
+        return named->node == leg.node && named->account == (booked ? booked->account : leg.name());
+    });
+}
+
+Result<> may_continue(Host& host, const types::Type& type, const view::Transaction& before) {
     const events::Payment& continued = *before.payment;
     if (!types::continues(type, continued))
         return base::failed_precondition(msg("%1 is not a valid follow-up of a payment of type %2", type.name, types::type_of(continued)));
@@ -106,10 +119,10 @@ Result<> may_continue(const types::Type& type, const view::Transaction& before, 
     if (const events::Outcome outcome = view::booked_outcome(before); outcome != events::Outcome::commit)
         return base::failed_precondition(outcome == events::Outcome::abort ? msg("the original payment was not committed")
                                                                            : msg("the original payment is not decided yet"));
-    if (const Text why = types::why_not_reversible(type, continued); !why.empty())
+    if (const Text why = types::why_not_reversible(type, continued, std::bind_front(is_account_of, std::ref(host))); !why.empty())
         return base::failed_precondition(
             msg("%1 cannot undo payment %2, because %3; make a separate payment instead", type.name, before.xid.short_text(), why));
-    if (continued.expires_at_ns != 0 && continued.expires_at_ns <= now_ns && !type.releases())
+    if (continued.expires_at_ns != 0 && continued.expires_at_ns <= host.now_ns() && !type.releases())
         return base::failed_precondition(msg("the authorisation has expired and can only be released"));
     return base::Ok{};
 }

@@ -24,7 +24,9 @@ struct ChainLink {
 std::set<NodeId> chain_banks(const events::Payment& payment);
 
 // Fails with FAILED_PRECONDITION if the payment cannot have a follow-up of this type now, regardless of its remaining amount.
-Result<> may_continue(const types::Type& type, const view::Transaction& before, std::int64_t now_ns);
+Result<> may_continue(Host& host, const types::Type& type, const view::Transaction& before);
+// Whether the leg is on the account that the party names in any of its ways.
+bool is_account_of(Host& host, const events::Party& party, const events::Leg& leg);
 
 // Selects at least the payments that move reserved money.
 view::Filter reserving_filter();

@@ -14,6 +14,7 @@
 #include "service/actions/earlier_actions.h"
 #include "service/actions/intents.h"
 #include "service/actions/remarks.h"
+#include "service/history/forgotten_branches.h"
 #include "service/history/past.h"
 #include "service/history/payment_history.h"
 #include "service/host/barrier.h"
@@ -59,6 +60,8 @@ class ActionPipeline::Job {
         auto reply = execute_plan(m_host, m_action, m_note, *m_payment, *plan);
         if (!reply) return competitor.explain(reply.error(), *plan);
         record(plan->steps, reply->missed);
+        if (m_action == Action::forget && m_host.hub().catch_up())
+            if (const auto now = find_payment(m_host, m_xid).transaction) witness_forgotten_branches(m_host, *now);
         return reply;
     }
 

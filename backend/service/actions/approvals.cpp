@@ -76,6 +76,7 @@ Text Approvals::approvers() const {
 Text Approvals::how_to_approve() const { return msg("approvers: %1", approvers()); }
 
 Text Approvals::declined_text() const {
+    if (!is_own_request() && m_payment.request->facts.request.closes) return msg("done: request declined; the case is still open");
     return is_own_request() ? msg("done: request withdrawn") : msg("done: request declined; no outcome was forced");
 }
 

@@ -73,7 +73,7 @@ grpc::Status get_follow_ups(Host& host, TypeRegistry& type_registry, const v1::G
         listed.payments.push_back({link.transaction->xid, link.transaction->payment, outcome, left_minor, link.left.next_key()});
         if (outcome != events::Outcome::commit || left_minor <= 0) continue;
         for (const types::Type& type : book->types)
-            if (may_continue(type, *link.transaction, host.now_ns()) && types::left_for(type, link.left) > 0)
+            if (may_continue(host, type, *link.transaction) && types::left_for(type, link.left) > 0)
                 listed.payments.back().types.push_back(type.name);
     }
     wire::to_generated(listed, reply);

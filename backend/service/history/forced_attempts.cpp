@@ -11,13 +11,14 @@
 
 namespace indoubt::operators {
 
-bool load_forced_keys(Host& host) {
+bool load_forced_keys(Host& host, std::vector<view::TransactionPtr>* deviating) {
     ForcedKeys& keys = host.hub().forced_keys();
     auto reading = host.history().read(PaymentHistory::Needs::payments);
     if (!reading) return false;
     const view::PaymentQuery query{view::Filter::parse("is:heuristic").value(), filter_context(&reading->view(), reading->now_hlc())};
-    const auto add = [&keys](const view::TransactionPtr& forced) {
+    const auto add = [&](const view::TransactionPtr& forced) {
         keys.add(*forced);
+        if (deviating && view::booked_result(*forced) != view::BookedResult::as_decided) deviating->push_back(forced);
         return true;
     };
     if (!reading->scan(query, read_model::no_limit, add) || !reading->caught_up()) return false;
@@ -67,7 +68,8 @@ Progress answer_by_bookings(const view::Transaction& holder) {
             base::ReasonCode::key_spent));
     if (result == view::BookedResult::dismissed)
         return failure(base::failed_precondition(
-            msg("payment %1 was settled by hand, and its idempotency key is spent; check its bookings before you pay again", attempt),
+            msg("payment %1 was dismissed without compensation, and its idempotency key is spent; check its bookings before you pay again",
+                attempt),
             base::ReasonCode::key_spent));
     return {.stage = Progress::Stage::applied,
             .xid = holder.xid,

@@ -9,7 +9,8 @@
 namespace indoubt::operators {
 
 // Adds the forced keys of the payment history to the hub's. Returns true if the history was exact, so that a later call would add nothing.
-bool load_forced_keys(Host& host);
+// `deviating` receives the payments whose bookings do not follow their decision.
+bool load_forced_keys(Host& host, std::vector<view::TransactionPtr>* deviating = nullptr);
 // Fails with UNAVAILABLE unless the hub has those keys, or gets them now.
 Result<> require_forced_keys(Host& host);
 

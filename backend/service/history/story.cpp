@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "view/advice/closing.h"
 #include "view/advice/customer.h"
 #include "view/advice/evidence.h"
 #include "view/advice/story_steps.h"
@@ -144,9 +145,8 @@ class StoryReader {
         m_story.customer = advice::customer_words(view, own, advice::others_in(m_story));
         if (own.stored)
             m_story.advice = advice::advice_on_request(own);
-        else if (!own.open() && own.forced_open() && view::status_of(own, 0) != view::PaymentStatus::damaged &&
-                 own.decision != events::Outcome::none)
-            m_story.advice = msg("the forced outcome agrees with the decision; close the case");
+        else if (const Text standing = advice::case_text(view, own); !standing.empty())
+            m_story.advice = standing;
         else if (own.open() || own.forced_open())
             m_story.advice = advice::reason_of(advice::advise(view, own), true);
         if (const Text intent = advice::intent_text(view, own); !intent.empty()) m_story.advice = msg("%1. %2", m_story.advice, intent);

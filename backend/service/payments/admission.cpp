@@ -10,11 +10,11 @@
 #include "events/likeness.h"
 #include "payments/types/contradictions.h"
 #include "service/accounts/aliases.h"
+#include "service/accounts/chain.h"
 #include "service/accounts/client_legs.h"
 #include "service/history/payment_history.h"
 #include "service/payments/account_resolver.h"
 #include "service/payments/series_admission.h"
-#include "view/fold/accounts/account_choice.h"
 #include "view/fold/causes/reachability.h"
 
 namespace indoubt::operators {
@@ -34,16 +34,6 @@ std::optional<Progress> withdrawn_before(Host& host, const events::Payment& paym
     return aborted_with(
         events::Refusal::suspected_duplicate,
         msg("%1; this submission was not accepted. To pay anyway, submit it with another key", withdrawn_words(*row->over)));
-}
-
-// A party may go by an alias of the account that its leg names.
-Text contradiction_in(Host& host, const events::Payment& payment) {
-    if (types::contradiction_in(payment).empty()) return {};
-    events::Payment named = payment;
-    for (events::Party* party : {&named.debtor, &named.creditor})
-        if (const auto row = host.hub().with_view([&](const view::View& view) { return view::find_party(view, *party).row; }))
-            party->account = row->account;
-    return types::contradiction_in(named);
 }
 
 // The checks of the accounts that a preview reports.
@@ -235,7 +225,8 @@ Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<event
     const bool would_overtake = waited != Waited::for_banks && m_resolving != 0 && events::comes_from_file(*payment);
     if (!named->unowned.empty() || would_overtake)
         return admit_on_worker(std::move(payment), std::move(named->unowned), std::move(protocol), std::move(progress), by);
-    Text contradiction = by == LegsBy::client ? contradiction_in(m_host, *named->payment) : Text();
+    Text contradiction =
+        by == LegsBy::client ? types::contradiction_in(*named->payment, std::bind_front(is_account_of, std::ref(m_host))) : Text();
     payment = m_cleared.with_positions(std::move(named->payment));
     if (auto fits = check_leg_count(*payment); !fits) return fits;
     return m_keys.submit(std::move(payment), std::move(protocol), std::move(progress), std::move(contradiction));

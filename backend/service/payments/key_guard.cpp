@@ -7,11 +7,19 @@
 #include "engine/runtime/digest.h"
 #include "service/accounts/chain.h"
 #include "service/history/forced_attempts.h"
+#include "service/history/forgotten_branches.h"
 #include "service/history/past.h"
 #include "view/fold/accounts/account_choice.h"
 #include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::operators {
+
+// Earlier versions wrote no witness for a forgotten branch, and a crash can prevent it.
+static bool read_history(Host& host) {
+    std::vector<view::TransactionPtr> deviating;
+    return load_forced_keys(host, &deviating) &&
+           std::ranges::all_of(deviating, [&](const auto& payment) { return witness_forgotten_branches(host, *payment); });
+}
 
 struct KeyGuard::Request {
     events::PaymentPtr payment;
@@ -23,7 +31,7 @@ struct KeyGuard::Request {
 KeyGuard::KeyGuard(Host& host, NextStep next)
     : m_host(host),
       m_next(std::move(next)),
-      m_loader(host.clock(), "forced-keys", std::chrono::seconds(2), [this] { m_loaded_all = m_loaded_all || load_forced_keys(m_host); }) {
+      m_loader(host.clock(), "forced-keys", std::chrono::seconds(2), [this] { m_loaded_all = m_loaded_all || read_history(m_host); }) {
     m_lifetime->guard = this;
     m_loader.wake();
 }

@@ -414,7 +414,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
         if (!other) return other.error();
         if (*other && view::booked_outcome(**other) != events::Outcome::abort) return key_was_used(payment.idempotency_key, (*other)->xid);
     }
-    if (auto may = may_continue(*type, **before, m_host.now_ns()); !may) return may;
+    if (auto may = may_continue(m_host, *type, **before); !may) return may;
     const events::Payment& continued = *(*before)->payment;
     const bool back = type->goes_back();
     for (const auto& [given, known] : {std::pair(&payment.debtor, back ? &continued.creditor : &continued.debtor),

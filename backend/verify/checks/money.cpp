@@ -92,7 +92,8 @@ std::map<std::string, int> moving_legs(const events::Payment* payment, NodeId no
 }  // namespace
 
 // A booking stands from a commit, by decision or by force, until it is compensated. A coordinator's COMMIT promises bookings, so it counts
-// as one. Bookings of two transactions must never stand under one key.
+// as one. Bookings of two transactions must never stand under one key, except that operators can force different attempts at different
+// banks. No leg is then booked twice, and both attempts are damaged.
 static void check_bookings_per_key(const Trace& trace, Finding& finding) {
     struct Change {
         const Story* story;
@@ -107,15 +108,18 @@ static void check_bookings_per_key(const Trace& trace, Finding& finding) {
             for (const Written& w : *list)
                 if (in_force(w) != never && (w.record->coordinator || w.gone == never)) changes.emplace(in_force(w), Change{&story, &w});
     }
-    std::map<std::string, std::set<std::pair<Xid, NodeId>>> standing;  // by idempotency key
+    std::map<std::string, std::set<std::pair<Xid, NodeId>>> standing;  // by idempotency key; without a node, the decision is COMMIT
     for (const auto& [at, change] : changes) {
         const events::Record& record = *change.written->record;
         const std::string& key = change.story->payment->idempotency_key;
-        const std::pair booking(change.story->xid, record.coordinator ? NodeId() : change.written->node);
+        const bool stands_alone = record.kind == RecordKind::heuristic || events::compensates(record);
+        const std::pair booking(change.story->xid, stands_alone ? change.written->node : NodeId());
         if (events::compensates(record) && record.outcome == Outcome::abort) standing[key].erase(booking);
         if (record.outcome != Outcome::commit) continue;
         finding.exercised();
-        const auto other = std::ranges::find_if(standing[key], [&](const auto& one) { return one.first != booking.first; });
+        const auto other = std::ranges::find_if(standing[key], [&](const auto& one) {
+            return one.first != booking.first && (one.second.empty() || booking.second.empty() || one.second == booking.second);
+        });
         if (other != standing[key].end())
             finding.broken(change.written->append, msg("the payment with the key %1 is booked twice: %2 and %3", key, other->first.short_text(), booking.first.short_text()));
         standing[key].insert(booking);

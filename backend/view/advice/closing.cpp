@@ -10,6 +10,7 @@
 #include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/decision_record.h"
+#include "view/fold/xa.h"
 
 namespace indoubt::advice {
 
@@ -98,8 +99,11 @@ class ClosingPlanner {
                           : msg("No balance changes. The forced rollback is kept, and the payment counts as unpaid.");
         if (!first_where([this](const auto& one) { return needs_compensation(one); }))
             return msg("Nothing is compensated, because the forced outcome agrees with the decision.");
-        return m_paid ? msg("The missing legs are booked, and the payment counts as paid.")
-                      : msg("The forced bookings are reversed, and the payment counts as unpaid.");
+        if (m_paid) return msg("The missing legs are booked, and the payment counts as paid.");
+        const auto request = m_payment.payment ? m_view.scheduled(m_payment.payment->idempotency_key) : std::nullopt;
+        if (request && !request->over)
+            return msg("The forced bookings are reversed. The payment is still scheduled, so a new attempt then pays it.");
+        return msg("The forced bookings are reversed, and the payment counts as unpaid.");
     }
 
     view::BranchResult standing(const view::Branch& branch, bool possible) const {
@@ -158,6 +162,21 @@ class ClosingPlanner {
 
 WholePlan plan_closing(const view::View& view, const view::Transaction& payment, events::Outcome result) {
     return ClosingPlanner(view, payment, result).plan();
+}
+
+Text case_text(const view::View& view, const view::Transaction& payment) {
+    const view::BookedResult result = view::booked_result(payment);
+    if (result == view::BookedResult::kept_commit) return msg("closed as paid; the forced commit was kept at every bank");
+    if (result == view::BookedResult::kept_rollback) return msg("closed as unpaid; the forced rollback was kept at every bank");
+    if (result == view::BookedResult::dismissed) return msg("its damage was forgotten without compensation");
+    if (payment.open() || !payment.forced_open() || payment.decision == events::Outcome::none || view::is_xa(payment.xid)) return {};
+    if (result == view::BookedResult::as_decided) return msg("the forced outcome agrees with the decision; close the case");
+
+    const bool commits = payment.decision == events::Outcome::commit;
+    const Text as_decided = commits ? msg("the forced rollback contradicts the decision; close the case as paid to book what is missing")
+                                    : msg("the forced commit contradicts the decision; close the case as unpaid to reverse it");
+    if (!plan_closing(view, payment, commits ? events::Outcome::abort : events::Outcome::commit).report.refusal.empty()) return as_decided;
+    return commits ? msg("%1, or as unpaid to keep it", as_decided) : msg("%1, or as paid to keep it", as_decided);
 }
 
 events::Outcome kept_by_forgetting(const view::View& view, view::Transaction payment, const std::vector<base::NodeId>& branches) {

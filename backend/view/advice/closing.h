@@ -8,6 +8,9 @@ namespace indoubt::advice {
 // `report.forces` means that the forced outcome is kept. An empty `report.way` without a refusal means that the case is closed.
 WholePlan plan_closing(const view::View& view, const view::Transaction& payment, events::Outcome result);
 
+// How the case of a finished payment with forced branches stands. Empty if there is none, or if it was closed as decided.
+Text case_text(const view::View& view, const view::Transaction& payment);
+
 // The outcome that is kept once these branches are forgotten by hand; none if that does not complete such a closing.
 events::Outcome kept_by_forgetting(const view::View& view, view::Transaction payment, const std::vector<base::NodeId>& branches);
 

@@ -120,7 +120,7 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
         const bool stands = status == PaymentStatus::paid || status == PaymentStatus::partly_refunded ||
                             status == PaymentStatus::authorised || status == PaymentStatus::captured || status == PaymentStatus::damaged ||
                             status == PaymentStatus::dismissed;
-        similar_paid = similar_paid || (stands && view::may_be_same(t, other));
+        similar_paid = similar_paid || (stands && !(same_key && other.stored) && view::may_be_same(t, other));
         if (other.stored || status == PaymentStatus::failed || !sent_again) continue;
         if (view::booked_outcome(other) == events::Outcome::commit)
             return msg("Another attempt, for %1, was successful: please do not pay again.", base::text(other.payment->amount));

@@ -37,9 +37,13 @@ std::string Loan::next_due() const { return next == 0 ? std::string() : events::
 Loan loan_of(const LoanFacts& facts, const std::string& today) {
     Loan loan{facts.latest, LoanState::unknown, facts.reason};
     const std::uint32_t number = loan.series().number;
+    if (facts.payout_pending) {
+        loan.reason = msg("an outcome of its payout was forced, and the case is not closed yet");
+        return loan;
+    }
     if (facts.unpaid.contains(0)) {
         loan.state = LoanState::failed;
-        loan.reason = msg("the payout was not booked, or its forced outcome is not closed yet");
+        loan.reason = msg("the loan was not paid out");
         return loan;
     }
     if (number == 0 && !facts.paid) {
@@ -61,7 +65,7 @@ Loan loan_of(const LoanFacts& facts, const std::string& today) {
     else if (facts.account && facts.schedule_known)
         loan.state = LoanState::stopped;
     if (facts.account) loan.outstanding_minor = owed;
-    if (facts.unpaid.empty()) return loan;
+    if (facts.unpaid.empty() || loan.state == LoanState::repaid) return loan;
     loan.unpaid = facts.unpaid;
     const auto schedule = events::loan_schedule(loan.series().loan, loan.series().count);
     for (const std::uint32_t missed : loan.unpaid) loan.arrears_minor += schedule.at(missed - 1).amount_minor();

@@ -23,6 +23,7 @@ struct LoanFacts {
     std::optional<AccountRow> account = {};  // empty if its balance is unknown
     Text reason = {};                        // why `latest` was cancelled or has failed
     std::set<std::uint32_t> unpaid = {};     // these payments committed, but their bookings do not stand; the payout has the number 0
+    bool payout_pending = false;             // the payout was forced, and its case is not closed
 };
 
 struct Loan {

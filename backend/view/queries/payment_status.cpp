@@ -69,7 +69,7 @@ Text label(PaymentStatus status) {
                                                                           translatable("paid"),
                                                                           translatable("partly refunded"),
                                                                           translatable("refunded"),
-                                                                          translatable("settled by hand")};
+                                                                          translatable("dismissed")};
     const auto index = static_cast<std::size_t>(status);
     return base::term(labels.at(index < labels.size() ? index : 0));
 }

@@ -321,6 +321,8 @@ Text state_text(const view::Transaction& payment, const std::string& damage) {
     const Text state = payment.contradictory()                         ? msg("mixed outcome")
                        : payment.state == view::PaymentState::in_doubt ? msg("in doubt")
                                                                        : base::term(view::word(payment.state));
+    if (const events::Outcome kept = view::kept_outcome(payment); kept != events::Outcome::none)
+        return kept == events::Outcome::commit ? msg("closed as paid") : msg("closed as unpaid");
     const Text harm = view::compensated(payment) ? msg("heuristic damage compensated")
                       : payment.damage           ? msg("heuristic damage of %1", damage)
                                                  : view::forced_text(payment);

@@ -412,7 +412,7 @@ def damage(site, key, crash, forced):
     eventually(lambda: equal(site.client.nodes()["T"].state, "down"), 60)
     eventually(lambda: site.do("tx", "resolve", key, forced, "--branch", "C", *REASON), 60)
     site.do("node", "restart", "T")
-    eventually(lambda: matches("is:damaged|tx compensate", site.run("tx", "advise", key)) and site.json("tx", "show", key)["damage"], 60)
+    eventually(lambda: matches("is:damaged|tx close", site.run("tx", "advise", key)) and site.json("tx", "show", key)["damage"], 60)
 
 
 def damage_is_compensated_or_corrected(site):

@@ -71,7 +71,7 @@ def ended_by_hand(site):
     site.do("node", "restart", "T")
     for command in (["tx", "show"], ["tx", "advise"], ["tx", "compensate"], ["report", "payment"]):
         shows(site, "external accounts of B are corrected by hand", *command, key)
-        shows(site, "tx compensate", *command, key)
+        shows(site, "tx compensate" if command[1] == "compensate" else "tx close", *command, key)
     site.do("tx", "forget", key, "--branch", "B", "--reason", "corrected")
     site.stop()
     site.start()

@@ -113,6 +113,17 @@ def check(programs, fixture):
                               "PAYEE": before["PAYEE"] + 100 * (AMOUNTS["undone"] + AMOUNTS["partial"] - AMOUNTS["twice"])})
         assert bank("log", "verify")["whole"]
 
+        # The release recorded a kept outcome only at the bank that had forgotten it.
+        before = balances(bank)
+        bank.stop()
+        for file in bank.data.glob("A.db*"):
+            if not file.name.endswith("lock"):
+                file.unlink()
+        bank.start("--accept-loss", "A", "--reason", "the disk has failed")
+        for account in ("PAYER", "A", 10000), ("BYSTANDER", "A", 0):
+            eventually(lambda: bank.open(*account))
+        bank.expect_balances({account: before[account] for account in ("PAYER", "PAYEE")})
+
 
 if __name__ == "__main__":
     main(__doc__, "forced", write, check)

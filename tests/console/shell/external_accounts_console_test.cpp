@@ -47,7 +47,7 @@ class ExternalAccountsConsoleTest : public QObject {
         ExternalScript s;
         s.roll_back_by_hand();
         s.commit_with_damage();
-        QCOMPARE(actions(s), QStringList({"Compensate at A...", "Forget the branch at A"}));
+        QCOMPARE(actions(s), QStringList({"Close as paid...", "Compensate at A...", "Forget the branch at A"}));
     }
 
     void the_preview_shows_changes_instead_of_balances() {

@@ -44,6 +44,7 @@ bool three_causes(tests::ConsoleUnderTest& console) {
             auto payment = tests::story_payment("TO-" + to + std::to_string(i), 100, 10);
             std::erase_if(payment.legs, [&](const auto& leg) { return leg.node.name() == (to == "B" ? "C" : "B"); });
             payment.legs.back().amount.minor = 100;
+            payment.creditor.account = payment.legs.back().account;
             if (!client.submit(payment, std::nullopt, client::Wait::decided).ok()) return false;
         }
         return true;

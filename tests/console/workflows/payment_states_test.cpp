@@ -142,6 +142,10 @@ class PaymentStatesTest : public QObject {
         QVERIFY(client.node(coordinator, view::NodeAction::restart, "ana").ok());
         m_states["K-WRONG"] = "damaged";
         compare();
+        guess.action = client::Action::forget;
+        guess.idempotency_key.clear();
+        QVERIFY(QTest::qWaitFor([&] { return client.order(guess).ok(); }));
+        m_states["K-WRONG"] = "dismissed";
         const base::Xid xid = stuck("K-WAIT", "crash before force COMMIT at T");
         submit("K-LOST", "rejected");
         compare();

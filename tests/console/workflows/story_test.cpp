@@ -356,6 +356,7 @@ class StoryTest : public QObject {
         for (const auto& line : console.rows(QStringLiteral("evidenceTable"))) QVERIFY2(!line.contains(QStringLiteral("contradicts")) && !line.contains(QStringLiteral("damage")), qPrintable(line));
         console.shoot(QStringLiteral("force-4-no-damage"));
 
+        QVERIFY(console.press(name(Act::ShowBanks), 12000));
         for (const char* node : {"A", "B", "C"}) {
             const QString button = name(Act::Forget) + u'.' + QLatin1String(node);
             const auto gone = [&console, node] { return console.row(QStringLiteral("evidenceTable"), QLatin1String(node)).contains(QStringLiteral("forgotten")); };

@@ -21,7 +21,7 @@ def answer_in(reply):
 
 
 class Direct:
-    banks, is_stored, amount = "ABC", False, AMOUNT
+    banks, is_stored, acknowledges_all, amount = "ABC", False, False, AMOUNT
 
     def __init__(self, service, name):
         self.service, self.key = service, name
@@ -73,7 +73,7 @@ class Imported(Typed):
 
 
 class Queued(Typed):
-    is_stored = True
+    is_stored = acknowledges_all = True  # A queue gets its answers from the feed.
 
     def start(self):
         equal(self.send(), "stored")

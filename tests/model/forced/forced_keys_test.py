@@ -84,7 +84,9 @@ class Case:
             if answer not in ("unknown", "aborted") or self.model.decision is None:
                 break
             answer = self.entry.send()
-        allowed = {ANSWERS[result]} | ({"stored"} if self.entry.is_stored else set()) | ({"unknown"} if self.model.decision is None else set())
+        allowed = {ANSWERS[result]} | ({"unknown"} if self.model.decision is None else set())
+        if self.entry.acknowledges_all or (self.entry.is_stored and result == "paid"):
+            allowed.add("stored")
         assert answer in allowed, f"the model has {result}, but the answer is {answer}"
         self.model.paid_again |= result == "free"
         self.check()

@@ -54,6 +54,8 @@ def a_kept_commit_is_paid_everywhere(bank):
     """Guarantee: After a case is closed, the payment's state, its follow-ups, the reports and the event feed follow its result."""
     xid = forced_payment(bank, "kept", "abort", "commit")
     matches("close that case first", bank.error("submit", "--type", "return", "--of", "kept"))
+    for command in ("payment", "show"), ("tx", "advise"), ("report", "payment"):
+        matches("close the case as unpaid to reverse it, or as paid to keep it", bank.ctl(*command, "kept"))
     preview = bank("tx", "close", "kept", "--as", "paid", "--dry-run")
     equal((preview["keeps_forced_outcome"], preview["resolved"]), (True, False))
     for _ in range(2):
@@ -64,6 +66,7 @@ def a_kept_commit_is_paid_everywhere(bank):
         equal((shown["state"], shown["customer"]), ("paid", "Your payment was successful."))
         equal([bank("tx", "show", xid)[name] for name in ("decision", "booked_result", "iso_status")], ["ABORT", "kept-commit", "ACSC"])
         equal([row["xid"] for row in bank("payment", "list", "--filter", "state:paid")["payments"]], [xid])
+        matches("State:? +closed as paid", bank.ctl("report", "payment", "kept"))
         matches(r"paid +1 +120.00 EUR", bank.ctl("report", "day"))
         equal(bank.pay("kept", 120)["xid"], xid)
         matches("different payment", bank.pay("kept", 121, codes=(2,))["error"]["message"])
@@ -118,7 +121,8 @@ def closing_needs_a_reason_and_one_approval(bank):
 
 
 def a_closing_takes_before_it_gives_and_resumes(bank):
-    """Guarantee: A closing that was acknowledged is completed after a crash, or as soon as its banks and their funds allow it."""
+    """Guarantee: A closing that was acknowledged is completed after a crash, or as soon as its banks and their funds allow it, unless the case is first
+    closed with the other result."""
     forced_payment(bank, "spent", "abort", "commit")
     bank.open("SHOP", "C", 0)
     bank.pay("shopping", 100, "--wait", "applied", payer="PAYEE", payee="SHOP")
@@ -152,7 +156,9 @@ def a_kept_outcome_survives_a_lost_log(bank):
         eventually(lambda: bank("tx", "forget", "undone", "--branch", node, "--reason", "the customer paid in cash"))
     forced_payment(bank, "reversed", "abort", "commit")
     close(bank, "reversed", "unpaid")
-    for node, copy in ("B", older / "B.db"), ("B", None), ("T", None):
+    forced_payment(bank, "dismissed", "commit", "rollback", "B")
+    eventually(lambda: bank("tx", "forget", "dismissed", "--branch", "B", "--reason", "the payee was paid in cash"))
+    for node, copy in ("B", older / "B.db"), ("B", None), ("A", None), ("T", None):
         bank.stop()
         for file in bank.data.glob(f"{node}.db*"):
             if not file.name.endswith("lock"):
@@ -160,16 +166,35 @@ def a_kept_outcome_survives_a_lost_log(bank):
         if copy:
             (bank.data / copy.name).write_bytes(copy.read_bytes())
         bank.start("--accept-loss", node, "--reason", "the disk has failed")
+        if node == "A":
+            eventually(lambda: bank.open("PAYER", "A", 10000))
         eventually(lambda: bank.pay(f"probe-{node}-{bool(copy)}", 1, "--wait", "applied", payer="PAYEE", payee="PAYER"))
         bank.pay(f"back-{node}-{bool(copy)}", 1, "--wait", "applied")
         if node == "B" and not copy:
             bank.open("PAYEE", "B", 0)
-        expect_paid(bank, 120)
-        eventually(lambda: equal([bank("payment", "show", key)["state"] for key in ("kept", "undone", "reversed")], ["paid", "failed", "failed"]))
+        bank.expect_balances({"PAYER": 976000, "PAYEE": 12000})
+        eventually(lambda: equal([bank("payment", "show", key)["state"] for key in ("kept", "undone", "reversed", "dismissed")],
+                                 ["paid", "failed", "failed", "dismissed"]))
         assert bank.pay("kept", 120)["duplicate"]
         equal(bank.pay("undone", 120, codes=(1,))["error"]["reason"], "KEY_SPENT")
     assert not bank.pay("reversed", 120, "--wait", "applied")["duplicate"]
-    expect_paid(bank, 240)
+    bank.expect_balances({"PAYER": 964000, "PAYEE": 24000})
+
+
+def a_case_is_closed_although_the_decision_is_lost(bank):
+    crash_coordinator(bank, "commit")
+    bank.pay("apart", 120, codes=(1,))
+    xid = force(bank, "apart", "commit", "A")
+    force(bank, "apart", "rollback", "B")
+    bank.stop()
+    for file in bank.data.glob("T.db*"):
+        if not file.name.endswith("lock"):
+            file.unlink()
+    bank.start("--accept-loss", "T", "--reason", "the disk has failed")
+    eventually(lambda: equal(bank.pay("apart", 120, codes=(1,))["error"]["reason"], "FORCED_OUTCOME_PENDING"))
+    eventually(lambda: close(bank, xid, "paid"))
+    assert bank.pay("apart", 120)["duplicate"]
+    expect_paid(bank, 120)
 
 
 def a_scheduled_payment_neither_repeats_nor_expires_while_it_is_forced(bank):
@@ -268,5 +293,6 @@ def a_flipped_bit_in_the_paid_keys_is_found_and_pays_nothing(bank):
 if __name__ == "__main__":
     run(__doc__, [a_kept_commit_is_paid_everywhere, a_kept_rollback_is_unpaid_everywhere, closing_needs_a_reason_and_one_approval,
                   a_closing_takes_before_it_gives_and_resumes, a_kept_outcome_survives_a_lost_log,
+                  a_case_is_closed_although_the_decision_is_lost,
                   a_scheduled_payment_neither_repeats_nor_expires_while_it_is_forced, a_queued_request_is_refused_only_if_nothing_stays_booked,
                   a_loan_follows_its_bookings, a_flipped_bit_in_the_paid_keys_is_found_and_pays_nothing], first_day=TODAY)

@@ -42,7 +42,8 @@ def one_number_at_two_banks_is_two_payments(bank):
 
 
 def a_request_that_contradicts_its_legs_is_refused(bank):
-    """Guarantee: A request is rejected if its legs do not debit its debtor, do not credit its creditor, or take more than its amount shows."""
+    """Guarantee: A request is rejected if its legs do not debit its debtor, do not credit its creditor, or take more of its currency than its
+    amount shows."""
     bank.open("BYSTANDER", "A", 0)
     matches("no leg debits the account of the debtor, BYSTANDER", submit(bank, "k1", *TRANSFER, debtor="BYSTANDER"))
     matches("no leg credits the account of the creditor, BYSTANDER", submit(bank, "k2", *TRANSFER, creditor="BYSTANDER"))
@@ -55,6 +56,14 @@ def a_request_that_contradicts_its_legs_is_refused(bank):
     bank("account", "set", "PAYER", "--alias", "mail:payer@example.org", "--reason", "test")
     equal([submit(bank, "k1", *TRANSFER, debtor="mail:payer@example.org"), submit(bank, "k2", *TRANSFER, debtor="", creditor="")], [None] * 2)
     bank.expect_balances({"PAYER": 980000})
+    bank("submit", "--type", "return", "--of", "k1", "--wait", "applied")
+    bank.expect_balances({"PAYER": 990000})
+
+    bank("account", "open", "1001", "--node", "A", "--bank", "AAAADEFF", "--balance", 100)
+    bank("account", "open", "1001", "--node", "C", "--bank", "BBBBDEFF", "--balance", 100)
+    legs = ("A", "DEBIT", "1001", 10000), TRANSFER[1]
+    matches("no leg debits", submit(bank, "k6", *legs, debtor="1001@BBBBDEFF"))
+    equal(submit(bank, "k6", *legs, debtor="1001@AAAADEFF"), None)
 
 
 def a_return_sends_everything_back_or_is_refused(bank):

@@ -5,6 +5,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <optional>
 #include <set>
@@ -12,6 +13,7 @@
 #include <vector>
 
 #include "base/reason_code.h"
+#include "events/compensation.h"
 #include "model/simulated/simulated_host.h"
 #include "service/actions/action_pipeline.h"
 #include "support/test_main.h"
@@ -47,7 +49,8 @@ struct Logged {
     std::optional<std::int64_t> intent_hlc;
     std::map<NodeId, std::vector<events::Event>> forced;
     std::map<NodeId, Outcome> outcome;  // the first one at each bank
-    std::size_t damaged = 0;
+    std::size_t damaged = 0, compensated = 0, forgotten = 0;
+    bool closing = false;
 };
 
 class IntentRun {
@@ -86,6 +89,19 @@ class IntentRun {
         m_cluster.plan_crash(0, {});
         return reply.ok();
     }
+    bool close(Outcome result, std::size_t crash_step, const Nodes& crashing) {
+        operators::ActionRequest request{result == Outcome::commit ? operators::Action::force_commit : operators::Action::force_rollback,
+                                         m_xid,
+                                         {"ana", "checked", {}, "key-3"}};
+        request.whole = operators::ActionRequest::Whole::may_force;
+        request.closes = true;
+        m_cluster.plan_crash(crash_step, crashing);
+        const bool acknowledged = m_pipeline->run(operators::Users::owner(), request).ok();
+        m_crashed = !m_cluster.crash_is_planned();
+        m_cluster.plan_crash(0, {});
+        return acknowledged;
+    }
+
     bool crashed() const { return m_crashed; }
 
     void start(const Nodes& down) {
@@ -115,6 +131,9 @@ class IntentRun {
                 if (record.order && record.order->facts.kind == kind) all.intent_hlc = event.hlc;
                 if (record.kind == RecordKind::heuristic) all.forced[node].push_back(event);
                 if (record.kind == RecordKind::damage) ++all.damaged;
+                if (record.kind == RecordKind::forget) ++all.forgotten;
+                if (events::compensates(record)) ++all.compensated;
+                if (record.order && record.order->facts.request.closes) all.closing = true;
                 const bool ends = record.kind == RecordKind::heuristic || record.kind == RecordKind::decision;
                 if (ends && !record.coordinator) all.outcome.try_emplace(node, record.outcome);
             }
@@ -210,7 +229,36 @@ class EveryStepTest : public QObject {
         QVERIFY(seen.partly_done > 0 && (seen.without_intent > 0 || !incident.forces));
     }
 
+    // Every bank was forced to commit against ABORT.
+    static void crash_at_every_step_of_closing(Outcome result) {
+        int resumed = 0;
+        for (const std::string names : {"TABC", "B"})
+            for (std::size_t step = 0;; ++step) {
+                IntentRun run({"crash before force COMMIT at T", true, true, Outcome::commit, Outcome::abort});
+                QVERIFY(run.act(std::numeric_limits<std::size_t>::max(), nodes_of("A")));
+                run.restart(NodeId::of("T"));
+                run.resume();
+                const bool acknowledged = run.close(result, step, nodes_of(names));
+                const Logged before = run.logged();
+                QVERIFY(before.closing || !acknowledged);
+                if (run.crashed() && names.size() > 1) run.start({});
+                if (run.crashed() && names.size() == 1) run.restart(NodeId::of(names));
+                run.resume();
+
+                const Logged after = run.logged();
+                const bool paid = result == Outcome::commit;
+                QCOMPARE(after.compensated, before.closing && !paid ? 3U : 0U);
+                QCOMPARE(after.forgotten, before.closing && paid ? 3U : 0U);
+                if (before.closing && before.compensated + before.forgotten < 3) ++resumed;
+                if (!run.crashed()) break;
+            }
+        QVERIFY(resumed > 0);
+    }
+
   private slots:
+    void a_kept_commit_is_closed_at_all_banks_or_none() { crash_at_every_step_of_closing(Outcome::commit); }
+    void a_reversal_is_booked_at_all_banks_or_none() { crash_at_every_step_of_closing(Outcome::abort); }
+
     void a_forced_rollback_is_completed_or_never_begun() {
         crash_at_every_step({"crash before force COMMIT at T", true, true, Outcome::abort, Outcome::abort}, {"TABC", "A", "C"});
     }

@@ -204,17 +204,32 @@ class Reader {
         return of_payer.empty() ? all : of_payer;
     }
 
+    // The outcome that every updating branch was forced to and has forgotten by now; none otherwise.
+    Outcome kept_by_all() const {
+        std::set<Outcome> kept;
+        for (const events::Enrolled& branch : m_story->enrolled) {
+            if (!branch.updater) continue;
+            const bool forgotten = std::ranges::any_of(m_story->events, [&](checks::Index i) {
+                const Event& event = m_truth.trace[i];
+                return event.node == branch.node && event.kind == EventKind::forget && event.hlc <= m_hlc;
+            });
+            const Written* forced = m_story->heuristic_at(branch.node);
+            kept.insert(forced && forgotten ? forced->record->outcome : Outcome::none);
+        }
+        return kept.size() == 1 ? *kept.begin() : Outcome::none;
+    }
+
     // Customers act on this advice immediately: one who is told that they may pay again will do so.
     void customer_is_so(const view::View& view) {
         std::string words;
         for (const std::string& sentence : advice::customer_words(view, *m_tx)) words += (words.empty() ? "" : " ") + sentence;
         const auto says = [&](std::string_view part) { return words.find(part) != std::string::npos; };
-        const Outcome end = Truth::end_of(*m_story);
+        const Outcome kept = kept_by_all(), end = kept == Outcome::none ? Truth::end_of(*m_story) : kept;
         check(!words.empty(), "nothing to tell the customer", std::string(view::word(m_tx->state)));
         check(!says("ou may pay again") || end != Outcome::commit, "they may pay again, and this one commits", words);
         const bool moves = !payers_banks().empty();  // a payment that only checks accounts logs no COMMIT
-        check(!says("payment was successful") || !moves || m_truth.committed(*m_story, m_hlc), "it went through, and nobody has committed",
-              words);
+        check(!says("payment was successful") || !moves || kept == Outcome::commit || m_truth.committed(*m_story, m_hlc),
+              "it went through, and nobody has committed", words);
         if (moves && says("Another attempt, for")) {
             bool paid = false;
             for (const Story& other : m_truth.trace.stories()) {

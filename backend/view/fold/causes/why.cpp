@@ -118,6 +118,7 @@ Text why_aborted(const Transaction& tx) {
 Text why(const Transaction& tx, const Broken& broken) {
     const std::string coordinator = tx.xid.coordinator.name();
     if (compensated(tx)) return msg("a forced outcome contradicted the decision and was compensated");
+    if (const Outcome kept = kept_outcome(tx); kept != Outcome::none) return kept == Outcome::commit ? msg("closed as paid") : msg("closed as unpaid");
     if (tx.damage && ended_externally(tx)) return msg("a branch was ended outside Indoubt, against the decision");
     if (tx.damage) return msg("a forced outcome contradicts the decision");
     if (tx.contradictory()) {

@@ -310,6 +310,7 @@ class DeskManyTest : public QObject {
                 auto payment = tests::story_payment(std::string("INV-") + other + std::to_string(i), 100, 10);
                 std::erase_if(payment.legs, [&](const auto& leg) { return leg.node.name() != "A" && leg.node.name() != other; });
                 payment.legs.back().amount.minor = 100;
+                payment.creditor.account = payment.legs.back().account;
                 QVERIFY(client.submit(payment, std::nullopt, client::Wait::none).ok());
             }
         desk::DeskPlace place(fed.context());
@@ -380,6 +381,7 @@ class DeskManyTest : public QObject {
                 const bool shop = *to == 'B';
                 std::erase_if(payment.legs, [&](const auto& leg) { return leg.node.name() == (shop ? "C" : "B"); });
                 payment.legs.back().amount.minor = 100;
+                payment.creditor.account = payment.legs.back().account;
                 QVERIFY(client.submit(payment, std::nullopt, client::Wait::decided).ok());
             }
         };

@@ -299,6 +299,8 @@ class DeskOrdersTest : public QObject {
                 if (button->text().contains(QStringLiteral("Compensate at ") + at)) return button;
             return nullptr;
         };
+        QVERIFY(!compensate(QStringLiteral("A")));
+        around->findChild<QPushButton*>(QStringLiteral("act.%1").arg(int(desk::Act::ShowBanks)))->click();
         QVERIFY(compensate(QStringLiteral("A")) && compensate(QStringLiteral("B")));
         const QRect before = compensate(QStringLiteral("B"))->geometry();
         around->setAttribute(Qt::WA_UnderMouse);

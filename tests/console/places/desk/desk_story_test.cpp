@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "client/api/payment_calls.h"
 #include "client/api/risk_calls.h"
 #include "console/support/story_support.h"
 #include "places/desk/queue_model.h"
@@ -188,7 +189,37 @@ class DeskStoryTest : public QObject {
             return std::ranges::count(one.branches, view::BranchPhase::committed, &view::Branch::phase) == 3;
         }));
     }
+
+    void a_wrong_forced_commit_is_closed_in_one_dialog_data() {
+        QTest::addColumn<bool>("paid");
+        QTest::newRow("kept") << true;
+        QTest::newRow("reversed") << false;
+    }
+    void a_wrong_forced_commit_is_closed_in_one_dialog() {
+        using console::desk::Act;
+        QFETCH(bool, paid);
+        const base::Xid xid = stuck("crash before force COMMIT at T");
+        QVERIFY(client::resolve_whole(m_console->client(), {xid, true, false, true, "ana", "the customer waits", {}, "whole"}).ok());
+        QVERIFY(m_console->client().node(base::NodeId::of("T"), view::NodeAction::restart, "test").ok());
+        QVERIFY(m_console->until(
+            xid, [](const view::Transaction& one) { return std::ranges::count(one.branches, true, &view::Branch::damage) == 3; }));
+
+        QVERIFY(m_console->press(QString("act.%1").arg(static_cast<int>(paid ? Act::ClosePaid : Act::CloseUnpaid))));
+        QTRY_COMPARE(m_console->rows("wholeBanks").filter("no change").size(), paid ? 3 : 0);
+        QTRY_COMPARE(m_console->rows("wholeBanks").filter("Mara Lindholm: +120.00 EUR").size(), paid ? 0 : 1);
+        QTRY_VERIFY(m_console->find<QLineEdit>("wholeReason")->isEnabled());
+        QVERIFY(m_console->type("wholeReason", "agreed with the customer"));
+        QVERIFY(m_console->press("wholeConfirm"));
+        QTRY_COMPARE(m_console->text("wholeRemark"), QString("Done. The case is closed."));
+        m_console->find<QDialog>("wholeDialog")->reject();
+
+        QTRY_COMPARE(m_console->text("adviceTitle"), QString(paid ? "Closed as paid" : "Damage compensated"));
+        QTRY_VERIFY2(customer().contains(paid ? "was successful" : "not carried out"), qPrintable(customer()));
+        const auto accounts = m_console->client().accounts("Lindholm", 10).value().accounts;
+        QCOMPARE(accounts.at(0).posted_minor, paid ? 236'000 : 248'000);
+    }
 };
 
 INDOUBT_TEST(DeskStoryTest);
 #include "desk_story_test.moc"
+#include "places/desk/advice_words.h"
