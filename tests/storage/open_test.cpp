@@ -66,11 +66,11 @@ class OpenTest : public QObject {
 
     void a_newer_schema_is_refused_with_both_versions_and_left_alone() {
         const QString path = written(43);
-        sql(path, "PRAGMA user_version=9");
+        sql(path, "PRAGMA user_version=99");
         const QByteArray before = bytes(path);
         const base::Error error = refusal(path);
         QCOMPARE(error.code, base::ErrorCode::failed_precondition);
-        QVERIFY2(text(error).contains("schema version 9") && text(error).contains(QString("versions up to %1").arg(storage::schema_version)) && text(error).contains("newer version"), qPrintable(text(error)));
+        QVERIFY2(text(error).contains("schema version 99") && text(error).contains(QString("versions up to %1").arg(storage::schema_version)) && text(error).contains("newer version"), qPrintable(text(error)));
         QCOMPARE(bytes(path), before);
     }
 

@@ -146,7 +146,7 @@ class PaidTest : public QObject {
         QCOMPARE(books.like(again), QString("OLD"));
     }
 
-    void forced_outcomes_count_until_the_decision_says_otherwise() {
+    void a_forced_commit_counts_against_the_decision_too() {
         Books books(path("forced.db"));
         const auto forced = [&](const char* id, Outcome outcome) {
             base::Xid xid = books.prepare(invoice(id));
@@ -157,9 +157,9 @@ class PaidTest : public QObject {
         QCOMPARE(books.like(invoice("ROW")), QString("(KEPT) PAID"));
         books.write(paid, RecordKind::damage, Outcome::abort);
         books.write(kept, RecordKind::damage, Outcome::commit);
-        QCOMPARE(books.like(invoice("ROW")), QString("KEPT"));
+        QCOMPARE(books.like(invoice("ROW")), QString("KEPT PAID"));
         books.write(forced("GIVEN-UP", Outcome::abort), RecordKind::forget, Outcome::none);
-        QCOMPARE(books.like(invoice("ROW")), QString("KEPT"));
+        QCOMPARE(books.like(invoice("ROW")), QString("KEPT PAID"));
     }
 
     void an_undecided_payment_stays_undecided_after_a_restart() {

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "base/account_number.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "engine/ledger/ledger.h"
@@ -34,6 +35,14 @@ std::optional<Progress> withdrawn_before(Host& host, const events::Payment& paym
     return aborted_with(
         events::Refusal::suspected_duplicate,
         msg("%1; this submission was not accepted. To pay anyway, submit it with another key", withdrawn_words(*row->over)));
+}
+
+// `named` has the ledger's names for the accounts, but its parties have lost the banks that the client wrote after their numbers.
+Text contradiction_in(Host& host, const events::Payment& written, const events::Payment& named) {
+    return types::contradiction_in(named, [&](const events::Party& party, const events::Leg& leg) {
+        const events::Party& original = &party == &named.debtor ? written.debtor : written.creditor;
+        return is_account_of(host, base::parts_of(original.account).bank.empty() ? party : original, leg);
+    });
 }
 
 // The checks of the accounts that a preview reports.
@@ -225,8 +234,7 @@ Result<> PaymentAdmission::admit(events::PaymentPtr payment, std::optional<event
     const bool would_overtake = waited != Waited::for_banks && m_resolving != 0 && events::comes_from_file(*payment);
     if (!named->unowned.empty() || would_overtake)
         return admit_on_worker(std::move(payment), std::move(named->unowned), std::move(protocol), std::move(progress), by);
-    Text contradiction =
-        by == LegsBy::client ? types::contradiction_in(*named->payment, std::bind_front(is_account_of, std::ref(m_host))) : Text();
+    Text contradiction = by == LegsBy::client ? contradiction_in(m_host, *payment, *named->payment) : Text();
     payment = m_cleared.with_positions(std::move(named->payment));
     if (auto fits = check_leg_count(*payment); !fits) return fits;
     return m_keys.submit(std::move(payment), std::move(protocol), std::move(progress), std::move(contradiction));

@@ -120,8 +120,8 @@ def check(programs, fixture):
             if not file.name.endswith("lock"):
                 file.unlink()
         bank.start("--accept-loss", "A", "--reason", "the disk has failed")
-        for account in ("PAYER", "A", 10000), ("BYSTANDER", "A", 0):
-            eventually(lambda: bank.open(*account))
+        eventually(lambda: balances(bank).get("PAYER") == before["PAYER"] - 1000000)  # The opening balance is lost.
+        bank.open("PAYER", "A", 10000)
         bank.expect_balances({account: before[account] for account in ("PAYER", "PAYEE")})
 
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Closes forced payments on a real daemon, and follows them into schedules, loans, refunds, reports and repairs. Balances are the oracle."""
 import json
+import shutil
 import sqlite3
 import sys
 from contextlib import closing
@@ -158,17 +159,22 @@ def a_kept_outcome_survives_a_lost_log(bank):
     close(bank, "reversed", "unpaid")
     forced_payment(bank, "dismissed", "commit", "rollback", "B")
     eventually(lambda: bank("tx", "forget", "dismissed", "--branch", "B", "--reason", "the payee was paid in cash"))
+    bank.stop()
+    whole = shutil.copytree(bank.data, bank.directory / "whole")
+    bank.start()
     for node, copy in ("B", older / "B.db"), ("B", None), ("A", None), ("T", None):
         bank.stop()
+        shutil.rmtree(bank.data)
+        shutil.copytree(whole, bank.data)
         for file in bank.data.glob(f"{node}.db*"):
             if not file.name.endswith("lock"):
                 file.unlink()
         if copy:
             (bank.data / copy.name).write_bytes(copy.read_bytes())
         bank.start("--accept-loss", node, "--reason", "the disk has failed")
-        if node == "A":
-            eventually(lambda: bank.open("PAYER", "A", 10000))
         eventually(lambda: bank.pay(f"probe-{node}-{bool(copy)}", 1, "--wait", "applied", payer="PAYEE", payee="PAYER"))
+        if node == "A":
+            bank.open("PAYER", "A", 10000)
         bank.pay(f"back-{node}-{bool(copy)}", 1, "--wait", "applied")
         if node == "B" and not copy:
             bank.open("PAYEE", "B", 0)
@@ -177,8 +183,8 @@ def a_kept_outcome_survives_a_lost_log(bank):
                                  ["paid", "failed", "failed", "dismissed"]))
         assert bank.pay("kept", 120)["duplicate"]
         equal(bank.pay("undone", 120, codes=(1,))["error"]["reason"], "KEY_SPENT")
-    assert not bank.pay("reversed", 120, "--wait", "applied")["duplicate"]
-    bank.expect_balances({"PAYER": 964000, "PAYEE": 24000})
+        assert not bank.pay("reversed", 120, "--wait", "applied")["duplicate"]
+        bank.expect_balances({"PAYER": 964000, "PAYEE": 24000})
 
 
 def a_case_is_closed_although_the_decision_is_lost(bank):

@@ -64,7 +64,8 @@ void order_given(Transaction& tx, std::shared_ptr<const events::OperatorNote> or
 }
 
 void take_order(PaymentTable& payments, Slot slot, const std::shared_ptr<const events::OperatorNote>& written, std::int64_t hlc) {
-    if (events::is_refused(*written)) return;  // it had no effect
+    if (events::is_refused(*written)) return;                                                      // it had no effect
+    if (written->facts.kind == events::NoteKind::remark && written->facts.request.closes) return;  // It is meant for the repair of a log.
     FoldedTransaction& tx = payments.edit(slot);
     std::vector<Said> said = tx.said ? *tx.said : std::vector<Said>();
     const auto place = std::upper_bound(said.begin(), said.end(), hlc, [](std::int64_t when, const Said& one) { return when < one.hlc; });

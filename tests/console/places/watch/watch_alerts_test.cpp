@@ -100,7 +100,8 @@ class WatchAlertsTest : public QObject {
         Surroundings all;
         show(all, made);
         Open watch(all);
-        QTRY_VERIFY2(watch.alert->isCalm() && watch.alert->text().contains(QStringLiteral("only need to be closed")), qPrintable(watch.alert->text()));
+        QTRY_VERIFY2(watch.alert->isCalm() && watch.alert->text().contains(QStringLiteral("only need to be closed")),
+                     qPrintable(watch.alert->text()));
         QVERIFY2(!watch.alert->text().contains(QStringLiteral("stuck")), qPrintable(watch.alert->text()));  // the cause has ended
         made.fault("T", "drop COMMIT from T to B times 30");
         made.pay("INV-2032");
