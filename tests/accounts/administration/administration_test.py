@@ -420,7 +420,7 @@ def damage_is_compensated_or_corrected(site):
     damage(site, "missing", "after", "--rollback")
     site.has(alice=-900)
     restore = site.c.dump()
-    site.do("tx", "compensate", "missing", *REASON)
+    site.do("tx", "close", "missing", "--as", "paid", *REASON)
     site.has(alice=-900, bob=900)
     site.rejects("tx", "compensate", "missing", *REASON)
 
@@ -442,7 +442,7 @@ def damage_is_compensated_or_corrected(site):
 
     site.pay("recovered", 1, "shop", "bert")
     damage(site, "corrected", "after", "--rollback")
-    matches("compensate it first", site.rejects("submit", "--type", "return", "--of", "corrected"))
+    matches("close that case first", site.rejects("submit", "--type", "return", "--of", "corrected"))
     site.c.adjust("bob", 900)
     site.do("tx", "forget", "corrected", "--branch", "C", *REASON)
     site.do("submit", "--type", "return", "--of", "corrected", "--wait", "applied")

@@ -76,7 +76,7 @@ class Queued(Typed):
     is_stored = acknowledges_all = True  # A queue gets its answers from the feed.
 
     def start(self):
-        equal(self.send(), "stored")
+        assert self.send() in ("stored", "unknown")  # The coordinator may crash in the attempt before it has answered.
 
     def send(self):
         payment = {"idempotencyKey": self.key, "refs": {"reference": self.key}, "debtor": {"account": self.payer},
