@@ -11,6 +11,7 @@
 #include "base/prng.h"
 #include "storage/log_support.h"
 #include "storage/tables/key_filter.h"
+#include "storage/tables/log_reader.h"
 #include "support/test_main.h"
 
 namespace indoubt {
@@ -245,4 +246,3 @@ INDOUBT_TEST(PaidIndexTest);
 }  // namespace indoubt
 
 #include "paid_index_test.moc"
-#include "storage/tables/log_reader.h"

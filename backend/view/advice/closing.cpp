@@ -173,8 +173,8 @@ Text case_text(const view::View& view, const view::Transaction& payment) {
     if (result == view::BookedResult::as_decided) return msg("the forced outcome agrees with the decision; close the case");
 
     const bool commits = payment.decision == events::Outcome::commit;
-    const Text as_decided = commits ? msg("the forced rollback contradicts the decision; close the case as paid to book what is missing")
-                                    : msg("the forced commit contradicts the decision; close the case as unpaid to reverse it");
+    Text as_decided = commits ? msg("the forced rollback contradicts the decision; close the case as paid to book what is missing")
+                              : msg("the forced commit contradicts the decision; close the case as unpaid to reverse it");
     if (!plan_closing(view, payment, commits ? events::Outcome::abort : events::Outcome::commit).report.refusal.empty()) return as_decided;
     return commits ? msg("%1, or as unpaid to keep it", as_decided) : msg("%1, or as paid to keep it", as_decided);
 }

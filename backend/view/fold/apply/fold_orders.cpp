@@ -55,17 +55,19 @@ bool follow(Transaction& tx, const std::vector<Said>& all) {
     return handed_over;
 }
 
+// Such a note serves only the repair of a lost log (service/history/forgotten_branches.h).
+bool is_witness(const events::OperatorNote& note) { return note.facts.kind == events::NoteKind::remark && note.facts.request.closes; }
+
 }  // namespace
 
 void order_given(Transaction& tx, std::shared_ptr<const events::OperatorNote> order, std::int64_t hlc) {
-    if (tx.order && hlc < tx.order_hlc) return;
+    if ((tx.order && hlc < tx.order_hlc) || is_witness(*order)) return;
     tx.order = std::move(order);
     tx.order_hlc = hlc;
 }
 
 void take_order(PaymentTable& payments, Slot slot, const std::shared_ptr<const events::OperatorNote>& written, std::int64_t hlc) {
-    if (events::is_refused(*written)) return;                                                      // it had no effect
-    if (written->facts.kind == events::NoteKind::remark && written->facts.request.closes) return;  // It is meant for the repair of a log.
+    if (events::is_refused(*written) || is_witness(*written)) return;  // it had no effect
     FoldedTransaction& tx = payments.edit(slot);
     std::vector<Said> said = tx.said ? *tx.said : std::vector<Said>();
     const auto place = std::upper_bound(said.begin(), said.end(), hlc, [](std::int64_t when, const Said& one) { return when < one.hlc; });

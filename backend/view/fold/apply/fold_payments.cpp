@@ -227,7 +227,7 @@ void TraceFold::fold_note(const Event& event, Transaction& tx, Slot slot) {
         case EventKind::approval:
             if (!note || !note->order || events::is_refused(*note->order) || note->order->facts.kind == events::NoteKind::expiry) return;
             order_given(tx, events::as_given(note->order), event.hlc);
-            tx.last_event = msg("%1: %2", tx.order->actor, tx.order->action);
+            if (tx.order) tx.last_event = msg("%1: %2", tx.order->actor, tx.order->action);
             return;
         case EventKind::fault_on: tx.faulted = true; return;
         case EventKind::gap: count_tries(event, tx); return;

@@ -11,6 +11,7 @@
 #include "client/api/payment_calls.h"
 #include "client/api/risk_calls.h"
 #include "console/support/story_support.h"
+#include "places/desk/advice_words.h"
 #include "places/desk/queue_model.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -222,4 +223,3 @@ class DeskStoryTest : public QObject {
 
 INDOUBT_TEST(DeskStoryTest);
 #include "desk_story_test.moc"
-#include "places/desk/advice_words.h"
