@@ -59,11 +59,9 @@ class RepeatedOrdersTest : public QObject {
         const auto orders_in_logs = [&] {
             qsizetype count = 0;
             for (const char* node : {"T", "A", "B", "C"})
-                count += m_daemon->json({"events", "--from", "1", "--node", node, "--filter", "record:order"})
-                             .json()
-                             .value("events")
-                             .toArray()
-                             .size();
+                for (const auto& event :
+                     m_daemon->json({"events", "--from", "1", "--node", node, "--filter", "record:order"}).json().value("events").toArray())
+                    count += event.toObject().value("xid").toString().isEmpty() ? 0 : 1;  // An alert may resolve at any time.
             return count;
         };
         kill_and_start();
