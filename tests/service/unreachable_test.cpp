@@ -24,6 +24,7 @@ class GatewayHost : public tests::OnFakeClock<> {
   public:
     tests::Script script;
     std::vector<events::OperatorNote> ordered;
+    std::atomic<bool> new_keys = false;
 
     void publish() {
         pass(std::max<std::int64_t>(script.now + 1 - now_ns(), 0));
@@ -51,6 +52,7 @@ class GatewayHost : public tests::OnFakeClock<> {
         return operators::ActionPipeline(*this, users).run(operators::Users::owner(), {action, script.xid(1), {"ana", "urgent", "", ""}});
     }
 
+    std::vector<bool> keys_are_unused(const std::vector<std::string>& keys) override { return std::vector<bool>(keys.size(), new_keys); }
     std::vector<view::HostFacts> hosts() const override { return {{.name = "h1"}, {.name = "h2"}}; }
     base::Result<> order(NodeId node, runtime::OperatorOrder step, operators::AnswerCallback answer) override {
         ordered.push_back(*step.note);
@@ -72,6 +74,50 @@ Text submitted(GatewayHost& host, const events::Payment& payment) {
     admission.stop();
     return error;
 }
+
+// One primary gateway that has seen a transfer from A to B commit.
+class Returns {
+  public:
+    GatewayHost host;
+
+    Returns() {
+        host.new_keys = true;
+        host.publish();
+        m_admission.emplace(host);
+        auto& s = host.script;
+        s.now = host.now_ns();
+        const auto original = tests::transfer("original", "A", "DE24900000010000990001", "B", "LU479990000000990002", 100);
+        const base::Xid xid = s.xid(1);
+        s.begin(xid, original);
+        s.prepare_all(xid, original);
+        for (const NodeId bank : {s.A, s.B}) s.vote_yes(xid, original, bank);
+        s.decide_commit(xid);
+        for (const NodeId bank : {s.A, s.B}) s.take_commit(xid, original, bank, s.send_decision(xid, bank, events::MessageKind::commit));
+        host.publish();
+    }
+    ~Returns() { m_admission->stop(); }
+
+    static operators::Progress accepted() { return {.xid = {}, .text = base::verbatim("accepted")}; }
+
+    // Submits a return with a new key, to which the cluster gives `answer`. Returns what the client is told.
+    QString submit(const operators::Progress& answer) {
+        events::Payment payment;
+        payment.type = "return";
+        payment.amount = {10, base::Currency::of("EUR")};
+        payment.follows = "original";
+        payment.idempotency_key = "return-" + std::to_string(++m_submitted);
+        host.on_payment = [answer](const operators::ProgressCallback& progress) { progress(operators::Progress(answer)); };
+        const auto told = std::make_shared<std::promise<Text>>();
+        auto future = told->get_future();
+        operators::PaymentAdmission::Session session(*m_admission);
+        const auto taken = session.submit({payment}, [told](const operators::Progress& step) { told->set_value(step.text); });
+        return QString::fromStdString((taken ? future.get() : taken.error().message).english());
+    }
+
+  private:
+    std::optional<operators::PaymentAdmission> m_admission;
+    int m_submitted = 0;
+};
 
 }  // namespace unreachable_test
 
@@ -229,6 +275,31 @@ class UnreachableTest : public QObject {
         QVERIFY(!mentions(error_of(refund.follows + "/after/1"), "unreachable"));
         host.set_reachable(s.A, false);
         QVERIFY(mentions(error_of(refund.follows + "/after/1"), "depends on its latest records"));
+    }
+
+    void a_follow_up_that_reached_no_coordinator_blocks_no_other() {
+        using namespace unreachable_test;
+        Returns returns;
+        QCOMPARE(returns.submit(operators::rejected_with(base::unavailable(base::verbatim("rejected")))), "rejected");
+        returns.host.set_reachable(returns.host.script.T, false);
+        QCOMPARE(returns.submit(Returns::accepted()), "accepted");
+    }
+
+    void an_interrupted_follow_up_blocks_others_only_if_the_coordinator_may_have_it() {
+        using namespace unreachable_test;
+        Returns returns;
+        const NodeId coordinator = returns.host.script.T;
+        returns.host.set_reachable(coordinator, false);
+        const auto interrupted = operators::failed_with(base::unavailable(base::verbatim("interrupted")));
+        QCOMPARE(returns.submit(interrupted), "interrupted");
+        QCOMPARE(returns.submit(interrupted), "interrupted");  // The outage began before the first was sent.
+        returns.host.set_reachable(coordinator, true);
+        returns.host.set_reachable(coordinator, false);
+        QVERIFY(returns.submit(Returns::accepted()).contains("may be running another follow-up"));
+        returns.host.set_reachable(coordinator, true);
+        QCOMPARE(returns.submit(interrupted), "interrupted");
+        returns.host.set_reachable(coordinator, false);
+        QVERIFY(returns.submit(Returns::accepted()).contains("may be running another follow-up"));
     }
 };
 

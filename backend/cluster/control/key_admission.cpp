@@ -216,6 +216,7 @@ void KeyAdmission::check_queued() {
             const auto end = m_queue.begin() + static_cast<std::ptrdiff_t>(std::min(m_queue.size(), keys_asked_at_once));
             requests.assign(std::make_move_iterator(m_queue.begin()), std::make_move_iterator(end));
             m_queue.erase(m_queue.begin(), end);
+            for (Request& request : requests) request.coordinated = m_coordinated.may_hold(request.key);
             plan_loading();
         }
         const std::vector<Answers> answers = ask(requests);
@@ -235,19 +236,25 @@ void KeyAdmission::check_queued() {
                 if (bypasses_group(request.submission.protocol) && std::ranges::any_of(answers[i], is_stored))
                     request.submission.protocol.reset();
                 begun = pass_on(request);
+            } else if (paid.error().code == base::ErrorCode::unavailable && requeue_if_outdated(request)) {
+                continue;
             } else {
                 begun = paid.error();
                 const std::lock_guard lock(m_mutex);
                 release(request.key);
             }
-            if (begun) continue;
-            operators::Progress failed;
-            failed.stage = operators::Progress::Stage::failed;
-            failed.code = begun.error().code;
-            failed.text = begun.error().message;
-            request.submission.progress(failed);
+            if (!begun) request.submission.progress(operators::rejected_with(begun.error()));
         }
     }
+}
+
+// A concurrent submission may commit after the nodes have answered. The filter then holds a key that none of them has reported as paid,
+// as if only a silent node knew it, so they are asked again. That happens at most once, because keys never leave the filter.
+bool KeyAdmission::requeue_if_outdated(Request& request) {
+    const std::lock_guard lock(m_mutex);
+    if (m_stopping || request.coordinated || !m_coordinated.may_hold(request.key)) return false;
+    m_queue.push_back(std::move(request));
+    return true;
 }
 
 std::vector<KeyAdmission::Answers> KeyAdmission::ask(const std::vector<Request>& requests) const {

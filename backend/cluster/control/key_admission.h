@@ -70,6 +70,7 @@ class KeyAdmission {
         base::Digest128 key;
         bool scheduled = false;         // it is a queued request, or its execution date is in the future
         std::size_t interruptions = 0;  // of its claim when it arrived
+        bool coordinated = false;       // m_coordinated held its key before the nodes were asked
     };
     // The submissions of one key that have no outcome yet.
     struct Claim {
@@ -86,6 +87,7 @@ class KeyAdmission {
     void record_outcome(const base::Digest128& key, const events::Payment& payment, const operators::Progress& progress);
 
     void check_queued();
+    bool requeue_if_outdated(Request& request);
     std::vector<Answers> ask(const std::vector<Request>& requests) const;
     // Returns what was paid under the key, if anything, or why the submission must not reach a coordinator.
     base::Result<std::optional<ports::Paid>> judge(const Request& request, const Answers& answers) const;

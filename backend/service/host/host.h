@@ -52,10 +52,16 @@ struct Progress {
     Text suspicion = {};            // of a suspected duplicate: why it is suspected
     bool held = false;              // with parked_until: it begins only if a reviewer releases it
     events::RiskForecast risk = {};  // of a previewed row
+    bool unsent = false;             // failed: this submission has certainly not reached a coordinator
     base::Error error() const { return {code, text, reason}; }
 };
 using ProgressCallback = std::function<void(const Progress&)>;
 using AnswerCallback = std::function<void(const runtime::OutAnswer&)>;
+
+// The final answer for a submission that was queued, and then rejected before it reached a coordinator.
+inline Progress rejected_with(const base::Error& error) {
+    return {.stage = Progress::Stage::failed, .xid = {}, .code = error.code, .text = error.message, .reason = error.reason, .unsent = true};
+}
 
 // What to say of an XID that another cluster has issued; `here`: this one.
 base::Error of_another_cluster(const Xid& xid, const events::ClusterShape& here);

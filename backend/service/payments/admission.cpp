@@ -259,7 +259,7 @@ Result<> PaymentAdmission::admit_slowly(events::PaymentPtr payment, std::optiona
             while (m_overloaded() && m_host.clock().now() < latest) m_host.clock().sleep_for(recheck_after);
             const Result<> done = admit(payment, protocol, progress, by, Waited::for_history);
             --m_slowed;
-            if (!done) progress(failed_with(done.error()));
+            if (!done) progress(rejected_with(done.error()));
         });
     return queued ? Result<>(base::Ok{}) : cluster_stopping();
 }
@@ -274,7 +274,7 @@ Result<> PaymentAdmission::admit_on_worker(events::PaymentPtr payment, decltype(
             if (done) done = settle_bank(m_host, account, bank);
         if (done) done = admit(payment, protocol, progress, by, Waited::for_banks);
         --m_resolving;
-        if (!done) progress(failed_with(done.error()));
+        if (!done) progress(rejected_with(done.error()));
     });
     return queued ? Result<>(base::Ok{}) : cluster_stopping();
 }

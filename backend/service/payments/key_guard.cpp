@@ -49,8 +49,11 @@ Result<> KeyGuard::submit(events::PaymentPtr payment, std::optional<events::Prot
         return m_next(payment, std::move(protocol), reviewing(payment, std::move(progress)));
     const bool queued = m_worker.run([this, payment = std::move(payment), protocol = std::move(protocol), progress = std::move(progress),
                                       contradiction = std::move(contradiction)] {
-        if (const auto answer = early_answer(*payment, contradiction)) return progress(*answer);
-        if (const auto sent = m_next(payment, protocol, reviewing(payment, progress)); !sent) progress(failed_with(sent.error()));
+        if (auto answer = early_answer(*payment, contradiction)) {
+            answer->unsent = answer->stage == Progress::Stage::failed;
+            return progress(*answer);
+        }
+        if (const auto sent = m_next(payment, protocol, reviewing(payment, progress)); !sent) progress(rejected_with(sent.error()));
     });
     return queued ? Result<>(base::Ok{}) : cluster_stopping();
 }

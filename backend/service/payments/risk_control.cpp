@@ -86,7 +86,7 @@ Result<> RiskControl::submit(events::PaymentPtr payment, std::optional<events::P
         return assess_and_submit(std::move(payment), std::move(protocol), std::move(progress));
     ++m_queued;
     const bool queued = m_queue.run([this, payment = std::move(payment), protocol = std::move(protocol), progress = std::move(progress)] {
-        if (const auto sent = assess_and_submit(payment, protocol, progress); !sent) progress(failed_with(sent.error()));
+        if (const auto sent = assess_and_submit(payment, protocol, progress); !sent) progress(rejected_with(sent.error()));
         --m_queued;
     });
     return queued ? Result<>(base::Ok{}) : cluster_stopping();

@@ -327,12 +327,17 @@ Result<> TypeRegistry::start_follow_up(const std::string& follows, Number number
     using State = Unanswered::State;
     const auto state = std::make_shared<std::atomic<State>>(State::running);
     auto [answered, notify] = first_progress([state, progress](const Progress& step) {
-        const bool unknown = step.code == base::ErrorCode::unavailable && step.refusal != events::Refusal::not_leader;
+        const bool unknown = step.code == base::ErrorCode::unavailable && step.refusal != events::Refusal::not_leader && !step.unsent;
         if (step.stage != Progress::Stage::accepted && *state == State::running) *state = unknown ? State::interrupted : State::decided;
         progress(step);
     });
+    std::set<Outage> outages;
+    m_host.hub().with_view([&](const view::View& view) {
+        for (const view::NodeRow& row : view.nodes())
+            if (row.state == view::NodeState::unreachable) outages.emplace(row.node, row.reachable_hlc);
+    });
     if (auto sent = start(notify); !sent) return sent;
-    if (!m_host.hosts().empty()) m_unanswered.emplace(follows, Unanswered{number, state});
+    if (!m_host.hosts().empty()) m_unanswered.emplace(follows, Unanswered{number, state, std::move(outages)});
     if (answered.wait_for(taken_most) != std::future_status::ready) m_unaccepted[follows] = std::move(answered);
     return base::Ok{};
 }
@@ -346,10 +351,14 @@ Result<> TypeRegistry::require_follow_ups_known(const view::Transaction& origina
     const bool interrupted = std::ranges::any_of(m_unanswered, [](const auto& one) { return *one.second.state == State::interrupted; });
     if (interrupted && require_reachable(m_host, &view::NodeRow::coordinator)) m_unanswered.clear();  // The view has them all now.
     std::erase_if(m_unanswered, [](const auto& one) { return *one.second.state == State::decided; });
-    const auto [first, last] = m_unanswered.equal_range(original.payment->idempotency_key);
-    const bool unanswered = std::any_of(first, last, [&](const auto& one) { return !number || one.second.number != number; });
+    const auto earlier = m_unanswered.equal_range(original.payment->idempotency_key);
+    const auto may_have_received_one = [&](const view::NodeRow& coordinator) {
+        return std::any_of(earlier.first, earlier.second, [&](const auto& one) {
+            return (!number || one.second.number != number) && !one.second.outages.contains({coordinator.node, coordinator.reachable_hlc});
+        });
+    };
     const auto may_run_one = [&](const view::NodeRow& coordinator) {
-        if (unanswered) return true;
+        if (may_have_received_one(coordinator)) return true;
         if (original.begun_hlc >= m_started_ns || coordinator.since_hlc >= m_started_ns) return false;
         // An earlier primary may have sent it one. That is rejected if it begins late, and aborts at the prepare timeout unless its banks
         // have voted. A numbered one usually has the same key as this one, which the banks refuse, so it waits less.
@@ -360,7 +369,7 @@ Result<> TypeRegistry::require_follow_ups_known(const view::Transaction& origina
     return m_host.hub().with_view([&](const view::View& view) -> Result<> {
         for (const view::NodeRow& row : view.nodes()) {
             if (!row.coordinator || row.state != view::NodeState::unreachable || !may_run_one(row)) continue;
-            const Text remedy = unanswered ? msg("try again when it is reachable") : msg("try again in a few seconds");
+            const Text remedy = may_have_received_one(row) ? msg("try again when it is reachable") : msg("try again in a few seconds");
             return base::unavailable(
                 msg("%1, and may be running another follow-up of this payment; %2", view::unreachable_text(row), remedy));
         }

@@ -7,7 +7,9 @@
 #include <future>
 #include <map>
 #include <mutex>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "payments/types/file.h"
@@ -36,6 +38,8 @@ class TypeRegistry {
 
   private:
     using Number = std::optional<std::uint32_t>;  // in the key of a follow-up; empty if the client has chosen its own key
+    // An unreachable node, and the end of its previous outage, which identifies the current one.
+    using Outage = std::pair<NodeId, std::int64_t>;
 
     struct Waiting {
         events::Payment payment;
@@ -72,6 +76,7 @@ class TypeRegistry {
         Number number;
         enum class State : std::uint8_t { running, interrupted, decided };
         std::shared_ptr<std::atomic<State>> state;
+        std::set<Outage> outages;  // those that began before it was sent: their nodes cannot have received it
     };
     std::multimap<std::string, Unanswered> m_unanswered;
     std::mutex m_waiting_mutex;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Key admission on a gateway, with real mirrors and nodes that reject every question.
+// Key admission on a gateway, with real mirrors and nodes that reject every question unless a test answers it.
 #include <QTemporaryDir>
 
 #include "cluster/control/key_admission.h"
@@ -18,6 +18,7 @@ class RejectingNode final : public cluster::Member, public cluster::Endpoint {
         : m_id(config.self), m_mirror(cluster::Mirror::open(path.toStdString(), config, 1'000'000).value()) {}
 
     mutable std::atomic<int> polls = 0;
+    std::function<runtime::KeyUse()> answer;  // set it before the first submission
 
     base::NodeId id() const override { return m_id; }
     base::Result<std::shared_ptr<Endpoint>> reach() const override {
@@ -26,7 +27,10 @@ class RejectingNode final : public cluster::Member, public cluster::Endpoint {
     }
     std::shared_ptr<Endpoint> endpoint() const override { return {m_mirror, const_cast<RejectingNode*>(this)}; }
     cluster::Mirror* mirror() const override { return m_mirror.get(); }
-    bool post(runtime::DriverInput) override { return true; }
+    bool post(runtime::DriverInput input) override {
+        if (answer) std::get<runtime::KeyQuery>(input).answer(answer());
+        return true;
+    }
     base::Incarnation incarnation() const override { return 1; }
     const storage::SqliteLog& log() const override { return m_mirror->log(); }
 
@@ -48,18 +52,18 @@ class RejectingNode final : public cluster::Member, public cluster::Endpoint {
 };
 
 struct MirroredCluster {
-    MirroredCluster() {
+    explicit MirroredCluster(cluster::KeyAdmission::Begin begin = [](const cluster::Submission&) { return base::Ok{}; }) {
         auto shape = std::make_shared<events::ClusterShape>();
         shape->coordinator = base::NodeId::of("T");
         shape->protocol.name = "etcd-2pc";
         runtime::CoreConfig config;
         config.shape = shape;
-        for (const char* name : {"T", "A", "B"}) {
+        for (const char* name : {"T", "A", "B", "C"}) {
             config.self = shape->members.emplace_back().node = base::NodeId::of(name);
             roster.enrol(nodes.emplace_back(config, directory.filePath(name)));
         }
         roster.take_shape(shape);
-        admission.emplace(roster, clock, [](const cluster::Submission&) { return base::Ok{}; });
+        admission.emplace(roster, clock, std::move(begin));
     }
 
     QTemporaryDir directory;
@@ -96,16 +100,48 @@ class GatewayKeysTest : public QObject {
   private slots:
     void a_rejected_question_is_not_waited_for() {
         using namespace gateway_keys_test;
-        std::promise<base::ErrorCode> answer;
+        std::promise<operators::Progress> answer;
         MirroredCluster cluster;
         QTRY_VERIFY_WITH_TIMEOUT(cluster.admission->is_unused("new"), 60'000);
         RejectingNode& coordinator = cluster.nodes.front();
         cluster.admission->add_keys(coordinator.id(), {runtime::key_digest("used")});
         coordinator.polls = 0;
         QVERIFY(cluster.admission->submit(
-            {tests::transfer("used", "A", "a", "B", "b", 1), {}, [&](const operators::Progress& step) { answer.set_value(step.code); }}));
-        QVERIFY(answer.get_future().get() == base::ErrorCode::unavailable);
+            {tests::transfer("used", "A", "a", "B", "b", 1), {}, [&](const operators::Progress& step) { answer.set_value(step); }}));
+        const operators::Progress rejection = answer.get_future().get();
+        QVERIFY(rejection.code == base::ErrorCode::unavailable && rejection.unsent);
         QCOMPARE(coordinator.polls.load(), 1);
+    }
+
+    // T and A are silent. The first submission commits between the answers of B and C about the second.
+    void a_key_that_commits_during_the_check_is_asked_about_again() {
+        using namespace gateway_keys_test;
+        const base::Xid xid{base::NodeId::of("U"), 1, 1};
+        operators::ProgressCallback first;
+        bool committed = false;
+        std::promise<std::string> second;
+        MirroredCluster cluster([&](const cluster::Submission& submission) {
+            if (first)
+                second.set_value(submission.paid && submission.paid->xid == xid ? "a duplicate" : "a new payment");
+            else
+                first = submission.progress;
+            return base::Ok{};
+        });
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.admission->is_unused("key"), 60'000);
+        cluster.nodes[2].answer = [&] {
+            runtime::KeyUse use;
+            if (committed) use.paid = ports::Paid{runtime::key_digest("key"), xid, 0, {1, 1}};
+            return use;
+        };
+        cluster.nodes[3].answer = [&] {
+            if (!std::exchange(committed, true))
+                first({.stage = operators::Progress::Stage::applied, .xid = xid, .outcome = events::Outcome::commit, .text = {}});
+            return runtime::KeyUse{};
+        };
+        const auto payment = tests::transfer("key", "B", "b", "C", "c", 1);
+        QVERIFY(cluster.admission->submit({payment, {}, [](const operators::Progress&) {}}) && first);
+        QVERIFY(cluster.admission->submit({payment, {}, [&](const operators::Progress& step) { second.set_value(step.text.english()); }}));
+        QCOMPARE(QString::fromStdString(second.get_future().get()), QString("a duplicate"));
     }
 
     void a_standby_learns_all_keys_without_reading_the_index_again() {
