@@ -50,10 +50,11 @@ LogFilterBar::LogFilterBar(const feed::Context& context, LogQuery& query, widget
     m_pins->setSpacing(6);
     layout->addLayout(m_pins);
     showPins();
-    layout->addStretch(1);
     m_counts = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
     m_counts->setObjectName(QStringLiteral("logCounts"));
-    layout->addWidget(m_counts);
+    // The label takes the spare room, so that a new count does not resize the field.
+    m_counts->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    layout->addWidget(m_counts, 1);
     connect(&query, &LogQuery::invalid, this, [this](const QString& message) { m_counts->setText(message); });
     connect(m_field, &widgets::FilterField::filterChanged, &query, [&query](const QString& text) {
         if (text.trimmed() != query.text().trimmed()) query.setText(text);

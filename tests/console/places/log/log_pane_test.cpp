@@ -37,6 +37,7 @@ class LogPaneTest : public QObject {
     }
     void every_event_stands_in_causal_order();
     void filter_leaves_what_matches_and_counts_it();
+    void a_longer_count_does_not_resize_the_filter();
     void newer_filter_makes_the_older_one_void();
     void tail_is_followed_only_at_the_end();
     void the_wheel_ends_following_and_begins_it_again();
@@ -122,6 +123,23 @@ void LogPaneTest::filter_leaves_what_matches_and_counts_it() {
     const int before = pane.model()->rowCount();
     s.show(more);
     QTRY_COMPARE(pane.model()->rowCount(), before + static_cast<int>(more.events.size()));
+}
+
+void LogPaneTest::a_longer_count_does_not_resize_the_filter() {
+    tests::Surroundings s;
+    log::LogPane pane(s.context());
+    pane.resize(1028, 600);  // in a window of 1100 pixels
+    pane.show();
+    auto* field = pane.findChild<widgets::FilterField*>(QStringLiteral("logFilter"));
+    auto* counts = pane.findChild<QLabel*>(QStringLiteral("logCounts"));
+    const auto widthBeside = [&](const char* text) {
+        counts->setText(QLatin1String(text));
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
+        return field->width();
+    };
+    const int first = widthBeside("22 events");
+    QCOMPARE(widthBeside("22 events, 3 more not sampled"), first);
+    QVERIFY(counts->width() >= counts->sizeHint().width());
 }
 
 void LogPaneTest::newer_filter_makes_the_older_one_void() {
