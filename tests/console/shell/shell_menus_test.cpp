@@ -14,6 +14,7 @@
 #include "client/maintenance/logs.h"
 #include "cluster/cluster.h"
 #include "console/places/imports/pay_files.h"
+#include "console/support/barriers.h"
 #include "console/support/desktop.h"
 #include "feed/actions/job_dialog.h"
 #include "support/live_cluster.h"
@@ -24,6 +25,8 @@
 using namespace indoubt;
 
 namespace {
+
+constexpr int patienceMs = 30'000;  // for an answer of the cluster or of another thread
 
 class EndlessJob : public console::feed::JobDialog {
   public:
@@ -43,7 +46,8 @@ class ShellMenusTest : public QObject {
     Q_OBJECT
 
     bool run(const char* command, const char* dialog) {
-        return m_console->context().commands->run(command) && tests::appears(*m_console, dialog);
+        return QTest::qWaitFor([&] { return m_console->context().commands->run(command); }, patienceMs) &&
+               tests::appears(*m_console, dialog);
     }
     void close(const char* dialog) {
         m_console->find<QWidget>(dialog)->close();
@@ -56,7 +60,7 @@ class ShellMenusTest : public QObject {
   private slots:
     void init() {
         m_console = std::make_unique<tests::ConsoleUnderTest>(false, console::theme::ThemeChoice::Light, QSize(1280, 720));
-        QVERIFY(m_console->untilLive());
+        QVERIFY(m_console->untilLive() && tests::drain(*m_console->context().executor));
     }
     void cleanup() { m_console.reset(); }
 
@@ -69,6 +73,7 @@ class ShellMenusTest : public QObject {
             QVERIFY2(id == "-" || id.endsWith('.') || m_console->context().commands->find(id), qPrintable(id));
         m_console->keys(Qt::Key_P, Qt::AltModifier);
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        QVERIFY(menu);
         const auto actions = menu->actions();
         const auto* retry = *std::ranges::find(actions, QVariant("payment.retry"), &QAction::data);
         QVERIFY(!retry->isEnabled() && retry->toolTip().contains("no payment is selected"));
@@ -120,7 +125,7 @@ class ShellMenusTest : public QObject {
         QVERIFY(m_console->press("users.set") && tests::appears(*m_console, "user"));
         for (const char* box : {"user.act", "user.approve"}) m_console->find<QCheckBox>(box)->click();
         QVERIFY(tests::confirm(*m_console, "user"));
-        QTRY_COMPARE(m_console->row("peopleTable", "Ben"), QString("Ben | approve"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->row("peopleTable", "Ben"), QString("Ben | approve"), patienceMs);
         tests::PaymentFiles files;
         const QString taken = files.write("old.token", QByteArray::fromStdString(*old));
         QVERIFY(QFile::setPermissions(taken, QFile::ReadOwner | QFile::WriteOwner));
@@ -131,18 +136,18 @@ class ShellMenusTest : public QObject {
                 tests::confirm(*m_console, "user"));
         QVERIFY(tests::resultOf(*m_console).contains("old.token") && works(taken));
         QVERIFY(m_console->type("user.tokenFile", m_home.file("new.token")) && tests::confirm(*m_console, "user"));
-        QTRY_VERIFY(!m_console->find<QWidget>("user"));
+        QTRY_VERIFY_WITH_TIMEOUT(!m_console->find<QWidget>("user"), patienceMs);
         QVERIFY(!works(taken) && works(m_home.file("new.token")));
         QVERIFY(m_console->press("users.remove") && tests::confirm(*m_console, "user"));
-        QTRY_COMPARE(m_console->rows("peopleTable").size(), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->rows("peopleTable").size(), 1, patienceMs);
         QVERIFY(!works(m_home.file("new.token")));
     }
 
     void a_subscription_is_added_paused_moved_and_removed() {
         using Action = outbox::SubscriptionAction;
         const auto begin = [&](Action action) {
-            return QTest::qWaitFor([&] { return !m_console->find<QWidget>("subscription"); }) &&
-                   m_console->press(QString("subscriptions.action.%1").arg(static_cast<int>(action))) &&
+            return QTest::qWaitFor([&] { return !m_console->find<QWidget>("subscription"); }, patienceMs) &&
+                   m_console->press(QString("subscriptions.action.%1").arg(static_cast<int>(action)), patienceMs) &&
                    tests::appears(*m_console, "subscription");
         };
         const auto listed = [&] { return m_console->client().feed().subscriptions().value(); };
@@ -152,18 +157,18 @@ class ShellMenusTest : public QObject {
                 tests::confirm(*m_console, "subscription"));
         QVERIFY(tests::resultOf(*m_console).contains("payment.comitted"));
         QVERIFY(m_console->type("subscription.types", "payment.committed, payment.aborted") && tests::confirm(*m_console, "subscription"));
-        QTRY_VERIFY(m_console->click("subscriptionsTable", "books"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_console->click("subscriptionsTable", "books"), patienceMs);
         const outbox::Subscription added = listed().at(0);
         QCOMPARE(added.types.size(), 2U);
         QVERIFY(begin(Action::pause) && tests::confirm(*m_console, "subscription"));
-        QTRY_VERIFY(listed().at(0).state == outbox::SubscriptionState::paused);
+        QTRY_VERIFY_WITH_TIMEOUT(listed().at(0).state == outbox::SubscriptionState::paused, patienceMs);
         QVERIFY(begin(Action::rewind) && tests::confirm(*m_console, "subscription") &&
                 tests::resultOf(*m_console).contains("Enter a date"));
         QVERIFY(m_console->type("subscription.time", "2020-01-01 09:00") && tests::confirm(*m_console, "subscription"));
-        QTRY_VERIFY(listed().at(0).position != added.position);
+        QTRY_VERIFY_WITH_TIMEOUT(listed().at(0).position != added.position, patienceMs);
         QVERIFY(begin(Action::resume) && tests::confirm(*m_console, "subscription") && begin(Action::remove) &&
                 tests::confirm(*m_console, "subscription"));
-        QTRY_VERIFY(listed().empty());
+        QTRY_VERIFY_WITH_TIMEOUT(listed().empty(), patienceMs);
     }
 
     void long_work_shows_progress_and_can_be_cancelled() {
@@ -173,7 +178,8 @@ class ShellMenusTest : public QObject {
         close("verify");
         auto* dialog = new EndlessJob(m_console->context(), &m_console->window());
         dialog->open();
-        QTRY_VERIFY(std::ranges::count(dialog->findChildren<QLabel*>(), QString("Counting... 1,234 records"), &QLabel::text) == 1);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            std::ranges::count(dialog->findChildren<QLabel*>(), QString("Counting... 1,234 records"), &QLabel::text) == 1, patienceMs);
         QVERIFY(m_console->find<QWidget>("job.progress") && m_console->press("dialog.safe"));
         QCOMPARE(tests::resultOf(*m_console), QString("Cancelled."));
 
@@ -242,7 +248,7 @@ class ShellMenusTest : public QObject {
         QVERIFY(m_console->type("newPayment.amount", "10.00") && m_console->type("newPayment.reference", "RENT") &&
                 m_console->press("newPayment.pay"));
         const auto waiting = [&] { return m_console->client().scheduled("state:waiting", 10).value(); };
-        QTRY_VERIFY_WITH_TIMEOUT(waiting().payments.size() == 1 && waiting().payments[0].payment->recurrence->number == 2, 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(waiting().payments.size() == 1 && waiting().payments[0].payment->recurrence->number == 2, patienceMs);
         const auto list = waiting();
         QCOMPARE(list.payments[0].payment->recurrence->count, 3U);
         QCOMPARE(QDate::fromString(list.payments[0].due.c_str(), Qt::ISODate),
@@ -254,10 +260,11 @@ class ShellMenusTest : public QObject {
                                                                   "1000.00", "--rate", "10", "--months", "12", "--json"}),
                  0);
         QVERIFY(tests::chooseFromMenu(*m_console, Qt::Key_B, {"Loans"}) && tests::appears(*m_console, "loans"));
-        QTRY_COMPARE(m_console->row("loans.list", "CAR-7"),
-                     QString("CAR-7 | Mara Lindholm | 1,000.00 EUR | 10.00 % | 1,000.00 EUR | 0.00 EUR | active"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_console->row("loans.list", "CAR-7"),
+                                  QString("CAR-7 | Mara Lindholm | 1,000.00 EUR | 10.00 % | 1,000.00 EUR | 0.00 EUR | active"), patienceMs);
         // The annuity is 1000 * r / (1 - (1 + r)^-12) with r = 0.1 / 12.
-        QTRY_VERIFY(m_console->row("loans.schedule", "1 |").endsWith("87.92 EUR | 8.33 EUR | 79.59 EUR | 920.41 EUR | planned"));
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_console->row("loans.schedule", "1 |").endsWith("87.92 EUR | 8.33 EUR | 79.59 EUR | 920.41 EUR | planned"), patienceMs);
         QCOMPARE(m_console->find<QTableView>("loans.schedule")->model()->rowCount(), 12);
     }
 

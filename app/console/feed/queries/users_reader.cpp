@@ -21,8 +21,9 @@ void UsersReader::read() {
     m_secondsSince = 0;
     m_context.executor->run(
         this, {}, [](client::OperatorClient& c) { return c.people(); },
-        [this](const base::Result<view::Users>& people) {
+        [this, before = m_context.session->people()](const base::Result<view::Users>& people) {
             m_underWay = false;
+            if (m_context.session->people() != before) return;      // A dialog has saved a change, which this answer may lack.
             if (people.ok()) m_context.session->setUsers(*people);  // an older cluster has no users except its owner
         });
 }
