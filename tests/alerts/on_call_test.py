@@ -10,6 +10,7 @@ from hosts.harness import running_cluster
 from service.subscriptions.end_to_end_test import MonitoredDaemon
 from support.cases import run_parts
 from support.checks import equal, eventually, matches
+from support.failures import DECISION_PENDING, NODE_RESTARTING, UNAVAILABLE
 from support.webhook import Webhook
 
 
@@ -60,7 +61,7 @@ def damage_is_notified_while_the_coordinator_is_down(daemon):
     daemon.restart()
     equal(alert(daemon, "damage.A")["acknowledgement"]["actor"], "Ana")
     eventually(lambda: matches('Ana .*acknowledge alert "damage.A".*calling the bank', daemon.ctl("audit")))
-    eventually(lambda: daemon.ctl("tx", "compensate", "WRONG", "--reason", "T had committed"))
+    eventually(lambda: daemon.json("tx", "compensate", "WRONG", "--reason", "T had committed"), retrying=[UNAVAILABLE, DECISION_PENDING])
     equal(daemon.webhook.expect("damage.A", "firing", "resolved")["since_ns"], fired["since_ns"])
     expect_metric(daemon, "damage", False)
 
@@ -162,13 +163,13 @@ def a_lost_host_is_unreachable_and_the_state_survives_a_failover(cluster):
     down, lost = f"node-down.{node}", f"node-unreachable.{primary.nodes[0]}"
     cluster.retry("channel", "set", "--webhook", webhook.url)
     cluster.retry("silence", "add", down, "--for", "1h", "--reason", "planned work", via=standby.name)
-    cluster.retry("node", "crash", node)
+    cluster.retry("node", "crash", node, retrying=NODE_RESTARTING)
     cluster.retry("alerts", "--acknowledge", down, via=standby.name)
     primary.kill()
     eventually(lambda: webhook.of(lost))
     equal([one for one in webhook.received if one["cause"] == "node-down"], [])
     eventually(lambda: [row for row in cluster.ctl("alerts").json.get("alerts", []) if row["name"] == down and row.get("acknowledgement")])
-    eventually(lambda: matches("removed|no silence", cluster.ctl("silence", "remove", down).text))
+    eventually(lambda: matches("removed|no silence", cluster.ctl("silence", "remove", down).text), retrying=UNAVAILABLE)
     eventually(lambda: webhook.of(down))
     primary.start()
     eventually(lambda: equal(webhook.of(lost)[-1]["status"], "resolved"))

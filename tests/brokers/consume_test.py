@@ -14,6 +14,7 @@ from publishing import Source
 from servers import RabbitMq
 from support.cases import argument_parser, report
 from support.checks import equal, eventually, matches
+from support.failures import TRANSIENT, UNAVAILABLE
 
 HEARTBEAT_S = 5
 READY = "indoubtctl: waiting"
@@ -105,7 +106,7 @@ def final_rejections(source, server, name):
     consumer = consume(source, sender)
     sender.send([sender.expect("AM04", debtor="A-EMPTY"), sender.expect("AC01", creditor="B-LATE"),
                  sender.expect("DS02", execution_date="2200-01-01")])
-    eventually(lambda: source.run("scheduled", "cancel", f"{name}/2", "--reason", "ordered by mistake"))
+    eventually(lambda: source.json("scheduled", "cancel", f"{name}/2", "--reason", "ordered by mistake"), retrying=[UNAVAILABLE, "no scheduled payment"])
     sender.wait_for_answers(source.client)
     source.run("account", "open", "B-LATE", "--node", "B")
     sender.send([sender.expect("paid", creditor="A-EMPTY")])
@@ -114,7 +115,7 @@ def final_rejections(source, server, name):
     source.start()
     sender.send(sender.sent)
     again = ["submit", "--type", "transfer", "--from", "A-EMPTY", "--to", "B-000001", "--amount", "1.00", "--key", f"{name}/0"]
-    eventually(lambda: matches("use a new key", source.run(*again, codes=(1,)).output))
+    eventually(lambda: matches("use a new key", source.run("--json", *again, codes=(1,)).output), retrying=TRANSIENT)
     sender.verify(source.client, consumer)
 
 

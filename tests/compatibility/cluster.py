@@ -10,6 +10,7 @@ import subprocess
 
 from support.checks import PATIENCE_S, wait_for
 from support.daemon import Daemon
+from support.failures import record_call
 from support.requirements import require_modules
 
 require_modules("grpc")
@@ -95,9 +96,9 @@ class Cluster(Daemon):
         assert reply.exit_code == exit_code, f"{command}: exit code {reply.exit_code}: {reply.output[:1000]} {reply.messages}"
         return reply.json
 
-    def do_when_allowed(self, command):
-        """Repeats a command that the state of the cluster rejects for a short time."""
-        wait_for(command, lambda: self.run(command).exit_code == 0)
+    def do_when_allowed(self, command, retrying="FAILED_PRECONDITION"):
+        """Repeats a command that the state of the cluster rejects for a short time. The releases word their errors differently."""
+        wait_for(command, lambda: self.run(command).exit_code == 0, retrying=retrying)
 
     def call(self, method, request, token=None):
         """Calls a unary method, by default with the owner's token. Returns the status code's name, the message and the decoded reply."""
@@ -108,6 +109,7 @@ class Cluster(Daemon):
                 reply = channel.unary_unary(f"/indoubt.v1.OperatorService/{method}")(
                     encode(request), metadata=[("authorization", f"Bearer {token}")] if token else [], timeout=TIMEOUT_S)
             except grpc.RpcError as error:
+                record_call(method, error.code().name, error.details())
                 return error.code().name, error.details(), {}
         return "OK", "", decode(reply)
 

@@ -33,7 +33,7 @@ class Checker:
         self.uses = Counter()
         self.problems = []
 
-    def check(self, name, produce, repeatable=False):
+    def check(self, name, produce, repeatable=False, retrying=()):
         """A repeatable case changes nothing. It is repeated until it matches, because the daemon updates its views asynchronously."""
         self.uses[name] += 1
         if self.uses[name] > 1:
@@ -44,7 +44,7 @@ class Checker:
             return
         if name not in self.expected:
             raise AssertionError(f"{name}: this case has not been recorded")
-        for _ in attempts(PATIENCE_S if repeatable and not self.problems else 0):
+        for _ in attempts(PATIENCE_S if repeatable and not self.problems else 0, retrying=retrying):
             if not (found := list(golden.differences(self.expected[name], produce()))):
                 break
         self.problems += [f"{name}: {line}" for line in found[:5]]

@@ -13,7 +13,7 @@ PROSE_KEYS = {"text", "message", "why", "cause", "reason", "remark", "remarks", 
 # Values that depend on the clock, on thread timing or on the machine.
 VARYING_KEYS = {"age_ms", "as_of", "asks", "decided_us", "applied_us", "events", "messages", "repeats", "forced_writes", "syncs", "checkpoint_syncs",
                 "last_lsn", "synced_lsn", "last_hlc", "blocked_hlc", "address", "uri", "database", "token_file", "data", "pid", "seconds",
-                "bytes", "lag_ns", "records_behind", "until"}
+                "bytes", "lag_ns", "records_behind"}
 # Values that are fixed in a stored directory, but differ between runs in a new cluster.
 NEW_CLUSTER_KEYS = {"lsn", "prepared_lsn", "decided_lsn", "previous", "identity", "xids_begin_with", "in_doubt", "instances",
                     "paid_on", "window"}
@@ -36,12 +36,17 @@ def is_stored_text(parent, key, new_cluster):
     return not (new_cluster and parent.get("action", "").startswith("refused: "))
 
 
+def is_end_of_last_downtime(parent, key):
+    """The daemon of a stored directory was stopped, and that downtime ends when the test starts it again."""
+    return key == "until" and parent.get("kind") == "daemon-stopped"
+
+
 def pattern_of(value, new_cluster, key="", parent=None):
     if isinstance(value, dict):
         return {name: pattern_of(member, new_cluster, name, value) for name, member in value.items()}
     if isinstance(value, list):
         return [pattern_of(member, new_cluster, key, parent) for member in value]
-    varies = key in VARYING_KEYS or (new_cluster and key in NEW_CLUSTER_KEYS)
+    varies = key in VARYING_KEYS or (new_cluster and key in NEW_CLUSTER_KEYS) or is_end_of_last_downtime(parent, key)
     if is_number(value):
         return "<number>" if varies or int(value) in RUN_TIME_NS else value
     if not isinstance(value, str):

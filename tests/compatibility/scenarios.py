@@ -9,6 +9,7 @@ from pathlib import Path
 
 from cluster import MARA, TIMEOUT_S, VELO, decode, without_built_in_alerts
 from golden import RUN_TIME_NS
+from support.failures import UNAVAILABLE
 
 NOTES = Path(__file__).resolve().parents[1] / "formats" / "6" / "notes"
 PREPARED = ("prepared",) * 3
@@ -142,7 +143,7 @@ def xa(check, cluster):
             for server in servers:
                 cluster.call("ControlNode", {1: server, 2: START_NODE, 3: "owner"})
             return produce()
-        check.check(name, with_all_logs, repeatable=True)
+        check.check(name, with_all_logs, repeatable=True, retrying=[UNAVAILABLE, "already up|up already"])
 
     with socket.socket(socket.AF_UNIX) as listener:
         listener.bind(str(path))

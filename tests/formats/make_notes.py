@@ -20,6 +20,7 @@ sys.path.append(str(Path(__file__).resolve().parents[1]))
 from compatibility.cluster import MARA, VELO, Cluster
 from support.checks import wait_for
 from support.clock import fake_clock, seconds_until
+from support.failures import STALE_VIEW, TRANSIENT, UNAVAILABLE
 
 PREPARED = ("prepared",) * 3
 
@@ -211,7 +212,7 @@ def operations(cluster):
     restart(cluster, "2025-01-16T08:00:00")
     cluster.wait_for_payment("NEXT-DAY", state="committed")
     restart(cluster, "2025-01-16T08:30:00", lose="C")
-    cluster.do_when_allowed("submit --first --reference REPAIRED --key key-REPAIRED --wait applied")
+    cluster.do_when_allowed("submit --first --reference REPAIRED --key key-REPAIRED --wait applied", retrying=[TRANSIENT, STALE_VIEW])
     do("settle agent B --reason 'B keeps the settlement accounts'")
     pay(cluster, "CLEARED")
     for action in ("fund A 50.00", "credit A 20.00 --reason 'bonds in pledge'", "cap A 40000.00", "guarantee 1000.00", "close", "run --cover",
@@ -264,7 +265,8 @@ def xa(cluster):
             cluster.wait_for_note("it was settled at the server")
             mariadb("XA COMMIT 'end-unknown'")
             cluster.wait_for_note("Look at its data there")
-            cluster.do_when_allowed("tx resolve end-unknown --commit --branch drill-my --reason 'the row has the new value'")
+            cluster.do_when_allowed("tx resolve end-unknown --commit --branch drill-my --reason 'the row has the new value'",
+                                    retrying=[UNAVAILABLE, "FAILED_PRECONDITION"])
             do("tx resolve ended-both-ways --rollback --branch drill-my --reason 'the transfer was cancelled'")
             postgres(f"COMMIT PREPARED '{mixed_xid}'")
             cluster.wait_for_payment("ended-both-ways", damage=True)

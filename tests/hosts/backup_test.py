@@ -13,6 +13,7 @@ from hosts.node_log import read_log
 from hosts.workload import DAEMON_OPTIONS, Transfer, Workload
 from support.cases import argument_parser, report
 from support.checks import eventually
+from support.failures import TRANSIENT, UNAVAILABLE, UNKNOWN_TOKEN
 
 
 def expect_rejection(cluster, words, *arguments, **options):
@@ -20,7 +21,7 @@ def expect_rejection(cluster, words, *arguments, **options):
         reply = cluster.ctl(*arguments, **options)
         assert reply.exit_code != 0 and words in reply.text, reply
         return True
-    eventually(rejected)
+    eventually(rejected, retrying=[UNAVAILABLE, UNKNOWN_TOKEN])
 
 
 def add_user(cluster, name):
@@ -33,7 +34,7 @@ def add_user(cluster, name):
             if (reply := cluster.ctl("user", *command, "--token-file", token, via=cluster.standby().name)).exit_code == 0:
                 return token
         raise AssertionError(reply)
-    return eventually(added)
+    return eventually(added, retrying=[UNAVAILABLE, f"user {name} (already exists|does not exist)"])
 
 
 def expect_settings(cluster, token):
@@ -53,7 +54,7 @@ def leave_in_doubt(cluster, bank, crash_point):
         transfers.append(Transfer.between(key, ["A", bank], random.Random(key)))
         transfers[-1].submit(cluster.primary().client, timeout=2)
         return cluster.primary().client.nodes()[bank].state == "down"
-    eventually(crashed)
+    eventually(crashed, retrying=TRANSIENT)
     return transfers
 
 
@@ -130,7 +131,7 @@ def main():
         verify(cluster, history)
         history.append(Transfer.between("after-restore", "ABC", random.Random(1)))
         for transfer in history[-1], next(transfer for transfer in history if transfer.acknowledged()):
-            eventually(lambda: transfer.submit(cluster.standby().client).outcome == "commit")
+            eventually(lambda: transfer.submit(cluster.standby().client).outcome == "commit", retrying=TRANSIENT)
         verify(cluster, history)
 
 

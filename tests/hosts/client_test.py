@@ -12,6 +12,7 @@ from hosts.operations_test import paid_rows
 from hosts.workload import DAEMON_OPTIONS
 from support.cases import ROOT
 from support.checks import equal, eventually, matches
+from support.failures import ROW_INTERRUPTED, UNANSWERED, UNAVAILABLE
 from support.requirements import require
 
 
@@ -53,7 +54,7 @@ def an_import_leaves_a_frozen_gateway(cluster):
     cluster.retry("fault", "clear")
     importer.wait()
     matches('"suspected": 0', importer.output())
-    cluster.retry("import", payroll)
+    cluster.retry("import", payroll, retrying=ROW_INTERRUPTED)
     verify(cluster)
     equal(paid_rows(cluster, "equal"), list(range(rows)))
 
@@ -64,10 +65,10 @@ def load_generators_use_the_running_cluster(cluster):
         assert result.json.get("committed") and result.json["sums_agree"], result
         return True
 
-    eventually(measure)
+    eventually(measure, retrying=[UNAVAILABLE, UNANSWERED, '"committed": 0,'])
     eventually(lambda: matches("A-000200", cluster.retry("account", "history", "A-000200")))
     matches("--protocol cannot be used with --cluster", cluster.ctl("bench", "commit", "--protocol", "2pc-pc"))
-    eventually(lambda: cluster.retry("traffic", "--rate", 20, "--seconds", 1).json["committed"])
+    eventually(lambda: cluster.retry("traffic", "--rate", 20, "--seconds", 1, retrying=UNANSWERED).json["committed"])
 
 
 if __name__ == "__main__":

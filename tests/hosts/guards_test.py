@@ -14,6 +14,7 @@ from hosts.harness import Cluster, edited_json, run_cases
 from hosts.node_log import read_log
 from hosts.workload import DAEMON_OPTIONS, Workload, pay
 from support.checks import equal, eventually, matches
+from support.failures import UNAVAILABLE
 from support.requirements import require
 
 
@@ -329,7 +330,7 @@ def a_standby_takes_over_on_request(cluster):
     old, new = cluster.primary(), cluster.standby()
     history = [pay(new.client, "before-take-over")]
     old.kill()
-    eventually(lambda: matches("exit_code=[12].*primary", cluster.ctl("node", "restart", "C", via=new.name)))
+    eventually(lambda: matches("exit_code=[12].*primary", cluster.ctl("node", "restart", "C", via=new.name)), retrying=UNAVAILABLE)
     old.start()
     history.append(pay(new.client, "forwarded-again"))
     old.kill()

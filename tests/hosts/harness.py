@@ -19,6 +19,7 @@ from hosts.workload import DAEMON_OPTIONS, pay
 from support.api import Client, open_channel
 from support.cases import argument_parser, report
 from support.checks import eventually
+from support.failures import NODE_RESTARTING, STALE_VIEW, TRANSIENT, UNKNOWN_TOKEN
 from support.requirements import require
 from support.sandbox import Sandbox
 
@@ -158,7 +159,7 @@ class Cluster(Sandbox):
         """Makes this coordinator of etcd-2pc the one that takes the payments. The schedule must be unused, or its owner takes them."""
         others = {"T", "T2", "T3"} - {coordinator}
         for node in others:
-            self.retry("node", "stop", node)
+            self.retry("node", "stop", node, retrying=NODE_RESTARTING)
         pay(self.primary().client, f"activate-{coordinator}-{time.time_ns()}", "AB")
         for node in others:
             self.retry("node", "restart", node)
@@ -177,13 +178,13 @@ class Cluster(Sandbox):
     def ctl(self, *arguments, **options):
         return self.run(self.command(*arguments, **options))
 
-    def retry(self, *arguments, **options):
-        """Repeats an idempotent command until it succeeds."""
+    def retry(self, *arguments, retrying=(), **options):
+        """Repeats an idempotent command until it succeeds. `retrying` names errors besides those that a busy machine can always cause."""
         def succeeded():
             reply = self.ctl(*arguments, **options)
             assert reply.exit_code == 0, f"{arguments}: {reply}"
             return reply
-        return eventually(succeeded)
+        return eventually(succeeded, retrying=[TRANSIENT, STALE_VIEW, UNKNOWN_TOKEN if "token" in options else (), retrying])
 
 
 @contextmanager

@@ -12,6 +12,7 @@ from hosts.workload import DAEMON_OPTIONS, Transfer, pay
 from support.api import operator
 from support.cases import argument_parser, report
 from support.checks import equal, eventually
+from support.failures import TRANSIENT
 
 PREPARE_TIMEOUT_MS = 600_000  # The test does not wait this long.
 
@@ -31,7 +32,7 @@ def main():
             history.append(Transfer.between(f"orphan-{len(history)}", "AB", random.Random(len(history))))
             history[-1].submit(client, wait=operator.WAIT_NONE)
 
-        eventually(lambda: {bank for _, bank in in_doubt()} == {"A", "B"} or submit_another())
+        eventually(lambda: {bank for _, bank in in_doubt()} == {"A", "B"} or submit_another(), retrying=TRANSIENT)
         victim.kill()
         killed = time.monotonic()
         eventually(lambda: equal(in_doubt(), []))

@@ -13,6 +13,7 @@ from hosts.workload import DAEMON_OPTIONS, pay
 from support.cases import run_parts
 from support.checks import equal, eventually, matches
 from support.daemon import Daemon
+from support.failures import ATTEMPT_RUNNING, TRANSIENT, UNAVAILABLE
 from support.requirements import require
 
 HOSTS = "--host", "h1=10.0.0.1", "--host", "h2=10.0.0.2", "--host", "h3=10.0.0.3"
@@ -30,7 +31,7 @@ def everything_moves(daemon, *options, rows=300):
     rent = "--from", "TENANT", "--to", "C-000020", "--amount", 10, "--every", "month", "--on", TODAY
     for key in "rent", "cancelled", "cancelled-later":
         daemon.ctl("submit", "--key", key, *rent, "--protocol", "3pc-quorum")
-    eventually(lambda: daemon.ctl("scheduled", "cancel", "cancelled", "--reason", "moved out"))
+    eventually(lambda: daemon.json("scheduled", "cancel", "cancelled", "--reason", "moved out"), retrying=[UNAVAILABLE, ATTEMPT_RUNNING])
     lines = (f"row-{row},B-000001,C-000001,{row + 1}.00,EUR,2099-01-01\n" for row in range(rows))
     (daemon.directory / "later.csv").write_text("end_to_end_id,debtor_account,creditor_account,amount,currency,execution_date\n" + "".join(lines))
     daemon.ctl("import", "later.csv")
@@ -60,9 +61,9 @@ def everything_moves(daemon, *options, rows=300):
         cluster.hosts["h1"].kill()
         client, ana = cluster.primary().client, {"token": daemon.directory / "ana.token"}
         for transfer in paid:
-            eventually(lambda: equal(transfer.submit(client).xid, transfer.answers[0].xid))
+            eventually(lambda: equal(transfer.submit(client).xid, transfer.answers[0].xid), retrying=TRANSIENT)
         matches("before-0", cluster.retry("tx", "list", "--filter", "ref:before-0", **ana))
-        cluster.retry("scheduled", "cancel", "cancelled-later", "--reason", "moved out", **ana)
+        cluster.retry("scheduled", "cancel", "cancelled-later", "--reason", "moved out", retrying=ATTEMPT_RUNNING, **ana)
         cluster.retry("submit", "--key", "wages", "--from", "C-000020", "--to", "TENANT", "--amount", 100, **ana)
         eventually(lambda: equal(client.balances()["B", "TENANT"], 9000))
         expected = schedule | {"rent": "started", f"rent/from-{TODAY}/no-2": "waiting", "cancelled-later": "withdrawn", last: "withdrawn"}

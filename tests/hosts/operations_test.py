@@ -16,7 +16,11 @@ from hosts.nginx import load_balancer
 from hosts.workload import ACCOUNTS, DAEMON_OPTIONS, Workload, pay
 from support.api import SERVICE, operator
 from support.checks import PATIENCE_S, equal, eventually, matches
+from support.failures import ROW_INTERRUPTED, STALE_VIEW, TRANSIENT, UNAVAILABLE, UNKNOWN_TOKEN
 from support.requirements import require
+
+STREAM_RESET = r"\bINTERNAL\b"  # nginx ends a call in this way when it loses the gateway.
+TIMED_OUT_FIRST = "there is nothing to abort|has already decided ABORT|has no open transaction"  # the answers to `tx abort` after the prepare timeout
 
 
 def write_payroll(cluster, name, rows):
@@ -42,7 +46,7 @@ def a_user_works_from_another_machine(cluster):
     def add_user(name):
         return cluster.ctl("user", "add", name, "--permissions", "act", "--token-file", laptop / name).exit_code == 0 and name
 
-    user = eventually(lambda: add_user(next(names)))
+    user = eventually(lambda: add_user(next(names)), retrying=UNAVAILABLE)
     connection = {"file": laptop / "cluster.json", "token": laptop / user, "via": cluster.standby().name}
     ana, ana_once = partial(cluster.retry, **connection), partial(cluster.ctl, **connection)
 
@@ -62,7 +66,7 @@ def a_user_works_from_another_machine(cluster):
     eventually(lambda: matches("the customer called", ana("report", "payment", xid)))
     eventually(lambda: matches(user, ana("report", "shift")))
     eventually(lambda: matches(xid, ana("account", "history", "C-000001")))
-    eventually(lambda: matches("PERMISSION_DENIED", ana_once("user", "remove", user)))
+    eventually(lambda: matches("PERMISSION_DENIED", ana_once("user", "remove", user)), retrying=[UNAVAILABLE, UNKNOWN_TOKEN])
 
     def abort_held_payment(key):
         held = ana_once("submit", "--demo", "--key", key, "--wait", "none").json.get("xid")
@@ -73,14 +77,14 @@ def a_user_works_from_another_machine(cluster):
 
     for coordinator in "T", "T2", "T3":
         ana("fault", "add", f"hold YES from C to {coordinator} always")
-    held = eventually(lambda: abort_held_payment(next(names)))
+    held = eventually(lambda: abort_held_payment(next(names)), retrying=[TRANSIENT, STALE_VIEW, TIMED_OUT_FIRST])
     eventually(lambda: any(fault["hits"] for fault in ana("fault", "list").json["faults"]))
     ana("fault", "clear")
     eventually(lambda: equal(ana("tx", "show", held).json["state"], "aborted"))
 
     payroll = write_payroll(cluster, "wages", 20)
-    ana("import", payroll)
-    equal(ana("import", payroll).json["duplicates"], 20)
+    ana("import", payroll, retrying=ROW_INTERRUPTED)
+    equal(ana("import", payroll, retrying=ROW_INTERRUPTED).json["duplicates"], 20)
     eventually(lambda: equal(paid_rows(cluster, "wages"), list(range(20))))
 
     def scheduled():
@@ -91,7 +95,8 @@ def a_user_works_from_another_machine(cluster):
         ana("submit", "--demo", "--key", key, "--on", "2099-01-01")
     eventually(lambda: equal(scheduled(), [(key, "waiting") for key in keys]))
     for key in keys:
-        eventually(lambda: ana_once("scheduled", "cancel", key, "--reason", "moved out") and (key, "waiting") not in scheduled())
+        ana("scheduled", "cancel", key, "--reason", "moved out")
+        eventually(lambda: (key, "waiting") not in scheduled())
     assert cluster.retry("log", "verify").json["whole"]
     verify(cluster)
 
@@ -127,10 +132,10 @@ def nginx_balances_and_fails_over(cluster):
         eventually(all_gateways_answered)
         # By default, nginx would end this stream after 1 MB. The payments are invalid, and each gets an error.
         large = [operator.PayRequest(items=[{"id": number, "payment": {"remark": "x" * 100_000}}]) for number in range(1, 21)]
-        eventually(lambda: equal(len(stream_payments(client, iter(large))), len(large)))
+        eventually(lambda: equal(len(stream_payments(client, iter(large))), len(large)), retrying=[UNAVAILABLE, STREAM_RESET])
 
         victim = cluster.primary()
-        eventually(lambda: cluster.ctl("node", "kill-host", victim.nodes[0], via=address) and not victim.running())
+        eventually(lambda: cluster.ctl("node", "kill-host", victim.nodes[0], via=address) and not victim.running(), retrying=[UNAVAILABLE, STREAM_RESET])
         equal(victim.daemon.wait(), -9)
         transfer = pay(client, "after-failover", [bank for bank in "ABC" if bank not in victim.nodes])
         for via in address, None:
@@ -146,7 +151,7 @@ def nginx_keeps_a_silent_stream(cluster):
         yield operator.PayRequest(items=[{"id": 2}])
 
     with load_balancer(cluster) as address:
-        eventually(lambda: equal(len(stream_payments(cluster.client(address), requests())), 2))
+        eventually(lambda: equal(len(stream_payments(cluster.client(address), requests())), 2), retrying=[UNAVAILABLE, STREAM_RESET])
 
 
 def the_primary_is_killed_during_an_import(cluster):
@@ -159,7 +164,7 @@ def the_primary_is_killed_during_an_import(cluster):
     cluster.primary()
     victim.start()
     importer.wait()
-    cluster.retry("import", payroll)
+    cluster.retry("import", payroll, retrying=ROW_INTERRUPTED)
     verify(cluster)
     equal(paid_rows(cluster, "salaries"), list(range(rows)))
 
@@ -171,7 +176,8 @@ def a_gateway_restarts_on_long_logs(cluster):
     host.start("--memory", 100)
     cluster.wait_until_healthy()
     for part in range(3):
-        cluster.retry("import", write_payroll(cluster, f"long{part}", 2000 + 100 * part), "--allow-duplicates", "--in-flight", 256)
+        cluster.retry("import", write_payroll(cluster, f"long{part}", 2000 + 100 * part), "--allow-duplicates", "--in-flight", 256,
+                      retrying=ROW_INTERRUPTED)
     with Workload([gateway.client for gateway in cluster.gateways], "long", clients=4) as workload:
         workload.wait_for_progress()
         host.kill()
@@ -273,7 +279,7 @@ def a_restored_etcd_snapshot_is_rejected(cluster):
     replace_etcd(cluster, snapshot)
     eventually(lambda: all(matches("restored", host.etcd_problem) for host in member.client.hosts().values()))
     eventually(lambda: matches("exit_code=1.*restored", cluster.ctl("cluster", "check")))
-    eventually(lambda: matches("exit_code=[12].*restored", cluster.ctl("submit", "--demo", "--key", "on-restored-etcd")))
+    eventually(lambda: matches("exit_code=[12].*restored", cluster.ctl("submit", "--demo", "--key", "on-restored-etcd")), retrying=TRANSIENT)
     assert max(eventually(lambda: stored("incarnations/"))) <= revision, "a host has written to the restored etcd"
     assert eventually(lambda: stored("epoch")), "a host has changed the restored etcd"
 

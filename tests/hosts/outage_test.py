@@ -19,6 +19,7 @@ from hosts.workload import DAEMON_OPTIONS, OPENING_MINOR, pay
 from support.api import grpc
 from support.cases import run_parts
 from support.checks import equal, eventually, matches
+from support.failures import STALE_VIEW, TRANSIENT, UNAVAILABLE
 from support.ports import free_port
 from support.requirements import require
 
@@ -122,7 +123,7 @@ def risk_rules_stay_in_force(cluster):
             reply = cluster.ctl("submit", "--key", key, "--reference", key, "--from", payer, "--to", payee, "--amount", euros, "--wait", "applied")
             assert reply.json.get("held") or reply.exit_code == 0, reply
             return key, bool(reply.json.get("held"))
-        return eventually(answered)
+        return eventually(answered, retrying=[TRANSIENT, STALE_VIEW])
 
     held = lambda: {row["key"] for row in cluster.retry("review", "list").json["held"]}
     equal(submit(f"{first}-000010", known, 2)[1], False)
@@ -163,7 +164,7 @@ def an_interrupted_follow_up_is_not_overtaken(cluster):
     following = "submit", "--type", "return", "--of", key, "--code", "AC04", "--amount", 1
     matches("exit_code=1.*unreachable", cluster.ctl(*following))
     victim.start()
-    cluster.retry(*following)
+    cluster.retry(*following, retrying="was submitted concurrently")
 
 
 def the_primarys_host_is_dead(cluster):
@@ -199,12 +200,12 @@ def remove_a_user_without_the_standby(cluster):
 def a_removed_user_stays_removed(cluster):
     primary, standby, pay_as_ana = remove_a_user_without_the_standby(cluster)
     standby.start()
-    eventually(lambda: matches("lacks the latest change", (reply := pay_as_ana())) and reply.exit_code != 0)
+    eventually(lambda: matches("lacks the latest change", (reply := pay_as_ana())) and reply.exit_code != 0, retrying=UNAVAILABLE)
     eventually(lambda: matches("no-primary.cluster", cluster.ctl("alerts")))
     primary.start()
     cluster.wait_until_healthy()
     for gateway in cluster.gateways:
-        eventually(lambda: matches("UNAUTHENTICATED", pay_as_ana(via=gateway.name)))
+        eventually(lambda: matches("UNAUTHENTICATED", pay_as_ana(via=gateway.name)), retrying=UNAVAILABLE)
         assert "Ana" not in str(cluster.retry("user", "list", via=gateway.name).json["people"])
     equal(cluster.retry("tx", "list").json["transactions"], [])
 
@@ -212,10 +213,10 @@ def a_removed_user_stays_removed(cluster):
 def a_takeover_gives_up_the_lost_change(cluster):
     _, standby, pay_as_ana = remove_a_user_without_the_standby(cluster)
     standby.start("--take-over")
-    eventually(lambda: matches("exit_code=0", pay_as_ana()))
+    eventually(lambda: matches("exit_code=0", pay_as_ana()), retrying=[TRANSIENT, STALE_VIEW])
     standby.stop()
     standby.start()
-    eventually(lambda: matches("exit_code=0", pay_as_ana()))
+    eventually(lambda: matches("exit_code=0", pay_as_ana()), retrying=[TRANSIENT, STALE_VIEW])
 
 
 def a_primary_that_reaches_only_etcd_is_replaced(cluster):

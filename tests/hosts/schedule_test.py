@@ -11,7 +11,8 @@ from hosts.operations_test import replace_etcd
 from hosts.outage_test import running
 from hosts.workload import OPENING_MINOR
 from support.cases import run_parts
-from support.checks import equal, eventually, matches
+from support.checks import equal, eventually
+from support.failures import ATTEMPT_RUNNING
 
 RENTS = [f"rent-{number}" for number in range(6)]
 # The tests use a zone in which it is about noon, so that the day does not end while they run.
@@ -46,7 +47,7 @@ class Tenant:
         assert cluster.retry("submit", "--key", "held", "--from", self.employer, "--to", self.account, "--amount", 77).json["held"]
 
     def cancel(self, key):
-        self.cluster.retry("scheduled", "cancel", key, "--reason", "moved out")
+        self.cluster.retry("scheduled", "cancel", key, "--reason", "moved out", retrying=ATTEMPT_RUNNING)
 
     def is_paid(self, also_cancelled=0):
         """The wages would also cover the two cancelled orders."""
@@ -120,7 +121,7 @@ def a_backup_is_restored(cluster):
         shutil.rmtree(host.data)
     replace_etcd(cluster)
     for host in cluster.hosts.values():
-        eventually(lambda: matches("exit_code=0", cluster.ctl("restore", saved, "--data", host.data, file=host.file)))
+        cluster.retry("restore", saved, "--data", host.data, file=host.file)
     for host in cluster.hosts.values():
         host.start()
     cluster.wait_until_healthy()

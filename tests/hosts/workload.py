@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 
 from support.api import events, grpc, operator
 from support.checks import eventually, matches
+from support.failures import STORE_ERROR, TRANSIENT
 
 BANKS = "ABC"
 ACCOUNTS = 50
@@ -64,7 +65,7 @@ class Transfer:
 def pay(client, key, banks=BANKS):
     """Repeats one payment until it commits."""
     transfer = Transfer.between(key, banks, random.Random(key))
-    eventually(lambda: matches("outcome='commit'", transfer.submit(client)))
+    eventually(lambda: matches("outcome='commit'", transfer.submit(client)), retrying=[TRANSIENT, STORE_ERROR])
     return transfer
 
 

@@ -54,9 +54,9 @@ class Comparison:
         self.seen[label] += 1
         self.transcript.append(f"    # {label}")
 
-    def eventually(self, check):
+    def eventually(self, check, retrying=()):
         """Lists follow the ledger with a delay, so a check fails only if it keeps failing."""
-        for _ in attempts(self.patience_s, longest_pause_s=0.5, sleep=self.service.wait):
+        for _ in attempts(self.patience_s, longest_pause_s=0.5, sleep=self.service.wait, retrying=retrying):
             try:
                 return check()
             except Failure as error:

@@ -23,6 +23,7 @@ from history_oracle_test import expect
 from support.cases import argument_parser
 from support.checks import wait_for
 from support.clock import fake_clock, seconds_until
+from support.failures import UNANSWERED, UNAVAILABLE
 from support.requirements import skip
 
 OPENING_MINOR = 10**9
@@ -237,7 +238,7 @@ class Run:
             self.cluster.run("traffic --rate 2000 --count 510")  # A busy daemon may not take them all.
             return any(row["key"] == "rejected" and row["payments"] > 500 for row in self.exact("report day")["risk"])
 
-        wait_for("more than 500 rejections", send_more)
+        wait_for("more than 500 rejections", send_more, retrying=[UNAVAILABLE, UNANSWERED])
         self.submit(*self.accounts[:2], 1, "stopped")
         listed = self.exact("report day --list any/rejected")
         expect("a long list", (listed["matched"] > 500, len(listed["payments"]), listed["payments"][0]["reference"]),

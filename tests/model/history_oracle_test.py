@@ -23,6 +23,7 @@ from day_oracle import day_rows, figures, reported
 from history_oracle import NAMES, OPERATORS, Account, Payment, alerts_of, decimal, random_filter, utc
 from support.cases import argument_parser
 from support.checks import PATIENCE_S, wait_for
+from support.failures import TRANSIENT
 
 OPENING_MINOR = 10**9
 ORDER_BY, ASCENDING = 6, 7  # fields of ListTransactionsRequest
@@ -85,7 +86,7 @@ class Run:
         payment, command = self.new_payment()
         for account in (payment.payer, payment.payee) if hold_votes else ():
             self.do(f"fault add hold YES from {account.node} to T")
-        payment.xid = wait_for("an XID", lambda: self.cluster.run(f"{command} --wait none").json.get("xid"))
+        payment.xid = wait_for("an XID", lambda: self.cluster.run(f"{command} --wait none").json.get("xid"), retrying=TRANSIENT)
         self.payments.append(payment)
         if hold_votes:
             self.cluster.wait_for_branches(payment.xid, "prepared", "prepared")

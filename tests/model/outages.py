@@ -8,6 +8,7 @@ from hosts.harness import Cluster, edited_json
 from ledger import CAPTURES, Request, Verdict
 from sequence import Sequence
 from service import Service
+from support.failures import UNAVAILABLE
 
 
 class ThreeHosts(Service):
@@ -76,7 +77,7 @@ class OutageSequence(Sequence):
                    {node for host in self.service.alive() for node in host.nodes})
             expect("an unknown type", self.service.query("submit", "--type", "none-such", "--key", "probe").exit_code, 2)
         self.service.cluster.primary()
-        self.eventually(check)
+        self.eventually(check, retrying=UNAVAILABLE)
 
     def before_step(self, steps):
         """Each host has a third of the steps, and is dead for the last three quarters of them."""

@@ -16,6 +16,7 @@ from hosts.workload import pay
 from support.cases import run_parts
 from support.checks import equal, eventually, matches
 from support.daemon import Daemon
+from support.failures import DECISION_PENDING, FEED_INTERRUPTED, STALE_VIEW, TRANSIENT, UNAVAILABLE
 
 ACCOUNTS = {"al": "A", "bo": "A", "cy": "B", "di": "B", "ed": "C"}  # The feed masks each of them as "..".
 OPENING = "500.00"
@@ -68,17 +69,17 @@ class Bank(Daemon):
 
     def pay(self, payer="al", payee="cy", codes=(0,)):
         number = next(self.numbers)
-        self.ctl("submit", "--from", payer, "--to", payee, "--amount", f"1.{number:02}", "--key", f"key-{number}", "--wait", "applied", codes=codes)
+        self.json("submit", "--from", payer, "--to", payee, "--amount", f"1.{number:02}", "--key", f"key-{number}", "--wait", "applied", codes=codes)
         return f"key-{number}"
 
     def force(self, outcome, decided, compensate=False):
         """Forces A while the coordinator is down, before or after it has decided to commit."""
         self.ctl("fault", "add", "crash", "after" if decided else "before", *"force COMMIT at T".split())
         key = self.pay(codes=(1,))
-        eventually(lambda: self.ctl("tx", "resolve", key, f"--{outcome}", "--branch", "A", "--reason", "The customer called"))
+        eventually(lambda: self.json("tx", "resolve", key, f"--{outcome}", "--branch", "A", "--reason", "The customer called"), retrying=UNAVAILABLE)
         self.ctl("node", "restart", "T")
         if compensate:
-            eventually(lambda: self.ctl("tx", "compensate", key, "--reason", "It contradicts the decision"))
+            eventually(lambda: self.json("tx", "compensate", key, "--reason", "It contradicts the decision"), retrying=[UNAVAILABLE, DECISION_PENDING])
         eventually(lambda: equal(self.json("tx", "list", "--filter", "state:in-doubt,blocked")["transactions"], []))
 
     def lose_log(self, node, replacement=None):
@@ -91,8 +92,8 @@ class Bank(Daemon):
         payer = next(account for account in ACCOUNTS if ACCOUNTS[account] != node)
         if not replacement:
             for account in (account for account in ACCOUNTS if ACCOUNTS[account] == node):
-                eventually(lambda: self.ctl("account", "open", account, "--node", node, "--holder", account, "--balance", OPENING))
-        eventually(lambda: self.pay(payer, next(account for account in ACCOUNTS if ACCOUNTS[account] == node)))
+                eventually(lambda: self.json("account", "open", account, "--node", node, "--holder", account, "--balance", OPENING), retrying=UNAVAILABLE)
+        eventually(lambda: self.pay(payer, next(account for account in ACCOUNTS if ACCOUNTS[account] == node)), retrying=[TRANSIENT, STALE_VIEW])
 
     def back_up(self):
         name = f"backup-{next(self.numbers)}"
@@ -112,14 +113,14 @@ class Bank(Daemon):
         def agrees():
             row = next(row for row in self.json("subscription", "list")["subscriptions"] if row["name"] == "books")
             if row["state"] == "blocked":
-                self.ctl("subscription", "rewind", "books", "--to", row["last_error"].split()[-1])
+                self.json("subscription", "rewind", "books", "--to", row["last_error"].split()[-1])
             for line in self.ctl("publish", "books", "--to", "-", "--once").splitlines():
                 VALIDATOR.validate(event := json.loads(line))
                 self.received.append(event)
             random.Random(len(self.received)).shuffle(self.received)  # The rules must not depend on the order of arrival.
             self.books, self.naive = Bookkeeper(self.received), Bookkeeper(self.received, heeds_announcements=False)
             return equal(self.books.balances(), {self.ids[account]: minor for account, minor in self.client.balances().items() if minor})
-        eventually(agrees)
+        eventually(agrees, retrying=[UNAVAILABLE, FEED_INTERRUPTED, "last common position"])
 
 
 def account_ids_are_distinct_and_reveal_nothing(bank):
@@ -153,7 +154,7 @@ def a_restore_voids_later_events(bank):
     backup = bank.back_up()
     bank.ctl("node", "restart", "T")
     for _ in range(3):  # The copies have random incarnations, so a later one can have a lower number.
-        eventually(bank.pay)
+        eventually(bank.pay, retrying=TRANSIENT)
         bank.ctl("account", "set", "bo", "--overdraft", "1.00", "--reason", "The customer asked")
         bank.check()
         bank.restore(backup)
@@ -170,7 +171,7 @@ def backups_can_be_restored_in_any_order(bank):
     for earlier in None, None, 0, 1, 2, 0, 3, 4:
         if earlier is not None:
             bank.restore(backups[earlier])
-        eventually(bank.pay)
+        eventually(bank.pay, retrying=TRANSIENT)
         bank.check()
         backups.append(bank.back_up())
         bank.pay()
@@ -183,7 +184,7 @@ def random_history(bank):
              lambda: backups.append(bank.back_up()), lambda: bank.restore(backups[-1]), lambda: bank.lose_log("A"),
              lambda: bank.lose_log("A", bank.directory / bank.restored(backups[-1])), bank.restart]
     for step in dice.sample(2 * steps, 2 * len(steps)):
-        eventually(lambda: bank.pay(*dice.sample(list(ACCOUNTS), 2)))
+        eventually(lambda: bank.pay(*dice.sample(list(ACCOUNTS), 2)), retrying=TRANSIENT)
         if dice.random() < 0.7:
             bank.check()
         step()
@@ -191,7 +192,8 @@ def random_history(bank):
 
 
 def gateways_and_backups_share_the_ids(cluster):
-    eventually(lambda: matches('already exists|"position"', cluster.ctl("subscription", "add", "names", "--since", "start", "--full").text))
+    eventually(lambda: matches('already exists|"position"', cluster.ctl("subscription", "add", "names", "--since", "start", "--full").text),
+               retrying=UNAVAILABLE)
     first = cluster.primary()
     pay(first.client, "one")
     ids = eventually(lambda: account_ids(first.client, "names"))

@@ -12,17 +12,18 @@ from brokers.publishing import Source
 from consumer import TYPES, VALIDATOR, Consumer, feed_replies
 from support.cases import argument_parser, report
 from support.checks import equal, eventually
+from support.failures import DECISION_PENDING, TRANSIENT, UNAVAILABLE
 
 PAYER = "DE37900000010000471108"
 
 
 def pay(source, key, **expected):
-    source.run("submit", "--demo", "--key", key, "--reference", f"Invoice {key}", "--wait", "applied", **expected)
+    source.json("submit", "--demo", "--key", key, "--reference", f"Invoice {key}", "--wait", "applied", **expected)
 
 
 def cancel_scheduled(source):
-    eventually(lambda: source.run("submit", "--demo", "--key", "rent", "--execution-date", str(date.today() + timedelta(days=5))))
-    eventually(lambda: source.run("scheduled", "cancel", "rent", "--reason", "Mara paid in cash"))
+    eventually(lambda: source.json("submit", "--demo", "--key", "rent", "--execution-date", str(date.today() + timedelta(days=5))), retrying=TRANSIENT)
+    eventually(lambda: source.json("scheduled", "cancel", "rent", "--reason", "Mara paid in cash"), retrying=[UNAVAILABLE, "no scheduled payment"])
 
 
 def every_type(source):
@@ -39,11 +40,11 @@ def every_type(source):
     cancel_scheduled(source)
     source.run("fault", "add", *"crash after force COMMIT at T".split())
     pay(source, "damaged", codes=(1,))
-    eventually(lambda: source.run("tx", "resolve", "damaged", "--rollback", "--branch", "A", "--reason", "Mara called"))
+    eventually(lambda: source.json("tx", "resolve", "damaged", "--rollback", "--branch", "A", "--reason", "Mara called"), retrying=UNAVAILABLE)
     equal(eventually(read_full).subjects(), ["paid"])
     source.run("node", "restart", "T")
     eventually(lambda: equal(read_full().subjects(), ["damaged", "paid"]))
-    eventually(lambda: source.run("tx", "close", "damaged", "--as", "paid", "--reason", "T had committed"))
+    eventually(lambda: source.json("tx", "close", "damaged", "--as", "paid", "--reason", "T had committed"), retrying=[UNAVAILABLE, DECISION_PENDING])
     full, masked = eventually(read_full), Consumer().read(source.client)
 
     equal({event["type"] for event in masked.events}, TYPES - {"indoubt.log.lost.v1", "indoubt.log.restored.v1"})
@@ -62,7 +63,7 @@ def following(source):
     consumer, stream = Consumer(), feed_replies(source.client, "ReadFeed", position="now", follow=True)
     consumer.take(next(stream))
     for key in "first", "second":
-        eventually(lambda: pay(source, key) is None)
+        eventually(lambda: pay(source, key) is None, retrying=TRANSIENT)
         source.run("node", "stop", "A")
         assert key in Consumer().read(source.client).subjects()
         while key not in consumer.subjects():

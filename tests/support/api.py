@@ -6,6 +6,7 @@ import sys
 import tempfile
 
 from support.cases import ROOT
+from support.failures import record_call
 from support.requirements import require, require_modules
 
 os.environ.update(GRPC_ENABLE_FORK_SUPPORT="0", GRPC_VERBOSITY="NONE")
@@ -33,9 +34,32 @@ def open_channel(address, ca, server_name, identity=None):
     return grpc.secure_channel(address, grpc.ssl_channel_credentials(ca, identity, identity), [*CHANNEL_OPTIONS, ("grpc.default_authority", server_name)])
 
 
+class FailureRecorder(grpc.UnaryUnaryClientInterceptor, grpc.StreamStreamClientInterceptor):
+    """Sees every call that changes state, also those that a test makes directly on a client's channel."""
+
+    @staticmethod
+    def _record(details, error):
+        record_call(details.method.rpartition("/")[2], error.code().name, error.details())
+
+    def intercept_unary_unary(self, continuation, details, request):
+        call = continuation(details, request)
+        if call.code() != grpc.StatusCode.OK:
+            self._record(details, call)
+        return call
+
+    def intercept_stream_stream(self, continuation, details, requests):
+        def replies(call):
+            try:
+                yield from call
+            except grpc.RpcError as error:
+                self._record(details, error)
+                raise
+        return replies(continuation(details, requests))
+
+
 class Client:
     def __init__(self, channel, token):
-        self.channel = channel
+        self.channel = grpc.intercept_channel(channel, FailureRecorder())
         self.metadata = [("authorization", f"Bearer {token}")]
 
     def call(self, name, timeout=30, **fields):
@@ -44,7 +68,10 @@ class Client:
         request = getattr(operator, method.input_type.name)(**fields).SerializeToString()
         # gRPC's Python client advances a TLS handshake only while a call waits. Calls that fail at once would hardly ever reconnect.
         reply = self.channel.unary_unary(f"/{SERVICE.full_name}/{name}")(request, timeout, self.metadata, wait_for_ready=True)
-        return getattr(operator, method.output_type.name).FromString(reply)
+        reply = getattr(operator, method.output_type.name).FromString(reply)
+        if name == "Submit" and reply.outcome == events.OUTCOME_ABORT:
+            record_call(name, events.Refusal.Name(reply.refusal), reply.text)
+        return reply
 
     def rows(self, name, field, **fields):
         """Returns the rows of all pages of a list."""

@@ -5,7 +5,19 @@ import json
 from contextlib import closing
 from urllib.parse import urlsplit
 
+from support.failures import record_call
+
 PATH = "/indoubt.v1.OperatorService/"
+
+
+def decoded(method, status, body):
+    """Returns the HTTP status and the decoded body, and records a failure."""
+    reply = json.loads(body)
+    if status != 200:
+        record_call(method, reply.get("code", "").upper(), reply.get("message"))
+    elif reply.get("outcome") == "OUTCOME_ABORT":
+        record_call(method, reply.get("refusal", "REFUSAL_NONE"), reply.get("text"))
+    return status, reply
 
 
 def post(url, method, fields, authorization):
@@ -13,4 +25,4 @@ def post(url, method, fields, authorization):
     with closing(http.client.HTTPConnection(urlsplit(url).netloc, timeout=90)) as connection:
         connection.request("POST", PATH + method, json.dumps(fields), {"Authorization": authorization, "Content-Type": "application/json"})
         response = connection.getresponse()
-        return response.status, json.loads(response.read())
+        return decoded(method, response.status, response.read())

@@ -8,6 +8,7 @@ from functools import cached_property
 from pathlib import Path
 
 from support.checks import PATIENCE_S, wait_for
+from support.failures import record_command
 
 PATH = "/usr/bin:/bin:/usr/sbin:/sbin"
 
@@ -34,7 +35,9 @@ def reply_of(command, stdin="", timeout_s=PATIENCE_S):
             output, messages = command.communicate(stdin.encode(), timeout_s)
         finally:
             command.kill()
-    return Reply(command.returncode, (output or b"").decode(), messages.decode())
+    reply = Reply(command.returncode, (output or b"").decode(), messages.decode())
+    record_command(command.args, reply)
+    return reply
 
 
 class Process:

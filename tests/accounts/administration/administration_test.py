@@ -12,6 +12,7 @@ from banks import OPENING, Banks, start_server
 from support.api import events, operator
 from support.cases import argument_parser, report
 from support.checks import equal, eventually, matches
+from support.failures import UNAVAILABLE
 from support.ports import free_port
 from support.requirements import require
 
@@ -373,6 +374,10 @@ def branches_of_other_databases_are_left_alone(site):
 
 # XA recovery
 
+# The server has not closed the preparing connection yet, or a server or the cluster has not answered in time.
+BRANCH_BUSY = r'may still resolve it|may still be running|has not yet reported how it ended|still resolving|cannot be asked|"unchecked": \[\n'
+
+
 def xa_recovery_asks_the_cluster(site):
     def roll_back_all():
         return site.run("branches", "resolve", "--filter", "*", "--rollback", "--yes", *REASON)
@@ -382,7 +387,7 @@ def xa_recovery_asks_the_cluster(site):
     site.hold("decided", 900, "crash after force COMMIT at T")
     eventually(lambda: matches("Safe to commit", site.do("tx", "advise", "decided")), 60)
     equal([(one["sure"], one["advice"].lower()) for one in site.transactions()], [("certain", "commit")])
-    assert eventually(lambda: matches("decided to commit", reply := roll_back_all()) and reply, 60).exit_code == 1
+    assert eventually(lambda: matches("decided to commit", reply := roll_back_all()) and reply, 60, retrying=BRANCH_BUSY).exit_code == 1
     site.stop()
     site.environment.pop("INDOUBT_CONNECT")
     assert matches("cannot be asked", reply := roll_back_all()) and reply.exit_code == 1
@@ -401,7 +406,8 @@ def branches_of_dtm_are_one_transaction(site):
     site.attach(site.server)
     equal(sorted((one["manager"], len(one["branches"])) for one in site.transactions()), [("dtm", 2), ("unknown", 1), ("unknown", 1)])
     for manager, outcome in ("dtm", "--commit"), ("unknown", "--rollback"):
-        eventually(lambda: site.do("branches", "resolve", "--filter", f"manager:{manager}", outcome, "--yes", *REASON), 60)
+        eventually(lambda: site.do("--json", "branches", "resolve", "--filter", f"manager:{manager}", outcome, "--yes", *REASON), 60,
+                   retrying=[UNAVAILABLE, BRANCH_BUSY])
     equal([store.sql("SELECT count(*) FROM t")[0][0] for store in stores], [1, 1, 0, 0])
 
 
@@ -410,7 +416,7 @@ def branches_of_dtm_are_one_transaction(site):
 def damage(site, key, crash, forced):
     site.hold(key, 900, f"crash {crash} force COMMIT at T")
     eventually(lambda: equal(site.client.nodes()["T"].state, "down"), 60)
-    eventually(lambda: site.do("tx", "resolve", key, forced, "--branch", "C", *REASON), 60)
+    eventually(lambda: site.do("--json", "tx", "resolve", key, forced, "--branch", "C", *REASON), 60, retrying=UNAVAILABLE)
     site.do("node", "restart", "T")
     eventually(lambda: matches("is:damaged|tx close", site.run("tx", "advise", key)) and site.json("tx", "show", key)["damage"], 60)
 

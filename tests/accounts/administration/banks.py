@@ -12,6 +12,7 @@ from accounts.end_to_end.stores import MariadbStore, PostgresStore, decoded
 from support.api import events, operator
 from support.cases import ROOT
 from support.checks import equal, eventually, matches
+from support.failures import STORE_ERROR, TRANSIENT
 from support.ports import free_port
 from xa.end_to_end.programs import Indoubt
 
@@ -249,7 +250,8 @@ class Banks(Indoubt):
 
     def pay(self, key, minor, *parties):
         """Repeats the payment until it is booked, as a client would while a participant recovers."""
-        eventually(lambda: (reply := self.submit(key, minor, *parties)).outcome == events.OUTCOME_COMMIT or equal(reply.text, "committed"), 60)
+        eventually(lambda: (reply := self.submit(key, minor, *parties)).outcome == events.OUTCOME_COMMIT or equal(reply.text, "committed"), 60,
+                   retrying=[TRANSIENT, STORE_ERROR])
 
     def aborts(self, key, minor, *parties):
         reply = self.submit(key, minor, *parties)

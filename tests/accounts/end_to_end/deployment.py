@@ -10,6 +10,7 @@ from hosts.workload import DAEMON_OPTIONS, Transfer
 from support.api import operator
 from support.cases import argument_parser, report
 from support.checks import equal, eventually, matches
+from support.failures import STORE_ERROR, TRANSIENT
 from xa.end_to_end.programs import Indoubt
 
 
@@ -48,7 +49,7 @@ class Deployment(Indoubt):
     def pay(self, banks="ABCD"):
         """Repeats a payment until it is booked. A call to a store can time out on a busy machine."""
         transfer = self.transfer(banks)
-        eventually(lambda: matches("outcome='commit'", transfer.submit(self, wait=operator.WAIT_APPLIED)))
+        eventually(lambda: matches("outcome='commit'", transfer.submit(self, wait=operator.WAIT_APPLIED)), retrying=[TRANSIENT, STORE_ERROR])
         return transfer
 
     def hold(self, rule):
@@ -62,7 +63,7 @@ class Deployment(Indoubt):
             eventually(lambda: self.payment(transfer).refusal or self.voted(transfer))
             return self.voted(transfer) and transfer
         self.pay()
-        return eventually(stopped)
+        return eventually(stopped, retrying=[TRANSIENT, STORE_ERROR])
 
     def voted(self, transfer):
         return sum(branch.prepared_lsn > 0 for branch in self.payment(transfer).branches if branch.node in self.stores) == len(self.stores)

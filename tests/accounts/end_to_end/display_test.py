@@ -8,6 +8,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))
 from deployment import run_cases
 from support.api import grpc
 from support.checks import equal, eventually, matches
+from support.failures import STORE_ERROR, TRANSIENT
 
 
 def shows(site, pattern, *arguments):
@@ -34,7 +35,7 @@ def balances_and_locks(site):
 
     with closing(site.stores["B"].connect(autocommit=False)) as session:
         site.stores["B"].sql("SELECT 1 FROM indoubt_accounts FOR UPDATE", client=session)
-        eventually(names_the_lock)
+        eventually(names_the_lock, retrying=[TRANSIENT, STORE_ERROR])
 
 
 def outage(site):

@@ -9,14 +9,15 @@ from deployment import run_cases
 from hosts.harness import edited_json
 from support.checks import equal, eventually, matches
 from support.clock import fake_clock
+from support.failures import ROW_INTERRUPTED, STORE_ERROR, TRANSIENT, UNANSWERED, UNAVAILABLE
 
 B, C, D = "B-000001@BLACLUL0", "C-000001@KSTLNLA0", "D-000001@FJRDNOO0"
 
 
 def submit(site, key, *options):
     def accepted():
-        return site.do("submit", "--key", key, "--reference", key, "--wait", "applied", *options)
-    return eventually(accepted)
+        return site.do("--json", "submit", "--key", key, "--reference", key, "--wait", "applied", *options)
+    return eventually(accepted, retrying=[TRANSIENT, STORE_ERROR])
 
 
 def changed(site, expected):
@@ -62,7 +63,7 @@ def imports_and_scheduled_payments(site):
     matches("external, so the result cannot be predicted", site.run("import", "pay.csv", "--open-accounts", "0", "--check"))
     expected = {"A-000002": 100, "LU289990000000471200": 200, "C-000001": -200, "D-000001": -400}
     for _ in range(2):
-        eventually(lambda: site.do("import", "pay.csv", "--open-accounts", "0"))
+        eventually(lambda: site.do("--json", "import", "pay.csv", "--open-accounts", "0"), retrying=[UNAVAILABLE, ROW_INTERRUPTED])
         changed(site, expected)
     eventually(lambda: equal(site.client.balances()["A", "NEW-1"], 400))
     submit(site, "scheduled", "--from", B, "--to", "A-000001", "--amount", "16", "--execution-date", later)
@@ -92,7 +93,8 @@ def ledger_features_are_rejected(site):
 
 def benchmark_uses_existing_accounts(site):
     options = ["--participants", "2", "--accounts", "50", "--clients", "2", "--seconds", "1", "--warm-up", "0", "--dir", site.directory]
-    result = eventually(lambda: site.do("bench", "commit", "--json", *options, "--external", "B=" + site.stores["B"].address())).json
+    disturbed = UNAVAILABLE, UNANSWERED, '"committed": 0,', '"equal": false'  # A resent message changes the counts.
+    result = eventually(lambda: site.do("bench", "commit", "--json", *options, "--external", "B=" + site.stores["B"].address()), retrying=disturbed).json
     assert result["committed"] > 0 and result["sums_agree"] is None and site.stores["B"].changes(), result
 
 

@@ -16,6 +16,7 @@ from deployment import Deployment
 from hosts.workload import OPENING_MINOR, Answer
 from support.cases import argument_parser, report
 from support.checks import equal, eventually
+from support.failures import UNAVAILABLE
 from xa.end_to_end.proxy import Breakpoint
 
 VICTIMS = ("daemon", "B", "C", "D")
@@ -66,7 +67,7 @@ def kill_at(site, victim_name, step):
 
     with ThreadPoolExecutor(1) as client:
         answer = client.submit(transfer.submit, site, 120)
-        eventually(reached_or_finished)
+        eventually(reached_or_finished, retrying=UNAVAILABLE)
         if not forced_write:
             if not store.proxy.breakpoint:
                 killed.wait()

@@ -14,6 +14,7 @@ from hosts.node_log import read_log
 from hosts.workload import DAEMON_OPTIONS, pay
 from support.api import events, operator
 from support.checks import equal, eventually, matches
+from support.failures import STORE_ERROR, TRANSIENT
 from support.requirements import require
 
 
@@ -53,7 +54,7 @@ def nonsense_costs_only_its_own_payments(site):
         equal(site.transfer().submit(site, 120).outcome, "abort")
         service.proxy.replies = {"Commit": lambda *_: nonsense}
         transfer = site.transfer()
-        eventually(lambda: equal(transfer.submit(site).outcome, "commit"))
+        eventually(lambda: equal(transfer.submit(site).outcome, "commit"), retrying=[TRANSIENT, STORE_ERROR])
         service.proxy.set(None)
         eventually(lambda: "Commit" in service.proxy.statements)
         site.pay("ABC")

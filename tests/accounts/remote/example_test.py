@@ -12,6 +12,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))
 from services import BIN, NODE, NODE_MODULES, OPENING, PYTHON, Check, Service, grpc, pb
 from support.checks import eventually
 from support.daemon import Daemon
+from support.failures import STORE_ERROR, TRANSIENT
 from support.requirements import require, skip
 
 COMMAND = {"python": PYTHON, "node": NODE}[sys.argv.pop(1)]
@@ -96,7 +97,8 @@ class ExampleTest(unittest.TestCase):
         server.start()
         self.addCleanup(server.stop, None)
         daemon = self.enterContext(Daemon(BIN, "--accounts", f"A=grpc://127.0.0.1:{port}"))
-        eventually(lambda: daemon.run(*f"submit --from alice --from-node A --to bob --to-node A --amount 1 --key k --meta order=7 --traceparent {trace}".split()))
+        eventually(lambda: daemon.run(*f"--json submit --from alice --from-node A --to bob --to-node A --amount 1 --key k --meta order=7 --traceparent {trace}".split()),
+                   retrying=[TRANSIENT, STORE_ERROR])
         self.assertEqual(seen[-1], ({"order": "7"}, trace, trace))
 
     def test_a_daemon_pays_through_it(self):
@@ -104,11 +106,11 @@ class ExampleTest(unittest.TestCase):
         daemon = self.enterContext(Daemon(BIN, "--accounts", f"A={payer.address}", "--accounts", f"B={payee.address}"))
 
         def submit(amount):
-            return daemon.run(*f"submit --from alice --from-node A --to bob --to-node B --amount {amount} --key pay-{amount}".split(), codes=(0, 1, 2))
+            return daemon.run(*f"--json submit --from alice --from-node A --to bob --to-node B --amount {amount} --key pay-{amount}".split(), codes=(0, 1, 2))
 
         # On an overloaded machine, an attempt can time out. The key makes the retry safe.
-        eventually(lambda: submit("12.34").exit_code == 0)
-        eventually(lambda: "alice has insufficient funds" in submit("987.67").output)
+        eventually(lambda: submit("12.34").exit_code == 0, retrying=[TRANSIENT, STORE_ERROR])
+        eventually(lambda: "alice has insufficient funds" in submit("987.67").output, retrying=[TRANSIENT, STORE_ERROR])
         eventually(lambda: not payer.prepared() and not payee.prepared())
         self.assertEqual((payer.balances(), payee.balances()), (OPENING | {"alice": 98766}, OPENING | {"bob": 101234}))
 

@@ -7,6 +7,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))
 from fixture import OPENED_ON, WRITTEN_ON, main, subjects
 from payments.series.bank import Bank, annuity
 from support.checks import equal, eventually
+from support.failures import FEED_INTERRUPTED
 
 IBAN = "DE89370400440532013000"
 RULES = """rule large 60 amount>=500
@@ -81,9 +82,18 @@ def correct(expected):
             row["available_minor"] = max(0, row["posted_minor"])
 
 
+def fill_in_end_times(expected):
+    """The output of release 0.4.0 was recorded with a wildcard for every `until`, although the stored logs determine these two."""
+    report = expected[f"report day --day {WRITTEN_ON}"]
+    report["until"] = f"{WRITTEN_ON}T23:59:59.999999999Z"
+    report["causes"][0]["until"] = f"{WRITTEN_ON}T06:00:00.437054306Z"
+
+
 def check(programs, fixture):
     if fixture.schema == 7:
         correct(fixture.expected)
+    if fixture.schema == 8:
+        fill_in_end_times(fixture.expected)
     with Bank(programs) as bank:
         def output(*command):
             """Alerts that have fired since the start are no part of the stored audit log."""
@@ -111,7 +121,7 @@ def check(programs, fixture):
         def publish():
             published.extend(subjects(bank.ctl("publish", "books", "--to", "-", "--once")))
             return equal(sorted(published), ["held", "refund", "unread-1", "unread-2"])
-        eventually(publish)
+        eventually(publish, retrying=FEED_INTERRUPTED)
 
         (difference,) = open_differences(bank)
         bank("reconcile", "statement.xml", "--account", "shop-7", codes=(1,))

@@ -11,6 +11,7 @@ from accounts.end_to_end.stores import MariadbStore, PostgresStore, decoded
 from fixture import OPENED_ON, WRITTEN_ON, main
 from payments.series.bank import Bank
 from support.checks import equal, eventually
+from support.failures import ROW_INTERRUPTED, STORE_ERROR, TRANSIENT, UNAVAILABLE
 
 IBAN, UUID = "LU289990000000471200", "7c9e6679-7425-40de-944b-e07fc1f90ae7"
 WAGES = f"""debtor_account,creditor_account,creditor_bic,amount,currency,end_to_end_id
@@ -55,7 +56,7 @@ def write(programs, fixture):
             eventually(lambda: store.sql("SELECT 1 FROM information_schema.routines WHERE routine_name = 'indoubt_credit'"))
             store.open_accounts(*(name for node, name in CHANGES if node == store.name))
         (bank.directory / "wages.csv").write_text(WAGES)
-        eventually(lambda: bank("import", "wages.csv"))
+        eventually(lambda: bank("import", "wages.csv"), retrying=[UNAVAILABLE, ROW_INTERRUPTED])
         bank.pay("rent", 64, "--every", "month", "--execution-date", "2091-02-28", **ALICES)
         eventually(lambda: not any(node["in_doubt"] for node in bank("node", "list")["nodes"]))
         # Both databases commit this payment, but only their journals say so.
@@ -84,8 +85,9 @@ def check(programs, fixture):
         equal([row["duplicate"] for row in bank("import", "wages.csv")["results"]], [True] * 5)
         assert bank.pay("unlogged", 32, **ALICES)["duplicate"]
         equal(postgres.changes() | mariadb.changes(), CHANGES)
-        eventually(lambda: bank.pay("new", 128, "--wait", "applied", **ALICES))
-        eventually(lambda: bank("submit", "--type", "return", "--of", "unlogged", "--key", "returned", "--wait", "applied"))
+        eventually(lambda: bank.pay("new", 128, "--wait", "applied", **ALICES), retrying=[TRANSIENT, STORE_ERROR])
+        eventually(lambda: bank("submit", "--type", "return", "--of", "unlogged", "--key", "returned", "--wait", "applied"),
+                   retrying=[TRANSIENT, STORE_ERROR])
         bank.restart("2091-02-28")
         eventually(lambda: equal(postgres.changes() | mariadb.changes(), CHANGES | {("B", "alice"): -20700, ("C", "alice"): 19400}))
         assert bank("log", "verify")["whole"]

@@ -8,6 +8,7 @@ import time
 from compatibility import golden
 from support.cases import ROOT, argument_parser
 from support.checks import equal, eventually
+from support.failures import FEED_INTERRUPTED
 
 # These dates are far ahead, because a daemon whose clock libfaketime sets back keeps a processor busy.
 WRITTEN_ON, OPENED_ON = "2091-01-31", "2091-02-01"
@@ -35,12 +36,12 @@ class Fixture:
     def unpack(self, directory):
         subprocess.run(["tar", "-C", directory, "-xmf", self.archive], check=True)
 
-    def _compare(self, name, read, pattern_of):
+    def _compare(self, name, read, pattern_of, retrying=()):
         def stable():
             self.expected[name] = pattern_of(read())
             time.sleep(1)
             return equal(list(golden.differences(self.expected[name], read(), name)), [])
-        eventually(stable if self.record else lambda: equal(list(golden.differences(self.expected[name], read(), name)), []))
+        eventually(stable if self.record else lambda: equal(list(golden.differences(self.expected[name], read(), name)), []), retrying=retrying)
 
     def compare_output(self, run, *commands):
         """`run` returns the JSON output of a command. The commands must change nothing."""
@@ -56,7 +57,7 @@ class Fixture:
             return sorted(stored, key=lambda event: (event["position"], event["id"]))
         for name, options in ("masked", []), ("full", ["--full"]):
             run("subscription", "add", name, *options)
-            self._compare(f"{name} feed", lambda: read(name), lambda stored: stored)
+            self._compare(f"{name} feed", lambda: read(name), lambda stored: stored, FEED_INTERRUPTED)
 
 
 def main(description, name, write, check):

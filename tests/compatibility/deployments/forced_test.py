@@ -8,6 +8,7 @@ from fixture import OPENED_ON, WRITTEN_ON, main
 from payments.series.bank import Bank
 from support.api import events
 from support.checks import equal, eventually
+from support.failures import UNAVAILABLE
 
 # The decision, the forced outcome, the forced banks, and what the operator did afterwards. Payment number n moves 2^n EUR.
 FORCED = {
@@ -31,7 +32,7 @@ def force(bank, key, decision, outcome, banks, then):
     bank("fault", "add", f"crash {'after' if decision == 'commit' else 'before'} force COMMIT at T")
     bank.pay(key, AMOUNTS[key], codes=(1, 2, 3))
     for node in banks:
-        eventually(lambda: bank("tx", "resolve", key, f"--{outcome}", "--branch", node, "--reason", "the customer waits"))
+        eventually(lambda: bank("tx", "resolve", key, f"--{outcome}", "--branch", node, "--reason", "the customer waits"), retrying=UNAVAILABLE)
     bank("node", "restart", "T")
     eventually(lambda: equal("".join(row["node"] for row in bank("tx", "show", key)["branches"] if row["damage"]), banks))
     if then == "retry":

@@ -15,6 +15,7 @@ from fixture import main, subjects
 from hosts.checker import read_logs, verify
 from hosts.harness import Cluster, edited_json, joined
 from support.checks import equal, eventually
+from support.failures import FEED_INTERRUPTED, NODE_RESTARTING, STALE_VIEW, UNAVAILABLE, UNKNOWN_TOKEN
 
 IDENTITY = ("--identity", "8fe5d3c800000007")
 
@@ -39,7 +40,7 @@ def fill(cluster):
     cluster.retry("risk", "load", "rules", "--reason", "test")
     cluster.retry("subscription", "add", "books", "--type", "payment.committed")
     cluster.retry(*payment("read", 1, "--wait", "applied"))
-    eventually(lambda: subjects(cluster.retry("publish", "books", "--to", "-", "--once", as_json=False).output))
+    eventually(lambda: subjects(cluster.retry("publish", "books", "--to", "-", "--once", retrying=FEED_INTERRUPTED).output))
     cluster.retry(*payment("unread", 2, "--wait", "applied"))
     cluster.retry(*payment("distant", 500, "--execution-date", "2099-12-31"))
     for node in "AB":
@@ -67,7 +68,7 @@ def restore(cluster, fixture):
 def check(programs, fixture):
     with Cluster(programs, init_options=IDENTITY) as cluster:
         def text(*command):
-            return cluster.retry(*command, as_json=False).output
+            return cluster.retry(*command, retrying=FEED_INTERRUPTED).output
 
         opened = datetime.datetime.now(datetime.timezone.utc).isoformat()
         restore(cluster, fixture)
@@ -80,12 +81,12 @@ def check(programs, fixture):
         assert cluster.retry(*payment("held", 600)).json["held"]
         # Release 8fe5d3c8 kept "distant" at one coordinator. Now the other two have it as well.
         keeper = next(name for name, log in read_logs(cluster).items() if any(one.record.idempotency_key == "distant" for one in log))
-        cluster.retry("node", "stop", keeper)
+        cluster.retry("node", "stop", keeper, retrying=NODE_RESTARTING)
         for key in "distant", "held":
             def released():
                 cluster.ctl("review", "release", key, "--reason", "checked", token=cluster.folder / "ben.token")
                 return not cluster.retry("review", "list", "--filter", f"ref:{key}").json["held"]
-            eventually(released)
+            eventually(released, retrying=[UNAVAILABLE, STALE_VIEW, UNKNOWN_TOKEN, "was already executed"])
         cluster.retry("node", "restart", keeper)
         cluster.retry(*payment("new", 8))
         eventually(lambda: equal(cluster.primary().client.balances()["B", "PAYEE"], 61500))
@@ -93,7 +94,7 @@ def check(programs, fixture):
         def publish():
             published.update(subjects(cluster.ctl("publish", "books", "--to", "-", "--once", as_json=False).output))
             return equal(published, {"unread", "in-doubt", "held", "new"})
-        eventually(publish)
+        eventually(publish, retrying=FEED_INTERRUPTED)
         verify(cluster)
 
 

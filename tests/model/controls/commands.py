@@ -9,6 +9,7 @@ from controls.rules import Named
 from controls.spellings import BICS, EXTERNAL, Spelling, number_of, spellings, written_forms
 from sequence import Sequence, decimal, options
 from service import Failure
+from support.failures import FEED_INTERRUPTED
 
 STATES = SCHEDULE_STATES | {"held": "waiting", "expired": "expired"}
 FATES = {"committed": "now", "scheduled": "ahead", "held": "review"}
@@ -227,7 +228,7 @@ class Commands(Sequence):
 
         events = {}
         self.do("subscription", "add", "books", "--from", "start", "--full", "--type", "branch.booked")
-        self.eventually(check)
+        self.eventually(check, retrying=FEED_INTERRUPTED)
         self.check_schedule()
         self.check_reviews()
         self.check_loans()

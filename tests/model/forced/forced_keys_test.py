@@ -21,8 +21,9 @@ from entries import ENTRIES
 from hosts.harness import Cluster
 from keys import Key
 from support.cases import argument_parser, report
-from support.checks import equal, eventually
+from support.checks import attempts, equal, eventually
 from support.daemon import Daemon
+from support.failures import DECISION_PENDING, FEED_INTERRUPTED, ROW_INTERRUPTED, TRANSIENT, UNAVAILABLE
 from support.process import reply_of
 
 ENDINGS = "close", "keep", "compensate", "forget", "dismiss"
@@ -79,11 +80,11 @@ class Case:
         if result == "free" and self.entry.is_stored:  # The schedule makes the next attempt by itself.
             self.model.paid_again, result = True, "paid"
         self.check()
-        answer = self.entry.send()
-        for _ in range(20):  # After a restart, a node may be reconnecting. Such an abort moves no money, and the client tries again.
+        # After a restart, a node may be reconnecting. Such an abort moves no money, and the client tries again.
+        for _ in attempts(retrying=[TRANSIENT, ROW_INTERRUPTED]):
+            answer = self.entry.send()
             if answer not in ("unknown", "aborted") or self.model.decision is None:
                 break
-            answer = self.entry.send()
         allowed = {ANSWERS[result]} | ({"unknown"} if self.model.decision is None else set())
         if self.entry.acknowledges_all or (self.entry.is_stored and result == "paid"):
             allowed.add("stored")
@@ -92,12 +93,13 @@ class Case:
         self.check()
 
     def act(self, verb, *options):
-        eventually(lambda: self.service.do("tx", verb, self.xid, *options, "--reason", "test"), PATIENCE_S)
+        too_early = UNAVAILABLE, DECISION_PENDING, r"the branch at \w+ is preparing", r'"missed": \[\n'
+        eventually(lambda: self.service.do("tx", verb, self.xid, *options, "--reason", "test"), PATIENCE_S, retrying=too_early)
 
     def interrupt(self, decision):
         """Leaves every branch of the first attempt prepared. Returns the first client."""
         for account, bank in self.entry.accounts().items():
-            eventually(lambda: self.service.do("account", "open", account, "--node", bank, "--balance", OPENING // 100))
+            eventually(lambda: self.service.do("account", "open", account, "--node", bank, "--balance", OPENING // 100), retrying=UNAVAILABLE)
         if self.crashes:
             self.service.do("fault", "add", f"crash {'after' if decision else 'before'} force COMMIT at T")
         else:
@@ -185,7 +187,7 @@ def check_feed(service, cases):
             equal(events.get(f"{case.xid}/closed", {"data": {}})["data"].get("result"), closed_as)
             equal(f"{case.xid}/committed" in events, case.model.decision or closed_as == "paid")
         return True
-    eventually(agrees, PATIENCE_S)
+    eventually(agrees, PATIENCE_S, retrying=FEED_INTERRUPTED)
 
 
 def main():
@@ -210,7 +212,7 @@ def main():
     may_crash = arguments.protocol.startswith("2pc")  # Other protocols finish a payment without its coordinator.
     with running_service(arguments) as service:
         (service.directory / "rules").write_text("rule large 60 amount>=500\n")
-        eventually(lambda: service.do("risk", "load", service.directory / "rules", "--reason", "test"))
+        eventually(lambda: service.do("risk", "load", service.directory / "rules", "--reason", "test"), retrying=UNAVAILABLE)
         cases, seen = [], Counter()
         for number, (_, entry, outcomes, decision, ending) in enumerate(planned):
             crashes = may_crash and rng.random() < 0.5

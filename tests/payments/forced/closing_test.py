@@ -12,6 +12,7 @@ from payments.series.bank import annuity, run
 from support.api import SERVICE, queue_messages
 from support.checks import equal, eventually, matches
 from support.clock import fake_clock, seconds_until
+from support.failures import DECISION_PENDING, STALE_VIEW, TRANSIENT, UNAVAILABLE
 
 TODAY = "2056-01-31"
 
@@ -154,11 +155,13 @@ def a_kept_outcome_survives_a_lost_log(bank):
     close(bank, "kept", "paid")
     forced_payment(bank, "undone", "commit", "rollback")
     for node in "AB":
-        eventually(lambda: bank("tx", "forget", "undone", "--branch", node, "--reason", "the customer paid in cash"))
+        eventually(lambda: bank("tx", "forget", "undone", "--branch", node, "--reason", "the customer paid in cash"),
+                   retrying=[UNAVAILABLE, DECISION_PENDING])
     forced_payment(bank, "reversed", "abort", "commit")
     close(bank, "reversed", "unpaid")
     forced_payment(bank, "dismissed", "commit", "rollback", "B")
-    eventually(lambda: bank("tx", "forget", "dismissed", "--branch", "B", "--reason", "the payee was paid in cash"))
+    eventually(lambda: bank("tx", "forget", "dismissed", "--branch", "B", "--reason", "the payee was paid in cash"),
+               retrying=[UNAVAILABLE, DECISION_PENDING])
     bank.stop()
     whole = shutil.copytree(bank.data, bank.directory / "whole")
     bank.start()
@@ -172,7 +175,7 @@ def a_kept_outcome_survives_a_lost_log(bank):
         if copy:
             (bank.data / copy.name).write_bytes(copy.read_bytes())
         bank.start("--accept-loss", node, "--reason", "the disk has failed")
-        eventually(lambda: bank.pay(f"probe-{node}-{bool(copy)}", 1, "--wait", "applied", payer="PAYEE", payee="PAYER"))
+        eventually(lambda: bank.pay(f"probe-{node}-{bool(copy)}", 1, "--wait", "applied", payer="PAYEE", payee="PAYER"), retrying=[TRANSIENT, STALE_VIEW])
         if node == "A":
             bank.open("PAYER", "A", 10000)
         bank.pay(f"back-{node}-{bool(copy)}", 1, "--wait", "applied")
@@ -197,8 +200,8 @@ def a_case_is_closed_although_the_decision_is_lost(bank):
         if not file.name.endswith("lock"):
             file.unlink()
     bank.start("--accept-loss", "T", "--reason", "the disk has failed")
-    eventually(lambda: equal(bank.pay("apart", 120, codes=(1,))["error"]["reason"], "FORCED_OUTCOME_PENDING"))
-    eventually(lambda: close(bank, xid, "paid"))
+    eventually(lambda: equal(bank.pay("apart", 120, codes=(1,))["error"]["reason"], "FORCED_OUTCOME_PENDING"), retrying=TRANSIENT)
+    eventually(lambda: close(bank, xid, "paid"), retrying=[UNAVAILABLE, DECISION_PENDING])
     assert bank.pay("apart", 120)["duplicate"]
     expect_paid(bank, 120)
 
@@ -229,7 +232,8 @@ def a_queued_request_is_refused_only_if_nothing_stays_booked(bank):
 
     for key in "kept", "reversed":
         crash_coordinator(bank, "abort")
-        eventually(lambda: enqueue(key) or bank.client.nodes()["T"].state == "down" or bank("tx", "list", "--filter", key)["transactions"])
+        eventually(lambda: enqueue(key) or bank.client.nodes()["T"].state == "down" or bank("tx", "list", "--filter", key)["transactions"],
+                   retrying=UNAVAILABLE)
         force(bank, key, "commit")
         bank("node", "start", "T")
     bank.restart("2056-02-03")
@@ -248,7 +252,7 @@ def a_loan_follows_its_bookings(bank):
         bank("loan", "open", name, "--account", name, "--amount", 300, "--rate", 10, "--months", 3, codes=(0, 1))
         xid = force(bank, name, outcome, "A")
         bank("node", "start", "T")
-        eventually(lambda: close(bank, xid, result))
+        eventually(lambda: close(bank, xid, result), retrying=[UNAVAILABLE, DECISION_PENDING])
 
     open_loan("KEPT", "abort", "commit", "paid")
     open_loan("UNDONE", "commit", "rollback", "unpaid")
@@ -262,7 +266,7 @@ def a_loan_follows_its_bookings(bank):
     start_day_with_crash(bank, "2056-03-31", "commit")
     xid = force(bank, "KEPT", "rollback", "A")
     bank("node", "start", "T")
-    eventually(lambda: close(bank, xid, "unpaid"))
+    eventually(lambda: close(bank, xid, "unpaid"), retrying=[UNAVAILABLE, DECISION_PENDING])
     loan = bank("loan", "show", "KEPT", codes=(0, 1))
     equal((loan["state"], loan["arrears_minor"], [row["state"] for row in loan["instalments"]]), ("overdue", second, ["paid", "overdue", "planned"]))
     bank.expect_balances({"KEPT": 30000 - first})

@@ -8,12 +8,13 @@ from hosts.harness import Cluster
 from hosts.workload import DAEMON_OPTIONS
 from support.cases import argument_parser
 from support.checks import equal, eventually
+from support.failures import ROW_INTERRUPTED
 
 
 def main():
     with Cluster(argument_parser(__doc__).parse_args().bin, daemon_options=DAEMON_OPTIONS) as cluster:
         def ctl(*arguments):
-            return cluster.retry(*arguments, via=cluster.standby().name).json
+            return cluster.retry(*arguments, via=cluster.standby().name, retrying=ROW_INTERRUPTED).json
 
         def fates(*options):
             return [row["fate"] for row in ctl(*command, "--check", *options).get("rows", [])]

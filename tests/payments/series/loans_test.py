@@ -8,6 +8,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from bank import annuity, months_after, run
 from support.checks import equal, eventually, matches
+from support.failures import TRANSIENT
 from support.webhook import Webhook
 
 ALERT = "Loans in arrears"
@@ -83,7 +84,7 @@ def missed_instalments_stay_due(bank):
     bank.pay("spent", 300, payer="IN-EUR")
     bank.restart("2056-04-15")
     eventually(lambda: equal([row["state"] for row in bank("loan", "show", "CAR")["instalments"]], ["overdue", "overdue", "planned"]))
-    eventually(lambda: bank.pay("salary", 500, payee="IN-EUR"))
+    eventually(lambda: bank.pay("salary", 500, payee="IN-EUR"), retrying=TRANSIENT)
     bank.expect_scheduled("waiting", [("CAR", "2056-04-30")])
     matches("first cancel", bank.pay("early", 100, payer="IN-EUR", payee="A/loan-CAR", codes=(2,)))
     bank("scheduled", "cancel", "loan/CAR", "--reason", "repaid early")
@@ -118,7 +119,7 @@ def arrears_fire_one_alert_until_they_are_paid(bank):
     eventually(lambda: any(ALERT in file.read_text() for file in bank.directory.glob("data/alerts.json")))
     bank.restart("2056-05-01")
     eventually(lambda: matches("CAR has 263.76 EUR", bank("alerts", codes=(0, 1))))
-    eventually(lambda: bank.pay("salary", 500, payee="IN-EUR"))
+    eventually(lambda: bank.pay("salary", 500, payee="IN-EUR"), retrying=TRANSIENT)
     receiver.expect(ALERT, "firing", "resolved")
     expect_loan(bank, "CAR", state="active", outstanding_minor=75924, arrears_minor=0, next_due="2056-05-31")
 
@@ -130,7 +131,7 @@ def instalments_are_outside_the_daily_limit(bank):
     bank.restart("2056-03-31")
     bank.expect_balances({"A/loan-CAR": -10000})
     bank.restart()
-    eventually(lambda: bank.pay("within", 50, payer="IN-EUR"))
+    eventually(lambda: bank.pay("within", 50, payer="IN-EUR"), retrying=TRANSIENT)
     matches("daily limit", bank.pay("beyond", 1, payer="IN-EUR", codes=(1,)))
 
 

@@ -6,6 +6,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from bank import RULES, run
 from support.checks import equal, eventually, matches
+from support.failures import TRANSIENT
 
 TODAY = "2056-01-31"
 
@@ -29,7 +30,7 @@ def a_review_decides_once(bank):
         equal((row["score"], [hit["rule"] for hit in row["rules"]], row["by"]), (60, ["large"], "ana"))
 
     bank.load_rules("rule harmless 1 amount>0\n")  # Milder rules must not let a retry pass.
-    assert eventually(lambda: bank.pay("good", 101))["held"]
+    assert eventually(lambda: bank.pay("good", 101), retrying=TRANSIENT)["held"]
     assert bank.pay("good", 101, "--protocol", "2pc-pa")["held"]
     matches("different payment", bank.pay("good", 1, codes=(2,))["error"]["message"])
     for verb, name in ("release", "ana"), ("release", "ANA"), ("reject", "ana"):
@@ -45,7 +46,7 @@ def a_review_decides_once(bank):
     matches("already ended", decide(bank, "release", "bad", (1,)))
     matches("already released", decide(bank, "reject", "dated", (1,)))
     bank.load_rules("rule everything 100 amount>0\n")
-    eventually(lambda: equal(bank.pay("good", 101)["outcome"], "committed"))
+    eventually(lambda: equal(bank.pay("good", 101)["outcome"], "committed"), retrying=TRANSIENT)
 
     bank("backup", "copy")
     bank.kill()

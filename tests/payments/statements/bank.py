@@ -5,9 +5,10 @@ import time
 from xml.sax.saxutils import escape
 
 from support.api import SERVICE, events, grpc, operator
-from support.checks import PATIENCE_S, equal
+from support.checks import PATIENCE_S, equal, matches
 from support.clock import early_zone, fake_clock, seconds_until
 from support.daemon import Daemon
+from support.failures import INTERRUPTED
 
 ACCOUNT = "DE89370400440532013000"
 OPENING = 100_000_000
@@ -112,6 +113,8 @@ class Ledger(Daemon):
             replies = pay(iter([operator.PayRequest(items=items)]), PATIENCE_S, self.client.metadata, wait_for_ready=True)
             for result in (result for reply in replies for result in reply.results):
                 assert result.code in (0, grpc.StatusCode.UNAVAILABLE.value[0]) and time.monotonic() < deadline, result
+                if result.reply.outcome == events.OUTCOME_ABORT:
+                    matches(INTERRUPTED, f"{events.Refusal.Name(result.reply.refusal)}: {result.reply.text}")
                 if result.reply.outcome == events.OUTCOME_COMMIT and waiting.pop(result.id, None):
                     deadline = time.monotonic() + PATIENCE_S
 

@@ -21,6 +21,7 @@ from support.api import SERVICE, grpc, statements
 from support.cases import report, run_parts
 from support.checks import PATIENCE_S, equal, eventually, matches
 from support.clock import early_zone
+from support.failures import TRANSIENT, UNAVAILABLE
 
 UETR = "7a562c67-ca16-48ba-b074-65581be6f011"
 
@@ -151,7 +152,8 @@ def a_branch_forced_against_the_decision_shows_up(daemon):
 
     def damage(crash, forced):
         daemon.ctl("fault", "add", "crash", crash, "force", "COMMIT", "at", "T")
-        eventually(lambda: daemon.ctl("settle", "fund", "A", "70.00", "--key", crash, codes=(1, 2)) is not None and daemon.client.nodes()["T"].state != "up")
+        eventually(lambda: daemon.json("settle", "fund", "A", "70.00", "--key", crash, codes=(1, 2)) and daemon.client.nodes()["T"].state != "up",
+                   retrying=[TRANSIENT, '"outcome": null'])
         xid = eventually(lambda: daemon.json("tx", "list", "--filter", "is:stuck")["transactions"])[0]["xid"]
         daemon.ctl("tx", "resolve", xid, forced, "--branch", "A", "--reason", "test")
         daemon.ctl("node", "restart", "T")
@@ -160,7 +162,7 @@ def a_branch_forced_against_the_decision_shows_up(daemon):
         return xid
 
     daemon.ctl("settle", "agent", "C")
-    eventually(lambda: daemon.ctl("settle", "fund", "A", "500.00", "--key", "first"))
+    eventually(lambda: daemon.json("settle", "fund", "A", "500.00", "--key", "first"), retrying=TRANSIENT)
     equal([reconcile(0)[key] for key in ("matched", "signs_reversed")], [1, True])
     for crash, forced, expected, compensated_on in (("after", "--rollback", ("only-in-statement", -7000, 0), 0),
                                                     ("before", "--commit", ("only-in-ledger", 0, -7000), 9)):
@@ -287,13 +289,14 @@ def differences_survive_a_failover(cluster):
     eventually(lambda: equal(cluster.retry("account", "statement", account, via=standby.name).json["closing_minor"], OPENING + minor))
     rows = [line(minor, reference="one")] + [line(i + 1, f"{i:070}", "账" * 140) for i in range(600)]
     (cluster.directory / "bank.xml").write_text(document(statement(rows, cluster.retry("account", "statement", account).json["day"], account=account)))
-    found = eventually(lambda: cluster.ctl("reconcile", "bank.xml", "--account", account, via=standby.name).json.get("differences"))
+    found = eventually(lambda: cluster.ctl("reconcile", "bank.xml", "--account", account, via=standby.name).json.get("differences"), retrying=UNAVAILABLE)
     equal(len(found), 600)
     primary.kill()
     equal(cluster.primary(), standby)
     eventually(lambda: equal(cluster.retry("difference", "list").json, {"complete": False, "differences": found}))
     eventually(lambda: equal(reported_differences(cluster.retry("report", "day").json), (False, {"under-1d": (600, "1803.00")})))
-    eventually(lambda: matches('"resolved"|already closed', cluster.ctl("difference", "resolve", found[0]["id"], "--reason", "checked").text))
+    eventually(lambda: matches('"resolved"|already closed', cluster.ctl("difference", "resolve", found[0]["id"], "--reason", "checked").text),
+               retrying=UNAVAILABLE)
     primary.start()
     cluster.wait_until_healthy()
     eventually(lambda: equal(cluster.retry("difference", "list", via=primary.name).json, {"complete": True, "differences": found[1:]}))

@@ -12,6 +12,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from support.cases import argument_parser, report
 from support.checks import equal, eventually, matches
+from support.failures import ROW_INTERRUPTED, UNAVAILABLE
 from writers import SHEET, Importer, as_csv, by_openpyxl, by_xlsxwriter, openpyxl, packed, patched, unpacked
 
 DAY = datetime.date(datetime.date.today().year + 1, 3, 4)
@@ -275,7 +276,7 @@ def other_files_and_limits(check):
 def a_list_is_paid_once(check):
     for number, (column, first) in enumerate([("Reference", as_csv), ("Reference", by_openpyxl), ("end_to_end_id", as_csv), ("end_to_end_id", by_openpyxl)]):
         rows = [["IBAN", "Amount", column], ["OTHER", number + 0.25, 9001], ["OTHER", number + 0.5, "R-2"]]
-        eventually(lambda: check.import_list(first(rows)).exit_code == 0)
+        eventually(lambda: check.import_list(first(rows)).exit_code == 0, retrying=[UNAVAILABLE, ROW_INTERRUPTED])
         for data in (as_csv(rows), by_xlsxwriter([["Copy"], *rows])):
             eventually(lambda: equal([row["fate"] for row in check.preview(data)["rows"]], ["paid_before"] * 2))
             equal(check.import_list(data, "--allow-duplicates").exit_code, 0)

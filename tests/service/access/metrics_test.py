@@ -16,6 +16,7 @@ from hosts.harness import running_cluster
 from hosts.workload import Transfer
 from support.cases import ROOT, run_parts
 from support.checks import PATIENCE_S, equal, eventually
+from support.failures import TRANSIENT
 from support.process import Process
 from support.requirements import require
 
@@ -193,7 +194,7 @@ def every_gateway_accepts_the_token_and_measures_its_host(cluster):
         cluster.retry(*f"fault add drop COMMIT from {coordinator} to A always".split())
     earliest = time.time()
     transfer = Transfer("held", {("A", "A-000001"): -123, ("B", "B-000001"): 123})
-    eventually(lambda: equal(transfer.submit(cluster.primary().client).outcome, "commit"))
+    eventually(lambda: equal(transfer.submit(cluster.primary().client).outcome, "commit"), retrying=TRANSIENT)
     latest = time.time()
     for gateway, read in readers.items():
         eventually(lambda: equal(holds(read()), {"A EUR": "123"}))

@@ -12,6 +12,7 @@ from hosts.harness import running_cluster
 from outbox.consumer import Consumer
 from support.cases import run_parts
 from support.checks import equal, eventually, matches
+from support.failures import STALE_VIEW, TRANSIENT
 
 TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736"
 TRACE = f"00-{TRACE_ID}-00f067aa0ba902b7-01"
@@ -100,7 +101,8 @@ def it_passes_a_standby_gateway(cluster):
     url = json.loads(standby.launch("--http", "127.0.0.1:0").wait_for_line("{"))["http"]
     cluster.wait_until_healthy()
     body = transfer("first", "B-000001", "C-000001", metadata=METADATA)
-    eventually(lambda: equal(curl(url, cluster.token_file.read_text().strip(), "Submit", body, "-H", f"traceparent: {TRACE}")[1].get("outcome"), "OUTCOME_COMMIT"))
+    eventually(lambda: equal(curl(url, cluster.token_file.read_text().strip(), "Submit", body, "-H", f"traceparent: {TRACE}")[1].get("outcome"), "OUTCOME_COMMIT"),
+               retrying=[TRANSIENT, STALE_VIEW])
     eventually(lambda: equal(contexts(standby.client, "first").get("payment.committed"), (METADATA, TRACE)))
 
 

@@ -13,8 +13,9 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))
 from hosts.harness import running_cluster
 from support.cases import ROOT, run_parts
 from support.checks import equal, eventually, matches
-from support.connect import PATH, post
+from support.connect import PATH, decoded, post
 from support.daemon import Daemon
+from support.failures import STALE_VIEW, TRANSIENT
 from support.requirements import require, skip
 
 PAYER, PAYEE = "DE37900000010000471108", "LU289990000000471200"
@@ -31,7 +32,7 @@ def curl(url, token, method, body, *options, content_type="application/json"):
     command = ["curl", "-sS", "--noproxy", "*", "-w", "%{http_code}", "-H", f"Authorization: Bearer {token}", "-H", f"Content-Type: {content_type}",
                "--data-binary", "@-", *options, url + PATH + method]
     output = subprocess.run(command, input=body.encode(), capture_output=True, check=True).stdout.decode()
-    return int(output[-3:]), json.loads(output[:-3])
+    return decoded(method, int(output[-3:]), output[:-3])
 
 
 class HttpDaemon(Daemon):
@@ -189,12 +190,12 @@ def a_standby_serves_http_through_a_failover(cluster):
     def pay(key):
         return equal(curl(url, token, "Submit", transfer(key, "B-000001", "C-000001"))[1].get("outcome"), "OUTCOME_COMMIT")
 
-    eventually(lambda: pay("before"))
+    eventually(lambda: pay("before"), retrying=[TRANSIENT, STALE_VIEW])
     primary = cluster.primary()
     primary.kill()
     eventually(lambda: equal(cluster.primary(), standby))
     primary.start()
-    eventually(lambda: pay("after"))
+    eventually(lambda: pay("after"), retrying=[TRANSIENT, STALE_VIEW])
 
 
 if __name__ == "__main__":

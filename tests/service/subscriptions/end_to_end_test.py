@@ -14,6 +14,7 @@ from support.api import SERVICE, feed, grpc
 from support.cases import run_parts
 from support.checks import PATIENCE_S, equal, eventually, matches
 from support.daemon import Daemon
+from support.failures import UNAVAILABLE
 from support.webhook import Webhook
 
 COMMITTED = ("--type", "payment.committed")
@@ -226,12 +227,12 @@ def the_position_survives_a_failover_and_an_etcd_outage(cluster):
         reader = eventually(lambda: Reader(gateway.client))
         try:
             keys = reader.until(key)
-            eventually(lambda: reader.acknowledge() or True)
+            eventually(lambda: reader.acknowledge() or True, retrying=UNAVAILABLE)
             return keys
         finally:
             reader.stream.cancel()
 
-    eventually(lambda: matches('already exists|"position"', cluster.ctl("subscription", "add", "books", *COMMITTED).text))
+    eventually(lambda: matches('already exists|"position"', cluster.ctl("subscription", "add", "books", *COMMITTED).text), retrying=UNAVAILABLE)
     primary, standby = cluster.primary(), cluster.standby()
     pay(primary.client, "one")
     equal(deliver(standby, "one"), ["one"])
