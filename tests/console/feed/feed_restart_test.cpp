@@ -24,7 +24,7 @@ struct RestartedConsole {
                 const auto payment = feed.newest().find(xid);
                 return payment && payment->ended;
             },
-            15'000);
+            tests::wait_limit_ms);
     }
     Feed feed;
 };
@@ -34,6 +34,23 @@ struct RestartedConsole {
 class FeedRestartTest : public QObject {
     Q_OBJECT
   private slots:
+    void the_previous_cluster_is_not_shown_while_the_next_one_is_read() {
+        tests::LiveCluster sandbox, empty;
+        auto options = empty.options();
+        options.story_accounts = false;
+        QVERIFY(sandbox.start(sandbox.options()).ok() && empty.start(options).ok());
+        RestartedConsole console(sandbox);
+        QTRY_VERIFY(console.feed.newest().account_count() >= 5);
+
+        console.feed.detach();
+        console.feed.attach(std::shared_ptr<client::OperatorClient>(std::shared_ptr<void>(), &empty.client()));
+        std::size_t most = console.feed.newest().account_count() + console.feed.view().account_count();
+        QVERIFY(console.feed.reading());
+        connect(&console.feed, &Feed::arrived, &console.feed, [&] { most = std::max(most, console.feed.newest().account_count()); });
+        QTRY_VERIFY(!console.feed.reading() && !console.feed.newest().nodes().empty());
+        QCOMPARE(most, 0U);
+    }
+
     void yesterdays_payment_and_yesterdays_state_are_shown_after_a_restart() {
         tests::LiveCluster cluster;
         auto options = cluster.options();

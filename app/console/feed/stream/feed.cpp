@@ -54,11 +54,18 @@ void Feed::attach(std::shared_ptr<client::OperatorClient> client) {
     inside->pollsHosts = true;
     noteActivity();
     inside->ask.start();
-    inside->pool.start([inside, client] {
+    inside->pool.start([inside, client, source = ++m_source] {
         inside->subscription.reset();
-        inside->engine.restart();
+        inside->engine.restart(source);
         inside->subscription = client->watch(inside->engine, client::recent_state);
     });
+    // The new cluster is shown only when its state has been read. Until then, the previous one must not appear under the new name.
+    if (m_source > 1) {
+        Publication empty;
+        empty.any = empty.restarted = empty.reading = true;
+        empty.generation = m_generation;
+        show(std::move(empty));
+    }
     askSpan();
 }
 
@@ -75,7 +82,10 @@ void Feed::inject(std::vector<events::Event> batch) { m_inside->engine.events(st
 
 void Feed::drain() {
     Publication p;
-    if (!m_inside->engine.take(p)) return;
+    if (m_inside->engine.take(p)) p.source == m_source ? show(std::move(p)) : m_inside->engine.letGo(std::move(p));
+}
+
+void Feed::show(Publication p) {
     m_turnHlc = 0;
     noteActivity();
     // What was shown goes with the publication, and that is freed where it was made: thousands of shares of the state are.

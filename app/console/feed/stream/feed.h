@@ -19,11 +19,11 @@
 #include <utility>
 #include <vector>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "feed/stream/last_causes.h"
-#include "view/store/event_store.h"
-#include "view/fold/watermark_clock.h"
 #include "view/fold/view.h"
+#include "view/fold/watermark_clock.h"
+#include "view/store/event_store.h"
 
 namespace indoubt::console::feed {
 
@@ -197,6 +197,7 @@ class Feed : public QObject {
   private:
     struct Inside;
     void drain();
+    void show(Publication p);
     // feed_clock.cpp
     std::int64_t runningHlc() const;
     void heard(const Publication& news, bool past);
@@ -233,6 +234,7 @@ class Feed : public QObject {
     bool m_standsInTurn = true;
     quint64 m_shown = 0, m_total = 0, m_target = 0, m_seekNumber = 0;
     quint64 m_firstCut = 0, m_foldedAway = 0, m_generation = 0;
+    quint64 m_source = 0;                                       // counts the calls of attach()
     std::int64_t m_firstHlc = 0;                                // of the earliest state in the live window
     std::int64_t m_wholeHlc = 0;                                // from here on the stream told every event, and not only the state
     Stretch m_stretch;

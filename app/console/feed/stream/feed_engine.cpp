@@ -101,9 +101,10 @@ bool FeedEngine::start_over() {
     return true;
 }
 
-void FeedEngine::restart() {
+void FeedEngine::restart(std::optional<quint64> source) {
     {
         const std::lock_guard lock(m_mutex);
+        m_nextSource = source.value_or(m_nextSource);
         m_inbox.clear();
         m_toldInbox.clear();
         m_whole.reset();
@@ -151,6 +152,7 @@ void FeedEngine::run() {
             if (m_stop) return;
             if (m_restartOrder) {
                 m_restartOrder = false;
+                m_source = m_nextSource;
                 m_history = view::History(keyframe_events);
                 m_heir.reset();
                 m_draft = {};
@@ -376,6 +378,7 @@ void FeedEngine::publish() {
     m_draft.lastHlc = m_history.now().last_hlc();
     m_draft.heardHlc = m_heardHlc;
     m_draft.generation = m_generation;
+    m_draft.source = m_source;
     m_draft.firstCut = m_history.first_cut();
     m_draft.foldedAway = m_history.folded_away();
     if (m_draft.firstCut > 0) m_draft.firstHlc = m_draft.rows.row(m_draft.rows.at(static_cast<std::size_t>(m_draft.firstCut) - 1)).hlc;

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/process_memory.h"
+#include "client/api/operator_client.h"
 #include "feed/stream/feed.h"
 #include "view/store/history.h"
 
@@ -30,6 +31,7 @@ struct Publication {
     bool any = false, reordered = false, restarted = false;   // restarted: the history began anew
     bool fetched = false;                                      // a payment was read on request: views of the past may know it now
     bool folded = false;                                       // old events went away: every place and row id is another one now
+    quint64 source = 0;                                        // the number that restart() gave to the cluster that this describes
     quint64 generation = 0;                                    // of the rows: counts the times they were renumbered
     quint64 firstCut = 0, foldedAway = 0;                      // the earliest cut whose state is known; events no longer in rows
     std::int64_t firstHlc = 0;                                 // its time; 0: nothing was folded away
@@ -59,7 +61,7 @@ class FeedEngine : public client::EventSink {
     void whole(bool all) override;
     bool start_over() override;
     void told(const base::Xid& xid, std::vector<events::Event>&& events);  // all of a payment, because somebody asked; any thread
-    void restart();                                             // forget everything
+    void restart(std::optional<quint64> source = {});           // forget everything; with `source`, the events now come from that cluster
     // The latest wins. `generation`: of the rows that `events` counts; one that is over is dropped, for its asker hears of the new one.
     void seek(quint64 number, quint64 events, quint64 generation);
     void setMemory(std::size_t consoleBytes);                   // any thread
@@ -92,6 +94,7 @@ class FeedEngine : public client::EventSink {
     struct Seek { quint64 number, events, generation; };
     std::optional<Seek> m_seekOrder;
     bool m_restartOrder = false, m_stop = false;
+    quint64 m_nextSource = 0;
     Publication m_published;
     bool m_onItsWay = false;
     std::vector<Publication> m_gone;
@@ -113,7 +116,7 @@ class FeedEngine : public client::EventSink {
     view::History m_history;
     std::optional<view::History> m_heir, m_retired;
     std::chrono::steady_clock::time_point m_retiredAt;
-    quint64 m_generation = 0;
+    quint64 m_generation = 0, m_source = 0;
     Publication m_draft;
     bool m_dirty = false;
     std::int64_t m_heardHlc = 0;
