@@ -116,13 +116,16 @@ std::int64_t RowFollower::look(std::int64_t appended_hlc) {
         m_cursor->go_to(places);
     }
     m_all_reachable = std::ranges::none_of(nodes, [](const NodeFacts& node) { return node.state == "unreachable"; });
-    std::int64_t edge = appended_hlc;
+    std::int64_t edge = m_mirrored_hlc = appended_hlc;
     for (const NodeFacts& node : nodes) {
         const std::uint64_t durable = m_cursor->last_lsn(node.node);
         if (node.state == "unreachable") continue;  // its records are read late, and queries report that they may be missing
         if (node.state == "down" || node.last_lsn <= durable || std::ranges::count(m_cursor->unread(), node.node) > 0) continue;
         const auto last = m_host.stored_records(node.node, std::max<std::uint64_t>(durable, 1), 1);
-        edge = std::min(edge, durable > 0 && last && !last->events.empty() ? last->events.front().hlc : 0);
+        const std::int64_t last_hlc = durable > 0 && last && !last->events.empty() ? last->events.front().hlc : 0;
+        edge = std::min(edge, last_hlc);
+        // A record that a gateway's mirror lacks may already be on its host's disk, and acknowledged.
+        if (!node.host.empty() && node.state == "up") m_mirrored_hlc = std::min(m_mirrored_hlc, last_hlc);
     }
     return edge;
 }
@@ -248,7 +251,7 @@ Result<bool> RowFollower::advance(std::uint64_t most) {
 
     m_status.rebuilding = !m_state->built;
     m_status.watermark_hlc = watermark_hlc;
-    m_status.read_hlc = done ? appended_hlc : watermark_hlc;
+    m_status.read_hlc = done && m_mirrored_hlc == appended_hlc ? appended_hlc : watermark_hlc;
     m_status.records_written = m_cursor->written();
     m_status.records_read = 0;
     for (const LogPlace& place : m_cursor->places()) m_status.records_read += place.lsn - 1;
