@@ -58,7 +58,7 @@ add_from() {
 
 step "Programs and manual"
 DESTDIR="" cmake --install "$build" --prefix "$bundle" --strip >/dev/null
-rm -r "$bundle"/{lib/systemd,share/applications,share/metainfo}  # These only work at a fixed location.
+rm -r "$bundle"/{lib,share/applications,share/metainfo}  # These integrate with the system, and only work at a fixed location.
 mkdir "$bundle/libexec"
 mv "$bundle/bin/indoubt" "$bundle/libexec"
 install "$root/packaging/bundle/indoubt.sh" "$bundle/bin/indoubt"
