@@ -82,18 +82,9 @@ def correct(expected):
             row["available_minor"] = max(0, row["posted_minor"])
 
 
-def fill_in_end_times(expected):
-    """The output of release 0.4.0 was recorded with a wildcard for every `until`, although the stored logs determine these two."""
-    report = expected[f"report day --day {WRITTEN_ON}"]
-    report["until"] = f"{WRITTEN_ON}T23:59:59.999999999Z"
-    report["causes"][0]["until"] = f"{WRITTEN_ON}T06:00:00.437054306Z"
-
-
 def check(programs, fixture):
     if fixture.schema == 7:
         correct(fixture.expected)
-    if fixture.schema == 8:
-        fill_in_end_times(fixture.expected)
     with Bank(programs) as bank:
         def output(*command):
             """Alerts that have fired since the start are no part of the stored audit log."""
