@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # One static library per entry, named after the last part of its folder. ARROWS are the libraries that it may include. LAYERS are its
 # sub-folders from the lowest to the highest: each may include only those before it. tests/architecture checks every include against this file.
+# PART_OF only says with which library a folder is compiled. It permits no further includes.
 indoubt_library(base   RUN_FAST LIBRARIES ${UTF8PROC_LINK_LIBRARIES} Threads::Threads PRIVATE_LIBRARIES absl::time)
 indoubt_library(events RUN_FAST ARROWS base)
 indoubt_library(wire   RUN_FAST ARROWS messages events base)
@@ -13,7 +14,7 @@ indoubt_library(engine/ports   ARROWS events base)
 indoubt_library(engine/runtime RUN_FAST ARROWS commit ledger ports events base LIBRARIES Threads::Threads OpenSSL::Crypto absl::flat_hash_map)
 
 indoubt_library(net/security  COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto PRIVATE_LIBRARIES OpenSSL::SSL)
-indoubt_library(net/hosts     COMPILE_SOON ARROWS commit security base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json fmt::fmt)
+indoubt_library(net/hosts     PART_OF security ARROWS commit security base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json fmt::fmt)
 indoubt_library(net/transport ARROWS wire rpc ports security LIBRARIES Threads::Threads absl::synchronization)
 indoubt_library(net/etcd      COMPILE_SOON ARROWS commit ports security PRIVATE_LIBRARIES transport etcd_messages fmt::fmt)
 
@@ -22,17 +23,17 @@ indoubt_library(payments/types ARROWS events base)
 # What the events say about payments, accounts and nodes.
 indoubt_library(view        LAYERS fold queries store filter timeline audit export ARROWS types commit events ledger base)
 indoubt_library(view/advice COMPILE_SOON ARROWS view commit events base)
-indoubt_library(view/summary ARROWS view events base)
+indoubt_library(view/summary PART_OF view ARROWS view events base)
 
 # Business events for other systems, derived from the logs.
 indoubt_library(messaging/outbox RUN_FAST ARROWS events base PRIVATE_LIBRARIES fmt::fmt)
 indoubt_library(messaging/subscriptions COMPILE_SOON ARROWS outbox PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 
-indoubt_library(payments/clearing COMPILE_SOON ARROWS view events base)
+indoubt_library(payments/clearing PART_OF advice ARROWS view events base)
 indoubt_library(payments/risk     RUN_FAST ARROWS types view events base)
 indoubt_library(payments/workbook RUN_FAST ARROWS base LIBRARIES pugixml::pugixml PRIVATE_LIBRARIES PkgConfig::LIBZIP fmt::fmt)
 indoubt_library(payments/files    COMPILE_SOON ARROWS workbook events base LIBRARIES pugixml::pugixml fmt::fmt)
-indoubt_library(payments/statements ARROWS events base)
+indoubt_library(payments/statements PART_OF types ARROWS events base)
 indoubt_library(payments/camt     ARROWS statements files view)
 
 indoubt_library(alerts/rules    ARROWS view hosts wire events base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
@@ -42,13 +43,13 @@ indoubt_library(alerts/channels COMPILE_SOON ARROWS rules security events base
 # Prepared transactions in the users' own database servers.
 indoubt_library(xa/databases COMPILE_SOON ARROWS security base
                 PRIVATE_LIBRARIES OpenSSL::Crypto CURL::libcurl PkgConfig::LIBPQ PkgConfig::MARIADB nlohmann_json::nlohmann_json)
-indoubt_library(xa/drill     COMPILE_SOON ARROWS databases security base)
+indoubt_library(xa/drill     PART_OF databases ARROWS databases security base)
 
 # Accounts in a user's own service or database.
 indoubt_library(accounts/adapter COMPILE_SOON ARROWS ports events base)
-indoubt_library(accounts/remote  COMPILE_SOON ARROWS adapter security PRIVATE_LIBRARIES transport accounts_messages)
+indoubt_library(accounts/remote  PART_OF adapter ARROWS adapter security PRIVATE_LIBRARIES transport accounts_messages)
 indoubt_library(accounts/sql     ARROWS adapter databases LIBRARIES Threads::Threads)
-indoubt_library(accounts/factory COMPILE_SOON ARROWS remote sql adapter runtime)
+indoubt_library(accounts/factory PART_OF adapter ARROWS remote sql adapter runtime)
 
 indoubt_library(storage        LAYERS disk tables log history ARROWS ports wire events base
                 LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
@@ -57,7 +58,7 @@ indoubt_library(storage/backup COMPILE_SOON ARROWS rules subscriptions storage r
 
 # XA transactions across those servers, and the record of their decisions.
 indoubt_library(xa/recovery COMPILE_SOON ARROWS databases storage view base)
-indoubt_library(xa/takeover COMPILE_SOON ARROWS recovery storage view)
+indoubt_library(xa/takeover PART_OF recovery ARROWS recovery storage view)
 
 # What the operator API and its client share: the policy of each RPC, and the structs of requests and replies.
 indoubt_library(rpcs COMPILE_SOON ARROWS events base)
@@ -76,12 +77,12 @@ indoubt_library(net/http COMPILE_SOON ARROWS transport rpc security base PRIVATE
 # What the console and the command line share.
 indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS rpcs outbox types risk statements rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport
                 nlohmann_json::nlohmann_json)
-indoubt_library(client/batch  COMPILE_SOON ARROWS client advice view events base)
+indoubt_library(client/batch  PART_OF client ARROWS client advice view events base)
 indoubt_library(client/books  COMPILE_SOON ARROWS client camt statements view)
-indoubt_library(client/maintenance COMPILE_SOON ARROWS client backup factory hosts)
-indoubt_library(client/import COMPILE_SOON ARROWS client files)
-indoubt_library(client/load   COMPILE_SOON ARROWS client files)
-indoubt_library(client/report COMPILE_SOON ARROWS client batch advice statements summary databases view events base)
+indoubt_library(client/maintenance PART_OF books ARROWS client backup factory hosts)
+indoubt_library(client/import PART_OF books ARROWS client files)
+indoubt_library(client/load   PART_OF books ARROWS client files)
+indoubt_library(client/report PART_OF client ARROWS client batch advice statements summary databases view events base)
 
 # Clients of message brokers. Only the command line links them.
 indoubt_library(messaging/brokers COMPILE_SOON ARROWS outbox security base PRIVATE_LIBRARIES PkgConfig::RDKAFKA PkgConfig::RABBITMQ ${HIREDIS_LINK_LIBRARIES} OpenSSL::SSL
@@ -101,7 +102,7 @@ add_library(lesson_files STATIC ${CMAKE_CURRENT_BINARY_DIR}/lesson_files.cpp)
 set_target_properties(lesson_files PROPERTIES UNITY_BUILD OFF)
 target_compile_features(lesson_files PRIVATE cxx_std_20)
 target_include_directories(lesson_files PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
-indoubt_library(lessons/figure COMPILE_SOON ARROWS course simulation view PRIVATE_LIBRARIES chinese_messages)
+indoubt_library(lessons/figure PART_OF course ARROWS course simulation view PRIVATE_LIBRARIES chinese_messages)
 # The command line exports Chinese lessons without Qt.
 set(catalog ${PROJECT_SOURCE_DIR}/resources/i18n/messages_zh_CN.ts)
 set(embed_catalog ${PROJECT_SOURCE_DIR}/packaging/cmake/embed_catalog.cmake)

@@ -23,6 +23,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import TypeVar
 
+from lib.test_unit import unit_text
+
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 BASELINE = Path(ROOT, "packaging", "tidy_baseline.txt")
 # Older versions also run every check on the Qt, gRPC and standard headers, which takes several times as long.
@@ -82,7 +84,7 @@ class Commands:
                 members = [path]
                 if "/Unity/" in path:
                     with open(path, encoding="utf-8") as unit:
-                        members = re.findall(r'#include "([^"]+)"', unit.read())
+                        members = re.findall(r'#include "(/[^"]+)"', unit.read())
                 for member in members:
                     self.by_file.setdefault(os.path.relpath(member, ROOT), entry)
 
@@ -178,7 +180,9 @@ def check_tidy(build: str, record: bool = False) -> int:
         flags, directory = commands.flags(paths[0])
         flags = [flag for flag in flags[1:] if not flag.startswith(("@", "--param", "-W", "-fuse-ld"))]  # These are specific to GCC.
         unit = folder / (re.sub(r"\W", "_", paths[0]) + ".cpp")
-        unit.write_text("".join(f'#include "{ROOT}/{path}"  // NOLINT\n' for path in paths), encoding="utf-8")
+        members = [f"{ROOT}/{path}" for path in paths]
+        has_tests = any(path.endswith("_test.cpp") for path in paths)
+        unit.write_text(unit_text(members) if has_tests else "".join(f'#include "{path}"  // NOLINT\n' for path in members), encoding="utf-8")
         code, output = run([CLANG_TIDY, "--quiet", "--warnings-as-errors=*", f"--config-file={ROOT}/.clang-tidy",
                             f"--header-filter=/({'|'.join(map(re.escape, paths))})$", str(unit), "--", *flags, "-w"], directory)
         rejected = {path for path in paths if re.search(rf"/{re.escape(path)}:\d+:\d+: error", output)}

@@ -1,82 +1,41 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# tests/ mirrors backend/ and app/. One executable per folder, one ctest entry per test class:
+# tests/ mirrors backend/ and app/. One executable per area, one ctest entry per test class:
 # a file `foo_bar_test.cpp` declares the class FooBarTest and ends with INDOUBT_TEST(FooBarTest).
 include(IndoubtTests)
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 12)
+include(selection.cmake)
 
+set(script view/script.cpp view/script_outcomes.cpp)
+set(hot base events ledger view runtime wire)
 # The largest executables come first, so that they are compiled first.
 if(INDOUBT_CONSOLE)
-  indoubt_tests(console GUI LINK console_shell console_imports console_watch console_desk console_timeline console_log console_money console_lab console_lessons console_feed
-                console_widgets console_plots console_theme cluster simulation import load PkgConfig::HTTPLIB)
-  # The console's tests share so many headers that larger batches save a sixth of their compile time.
-  set_target_properties(test_console PROPERTIES UNITY_BUILD_BATCH_SIZE 18)
-  target_link_libraries(test_console PRIVATE indoubt_allocator)  # The benchmarks need the allocator of the real console.
-  # Events by hand, as the view's own tests write them; a webhook's other end; and the load of `bench commit`.
-  target_sources(test_console PRIVATE bench/postgres_servers.cpp view/script.cpp view/script_outcomes.cpp alerts/channels/alert_server.cpp ${PROJECT_SOURCE_DIR}/app/cli/lab/closed_loop.cpp)
-  target_include_directories(test_console PRIVATE ${PROJECT_SOURCE_DIR}/app)
-  indoubt_tests(xa_window GUI LINK console_shell)
+  # The benchmarks need the allocator of the real console.
+  indoubt_tests(console GUI FOLDERS console xa_window
+                HELPERS ${script} bench/postgres_servers.cpp alerts/channels/alert_server.cpp ../app/cli/lab/closed_loop.cpp
+                LINK console_shell cluster simulation import load indoubt_allocator PkgConfig::HTTPLIB INLINES_FROM ${hot} checks simulation)
 endif()
-indoubt_tests(service LINK service client simulation)
-target_sources(test_service PRIVATE view/script.cpp view/script_outcomes.cpp)
-indoubt_tests(cluster LINK cluster client checks backup)
-target_sources(test_cluster PRIVATE storage/power_model.cpp)
-indoubt_tests(cli LINK cluster import load databases drill recovery)
-target_sources(test_cli PRIVATE ${PROJECT_SOURCE_DIR}/app/cli/accounts/account_bookings.cpp ${PROJECT_SOURCE_DIR}/app/cli/admin/audit_rows.cpp ${PROJECT_SOURCE_DIR}/app/cli/common/payments_at.cpp ${PROJECT_SOURCE_DIR}/app/cli/common/json.cpp ${PROJECT_SOURCE_DIR}/app/cli/common/server_names.cpp)
-target_include_directories(test_cli PRIVATE ${PROJECT_SOURCE_DIR}/app)
-indoubt_tests(base LINK base)
-indoubt_tests(events LINK events)
-indoubt_tests(engine/commit LINK commit runtime)
-set_target_properties(test_commit PROPERTIES UNITY_BUILD OFF)  # each has its own `xid` and `all`
-indoubt_tests(engine/ledger LINK ledger)
-indoubt_tests(view LINK view simulation)
-target_sources(test_view PRIVATE wire/random_events.cpp)
-indoubt_tests(view/external LINK service batch simulation)
-target_sources(test_external PRIVATE view/script.cpp view/script_outcomes.cpp)
-indoubt_tests(alerts/rules LINK rules cluster)
-indoubt_tests(payments/types LINK types)
-indoubt_tests(alerts/channels LINK channels PkgConfig::HTTPLIB PkgConfig::SYSTEMD)
-indoubt_tests(payments/clearing LINK clearing)
-indoubt_tests(payments/risk LINK risk)
-indoubt_tests(verify/checks LINK checks simulation)
-indoubt_tests(engine/runtime LINK runtime)
-indoubt_tests(wire LINK wire)
-indoubt_tests(storage LINK storage simulation)
-indoubt_tests(net/security LINK security)
-indoubt_tests(net/etcd LINK etcd)
-indoubt_tests(accounts/remote LINK remote transport accounts_messages)
-indoubt_tests(net/hosts LINK hosts rules transport fmt::fmt)
-target_sources(test_hosts PRIVATE ${PROJECT_SOURCE_DIR}/app/cli/hosts/findings.cpp)
-target_include_directories(test_hosts PRIVATE ${PROJECT_SOURCE_DIR}/app)
-indoubt_tests(xa LINK databases drill recovery takeover)
-indoubt_tests(accounts/sql LINK sql drill)
-indoubt_tests(verify/simulation LINK simulation)
-indoubt_tests(verify/external_accounts LINK simulation)
-indoubt_tests(verify/queued LINK simulation)
-indoubt_tests(outbox LINK outbox simulation)
-indoubt_tests(lessons/course LINK course)
-indoubt_tests(golden LINK simulation)
-indoubt_tests(lessons/figure LINK figure)
-indoubt_tests(service/standby LINK service)
-indoubt_tests(service/intents LINK cluster simulation)
-target_sources(test_intents PRIVATE model/simulated/simulated_cluster.cpp)
-indoubt_tests(service/subscriptions LINK service)
-indoubt_tests(service/gateway LINK service simulation)
-target_sources(test_gateway PRIVATE view/script.cpp view/script_outcomes.cpp)
-indoubt_tests(client/api LINK client cluster)
-indoubt_tests(client/gateways LINK batch hosts transport)
-indoubt_tests(client/batch LINK batch)
-indoubt_tests(client/report LINK report)
-indoubt_tests(payments/files LINK files)
-indoubt_tests(payments/series LINK simulation)
-indoubt_tests(client/import LINK import load cluster)
-indoubt_tests(client/load LINK load import cluster)
-indoubt_tests(formats LINK storage runtime)
-indoubt_tests(storage/backup LINK backup cluster client)
-indoubt_tests(cluster/distributed LINK distributed simulation)
-indoubt_tests(storage/read_model LINK read_model)
-indoubt_tests(architecture LINK checks view)
-indoubt_tests(packaging)
-indoubt_tests(bench LINK sql transport rpc PkgConfig::LIBPQ PkgConfig::HTTPLIB fmt::fmt)
+indoubt_tests(service
+              FOLDERS service service/standby service/intents service/subscriptions service/gateway view/external cluster cluster/distributed
+                      storage/backup alerts/rules alerts/channels net/etcd net/hosts accounts/remote
+              HELPERS ${script} storage/power_model.cpp model/simulated/simulated_cluster.cpp ../app/cli/hosts/findings.cpp
+              LINK distributed client batch simulation backup channels etcd remote transport accounts_messages fmt::fmt PkgConfig::HTTPLIB
+                   PkgConfig::SYSTEMD
+              INLINES_FROM ${hot} storage checks simulation)
+indoubt_tests(client
+              FOLDERS cli client/api client/gateways client/batch client/report client/import client/load payments/files xa accounts/sql
+              HELPERS ../app/cli/accounts/account_bookings.cpp ../app/cli/admin/audit_rows.cpp ../app/cli/common/payments_at.cpp
+                      ../app/cli/common/json.cpp ../app/cli/common/server_names.cpp
+              LINK cluster client batch report import load files databases drill recovery takeover sql hosts transport INLINES_FROM ${hot} storage)
+indoubt_tests(engine
+              FOLDERS base events wire engine/commit engine/ledger engine/runtime payments/types payments/clearing payments/risk view storage
+                      storage/read_model formats
+              LINK simulation risk storage read_model INLINES_FROM ${hot} storage checks simulation)
+indoubt_tests(simulation
+              FOLDERS verify/simulation verify/external_accounts verify/queued outbox golden payments/series lessons/course lessons/figure
+              LINK simulation course figure INLINES_FROM ${hot} checks simulation)
+# These replace a function of the product or of the C library, so they cannot share an executable with the others.
+indoubt_tests(checks FOLDERS verify/checks LINK checks simulation INLINES_FROM ${hot} checks simulation)
+indoubt_tests(project FOLDERS architecture packaging net/security LINK checks view security)
+indoubt_tests(bench FOLDERS bench LINK sql transport rpc PkgConfig::LIBPQ PkgConfig::HTTPLIB fmt::fmt)
 
 # Programs that the scripts start.
 add_executable(simulated_daemon model/simulated/main.cpp model/simulated/simulated_cluster.cpp)
@@ -94,7 +53,14 @@ foreach(program simulated_daemon history_generator bench_load)
 endforeach()
 
 include(scripts.cmake)
-include(selection.cmake)
+indoubt_slices(8)  # packaging/test.sh has the same number.
+set(programs PROGRAMS indoubtd indoubtctl indoubt)
+indoubt_test_target(short_tests WITH short ${programs})
+indoubt_test_target(asan_tests WITH asan ${programs})
+indoubt_test_target(tsan_tests WITH tsan)
+indoubt_test_target(asan-engine_tests WITH asan-engine short)
+indoubt_test_target(asan-service_tests WITH asan-service short PROGRAMS indoubtd indoubtctl)
+indoubt_test_target(asan-console_tests WITH asan-console short ${programs})
 if(INDOUBT_FUZZ)
   add_subdirectory(fuzz)
 endif()

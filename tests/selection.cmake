@@ -6,10 +6,10 @@ indoubt_label(outside
   "(accounts|brokers|sql|xa_window)\\..*" "etcd\\.(coordination|decision_store)_test"
   "xa\\.(attaching|drill|server_tls|servers|typed_passwords)_test" "xa\\.(bitronix|first_use|interruptions|psycopg)\\..*"
   "cli\\.(branches_.*|database_.*|xa_advice_test)"
-  "hosts\\.(commands|client|backup|fence|lease|operations|jepsen\\.short)"
+  "hosts\\.(commands|client|backup|fence|guards|lease|operations|jepsen\\.short|model\\.short)" "growth\\.(move|hosts)"
   "remote\\.(example\\.node|database_check\\..*)" "compatibility\\.(databases|hosts)\\..*" "notifications\\.daemon" "access\\.metrics\\.daemon"
   "docs\\.(install|payments-from-a-queue|publish-events|several-hosts|xa-recovery)"
-  "http\\.connect_client" "lessons\\.html_export_test" "packaging\\.(completion|package)_test")
+  "http\\.connect_client" "lessons\\.html_export_test" "packaging\\.(bundle|completion|package)_test")
 
 # Without `--all`, test.sh leaves out the tests that take more than about five seconds, except a few that are central to their layer.
 indoubt_label(long
@@ -24,22 +24,36 @@ indoubt_label(long
   "console\\.(log_(past|sort)|money_waits|pay_file|watch_history|working_day)_test"
   "console\\.shell_(approval_notifier|design|keys|language|notifications|report|room|typed_text)_test"
   "(model|intents|statements|workbook|mapping|on_call|access)\\..*" "risk\\.(controls|daemon)" "series\\.(loans|review)" "forced\\.closing" "outbox\\.(stream_test|books\\.daemon)"
-  "(subscriptions|http|caller_context)\\.daemon" "remote\\.(check|example\\.python)" "hosts\\.(guards|tls_link_test)" "compatibility\\.release" "docs\\.command_reference"
+  "(subscriptions|http|caller_context)\\.daemon" "remote\\.(check|example\\.python)" "hosts\\.tls_link_test" "compatibility\\.release" "docs\\.command_reference"
   "packaging\\.(run_script|subproject)_test"
   # These executables take long to compile for the few tests that they have.
   "(external|external_accounts|formats|gateway|gateways|queued|standby|subscriptions)\\..*_test")
 
-indoubt_label(asan "(service|standby|gateway|cluster|distributed|storage|backup|read_model|console)\\..*" "subscriptions\\..*_test")
+indoubt_label(sources "sources\\..*" "packaging\\.source_checks_test")
+
+# Besides the short tests and the source checks, the gate always runs these. All others are in one of its slices.
+indoubt_label(core
+  "model\\.(service_model_test|controls_model_test|simulated_model_test|forced_keys)" "forced\\.closing"
+  "compatibility\\..*" "formats\\.older_data_test"
+  "cluster\\.kill_test" "simulation\\.seeds_nightly_.*"
+  "accounts\\.kills" "xa\\.psycopg\\.postgresql"
+  "hosts\\.(jepsen|model)\\.short"
+  "packaging\\.bundle_test")
+
+# `test.sh --folder` runs the tests in the matching folder of tests/, and these.
+indoubt_label(backend/engine "(simulation|golden|external_accounts|queued|series)\\..*" "cluster\\.(kill|power).*")
+indoubt_label(backend/storage "(formats|compatibility)\\..*" "cluster\\.(backup|kill|power|lost).*")
+indoubt_label(backend/service "(model|forced)\\..*")
+indoubt_label(backend/cluster/distributed "(hosts|growth)\\..*" ".*\\.(hosts|gateways)(\\..*)?")
+indoubt_label(app/console "xa_window\\..*")
+
+# The gate runs the short tests of one of these areas under AddressSanitizer, and sanitize.sh runs all three.
+set(engine "(base|events|wire|commit|ledger|runtime|view|storage|read_model)\\..*_test")
+set(service "(service|standby|gateway|subscriptions|cluster|distributed|backup)\\..*_test")
+indoubt_label(asan-engine ${engine})
+indoubt_label(asan-service ${service})
+indoubt_label(asan-console "console\\..*")
+indoubt_label(asan ${engine} ${service} "console\\..*")
 # ThreadSanitizer cannot follow the threads of gRPC, which Debian does not instrument.
 indoubt_label(tsan "(base|runtime|channels|storage|read_model)\\..*" "view\\.snapshot_thread_test" "simulation\\.explore_two_cores_test"
   "service\\.(action_pipeline|alert_evaluator|authorisation_expiry|duplicate_detector|payment_admission|payment_history|settlement_orders|worker)_test")
-
-indoubt_test_target(short_tests WITHOUT nightly bench outside long sources)
-indoubt_test_target(asan_tests WITH asan WITHOUT nightly bench outside)
-indoubt_test_target(tsan_tests WITH tsan WITHOUT nightly bench outside)
-add_dependencies(short_tests indoubtd indoubtctl)
-add_dependencies(asan_tests indoubtd indoubtctl)
-if(INDOUBT_CONSOLE)
-  add_dependencies(short_tests indoubt)
-  add_dependencies(asan_tests indoubt)
-endif()

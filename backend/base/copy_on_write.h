@@ -10,7 +10,7 @@ namespace indoubt::base {
 template <class T>
 bool sole_owner(const std::shared_ptr<T>& pointer) {
     if (pointer.use_count() != 1) return false;
-#if defined(__SANITIZE_THREAD__)
+#if defined(INDOUBT_THREAD_SANITIZER) || defined(__SANITIZE_THREAD__)
     const std::shared_ptr<T> probe = pointer;  // Its release has the effect of the fence, and the sanitizer understands it.
 #else
     std::atomic_thread_fence(std::memory_order_acquire);

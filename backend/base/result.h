@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Result<T>: a value or an Error a person can act on. Codes are gRPC's canonical ones, so that an error crosses the wire unchanged.
 #pragma once
+#include <new>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <variant>
 
@@ -47,23 +49,38 @@ struct Ok {
 template <class T = Ok>
 class [[nodiscard]] Result {
   public:
-    Result(T value) : m_state(std::in_place_index<0>, std::move(value)) {}
-    Result(Error error) : m_state(std::in_place_index<1>, std::move(error)) {}
+    Result(T value) : m_value(std::move(value)), m_ok(true) {}
+    Result(Error error) : m_error(std::move(error)), m_ok(false) {}
+    Result(const Result& other)
+        requires std::is_copy_constructible_v<T>
+        : m_ok(other.m_ok) {
+        if (m_ok) ::new (&m_value) T(other.m_value);
+        else ::new (&m_error) Error(other.m_error);
+    }
+    Result(Result&& other) noexcept : m_ok(other.m_ok) {
+        if (m_ok) ::new (&m_value) T(std::move(other.m_value));
+        else ::new (&m_error) Error(std::move(other.m_error));
+    }
+    Result& operator=(Result other) noexcept {
+        this->~Result();
+        return *::new (this) Result(std::move(other));
+    }
+    ~Result() { m_ok ? m_value.~T() : m_error.~Error(); }
 
-    bool ok() const { return m_state.index() == 0; }
+    bool ok() const { return m_ok; }
     explicit operator bool() const { return ok(); }
 
     const T& value() const& {
         INDOUBT_CHECK(ok(), "value() of a failed result");
-        return std::get<0>(m_state);
+        return m_value;
     }
     T& value() & {
         INDOUBT_CHECK(ok(), "value() of a failed result");
-        return std::get<0>(m_state);
+        return m_value;
     }
     T&& value() && {
         INDOUBT_CHECK(ok(), "value() of a failed result");
-        return std::get<0>(std::move(m_state));
+        return std::move(m_value);
     }
     const T& operator*() const& { return value(); }
     T& operator*() & { return value(); }
@@ -72,11 +89,15 @@ class [[nodiscard]] Result {
 
     const Error& error() const {
         INDOUBT_CHECK(!ok(), "error() of a good result");
-        return std::get<1>(m_state);
+        return m_error;
     }
 
   private:
-    std::variant<T, Error> m_state;
+    union {  // Hundreds of types are results, and std::variant takes much longer to compile for each.
+        T m_value;
+        Error m_error;
+    };
+    bool m_ok;
 };
 
 inline Error invalid_argument(Text message, ReasonCode reason = {}) { return {ErrorCode::invalid_argument, std::move(message), reason}; }

@@ -30,7 +30,7 @@ endif()
 # gold comes with the compiler's own tools, and links a program in a third of the time of their usual linker. mold 1.10 is no choice: with
 # relro the loader refuses some of its programs ("cannot apply additional memory protection"), and without it some links never end.
 find_program(INDOUBT_GOLD ld.gold)
-if(INDOUBT_GOLD)
+if(INDOUBT_GOLD AND NOT CMAKE_EXE_LINKER_FLAGS MATCHES "-fuse-ld")
   add_link_options(-fuse-ld=gold)
 endif()
 
@@ -55,14 +55,16 @@ function(indoubt_precompile target)
     endif()
   endforeach()
   string(REPLACE "${PROJECT_SOURCE_DIR}" "" made_from "${made_from}")  # the same in every checkout
-  file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx.gch.sum "${made_from}")
+  file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx${CMAKE_PCH_EXTENSION}.sum "${made_from}")
 endfunction()
 
 # The files of a folder are handed to the compiler as one: headers are read, and what they leave to each file is made, once for all of
 # them. That is what most of a first build goes into. A name in an anonymous namespace is then one per folder.
 option(INDOUBT_UNITY "Compile the files of a folder together" ON)
 set(CMAKE_UNITY_BUILD ${INDOUBT_UNITY})
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
+# Smaller units take longer in total, but less time after an edit.
+set(INDOUBT_UNIT_FILES 0 CACHE STRING "The most files in one unit; 0 means no limit")
+set(CMAKE_UNITY_BUILD_BATCH_SIZE ${INDOUBT_UNIT_FILES})
 
 # Only CI treats warnings as errors, because a newer compiler may know new ones. The switch is in a response file, so changing it
 # recompiles nothing. Generated code and libraries are SYSTEM.
@@ -74,7 +76,8 @@ elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # With -Og, GCC finds uninitialised values in the standard library. Qt 6.8 deprecates functions whose replacements Qt 6.4 lacks.
   file(WRITE ${indoubt_strictness} "-Wno-maybe-uninitialized -Wno-deprecated-declarations")
 else()
-  file(WRITE ${indoubt_strictness} "-Wno-error")
+  # For these warnings, the narrower checks of GCC decide. Clang would bury an error among harmless reports.
+  file(WRITE ${indoubt_strictness} "-Wno-deprecated-declarations -Wno-overloaded-virtual -Wno-shadow -Wno-c99-extensions")
 endif()
 add_library(indoubt_settings INTERFACE)
 target_compile_options(indoubt_settings INTERFACE
@@ -87,6 +90,10 @@ if(INDOUBT_UNITY)  # GCC takes the one file for a header, whose anonymous types 
 endif()
 # A precompiled header and whoever uses it must agree on every setting; gRPC asks its users for this one.
 add_compile_options(-pthread)
+# Clang would reject a precompiled header from ccache because its inputs have other timestamps.
+add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
+# events/field_count.h uses an undefined variable on purpose, only at compile time.
+add_compile_options($<$<CXX_COMPILER_ID:Clang>:-Wno-undefined-var-template>)
 # -O2 takes a third more of the compiler's time, so only the folders get it that every payment passes many times (RUN_FAST). Whoever
 # packages this without a build type, as Debian does, gives flags of their own.
 add_compile_options($<$<CONFIG:Release>:-O1>)
@@ -110,13 +117,14 @@ if(INDOUBT_SANITIZE)
   string(REPLACE ";" "," _sanitize "${INDOUBT_SANITIZE}")
   add_compile_options(-fsanitize=${_sanitize} -fno-omit-frame-pointer)
   add_link_options(-fsanitize=${_sanitize})
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND "undefined" IN_LIST INDOUBT_SANITIZE)
-    add_link_options(-static-libasan -static-libubsan)  # With GCC's shared runtimes, UBSan ignores its log_path option.
+  if("address" IN_LIST INDOUBT_SANITIZE)
+    add_compile_definitions(INDOUBT_ADDRESS_SANITIZER)
+  elseif("thread" IN_LIST INDOUBT_SANITIZE)
+    add_compile_definitions(INDOUBT_THREAD_SANITIZER)
   endif()
 endif()
 if(INDOUBT_FUZZ)  # what is fuzzed must be instrumented, or the fuzzer is blind there
   add_compile_options(-fsanitize=fuzzer-no-link -fno-sanitize-recover=undefined)
-  add_compile_options(-Wno-undefined-var-template)  # events/field_count.h uses such a variable on purpose, only at compile time.
 endif()
 
 foreach(target backend_std backend_std_soon)
@@ -129,9 +137,7 @@ target_link_libraries(backend_std_soon PRIVATE indoubt_compile_soon)
 # moc reads only the sources. By default it would wait until every library of its target is built, and leave processors idle.
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 
-# AUTOMOC for a target of these sources. What it makes is compiled together with the folder's other files, which have read the same
-# headers. CMake 3.25 runs moc again when a file that it has read changes, and so not for a new one: then what says that it is up to date is
-# removed.
+# AUTOMOC for a target. What it makes is compiled together with the target's other files, which have read the same headers.
 function(indoubt_moc target)
   set_target_properties(${target} PROPERTIES AUTOMOC ON AUTOMOC_EXECUTABLE ${INDOUBT_MOC})
   set(made ${target}_autogen/mocs_compilation.cpp)
@@ -139,13 +145,19 @@ function(indoubt_moc target)
   set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${made} PROPERTIES HEADER_FILE_ONLY ON)
   set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${target}_mocs.cpp PROPERTIES SKIP_AUTOMOC ON)
   target_sources(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${target}_mocs.cpp)
+  cmake_language(EVAL CODE "cmake_language(DEFER CALL indoubt_moc_new_files ${target})")
+endfunction()
+
+# CMake 3.25 runs moc again when a file that it has read changes, but not for a new file. So a new list of sources removes its timestamp.
+function(indoubt_moc_new_files target)
+  get_target_property(sources ${target} SOURCES)
   set(list ${CMAKE_CURRENT_BINARY_DIR}/${target}_sources.txt)
   set(before "")
   if(EXISTS ${list})
     file(READ ${list} before)
   endif()
-  if(NOT before STREQUAL "${ARGN}")
-    file(WRITE ${list} "${ARGN}")
+  if(NOT before STREQUAL "${sources}")
+    file(WRITE ${list} "${sources}")
     file(REMOVE ${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/timestamp)
   endif()
 endfunction()
@@ -171,18 +183,35 @@ function(indoubt_sources folder)
   set(sources ${found} PARENT_SCOPE)
 endfunction()
 
-# indoubt_library(FOLDER [TARGET name] [COMPILE_SOON | RUN_FAST] [LAYERS a b ...] [COLD a b ...] [ARROWS a b ...] [LIBRARIES X::Y ...])
+# indoubt_part(NAME LIBRARY SOURCES <files> PUBLIC <libraries> PRIVATE <libraries>): compiles a small folder as a part of another library,
+# because each unit pays several seconds for the same headers and templates. The target NAME then only stands for that library.
+function(indoubt_part name library)
+  cmake_parse_arguments(A "" "" "SOURCES;PUBLIC;PRIVATE" ${ARGN})
+  add_library(${name} INTERFACE)
+  target_link_libraries(${name} INTERFACE ${library})
+  set_property(TARGET ${library} APPEND PROPERTY INDOUBT_PARTS ${name})
+  get_target_property(parts ${library} INDOUBT_PARTS)
+  list(REMOVE_ITEM A_PUBLIC ${library} ${parts})
+  target_sources(${library} PRIVATE ${A_SOURCES})
+  target_link_libraries(${library} PUBLIC ${A_PUBLIC} PRIVATE ${A_PRIVATE})
+endfunction()
+
+# indoubt_library(FOLDER [TARGET name] [COMPILE_SOON | RUN_FAST | PART_OF library] [LAYERS a b ...] [COLD a b ...] [ARROWS a b ...] [LIBRARIES X::Y ...])
 # One static library, by default named after the last part of FOLDER. ARROWS are the libraries it may include,
 # LIBRARIES everything foreign. tests/architecture reads the same lines.
 # COLD names layers that take little of the time of a payment. They are compiled as a second unit, with COMPILE_SOON.
 function(indoubt_library folder)
-  cmake_parse_arguments(A "COMPILE_SOON;RUN_FAST" "TARGET" "LAYERS;COLD;ARROWS;LIBRARIES;PRIVATE_LIBRARIES" ${ARGN})
+  cmake_parse_arguments(A "COMPILE_SOON;RUN_FAST" "TARGET;PART_OF" "LAYERS;COLD;ARROWS;LIBRARIES;PRIVATE_LIBRARIES" ${ARGN})
   get_filename_component(name ${folder} NAME)
   if(A_TARGET)
     set(name ${A_TARGET})
   endif()
   indoubt_sources(${folder} LAYERS ${A_LAYERS})
   list(FILTER sources INCLUDE REGEX "\\.cpp$")
+  if(A_PART_OF)
+    indoubt_part(${name} ${A_PART_OF} SOURCES ${sources} PUBLIC ${A_ARROWS} ${A_LIBRARIES} PRIVATE ${A_PRIVATE_LIBRARIES})
+    return()
+  endif()
   if(NOT sources)
     add_library(${name} INTERFACE)
     target_compile_features(${name} INTERFACE cxx_std_20)
@@ -213,8 +242,8 @@ function(indoubt_library folder)
       if(INDOUBT_PCH)
         target_precompile_headers(${target} REUSE_FROM backend_std_soon)
       endif()
-    elseif(A_RUN_FAST)
-      target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O2>)
+    elseif(A_RUN_FAST AND CMAKE_BUILD_TYPE STREQUAL "Release")
+      target_compile_options(${target} PRIVATE -O2)
     elseif(INDOUBT_PCH)
       target_precompile_headers(${target} REUSE_FROM backend_std)
     endif()

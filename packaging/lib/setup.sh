@@ -67,14 +67,18 @@ configure() {
 # Prints the processor time that the missing object files of the targets need, as a multiple of the time for the sample in
 # sample_milliseconds. That time is mostly proportional to the size of the sources.
 missing_work() {
-  local object files=0 bytes=0
+  local commands object unit members files=0 bytes=0
+  commands=$(ninja -C "$build" -t commands "$@")
   while read -r object; do
     [ ! -e "$build/$object" ] || continue
     files=$((files + 1))
-    if [[ $object == */Unity/* ]]; then
+    if [[ $object == */Unity/unity_* ]]; then
       bytes=$((bytes + $(sed -n 's/^#include "\(.*\)"$/\1/p' "$build/${object%.o}" | xargs -d '\n' cat 2>/dev/null | wc -c)))
     fi
-  done < <(ninja -C "$build" -t commands "$@" | sed -n 's/.* -o \([^ ]*\.o\) -c .*/\1/p')
+  done < <(sed -n 's/.* -o \([^ ]*\.o\) -c .*/\1/p' <<<"$commands")
+  while read -r unit members; do  # The units of the tests are written during the build.
+    [ -e "$unit" ] || bytes=$((bytes + $(xargs cat <<<"$members" 2>/dev/null | wc -c)))
+  done < <(sed -n 's/.*test_unit\.py"\? //p' <<<"$commands")
   echo $((3 * files + bytes / 11000))
 }
 

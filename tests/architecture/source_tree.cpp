@@ -39,7 +39,7 @@ QVector<QStringList> calls(const QStringList& lines, const QString& name) {
 
 // The words behind `keyword` up to the next keyword.
 QStringList argument(const QStringList& words, const QString& keyword) {
-    static const QStringList keywords{"TARGET", "COMPILE_SOON", "RUN_FAST", "LAYERS", "COLD", "ARROWS", "LIBRARIES", "PRIVATE_LIBRARIES", "BACKEND"};
+    static const QStringList keywords{"TARGET", "COMPILE_SOON", "RUN_FAST", "PART_OF", "LAYERS", "COLD", "ARROWS", "LIBRARIES", "PRIVATE_LIBRARIES", "BACKEND"};
     QStringList values;
     bool taking = false;
     for (const QString& word : words) {

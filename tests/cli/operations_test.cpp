@@ -84,7 +84,7 @@ class OperationsTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT((before = held()) >= 4, 20'000);
         const Answer again = m_daemon->json({"tx", "retry", "INV-2042", "--reason", "the shop calls", "--ticket", "CASE-9"});
         QVERIFY2(again.code == 0 && again.json().value("text").toString().startsWith("done"), again.text());
-        QTRY_VERIFY_WITH_TIMEOUT(held() > before, 1'500);
+        QVERIFY(held() > before);
         QCOMPARE(m_daemon->ctl({"fault", "clear"}).code, 0);
         QTRY_COMPARE_WITH_TIMEOUT(state(), QString("committed"), 10'000);
         const Answer shown = m_daemon->ctl({"tx", "show", "INV-2042"});  // who did what, and why

@@ -18,7 +18,11 @@ class RepeatedOrdersTest : public QObject {
     }
     QJsonObject payment() const { return m_daemon->json({"tx", "show", "INV-2042"}).json(); }
     bool undecided() const {
-        return QTest::qWaitFor([&] { return (QStringList{"in-doubt", "blocked"}.contains(payment().value("state").toString())); }, 10'000);
+        return QTest::qWaitFor(
+            [&] {
+                return (QStringList{"in-doubt", "blocked"}.contains(payment().value("state").toString()));
+            },
+            tests::wait_limit_ms);
     }
     // The decision is on disk but has not been delivered.
     void decide_and_crash() {

@@ -111,10 +111,14 @@ class XaAdviceTest : public QObject {
         QCOMPARE(daemon.ctl({"database", "decisions", m_logs.filePath("read")}).code, 0);
         QVERIFY(postgres().command(preparing(gid.toStdString())));
         const QString xid = listed(daemon, "6b000001").value("xid").toString();
-        QVERIFY(QTest::qWaitFor([&] { return daemon.ctl({"tx", "advise", xid}).out.startsWith("Safe to roll back."); }, 20'000));
+        QVERIFY(QTest::qWaitFor(
+            [&] {
+                return daemon.ctl({"tx", "advise", xid}).out.startsWith("Safe to roll back.");
+            },
+            tests::wait_limit_ms));
         QCOMPARE(resolve(gid, "--commit").code, 1);
         const auto report = [&] { return daemon.ctl({"report", "payment", xid}).out; };
-        QVERIFY2(QTest::qWaitFor([&] { return report().contains("ROLLBACK PREPARED"); }, 20'000), qPrintable(report()));
+        QVERIFY2(QTest::qWaitFor([&] { return report().contains("ROLLBACK PREPARED"); }, tests::wait_limit_ms), qPrintable(report()));
         QVERIFY(!report().contains("COMMIT PREPARED"));
         QCOMPARE(resolve(gid, "--rollback").code, 0);
     }
@@ -165,10 +169,10 @@ class XaAdviceTest : public QObject {
         const auto committed = [&] { return daemon.json({"tx", "show", first}).json().value("state") == "committed"; };
         if (!noticed) daemon.stop();
         QVERIFY(postgres().command("COMMIT PREPARED '" + name + "_0'"));
-        if (noticed) QVERIFY(QTest::qWaitFor(committed, 20'000));
+        if (noticed) QVERIFY(QTest::qWaitFor(committed, tests::wait_limit_ms));
         QVERIFY(postgres().command(preparing(name + "_0")));
         if (!noticed) daemon.start();
-        QVERIFY(QTest::qWaitFor(committed, 20'000));
+        QVERIFY(QTest::qWaitFor(committed, tests::wait_limit_ms));
         QVERIFY(listed(daemon, name).value("xid").toString() != first);
         const auto answer = resolve(gid, "--rollback");
         QVERIFY2(answer.code == 0, answer.text());
@@ -234,7 +238,11 @@ class XaAdviceTest : public QObject {
         QCOMPARE(json.json().value("unchecked").toArray(), QJsonArray{"pg"});
         const auto shown = daemon.ctl({"branches", "show", "aliased"});
         QVERIFY2(shown.code == 1 && shown.err.contains("may be prepared at pg"), shown.text());
-        QVERIFY(QTest::qWaitFor([&] { return daemon.ctl({"report", "shift"}).out.contains("pg cannot be checked"); }, 20'000));
+        QVERIFY(QTest::qWaitFor(
+            [&] {
+                return daemon.ctl({"report", "shift"}).out.contains("pg cannot be checked");
+            },
+            tests::wait_limit_ms));
     }
 };
 

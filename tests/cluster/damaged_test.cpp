@@ -138,11 +138,13 @@ class DamagedTest : public QObject {
         // A client that folds the events sees it too. The console's alert depends on that.
         tests::FoldingSink sink;
         auto watching = live.client().watch(sink, 0);
-        QVERIFY(QTest::qWaitFor([&] {
-            const view::View seen = sink.view();
-            const auto causes = seen.causes(seen.last_hlc());
-            return !causes.empty() && causes.front().kind == view::Cause::Kind::node_down && causes.front().node == NodeId::of("T");
-        }));
+        QVERIFY(QTest::qWaitFor(
+            [&] {
+                const view::View seen = sink.view();
+                const auto causes = seen.causes(seen.last_hlc());
+                return !causes.empty() && causes.front().kind == view::Cause::Kind::node_down && causes.front().node == NodeId::of("T");
+            },
+            tests::wait_limit_ms));
     }
 
     void where_no_log_can_be_read_nothing_starts() {

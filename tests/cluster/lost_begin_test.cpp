@@ -49,7 +49,7 @@ class LostBeginTest : public QObject {
             if (!live.client().add_fault("crash after receive YES at T", "Ana").ok()) return {};
             (void)live.client().submit(tests::story_payment(called, 1000, 10), std::nullopt, Wait::decided);
             const auto down = [&] { return tests::node_status(live, "T").state == "down"; };
-            if (!QTest::qWaitFor(down, 10'000)) return {};
+            if (!QTest::qWaitFor(down, tests::wait_limit_ms)) return {};
             const auto xid = live.client().resolve_reference(called);
             if (!xid.ok() || !live.client().node(NodeId::of("T"), NodeAction::restart, "Ana").ok()) return {};
             const auto over = [](const view::Transaction& t) { return !t.open(); };

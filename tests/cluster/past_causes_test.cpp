@@ -79,10 +79,10 @@ class PastCausesTest : public QObject {
             const auto wanted = [&](const Cause& cause) { return cause.kind == kind && !cause.payments.empty(); };
             return view.counters(wall_now() - a_while).stuck > 0 && std::any_of(causes.begin(), causes.end(), wanted);
         };
-        if (!QTest::qWaitFor(holds_it, 15'000)) return {};
+        if (!QTest::qWaitFor(holds_it, tests::wait_limit_ms)) return {};
         const std::int64_t at = wall_now();
         // The next inquiry shows that all earlier events have arrived.
-        if (!QTest::qWaitFor([&] { return sink.view().last_hlc() > at; }, 15'000)) return {};
+        if (!QTest::qWaitFor([&] { return sink.view().last_hlc() > at; }, tests::wait_limit_ms)) return {};
         return {at, reported_of(folded_to({}, sink.seen(), at), at)};
     }
     static QStringList read(tests::LiveCluster& live, std::int64_t at) {

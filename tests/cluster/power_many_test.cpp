@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: label=nightly timeout=7200 serial
+// ctest: label=nightly timeout=7200
 #include "cluster/power_run.h"
 #include "cluster/safe_protocols.h"
+#include "support/rotation.h"
 #include "support/test_main.h"
 
 class PowerManyTest : public QObject {
@@ -15,7 +16,8 @@ class PowerManyTest : public QObject {
         indoubt::tests::PowerRun run;
         run.protocol = protocol.toStdString();
         run.faults = faults;
-        run.cuts = 100;
+        run.cuts = indoubt::tests::in_gate() ? 10 : 100;
+        run.seed += indoubt::tests::rotation();
         const std::string trouble = indoubt::tests::run_power_cuts(run);
         QVERIFY2(trouble.empty(), trouble.c_str());
         qInfo("%s, %d cuts: %d payments were acknowledged before, %d not, %d of those found committed", qPrintable(protocol), run.cuts, run.counts.acknowledged, run.counts.unknown,

@@ -16,7 +16,7 @@ from hosts.harness import Cluster
 from hosts.mutations import check_the_checker
 from hosts.network import Loopback, Namespaces
 from hosts.workload import DAEMON_OPTIONS, Workload
-from support.cases import argument_parser, report
+from support.cases import NEW_SEED, argument_parser, report
 
 # The first outage goes unnoticed, the second makes a host unreachable, and the others outlast its lease.
 DURATIONS_S = 0.5, 4, 8, 12
@@ -47,7 +47,7 @@ def main():
     parser.add_argument("--faults", nargs="+", choices=faults.available(True, True), help="the default is every fault that applies")
     parser.add_argument("--seconds", type=float, default=220)
     parser.add_argument("--clients", type=int, default=16)
-    parser.add_argument("--seed", type=int, default=random.randrange(10**6))
+    parser.add_argument("--seed", type=int, default=NEW_SEED)
     arguments = parser.parse_args()
     network = Loopback() if arguments.loopback else Namespaces()
     available = faults.available(arguments.etcd, not arguments.loopback)

@@ -6,6 +6,7 @@ import sys
 import tempfile
 import time
 import traceback
+from argparse import BooleanOptionalAction
 from collections import Counter
 from functools import partial
 from pathlib import Path
@@ -110,7 +111,7 @@ def main():
     parser.add_argument("--steps", type=int, default=170, help="steps of each sequence")
     parser.add_argument("--patience", type=float, default=60, help="seconds that the service may take to reach the expected state")
     parser.add_argument(
-        "--coverage", action="store_true", help="go on until every required outcome was seen, or fail after twice the steps"
+        "--coverage", action=BooleanOptionalAction, help="go on until every required outcome was seen, or fail after twice the steps"
     )
     arguments = parser.parse_args()
 

@@ -29,7 +29,7 @@ def main():
     cache = "/var/cache" if os.getuid() == 0 else os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")
     flink = Path(os.environ.get("INDOUBT_TEST_SERVERS", f"{cache}/indoubt-test-servers")) / "flink"
     if not (flink / "bin/java").exists():
-        skip(f"Flink is not installed; run micromamba create -p {flink} -c conda-forge apache-flink-libraries=2.2 openjdk=17")
+        skip(f"Flink is not installed in {flink}; see packaging/test.sh --all")
     sql = re.search(r"```sql.*?\n(.*?)```", (ROOT / "resources/docs/guides/stream-processing.md").read_text(), re.DOTALL)[1]
     with Source(programs, ()) as source:
         for number in range(5):

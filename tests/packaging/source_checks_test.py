@@ -38,7 +38,7 @@ class CheckSourcesTest(Project):
         commands = [{"directory": str(self.root), "file": f"{self.root}/backend/{name}", "command": f"g++ -c backend/{name}"}
                     for name in ("old.cpp", "new.cpp")]
         self.write("build/compile_commands.json", json.dumps(commands))
-        for name in (".clang-tidy", "packaging/check_sources.py"):
+        for name in (".clang-tidy", "packaging/check_sources.py", "packaging/lib/test_unit.py"):
             shutil.copy(SOURCE / name, self.root / name)
         subprocess.run("git init -q && git add backend packaging", shell=True, cwd=self.root, check=True)
 

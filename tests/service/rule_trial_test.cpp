@@ -154,7 +154,7 @@ class RuleTrialTest : public QObject {
         QVERIFY(trial.ok() && memory.size() > 50);
         QCOMPARE(trial->payments, payments);
         QCOMPARE(trial->count, std::uint64_t{1});
-#ifndef __SANITIZE_ADDRESS__  // AddressSanitizer does not reuse freed memory at once.
+#ifndef INDOUBT_ADDRESS_SANITIZER  // AddressSanitizer does not reuse freed memory at once.
         QVERIFY(std::ranges::max(memory) < memory.front() + 30'000'000);
 #endif
 

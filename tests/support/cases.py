@@ -1,10 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The command line of a test script, and running its cases. A case is a function that takes a fixture."""
 import argparse
+import os
+import random
+import sys
 import time
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+# The gate sets this. It gives a commit the same seeds in every run, and selects the SHORTER options from scripts.cmake.
+ROTATION = os.environ.get("INDOUBT_ROTATION")
+NEW_SEED = int(ROTATION) if ROTATION else random.randrange(10**6)
 
 
 def report(text):
@@ -13,6 +19,8 @@ def report(text):
 
 def argument_parser(description, cases=()):
     """If there are cases, `only` in the result lists those that --only names."""
+    if ROTATION:
+        sys.argv += os.environ.pop("INDOUBT_SHORTER", "").split()
     by_name = {case.__name__: case for case in cases}
     parser = argparse.ArgumentParser(description=description)
     parser.add_argument("--bin", type=lambda path: Path(path).resolve(), required=True, help="the directory of indoubtd and indoubtctl")

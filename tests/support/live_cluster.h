@@ -10,6 +10,7 @@
 
 #include "client/api/operator_client.h"
 #include "cluster/cluster.h"
+#include "view/fold/view.h"
 
 namespace indoubt::tests {
 

@@ -11,6 +11,8 @@ std::vector<TestClass>& registry() {
     static std::vector<TestClass> classes;
     return classes;
 }
+
+Registrar::Registrar(const char* name, const char* file, std::unique_ptr<QObject> (*make)()) { registry().push_back({name, file, make}); }
 }  // namespace indoubt::tests
 
 #ifdef INDOUBT_GUI_TEST
@@ -40,7 +42,7 @@ int main(int argc, char** argv) {
     Application app(count, rest.data());
     int failed = 0, ran = 0;
     for (const auto& test : indoubt::tests::registry()) {
-        if (!only.empty() && test.name != only) continue;
+        if (!only.empty() && test.name != only && !test.file.ends_with("tests/" + only)) continue;
         auto object = test.make();
         failed += QTest::qExec(object.get(), count, rest.data());
         ++ran;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One test executable per folder holds many Qt Test classes. Each registers itself with INDOUBT_TEST(Class);
-// the executable runs all of them, or only those named with `--only Class`.
+// A test executable holds many Qt Test classes. Each registers itself with INDOUBT_TEST(Class). The executable runs all of them, or
+// only those that `--only` names, by their class or by the path of their file below tests/.
 #pragma once
 #include <QObject>
 #include <QtTest>
@@ -9,19 +9,21 @@
 #include <string>
 #include <vector>
 
+#include "support/waiting.h"
+
 namespace indoubt::tests {
 
 struct TestClass {
-    std::string name;
-    std::function<std::unique_ptr<QObject>()> make;
+    std::string name, file;
+    std::unique_ptr<QObject> (*make)();
 };
 std::vector<TestClass>& registry();
 
 struct Registrar {
-    Registrar(std::string name, std::function<std::unique_ptr<QObject>()> make) { registry().push_back({std::move(name), std::move(make)}); }
+    Registrar(const char* name, const char* file, std::unique_ptr<QObject> (*make)());
 };
 
 }  // namespace indoubt::tests
 
 #define INDOUBT_TEST(Class) \
-    static const ::indoubt::tests::Registrar registrar_##Class { #Class, [] { return std::make_unique<Class>(); } }
+    static const ::indoubt::tests::Registrar registrar_##Class { #Class, __FILE__, [] { return std::unique_ptr<QObject>(new Class()); } }

@@ -13,6 +13,7 @@
 #include "verify/simulation/world.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/fold/causes/why.h"
+#include "view/fold/view.h"
 
 namespace indoubt::tests::causes_life {
 

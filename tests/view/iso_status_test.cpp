@@ -51,12 +51,12 @@ class IsoStatusTest : public QObject {
         forced.phase = BranchPhase::aborted;
         tx.branches = {forced};
         QVERIFY(view::owed(tx).empty());
-        QCOMPARE(view::missing(tx).size(), std::size_t{1});
-        QCOMPARE(view::missing(tx).front().signed_minor(), std::int64_t{-12000});
+        QCOMPARE(view::missing_legs(tx).size(), std::size_t{1});
+        QCOMPARE(view::missing_legs(tx).front().signed_minor(), std::int64_t{-12000});
         tx.branches[0].damage = true;
-        QVERIFY(view::owed(tx) == view::missing(tx));
+        QVERIFY(view::owed(tx) == view::missing_legs(tx));
         tx.branches[0].phase = BranchPhase::committed;  // compensated
-        QVERIFY(view::missing(tx).empty());
+        QVERIFY(view::missing_legs(tx).empty());
     }
 
     void an_abort_is_final_as_soon_as_it_is_decided() {

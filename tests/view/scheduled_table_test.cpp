@@ -3,6 +3,7 @@
 
 #include "events/likeness.h"
 #include "support/test_main.h"
+#include "view/fold/view.h"
 
 using namespace indoubt;
 using events::ParkedEnd;

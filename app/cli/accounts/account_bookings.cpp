@@ -7,6 +7,8 @@
 #include <type_traits>
 #include <vector>
 
+#include "client/api/operator_client.h"
+
 namespace indoubt::cli {
 
 static_assert(std::is_trivially_copyable_v<view::Posting>);  // postings are written as raw bytes, and only this process reads them

@@ -8,7 +8,7 @@
 #include <memory>
 #include <string>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 
 namespace indoubt::cli {
 

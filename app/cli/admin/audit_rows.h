@@ -4,7 +4,7 @@
 #pragma once
 #include <functional>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "view/audit/bulk_actions.h"
 
 namespace indoubt::cli {

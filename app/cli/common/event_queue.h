@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "client/api/operator_client.h"
 #include "client/api/read_state.h"
 
 namespace indoubt::cli {

@@ -5,6 +5,7 @@
 #include <set>
 #include <vector>
 
+#include "client/api/operator_client.h"
 #include "client/api/read_state.h"
 #include "view/filter/filter.h"
 

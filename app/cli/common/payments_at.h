@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "view/fold/causes/why.h"
 
 namespace indoubt::cli {

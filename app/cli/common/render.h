@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "base/money.h"
-#include "client/api/operator_client.h"
 #include "cli/common/say.h"
-#include "view/fold/view.h"
+#include "client/api/replies.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::cli {
 

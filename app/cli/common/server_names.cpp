@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/operator_client.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::cli {

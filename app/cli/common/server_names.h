@@ -4,7 +4,7 @@
 #pragma once
 #include <string>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 
 namespace indoubt::cli {
 

@@ -10,7 +10,7 @@
 #include <memory>
 #include <vector>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "messaging/brokers/amqp_consumer.h"
 
 namespace indoubt::cli {

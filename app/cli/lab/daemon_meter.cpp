@@ -6,6 +6,8 @@
 #include <fstream>
 #include <string>
 
+#include "client/api/operator_client.h"
+
 namespace indoubt::cli {
 namespace {
 

@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "base/periodic_task.h"
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 
 namespace indoubt::cli {
 

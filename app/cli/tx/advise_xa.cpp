@@ -6,6 +6,7 @@
 #include "cli/common/server_names.h"
 #include "client/report/xa_advice.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/view.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::cli {

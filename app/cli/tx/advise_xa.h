@@ -4,7 +4,7 @@
 #include <string>
 
 #include "engine/commit/advisor.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::cli {
 

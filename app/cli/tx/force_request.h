@@ -4,7 +4,7 @@
 #include <string>
 
 #include "cli/common/context.h"
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 
 namespace indoubt::cli {
 

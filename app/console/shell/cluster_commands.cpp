@@ -3,6 +3,7 @@
 
 #include <unordered_set>
 
+#include "client/api/operator_client.h"
 #include "places/desk/force_dialog.h"
 #include "places/desk/together.h"
 #include "feed/text/cause_words.h"

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "alerts/rules/severity.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::rules {
 

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "events/alert_names.h"
+#include "view/fold/view.h"
 
 namespace indoubt::rules {
 namespace {

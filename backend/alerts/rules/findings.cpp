@@ -9,6 +9,7 @@
 #include "net/hosts/cluster_file.h"
 #include "view/fold/causes/causes.h"
 #include "view/fold/causes/rejections.h"
+#include "view/fold/view.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::rules {

@@ -7,6 +7,7 @@
 
 #include "base/account_number.h"
 #include "client/api/named_account.h"
+#include "client/api/operator_client.h"
 #include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::client {

@@ -2,7 +2,7 @@
 // Closing an account takes three steps: new payments are blocked, one payment transfers the remaining balance to another account, and the
 // participant closes the account permanently. If this is interrupted, running it again resumes at the step that it had reached.
 #pragma once
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 
 namespace indoubt::client {
 

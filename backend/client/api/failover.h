@@ -5,7 +5,7 @@
 
 #include <chrono>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "rpcs/table.h"
 
 namespace indoubt::client {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "client/api/operator_client.h"
 #include "view/store/history.h"
 
 namespace indoubt::client {

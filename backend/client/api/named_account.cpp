@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "client/api/operator_client.h"
 #include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::client {

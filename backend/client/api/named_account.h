@@ -2,7 +2,7 @@
 // Resolves an account that a person has written (view/fold/accounts/account_identity.h) against a running cluster. Blocking; any thread.
 #pragma once
 #include "base/account_number.h"
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 
 namespace indoubt::client {
 

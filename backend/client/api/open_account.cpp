@@ -2,6 +2,7 @@
 #include "client/api/open_account.h"
 
 #include "base/account_number.h"
+#include "client/api/operator_client.h"
 
 namespace indoubt::client {
 

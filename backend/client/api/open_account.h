@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 
 namespace indoubt::client {
 

@@ -2,12 +2,13 @@
 // The one interface through which the console, the command line and the load generator see a cluster: value types and RAII
 // subscriptions. Sources behind it: gRPC (bundled or remote), simulation, recording.
 //
+// A new call belongs to the small interface of its area, such as payment_calls.h, because most of the console includes this header.
+//
 // Threads: every call may come from any thread; calls block up to their deadline (never call them on the GUI thread: feed/
 // has an executor). Sinks are called on the source's own thread and must not block.
 #pragma once
 #include <chrono>
 #include <cstdint>
-#include <filesystem>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -16,207 +17,12 @@
 #include <utility>
 #include <vector>
 
-#include "base/text.h"
-#include "events/account_settings.h"
-#include "events/event.h"
-#include "events/order.h"
-#include "events/risk_forecast.h"
-#include "rpcs/common.h"
-#include "view/filter/payment_query.h"
-#include "view/fold/facts.h"
-#include "view/fold/given_order.h"
+#include "client/api/connection.h"
+#include "client/api/replies.h"
 #include "view/fold/users.h"
-#include "view/fold/view.h"
-#include "view/queries/complete_until.h"
 #include "view/summary/range_summary.h"
 
 namespace indoubt::client {
-
-using base::NodeId;
-using base::Result;
-using base::Xid;
-
-// Appends a clause after a semicolon. Either text may be empty.
-inline void add_clause(Text& text, const Text& clause) {
-    if (!clause.empty()) text = text.empty() ? clause : msg("%1; %2", text, clause);
-}
-
-// Per node: reached or not, as of when. Every answer carries it, or puts it where a call's `coverage` points.
-using rpcs::Coverage;
-using rpcs::Coverages;
-
-using NodeStatus = view::NodeFacts;
-using Fault = view::FaultFacts;
-using view::ParkedPayment;
-
-struct ClusterInfo : view::ClusterFacts {
-    std::vector<NodeStatus> nodes;
-    Coverages coverage;
-    bool compares_files = false;        // its sessions answer compare(); older services cannot tell what other files have paid
-    bool keeps_dated = false;           // a payment with a date ahead waits for its day; older services pay it at once
-    bool repeats_payments = false;      // it supports standing orders and loans
-    bool reminds = false;               // a note may say when to look at a payment again; to older services order() sends no such time
-    std::vector<view::HostFacts> hosts = {};  // empty if the cluster runs in one process
-    bool restored = false;              // its data directory was restored from a backup
-    std::optional<std::int64_t> history_lag_ns = {};  // age of the oldest record that the payment history lacks
-};
-
-enum class Wait : std::uint8_t { none, decided, applied };
-struct EarlierPayment {                 // that a row of a payment file repeats, or is suspected to
-    Xid xid;
-    std::string paid_on, execution_date;  // YYYY-MM-DD; execution_date empty: none was named
-    std::string end_to_end_id, reference, file;
-    std::string parked_until = {};      // it is not paid yet: it waits for this day, and has no XID
-    // It waited for its execution date, was withdrawn on this day and never paid. `withdrawn_by` empty: records were lost, and nobody knows
-    // whether it was withdrawn.
-    std::string withdrawn_on = {}, withdrawn_by = {};
-    Text withdrawn_reason = {};
-    Text suspicion = {};  // of a suspected duplicate: why it is suspected
-};
-struct SubmitReply {
-    Xid xid;
-    events::Outcome outcome = events::Outcome::none;  // none: unknown as yet, and shown so
-    events::Refusal refusal = events::Refusal::none;
-    Text text;
-    bool duplicate = false;             // the key was known: this is the first outcome
-    bool applied = false;
-    std::int64_t decided_us = 0, applied_us = 0;  // measured at the service
-    std::optional<EarlierPayment> earlier = {};   // of a row that was paid before, or refused as a suspected duplicate
-    std::string parked_until = {};      // its execution date is ahead: it is kept, and paid on this day, "2027-01-03". No XID, no outcome as yet
-    bool held = false;                  // with parked_until: it is held for review, and is paid only if it is released
-    events::RiskForecast risk = {};     // of a compared row
-};
-
-// A payment request as a broker delivered it, and what to do with it (queue.proto).
-struct QueueMessage {
-    std::string id, body;
-};
-struct EnqueueResult {
-    enum class Disposition : std::uint8_t { retry, acknowledge, dead_letter } disposition = Disposition::retry;
-    bool duplicate = false;
-    Text reason;
-};
-
-struct ScheduledList {                     // by day
-    std::vector<ParkedPayment> payments;
-    std::uint64_t matched = 0;          // before the limit
-    Text missing;                // in words: what may not be in it, for records of whoever keeps them are lost
-    Coverages coverage;
-    std::string today = {};             // the cluster's date; empty if the service is too old to report it
-};
-struct WithdrawOrder {
-    std::string payment;                // its idempotency key, or a reference that fits one that waits
-    std::string actor, reason, ticket, idempotency_key;
-};
-
-// Rich order of an operator; the idempotency key is made by the caller once per intent.
-using Action = events::OrderKind;
-struct OrderRequest {
-    Xid xid;
-    Action action = Action::retry;
-    std::optional<NodeId> branch;       // resolve, forget, refuse
-    std::string actor, reason, ticket, idempotency_key;
-    bool pays_file = false;             // a note of no payment: the actor hands in the payment file that `reason` names
-    std::int64_t asked_hlc = 0;         // approve, decline: the request that was read, and no other one; 0: whichever stands
-    std::int64_t look_again_ns = 0;     // note, claim, release: when somebody should look at the payment again; 0: as it was, -1: never
-    std::vector<Text> informed = {};  // what the customer was told: a note without a reason, or one sentence with a forced outcome
-};
-struct OrderReply {
-    Text text;                   // "done: ..." in words
-    Coverages coverage;
-    std::vector<NodeId> missed = {};    // it was meant for these too, and was not carried out there
-};
-
-// What people have ordered, over the whole history. Times are hlc, 0: open.
-struct OrderQuestion {
-    std::string filter;                 // the filter language; terms about a payment ask for that of the order
-    std::size_t limit = 1000;           // the newest so many
-    std::int64_t from_hlc = 0, until_hlc = 0;  // not before the first, and before the second
-};
-struct OrderList {
-    std::vector<view::GivenOrder> orders;  // newest first
-    bool more = false;                  // older ones match too
-    view::CompleteUntil complete_until = {};
-    Coverages coverage;
-};
-
-struct AccountOrder {
-    std::string account;                // as its row names it
-    std::optional<NodeId> node;         // where the account exists at several participants
-    events::AccountSettings settings;   // what is not named stays as it is
-    std::string actor, reason, ticket, idempotency_key;
-};
-
-using view::NodeAction;
-
-// A fault rule in the words of `fault add`: "crash before force COMMIT at T", "drop YES from A to T", "delay 200ms COMMIT from T to B",
-// "cut T to B", "cut A and T", "hold YES from C to T", "crash after send COMMIT 1 of 3 at T".
-
-struct TransactionList {
-    std::vector<view::TransactionPtr> transactions;
-    std::optional<std::uint64_t> matched;  // all matches, before the limit; absent if it was not asked for, or an older service does not know
-    std::int64_t now_hlc = 0;
-    Coverages coverage;
-    view::CompleteUntil complete_until = {};
-    std::string next = {};              // of a page(): asks for the next page; empty: this is the last one
-};
-struct PageRequest {
-    std::string filter;
-    std::size_t limit = 0;              // rows of one page; 0: 1000
-    view::PaymentOrder order = {};
-    std::string from = {};              // `next` of the page before
-    // Counting can take much longer than the first page, so an interactive list asks for the two separately.
-    enum class Wanted : std::uint8_t { rows_and_total, rows, total } wanted = Wanted::rows_and_total;
-    std::string actor = {};             // for is:mine and claimed:me
-    std::vector<Xid> watched = {};      // for is:watched
-    view::Scope scope = view::Scope::attempts;  // for payments, an older service answers UNIMPLEMENTED
-};
-// Receives the rows of an export in order, a few hundred at a time. False stops the export.
-using TakePayments = std::function<bool(const std::vector<view::TransactionPtr>&)>;
-
-struct AccountList {
-    std::vector<view::AccountRow> accounts;
-    std::vector<std::optional<std::int64_t>> at_minor;  // beside accounts, if a time was asked for; nothing: not known, or not open then
-    std::uint64_t matched = 0;          // before the limit
-    Coverages coverage;
-};
-struct AccountHistory {
-    view::AccountRow account;
-    std::vector<view::Posting> postings;  // oldest first
-    bool complete = true;               // from its opening on; else from account.known_hlc on
-    Coverages coverage;
-    // Of older_bookings():
-    std::int64_t older_hlc = 0;         // asks for those before these; 0: there are none
-    std::vector<view::TransactionPtr> payments = {};  // of these bookings, as the account's participant knows them
-};
-
-struct PointInTime {                               // a stretch of the cluster's history, to be folded as it is
-    std::vector<events::Event> state;         // brings an empty view to the moment before `events`; not in the order of time
-    std::vector<events::Event> events;        // in the one order; records, and what happened to nodes
-    std::int64_t from_hlc = 0, until_hlc = 0; // what `events` covers
-    bool first = false, last = false;         // nothing older, nothing newer is on disk
-    Text missing = {};                 // in words: what of it could not be read; empty: nothing
-    Coverages coverage = {};
-};
-struct HistorySpan {
-    std::int64_t first_hlc = 0, last_hlc = 0;  // 0: nothing was written yet
-    std::int64_t indexed_hlc = 0;              // activity and marks are known up to here; the rest follows behind the commits
-    std::vector<std::pair<std::int64_t, std::uint64_t>> activity = {};  // begin of a minute (seconds since 1970), records in it
-    std::int64_t delivered_from_hlc = 0;       // a new watch() delivers every event from here on; 0: all that there is
-    std::vector<events::Event> marks = {};     // crashes, restarts and faults, in the one order
-    Coverages coverage = {};
-    std::int64_t recent_from_hlc = 0;          // as delivered_from_hlc, for a watch() of `recent_state`; 0: the same
-};
-
-// A `tail` for watch(): a recent state and the events after it, which is quicker to read than all kept events.
-inline constexpr std::uint64_t recent_state = UINT64_MAX;
-
-// How late the events of watch() are (view/fold/watermark_clock.h).
-struct ClusterClock {
-    std::int64_t now_hlc = 0;        // what time it is there
-    std::int64_t watermark_hlc = 0;  // every earlier event is in the stream
-    std::int64_t newest_hlc = 0;     // of its newest event; 0: there is none
-};
 
 class EventSink {
   public:
@@ -349,19 +155,5 @@ class OperatorClient {
     // taken it still carries out. Subscriptions and sessions end as ever.
     virtual void end_calls() = 0;
 };
-
-struct Connection {
-    std::string target;      // "unix:PATH" or "HOST:PORT"
-    std::string token_file;  // readable by its owner only; empty: as the registry says, for a cluster of this user
-    // For a cluster on several hosts. The client uses TLS with this file's CA. Without a target it uses the file's gateways, and without a
-    // token file it uses owner.token beside this file.
-    std::string cluster_file = {};
-};
-// Connects lazily; errors come with the calls. Empty list: the one running local cluster (found through its
-// registry file); an error if there are several. One connection without a target: the same, with a token of one's own.
-// Several connections are a failover list for one cluster (client/api/endpoints.h).
-Result<std::unique_ptr<OperatorClient>> connect(const std::vector<Connection>& targets);
-// The cluster of this user that runs on that directory now; none: nobody does.
-std::optional<Connection> running_on(const std::filesystem::path& data_directory);
 
 }  // namespace indoubt::client

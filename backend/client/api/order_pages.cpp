@@ -6,6 +6,8 @@
 #include <set>
 #include <utility>
 
+#include "client/api/operator_client.h"
+
 namespace indoubt::client {
 
 Result<OrderList> each_order(OperatorClient& client, OrderQuestion question, const std::function<void(const view::GivenOrder&)>& visit,

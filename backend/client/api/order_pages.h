@@ -4,7 +4,7 @@
 #include <functional>
 #include <stop_token>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 
 namespace indoubt::client {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "view/queries/payment_story.h"
 
 namespace indoubt::client {

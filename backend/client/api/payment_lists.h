@@ -5,7 +5,7 @@
 #include <stop_token>
 #include <string>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 
 namespace indoubt::client {
 

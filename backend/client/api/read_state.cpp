@@ -7,6 +7,8 @@
 #include <mutex>
 #include <utility>
 
+#include "client/api/operator_client.h"
+
 namespace indoubt::client {
 
 namespace {

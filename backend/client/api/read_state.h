@@ -4,7 +4,8 @@
 #include <functional>
 #include <vector>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
+#include "view/fold/view.h"
 
 namespace indoubt::client {
 

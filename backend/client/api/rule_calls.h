@@ -11,7 +11,8 @@
 #include "alerts/rules/rule.h"
 #include "alerts/rules/silence.h"
 #include "base/text.h"
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
+#include "view/fold/view.h"
 
 namespace indoubt::client {
 

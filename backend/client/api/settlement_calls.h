@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "rpcs/settlement.h"
 
 namespace indoubt::client {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <set>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "events/store_report.h"
 #include "view/fold/accounts/external.h"
 

@@ -7,6 +7,7 @@
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/fold/causes/obstacles.h"
+#include "view/fold/view.h"
 
 namespace indoubt::batch {
 namespace {

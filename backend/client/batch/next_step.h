@@ -3,7 +3,7 @@
 #pragma once
 #include "base/text.h"
 #include "client/batch/prospects.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::batch {
 

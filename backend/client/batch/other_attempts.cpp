@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/batch/other_attempts.h"
 
+#include "client/api/operator_client.h"
 #include "client/api/payment_calls.h"
 #include "view/fold/xa.h"
 

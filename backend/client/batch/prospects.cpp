@@ -2,6 +2,7 @@
 #include "client/batch/prospects.h"
 
 #include "client/batch/summary.h"
+#include "view/fold/view.h"
 
 namespace indoubt::batch {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::batch {
 

@@ -7,6 +7,7 @@
 #include <mutex>
 #include <thread>
 
+#include "client/api/operator_client.h"
 #include "events/notes.h"
 
 namespace indoubt::batch {

@@ -3,9 +3,11 @@
 
 #include <algorithm>
 
+#include "client/api/operator_client.h"
 #include "view/advice/evidence.h"
 #include "view/filter/filter.h"
 #include "view/fold/accounts/external.h"
+#include "view/fold/view.h"
 
 namespace indoubt::batch {
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "events/stake.h"
 #include "view/advice/remedy.h"
 #include "view/queries/complete_until.h"

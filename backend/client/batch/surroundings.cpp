@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 
+#include "client/api/operator_client.h"
 #include "client/api/read_state.h"
 #include "client/api/type_calls.h"
 #include "view/fold/causes/obstacles.h"

@@ -6,8 +6,9 @@
 #include <mutex>
 #include <vector>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "view/fold/causes/why.h"
+#include "view/fold/view.h"
 
 namespace indoubt::batch {
 

@@ -8,6 +8,7 @@
 #include <map>
 #include <utility>
 
+#include "client/api/operator_client.h"
 #include "events/likeness.h"
 #include "events/loan.h"
 #include "events/series.h"

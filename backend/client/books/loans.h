@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "view/queries/loans.h"
 
 namespace indoubt::books {

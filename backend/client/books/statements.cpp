@@ -6,6 +6,7 @@
 #include "base/account_number.h"
 #include "base/bounded_read.h"
 #include "base/spelling.h"
+#include "client/api/operator_client.h"
 #include "client/api/statement_calls.h"
 #include "events/clearing_leg.h"
 #include "events/likeness.h"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "payments/camt/statement_reader.h"
 #include "payments/statements/compare.h"
 

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "base/card_number.h"
+#include "client/api/operator_client.h"
 #include "payments/files/text.h"
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/accounts/account_line.h"

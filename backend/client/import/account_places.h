@@ -7,7 +7,7 @@
 // external accounts may already have it. Blocking; any thread.
 #pragma once
 #include "base/text.h"
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "client/import/mapping.h"
 #include "payments/files/payment_file.h"
 

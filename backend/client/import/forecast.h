@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "client/import/import_plan.h"
 
 namespace indoubt::workload {

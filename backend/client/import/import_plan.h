@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "client/api/operator_client.h"
 #include "client/import/importer.h"
 
 namespace indoubt::workload {

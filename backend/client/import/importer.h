@@ -21,7 +21,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "client/import/mapping.h"
 #include "payments/files/payment_file.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "base/text.h"
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 
 namespace indoubt::workload {
 

@@ -11,6 +11,7 @@
 #include "client/report/calendar_day.h"
 #include "client/report/words.h"
 #include "payments/statements/statement.h"
+#include "view/fold/view.h"
 #include "view/summary/day_summary.h"
 
 namespace indoubt::report {

@@ -7,6 +7,7 @@
 #include "view/advice/at_server.h"
 #include "view/advice/customer.h"
 #include "view/fold/causes/why.h"
+#include "view/fold/view.h"
 
 namespace indoubt::report {
 

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "events/notes.h"
 #include "view/advice/evidence.h"
+#include "view/fold/view.h"
 #include "view/fold/xa.h"
 #include "xa/databases/judge.h"
 

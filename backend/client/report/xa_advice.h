@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::report {
 

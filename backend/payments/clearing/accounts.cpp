@@ -3,6 +3,7 @@
 
 #include "events/clearing_leg.h"
 #include "payments/clearing/standing.h"
+#include "view/fold/view.h"
 
 namespace indoubt::clearing {
 

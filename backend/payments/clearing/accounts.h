@@ -4,7 +4,7 @@
 #include <map>
 #include <vector>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::clearing {
 

@@ -4,6 +4,7 @@
 #pragma once
 #include "payments/clearing/standing.h"
 #include "view/filter/row_filter.h"
+#include "view/fold/view.h"
 
 namespace indoubt::clearing {
 

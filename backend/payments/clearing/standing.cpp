@@ -8,6 +8,7 @@
 #include "events/clearing_leg.h"
 #include "payments/clearing/guarantee.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/view.h"
 #include "view/queries/own_accounts.h"
 
 namespace indoubt::clearing {

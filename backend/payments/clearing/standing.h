@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "payments/clearing/netting.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::clearing {
 

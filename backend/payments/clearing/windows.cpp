@@ -5,6 +5,7 @@
 
 #include "events/clearing_leg.h"
 #include "view/fold/outcomes/booked_result.h"
+#include "view/fold/view.h"
 
 namespace indoubt::clearing {
 

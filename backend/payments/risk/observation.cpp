@@ -12,6 +12,7 @@
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/outcomes/booked_result.h"
 #include "view/fold/text_match.h"
+#include "view/fold/view.h"
 
 namespace indoubt::risk {
 namespace {

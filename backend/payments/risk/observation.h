@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "events/likeness.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::risk {
 

@@ -7,6 +7,7 @@
 #include "events/loan.h"
 #include "payments/types/bank_books.h"
 #include "view/fold/accounts/account_identity.h"
+#include "view/fold/view.h"
 
 namespace indoubt::risk {
 namespace {

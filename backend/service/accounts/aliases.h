@@ -9,7 +9,7 @@
 
 #include "base/result.h"
 #include "events/record.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::operators {
 

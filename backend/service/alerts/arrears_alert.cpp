@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "events/alert_names.h"
+#include "view/fold/view.h"
 #include "view/queries/loans.h"
 
 namespace indoubt::operators {

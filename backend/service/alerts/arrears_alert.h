@@ -8,7 +8,7 @@
 #include "base/clock.h"
 #include "events/likeness.h"
 #include "events/note_facts.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::operators {
 

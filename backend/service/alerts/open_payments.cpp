@@ -5,6 +5,7 @@
 #include <set>
 
 #include "events/stake.h"
+#include "view/fold/view.h"
 
 namespace indoubt::operators {
 namespace {

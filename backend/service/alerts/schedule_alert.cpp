@@ -8,6 +8,7 @@
 
 #include "base/utf8.h"
 #include "events/alert_names.h"
+#include "view/fold/view.h"
 
 namespace indoubt::operators {
 namespace {

@@ -8,7 +8,7 @@
 #include "base/clock.h"
 #include "base/text.h"
 #include "events/notes.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::operators {
 

@@ -11,8 +11,8 @@
 #include "service/host/act_parts.h"
 #include "service/host/host.h"
 #include "view/fold/given_order.h"
+#include "view/fold/rows.h"
 #include "view/fold/users.h"
-#include "view/fold/view.h"
 #include "view/queries/complete_until.h"
 
 namespace indoubt::operators {

@@ -10,6 +10,7 @@
 #include "service/history/payment_history.h"
 #include "service/host/host.h"
 #include "view/filter/filter.h"
+#include "view/fold/view.h"
 #include "view/fold/written_time.h"
 
 namespace indoubt::operators {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "storage/read_model/snapshot.h"
+#include "view/fold/view.h"
 #include "view/queries/complete_until.h"
 
 namespace indoubt::operators {

@@ -14,11 +14,11 @@
 
 #include "base/clock.h"
 #include "base/text.h"
+#include "engine/runtime/core_io.h"
 #include "events/likeness.h"
 #include "events/risk_forecast.h"
 #include "service/host/screening_queue.h"
 #include "service/hub/hub.h"
-#include "engine/runtime/core.h"
 #include "view/fold/facts.h"
 
 namespace indoubt::operators {

@@ -8,7 +8,7 @@
 #include <mutex>
 #include <vector>
 
-#include "engine/runtime/core.h"
+#include "engine/runtime/core_io.h"
 
 namespace indoubt::operators {
 

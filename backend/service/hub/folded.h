@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "service/hub/state_copy.h"
+#include "view/fold/view.h"
 
 namespace indoubt::operators {
 

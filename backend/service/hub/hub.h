@@ -16,6 +16,7 @@
 
 #include "service/hub/forced_keys.h"
 #include "service/hub/history.h"
+#include "view/fold/view.h"
 
 namespace indoubt::operators {
 

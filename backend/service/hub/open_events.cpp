@@ -12,6 +12,7 @@
 #include "view/fold/causes/reachability.h"
 #include "view/fold/history_gaps.h"
 #include "view/fold/retries.h"
+#include "view/fold/view.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {

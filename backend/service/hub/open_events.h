@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "events/event.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::operators {
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "service/hub/open_events.h"
+#include "view/fold/view.h"
 
 namespace indoubt::operators {
 

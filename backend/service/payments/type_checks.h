@@ -5,7 +5,7 @@
 #include "base/result.h"
 #include "events/record.h"
 #include "payments/types/type.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::operators {
 

@@ -11,6 +11,7 @@
 #include "payments/clearing/guarantee.h"
 #include "payments/clearing/windows.h"
 #include "service/payments/admission.h"
+#include "view/fold/view.h"
 
 namespace indoubt::operators {
 

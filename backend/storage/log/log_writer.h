@@ -22,6 +22,13 @@
 
 namespace indoubt::storage {
 
+template <class Content>
+struct NewSnapshot {
+    std::uint64_t lsn = 0;
+    Content content;
+    std::uint64_t lists = 0;         // of what was paid, given before it: they come first
+};
+
 class SqliteLog::Writer {
   public:
     static base::Result<OpenedLog> open(const std::string& path, LogOptions options, LogCallbacks callbacks);
@@ -45,12 +52,6 @@ class SqliteLog::Writer {
 
   private:
     using Clock = std::chrono::steady_clock;
-    template <class Content>
-    struct NewSnapshot {
-        std::uint64_t lsn = 0;
-        Content content;
-        std::uint64_t lists = 0;         // of what was paid, given before it: they come first
-    };
 
     Writer(std::string path, LogOptions options, LogCallbacks callbacks);
     base::Result<> prepare();

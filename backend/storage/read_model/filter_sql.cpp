@@ -13,6 +13,7 @@
 #include "storage/read_model/grams.h"
 #include "storage/read_model/schema.h"
 #include "view/filter/filter_node.h"
+#include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::read_model {

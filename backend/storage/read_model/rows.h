@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "events/event.h"
 #include "events/replication.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::read_model {
 

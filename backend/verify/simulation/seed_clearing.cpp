@@ -7,6 +7,7 @@
 #include "payments/clearing/guarantee.h"
 #include "payments/clearing/payments.h"
 #include "payments/clearing/standing.h"
+#include "view/fold/view.h"
 #include "view/queries/own_accounts.h"
 
 namespace indoubt::simulation {

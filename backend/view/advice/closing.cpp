@@ -10,6 +10,7 @@
 #include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/decision_record.h"
+#include "view/fold/view.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::advice {

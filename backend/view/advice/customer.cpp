@@ -12,6 +12,7 @@
 #include "view/fold/causes/reachability.h"
 #include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 #include "view/queries/same_payer.h"
 

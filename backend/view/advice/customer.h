@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 #include "view/fold/given_order.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 #include "view/queries/payment_story.h"
 
 namespace indoubt::advice {

@@ -7,6 +7,7 @@
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/decision_record.h"
 #include "view/fold/causes/reachability.h"
+#include "view/fold/view.h"
 
 namespace indoubt::advice {
 

@@ -8,6 +8,7 @@
 #include "view/fold/accounts/external.h"
 #include "view/fold/node_names.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/view.h"
 
 namespace indoubt::advice {
 

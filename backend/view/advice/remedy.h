@@ -9,7 +9,7 @@
 #include "engine/commit/advisor.h"
 #include "events/order.h"
 #include "events/stake.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::advice {
 

@@ -6,6 +6,7 @@
 #include "view/advice/closing.h"
 #include "view/advice/evidence.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/view.h"
 
 namespace indoubt::advice {
 namespace {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "events/event.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 #include "view/fold/written_time.h"
 
 namespace indoubt::view {

@@ -8,8 +8,8 @@
 #include "events/notes.h"
 #include "view/fold/facts.h"
 #include "view/fold/given_order.h"
+#include "view/fold/rows.h"
 #include "view/fold/users.h"
-#include "view/fold/view.h"
 #include "view/queries/payment_story.h"
 
 namespace indoubt::view {

@@ -11,8 +11,8 @@
 
 #include "base/text.h"
 #include "view/filter/row_filter.h"
+#include "view/fold/rows.h"
 #include "view/fold/text_match.h"
-#include "view/fold/view.h"
 
 namespace indoubt::view {
 

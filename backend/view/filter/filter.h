@@ -24,9 +24,9 @@
 
 #include "base/result.h"
 #include "base/text.h"
-#include "view/store/event_store.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 #include "view/fold/written_time.h"
+#include "view/store/event_store.h"
 
 namespace indoubt::view {
 

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/filter/filter_node.h"
+#include "view/fold/view.h"
 
 namespace indoubt::view {
 

@@ -5,6 +5,7 @@
 #include "events/display_text.h"
 #include "events/notes.h"
 #include "view/filter/filter_node.h"
+#include "view/fold/view.h"
 
 namespace indoubt::view {
 

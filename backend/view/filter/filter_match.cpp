@@ -13,6 +13,7 @@
 #include "view/queries/iso_status.h"
 #include "view/queries/party_nodes.h"
 #include "view/fold/causes/why.h"
+#include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::view {

@@ -10,6 +10,7 @@
 #include "events/lock_blockers.h"
 #include "events/references.h"
 #include "view/fold/text_match.h"
+#include "view/fold/view.h"
 
 namespace indoubt::view {
 namespace {

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "events/references.h"
 #include "view/filter/filter_node.h"
+#include "view/fold/view.h"
 
 namespace indoubt::view {
 

@@ -2,6 +2,7 @@
 #include "view/fold/flow_summary.h"
 #include "base/text.h"
 #include "view/fold/history_gaps.h"
+#include "view/fold/view.h"
 
 #include <algorithm>
 #include <sstream>

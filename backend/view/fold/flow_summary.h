@@ -4,7 +4,7 @@
 #pragma once
 #include <vector>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::view {
 

@@ -7,6 +7,7 @@
 
 #include "events/loan.h"
 #include "events/series.h"
+#include "view/fold/view.h"
 
 namespace indoubt::view {
 namespace {

@@ -8,6 +8,8 @@
 #include <unordered_map>
 #include <utility>
 
+#include "view/fold/view.h"
+
 namespace indoubt::view {
 
 namespace {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::view {
 

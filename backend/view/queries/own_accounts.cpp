@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/queries/own_accounts.h"
 
+#include "view/fold/view.h"
+
 namespace indoubt::view {
 
 // A customer may have chosen such a name before the bank needed it.

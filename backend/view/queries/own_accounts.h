@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::view {
 

@@ -11,6 +11,7 @@
 
 #include "payments/types/follow_ups.h"
 #include "view/fold/outcomes/booked_result.h"
+#include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 #include "view/queries/request_rows.h"
 

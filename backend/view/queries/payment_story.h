@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "view/fold/given_order.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 #include "view/queries/complete_until.h"
 
 namespace indoubt::view {

@@ -6,6 +6,7 @@
 
 #include "events/series.h"
 #include "view/fold/accounts/account_identity.h"
+#include "view/fold/view.h"
 
 namespace indoubt::view {
 

@@ -3,7 +3,7 @@
 #pragma once
 #include <vector>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::view {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "view/fold/rows.h"
 #include "view/fold/transaction.h"
-#include "view/fold/view.h"
 
 namespace indoubt::view {
 

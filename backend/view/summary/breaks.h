@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "view/fold/history_gaps.h"
+#include "view/fold/view.h"
 #include "view/summary/past_cause.h"
 
 namespace indoubt::summary {

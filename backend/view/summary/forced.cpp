@@ -8,6 +8,7 @@
 #include "view/fold/causes/cause_text.h"
 #include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/view.h"
 
 namespace indoubt::summary {
 

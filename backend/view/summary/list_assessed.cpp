@@ -5,6 +5,8 @@
 #include <map>
 #include <utility>
 
+#include "view/fold/view.h"
+
 namespace indoubt::summary {
 
 namespace {

@@ -3,7 +3,7 @@
 #pragma once
 #include <utility>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 #include "view/summary/range_summary.h"
 
 namespace indoubt::summary {

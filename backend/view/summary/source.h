@@ -6,7 +6,7 @@
 #include <functional>
 #include <vector>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 #include "view/summary/tally.h"
 
 namespace indoubt::summary {

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/fold/causes/why.h"
+#include "view/fold/view.h"
 #include "view/summary/late_vote.h"
 
 namespace indoubt::summary {

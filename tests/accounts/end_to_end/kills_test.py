@@ -14,7 +14,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))
 from accounts.end_to_end.stores import start_stores
 from deployment import Deployment
 from hosts.workload import OPENING_MINOR, Answer
-from support.cases import argument_parser, report
+from support.cases import NEW_SEED, argument_parser, report
 from support.checks import equal, eventually
 from support.failures import UNAVAILABLE
 from xa.end_to_end.proxy import Breakpoint
@@ -149,9 +149,10 @@ def checker_detects_violations(site):
 def main():
     parser = argument_parser(__doc__)
     parser.add_argument("--every-step", nargs="+", choices=VICTIMS, default=[], help="kill these at every step, instead of a sample")
+    parser.add_argument("--sample", type=int, default=len(STEPS), help="with --every-step, let the seed choose only so many steps")
     parser.add_argument("--random", type=int, metavar="KILLS", help="kill at random times under load instead")
-    parser.add_argument("--seed", type=int, default=random.randrange(10**6))
-    parser.add_argument("--daemon", nargs="...", default=[], help="further options of indoubtd")
+    parser.add_argument("--seed", type=int, default=NEW_SEED)
+    parser.add_argument("--daemon", type=str.split, default=[], help="further options of indoubtd")
     arguments = parser.parse_args()
     with ExitStack() as stack:
         timeout = {"prepare_timeout_ms": 10_000} if arguments.random else {}  # Paxos Commit needs it to end payments that lack a vote.
@@ -159,7 +160,8 @@ def main():
         if arguments.random:
             kill_under_load(site, arguments.random, arguments.seed)
         else:
-            kill_at_steps(site, list(itertools.product(arguments.every_step, STEPS)) or SAMPLE)
+            steps = sorted(random.Random(arguments.seed).sample(STEPS, arguments.sample), key=STEPS.index)
+            kill_at_steps(site, list(itertools.product(arguments.every_step, steps)) or SAMPLE)
         site.pay()
         site.check()
         site.verify()

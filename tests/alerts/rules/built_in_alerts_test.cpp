@@ -6,6 +6,7 @@
 #include "cluster/node/disk_gauge.h"
 #include "support/test_main.h"
 #include "view/fold/causes/reachability.h"
+#include "view/fold/view.h"
 
 using namespace indoubt;
 

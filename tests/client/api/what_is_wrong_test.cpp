@@ -84,7 +84,7 @@ class WhatIsWrongTest : public QObject {
             const auto now = client.rules().what_is_wrong();
             return now.ok() && now->causes.size() >= 2;
         };
-        QVERIFY(QTest::qWaitFor(has_causes, 20'000));
+        QVERIFY(QTest::qWaitFor(has_causes, tests::wait_limit_ms));
 
         std::uint64_t all = 0;
         view::View whole;

@@ -11,6 +11,7 @@
 #include "events/notes.h"
 #include "support/typed_note.h"
 #include "view/filter/filter.h"
+#include "view/fold/view.h"
 
 namespace indoubt::tests {
 

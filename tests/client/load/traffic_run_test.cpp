@@ -15,7 +15,8 @@ class TrafficRunTest : public QObject {
         options.per_second = 1000;
         options.in_flight_max = 8;
         workload::TrafficRun run(cluster, options);
-        return QTest::qWaitFor([&] { return !run.counts().held_up.empty(); }, 20'000) ? run.counts().held_up.english() : std::string();
+        return QTest::qWaitFor([&] { return !run.counts().held_up.empty(); }, tests::wait_limit_ms) ? run.counts().held_up.english()
+                                                                                                    : std::string();
     }
 
   private slots:

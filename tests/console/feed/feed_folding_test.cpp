@@ -91,7 +91,7 @@ HeldNotes heldWhere(const base::MemoryUse& use) {
             }
             return held.now + held.away >= sent + notesAtOnce;
         };
-        if (!QTest::qWaitFor(seen, 20'000)) break;
+        if (!QTest::qWaitFor(seen, tests::wait_limit_ms)) break;
     }
     return held;
 }

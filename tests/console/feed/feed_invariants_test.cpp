@@ -271,7 +271,7 @@ class FeedInvariantsTest : public QObject {
             sent += events.size();
             feed.inject(std::move(events));
             QSignalSpy judged(&all, &feed::Invariants::changed);
-            return QTest::qWaitFor([&] { return feed.totalEvents() + feed.foldedAway() >= sent; }) && (emit feed.secondPassed(), judged.wait(10000));
+            return QTest::qWaitFor([&] { return feed.totalEvents() + feed.foldedAway() >= sent; }, tests::wait_limit_ms) && (emit feed.secondPassed(), judged.wait(10000));
         };
         while (feed.foldedAway() == 0 && paid < 100) QVERIFY(second(2));
         QVERIFY(feed.foldedAway() > 0);

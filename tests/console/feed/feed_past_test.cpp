@@ -46,11 +46,13 @@ struct PastConsole {
         feed.attach(cluster);
     }
     bool ready() {
-        return QTest::qWaitFor([this] { return feed.newest().last_hlc() == log.back().hlc && feed.span().first_hlc != 0; });
+        return QTest::qWaitFor([this] { return feed.newest().last_hlc() == log.back().hlc && feed.span().first_hlc != 0; },
+                               tests::wait_limit_ms);
     }
     bool goTo(std::int64_t hlc) {
         feed.scrubToTime(hlc);
-        return QTest::qWaitFor([this] { return !feed.loading(); }) && QTest::qWaitFor([&] { return feed.view().last_hlc() <= hlc; });
+        return QTest::qWaitFor([this] { return !feed.loading(); }, tests::wait_limit_ms) &&
+               QTest::qWaitFor([&] { return feed.view().last_hlc() <= hlc; }, tests::wait_limit_ms);
     }
     std::vector<events::Event> log;
     std::size_t from;

@@ -42,7 +42,7 @@ class FeedPositionTest : public QObject {
         QCOMPARE(feed.shownEvents(), shown);
         const auto then = feed.nowHlc();
         const auto live = feed.liveHlc();
-        QVERIFY(QTest::qWaitFor([&] { return feed.liveHlc() > live; }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return feed.liveHlc() > live; }, tests::wait_limit_ms));
         QCOMPARE(feed.nowHlc(), then);
         feed.setLive();
         QVERIFY(feed.view().find(xid) != nullptr);

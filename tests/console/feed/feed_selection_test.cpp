@@ -2,6 +2,7 @@
 // Selection with its history, the registry of commands, and the executor's promise about dead contexts.
 #include <QSignalSpy>
 
+#include "client/api/operator_client.h"
 #include "feed/session/command_registry.h"
 #include "feed/session/executor.h"
 #include "feed/session/selection.h"

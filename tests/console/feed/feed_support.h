@@ -3,6 +3,7 @@
 #pragma once
 #include "feed/stream/place.h"
 #include "support/live_cluster.h"
+#include "support/waiting.h"
 
 namespace indoubt::tests {
 
@@ -17,7 +18,7 @@ class FedCluster {
         m_client = std::shared_ptr<client::OperatorClient>(std::shared_ptr<void>(), &m_cluster.client());
         m_executor.setClient(m_client);
         m_feed.attach(m_client);
-        return QTest::qWaitFor([this] { return m_feed.view().nodes().size() == 4 && m_feed.view().account_count() >= 5; }, 10000);
+        return QTest::qWaitFor([this] { return m_feed.view().nodes().size() == 4 && m_feed.view().account_count() >= 5; }, tests::wait_limit_ms);
     }
     ~FedCluster() {
         m_feed.detach();
@@ -31,7 +32,7 @@ class FedCluster {
         return QTest::qWaitFor([&] {
             const auto t = m_feed.newest().find(xid);
             return t && t->state == state;
-        }, 10000);
+        }, tests::wait_limit_ms);
     }
     LiveCluster& cluster() { return m_cluster; }
     console::feed::Feed& feed() { return m_feed; }

@@ -76,7 +76,7 @@ class ShellCausesTest : public QObject {
         const auto causes = console.feed().newestCauses();
         const auto together = [&](const view::Cause& cause) {
             const QString wanted = QStringLiteral("%1 payments").arg(cause.payments.size());
-            return QTest::qWaitFor([&] { return console.text(QStringLiteral("manyTitle")) == wanted; }, 5000);
+            return QTest::qWaitFor([&] { return console.text(QStringLiteral("manyTitle")) == wanted; }, tests::wait_limit_ms);
         };
         const auto choose = [](const QString& key, bool keys) {
             auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());

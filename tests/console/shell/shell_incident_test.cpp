@@ -6,6 +6,7 @@
 #include "support/test_main.h"
 #include "support/transfer.h"
 #include "view/fold/history_gaps.h"
+#include "view/fold/view.h"
 
 using namespace indoubt;
 using console::shell::incidentAt;

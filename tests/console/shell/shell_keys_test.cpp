@@ -77,7 +77,8 @@ bool tab_to(const char* name) {
 // Whether a dialog of that name is open and has the keyboard focus.
 bool in_dialog(const char* name) {
     return QTest::qWaitFor(
-        [name] { return QApplication::focusWidget() && QApplication::focusWidget()->window()->objectName() == QLatin1String(name); }, 5000);
+        [name] { return QApplication::focusWidget() && QApplication::focusWidget()->window()->objectName() == QLatin1String(name); },
+        tests::wait_limit_ms);
 }
 
 // T has decided, but B does not receive the decisions, so any selection can be resolved safely.
@@ -87,7 +88,8 @@ bool several_undelivered(tests::ConsoleUnderTest& console, int count) {
         if (!console.client().submit(tests::story_payment("MANY-" + std::to_string(i)), std::nullopt, client::Wait::decided).ok())
             return false;
     return QTest::qWaitFor(
-        [&] { return console.feed().newest().counters(console.feed().liveHlc()).stuck == static_cast<std::uint64_t>(count); }, 15'000);
+        [&] { return console.feed().newest().counters(console.feed().liveHlc()).stuck == static_cast<std::uint64_t>(count); },
+        tests::wait_limit_ms);
 }
 
 // Whether the widget visibly indicates that it has the focus.

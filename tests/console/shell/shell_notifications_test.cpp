@@ -77,7 +77,7 @@ class ShellNotificationsTest : public QObject {
                 (void)claim(console.client(), xid, "Ben Roth", remark);
                 return false;
             },
-            15'000);
+            tests::wait_limit_ms);
     }
 
     static QString textOf(const QSignalSpy& notified) { return notified.last()[0].value<console::shell::Notifications::Line>().text; }

@@ -49,7 +49,7 @@ class ShellPermissionsTest : public QObject {
                 for (const QWidget* at = button; at && why.isEmpty(); at = at->parentWidget()) why = at->toolTip();  // as Qt looks for it
                 return may || why.contains(QStringLiteral("the act permission is required"));
             };
-            if (!QTest::qWaitFor(asWanted, 4000))
+            if (!QTest::qWaitFor(asWanted, tests::wait_limit_ms))
                 all << QStringLiteral("%1 in %2: %3")
                            .arg(QLatin1String(name), QLatin1String(place),
                                 !button               ? QStringLiteral("not there")

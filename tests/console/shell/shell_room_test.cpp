@@ -102,7 +102,7 @@ std::optional<base::Xid> manyStuck(tests::ConsoleUnderTest& console) {
         last = reply->xid;
     }
     const auto stuck = [&] { return console.feed().newest().counters(console.feed().liveHlc()).stuck == payments; };
-    if (!QTest::qWaitFor(stuck, 15000)) return std::nullopt;
+    if (!QTest::qWaitFor(stuck, tests::wait_limit_ms)) return std::nullopt;
     for (const auto& [node, action] : {std::pair{"T", client::NodeAction::crash}, std::pair{"C", client::NodeAction::pause}})
         if (!console.client().node(base::NodeId::of(node), action, "Ana Ruiz").ok()) return std::nullopt;
     return last;

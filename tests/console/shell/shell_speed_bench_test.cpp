@@ -30,7 +30,7 @@ class ShellSpeedBenchTest : public QObject {
         tests::ConsoleUnderTest console(false);
         QVERIFY(QTest::qWaitForWindowExposed(&console.window()));
         const auto exposed = clock.elapsed();
-        QVERIFY(QTest::qWaitFor([&] { return console.window().live(); }, 10000));
+        QVERIFY(QTest::qWaitFor([&] { return console.window().live(); }, tests::wait_limit_ms));
         qInfo("window exposed after %lld ms, live after %lld ms (wanted 1500)", exposed, clock.elapsed());
     }
 

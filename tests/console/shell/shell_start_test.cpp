@@ -26,10 +26,10 @@ class Started {
   public:
     explicit Started(const std::string& directory) : m_options(optionsOf(directory)), m_window(m_options) { m_window.show(); }
     bool failed() {
-        return QTest::qWaitFor([this] { return label("title") == QLatin1String("The cluster failed to start"); }, 10000);
+        return QTest::qWaitFor([this] { return label("title") == QLatin1String("The cluster failed to start"); }, tests::wait_limit_ms);
     }
     bool live() {
-        return QTest::qWaitFor([this] { return m_window.live(); }, 10000);
+        return QTest::qWaitFor([this] { return m_window.live(); }, tests::wait_limit_ms);
     }
     QString label(const char* name) { return m_window.findChild<QLabel*>(QStringLiteral("startPage.") + QLatin1String(name))->text(); }
     QPushButton* button(const char* name) { return m_window.findChild<QPushButton*>(QStringLiteral("startPage.") + QLatin1String(name)); }

@@ -80,10 +80,10 @@ class ShellTimeTest : public QObject {
                 const auto* focus = QApplication::focusWidget();
                 return focus && focus->window()->objectName() == QStringLiteral("timeDialog");
             };
-            if (!QTest::qWaitFor(inDialog, 5000)) return false;
+            if (!QTest::qWaitFor(inDialog, tests::wait_limit_ms)) return false;
             QTest::keyClicks(QApplication::focusWidget(), words);
             QTest::keyClick(QApplication::focusWidget(), end);
-            return QTest::qWaitFor([&] { return !console.find<QWidget>(QStringLiteral("timeDialog")); }, 5000);
+            return QTest::qWaitFor([&] { return !console.find<QWidget>(QStringLiteral("timeDialog")); }, tests::wait_limit_ms);
         };
         const QString typed = feed::timeText(between, console.context().session->zone(), feed::Precision::Seconds);
         QVERIFY(ask(typed, Qt::Key_Escape));

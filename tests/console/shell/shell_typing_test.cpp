@@ -24,7 +24,7 @@ class ShellTypingTest : public QObject {
         if (!widget) return nullptr;
         m_console->window().activateWindow();
         widget->setFocus();
-        return QTest::qWaitFor([&] { return widget->hasFocus(); }, 5000) ? widget : nullptr;
+        return QTest::qWaitFor([&] { return widget->hasFocus(); }, tests::wait_limit_ms) ? widget : nullptr;
     }
     bool run(const char* command) { return m_console->context().commands->run(QLatin1String(command)); }
     view::TransactionPtr payment() { return m_console->feed().newest().find(m_xid); }

@@ -25,7 +25,7 @@ class ShellUsersTest : public QObject {
         if (!query || query->objectName() != QStringLiteral("palette.query")) return false;
         query->setText(words);  // key events cannot type Chinese
         QTest::keyClick(query, query->parentWidget()->findChild<QListView*>()->currentIndex().isValid() ? Qt::Key_Return : Qt::Key_Escape);
-        return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("peopleDialog")) != nullptr; }, 3000);
+        return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("peopleDialog")) != nullptr; }, tests::wait_limit_ms);
     }
     static std::vector<events::Amount> limits(tests::ConsoleUnderTest& console) {
         const auto people = console.client().people();

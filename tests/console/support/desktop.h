@@ -4,6 +4,7 @@
 #include <QMenuBar>
 
 #include "console/support/story_support.h"
+#include "support/waiting.h"
 
 namespace indoubt::tests {
 
@@ -24,7 +25,7 @@ class EmptyHome {
 inline bool chooseFromMenu(ConsoleUnderTest& console, Qt::Key letter, const QStringList& texts) {
     // Without a window manager, a menu that has closed can stay the active window.
     const auto activate = [&] { return console.window().activateWindow(), QApplication::activeWindow() == &console.window(); };
-    if (!QTest::qWaitFor(activate)) return false;
+    if (!QTest::qWaitFor(activate, tests::wait_limit_ms)) return false;
     console.keys(letter, Qt::AltModifier);
     for (const QString& text : texts) {
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "client/fake_cluster.h"
+#include "view/fold/view.h"
 
 namespace indoubt::tests {
 

@@ -17,6 +17,7 @@
 #include "shell/main_window.h"
 #include "shell/startup/options.h"
 #include "shell/frame/place_stack.h"
+#include "support/waiting.h"
 #include "ui/widgets/alert_bar.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/roles.h"
@@ -61,7 +62,7 @@ class ConsoleUnderTest {
     ~ConsoleUnderTest() { m_window.reset(); }
 
     bool untilLive() {
-        return QTest::qWaitFor([this] { return m_window->live() && feed().view().nodes().size() == 4 && feed().view().account_count() >= 5; }, 15000);
+        return QTest::qWaitFor([this] { return m_window->live() && feed().view().nodes().size() == 4 && feed().view().account_count() >= 5; }, tests::wait_limit_ms);
     }
     console::shell::MainWindow& window() { return *m_window; }
     console::feed::Feed& feed() { return *m_window->context().feed; }
@@ -113,11 +114,11 @@ class ConsoleUnderTest {
     }
     // The Lab's own button and the form behind it.
     bool pay(const QString& reference) {
-        if (!press(QStringLiteral("lab.pay")) || !QTest::qWaitFor([this] { return find<QWidget>(QStringLiteral("newPayment")) != nullptr; }, 5000)) return false;
+        if (!press(QStringLiteral("lab.pay")) || !QTest::qWaitFor([this] { return find<QWidget>(QStringLiteral("newPayment")) != nullptr; }, tests::wait_limit_ms)) return false;
         const bool filled = choose(QStringLiteral("newPayment.from"), QStringLiteral("Mara")) && choose(QStringLiteral("newPayment.to"), QStringLiteral("Velo")) &&
                             choose(QStringLiteral("newPayment.feeTo"), QStringLiteral("Kestrel")) && type(QStringLiteral("newPayment.amount"), QStringLiteral("120.00")) &&
                             type(QStringLiteral("newPayment.fee"), QStringLiteral("0.60")) && type(QStringLiteral("newPayment.reference"), reference);
-        return filled && press(QStringLiteral("newPayment.pay")) && QTest::qWaitFor([this] { return find<QWidget>(QStringLiteral("newPayment")) == nullptr; }, 8000);
+        return filled && press(QStringLiteral("newPayment.pay")) && QTest::qWaitFor([this] { return find<QWidget>(QStringLiteral("newPayment")) == nullptr; }, tests::wait_limit_ms);
     }
     // What stands in the rows of a table that is in front, cell by cell with " | " between; only what is not scrolled out of sight.
     QStringList rows(const QString& table) {

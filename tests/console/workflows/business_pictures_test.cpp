@@ -85,7 +85,8 @@ class BusinessPicturesTest : public QObject {
 
         const auto go_on = [&](const char* type, const char* amount) {
             if (!console.press(QStringLiteral("follow.") + QLatin1String(type))) return false;
-            if (!QTest::qWaitFor([&] { return console.find<QDialog>(QStringLiteral("followDialog")) != nullptr; }, 5'000)) return false;
+            if (!QTest::qWaitFor([&] { return console.find<QDialog>(QStringLiteral("followDialog")) != nullptr; }, tests::wait_limit_ms))
+                return false;
             auto* dialog = console.find<indoubt::console::widgets::DialogFrame>(QStringLiteral("followDialog"));
             auto* field = dialog ? dialog->findChild<QLineEdit*>() : nullptr;
             if (!field) return false;

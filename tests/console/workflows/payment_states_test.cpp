@@ -144,7 +144,7 @@ class PaymentStatesTest : public QObject {
         compare();
         guess.action = client::Action::forget;
         guess.idempotency_key.clear();
-        QVERIFY(QTest::qWaitFor([&] { return client.order(guess).ok(); }));
+        QVERIFY(QTest::qWaitFor([&] { return client.order(guess).ok(); }, tests::wait_limit_ms));
         m_states["K-WRONG"] = "dismissed";
         const base::Xid xid = stuck("K-WAIT", "crash before force COMMIT at T");
         submit("K-LOST", "rejected");

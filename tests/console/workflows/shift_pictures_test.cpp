@@ -69,7 +69,7 @@ class ShiftPicturesTest : public QObject {
         };
         // T is about to crash, and an action sent to it would be lost.
         const auto down = [&] { return console.feed().newest().node(NodeId::of("T"))->state == view::NodeState::down; };
-        if (!paid.ok() || !console.until(paid->xid, prepared) || !QTest::qWaitFor(down, 10'000)) return {};
+        if (!paid.ok() || !console.until(paid->xid, prepared) || !QTest::qWaitFor(down, tests::wait_limit_ms)) return {};
         client::OrderRequest force;
         force.xid = paid->xid;
         force.action = client::Action::force_rollback;

@@ -36,10 +36,11 @@ class WorkingDayTest : public QObject {
         return client::settle(m_console->client(), order).ok();
     }
     bool opens(const char* button, const char* dialog) {
-        return m_console->press(button) && QTest::qWaitFor([&] { return m_console->find<QDialog>(dialog) != nullptr; }, 8'000);
+        return m_console->press(button) &&
+               QTest::qWaitFor([&] { return m_console->find<QDialog>(dialog) != nullptr; }, tests::wait_limit_ms);
     }
     bool acts(const char* dialog) {
-        return m_console->press("dialog.act") && QTest::qWaitFor([&] { return !m_console->find<QDialog>(dialog); }, 10'000);
+        return m_console->press("dialog.act") && QTest::qWaitFor([&] { return !m_console->find<QDialog>(dialog); }, tests::wait_limit_ms);
     }
     QString legs() { return m_console->rows("legsPreview").join(u'\n'); }
     QString chain() {
@@ -50,7 +51,7 @@ class WorkingDayTest : public QObject {
     bool runsShort() {
         if (!ordered(Action::agent, "C") || paid("INV-1").empty() || !ordered(Action::close_window)) return false;
         m_console->context().navigator->run("money.positions");
-        return QTest::qWaitFor([&] { return state().contains("Hafenbank is short of 120.00 EUR"); }, 10'000);
+        return QTest::qWaitFor([&] { return state().contains("Hafenbank is short of 120.00 EUR"); }, tests::wait_limit_ms);
     }
 
   private slots:

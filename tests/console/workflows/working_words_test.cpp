@@ -72,7 +72,7 @@ class WorkingWordsTest : public QObject {
     bool newPayment() {
         m_console->keys(Qt::Key_N, Qt::ControlModifier);
         const auto types = [&] { return m_console->find<QComboBox>("newPayment.type"); };
-        return QTest::qWaitFor([&] { return types() && types()->count() > 1; }, 8'000);
+        return QTest::qWaitFor([&] { return types() && types()->count() > 1; }, tests::wait_limit_ms);
     }
     QString chosen(const char* box) { return m_console->find<QComboBox>(box)->currentText(); }
 

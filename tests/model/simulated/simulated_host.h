@@ -13,6 +13,7 @@
 #include "service/history/journal.h"
 #include "service/history/payment_history.h"
 #include "support/fake_clock.h"
+#include "view/fold/view.h"
 
 namespace indoubt::tests {
 

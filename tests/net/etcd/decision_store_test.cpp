@@ -118,7 +118,7 @@ class DecisionStoreTest : public QObject {
             const store::Request request = random_request(random, model, 1 + step / 80);
             const store::Reply expected = model.apply(request);
             QVERIFY2((random.chance(500) ? h1 : h2).ask(request) == expected,
-                     qPrintable(QString("step %1 of: INDOUBT_SEED=%2 test_etcd --only DecisionStoreTest").arg(step).arg(seed)));
+                     qPrintable(QString("step %1 of: INDOUBT_SEED=%2 test_service --only DecisionStoreTest").arg(step).arg(seed)));
             if (request.operation != Operation::append) continue;
             if (!expected.head) ++headless;
             if (expected.head && expected.head->closed && expected.head->batch + 1 == request.batch) ++fenced;

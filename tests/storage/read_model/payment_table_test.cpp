@@ -17,6 +17,7 @@
 #include "support/test_main.h"
 #include "view/filter/filter_node.h"
 #include "view/filter/search.h"
+#include "view/fold/view.h"
 
 using namespace indoubt;
 using base::ErrorCode;

@@ -11,6 +11,7 @@
 #include "verify/simulation/world.h"
 #include "view/advice/evidence.h"
 #include "view/fold/causes/cause_text.h"
+#include "view/fold/view.h"
 
 using namespace indoubt;
 using namespace indoubt::simulation;

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: label=nightly timeout=7200 serial
+// ctest: label=nightly timeout=7200
 // The explorations that the normal run has no time for: three participants, and the protocols with several managers or elections with
 // the largest budget that has been seen to complete on 2 cores and 20 GiB; beyond it bounded searches and random walks that say they
-// are not complete. Each prints its figures.
+// are not complete. Each prints its figures. The gate runs only the first row of each table.
+#include "support/rotation.h"
 #include "verify/simulation/explore_advisor_runs.h"
 #include "verify/simulation/explore_runs.h"
 
 using indoubt::tests::Explored;
+using indoubt::tests::in_gate;
 using indoubt::tests::run_exploration;
 using namespace indoubt::simulation::explore;
 
@@ -17,8 +19,10 @@ class ExploreNightlyTest : public QObject {
     void complete_and_without_a_violation_data() {
         QTest::addColumn<Explored>("one");
         for (const char* protocol : {"2pc-pa", "2pc", "2pc-pc"})
-            for (const bool cooperative : {false, true})
+            for (const bool cooperative : {false, true}) {
                 QTest::addRow("%s%s, three participants, two crashes", protocol, cooperative ? ", cooperative" : "") << Explored{protocol, 3, 0, 2, 2, 3, false, cooperative};
+                if (in_gate()) return;
+            }
         // READ-ONLY votes too; cooperative termination beside them does not complete.
         for (const char* protocol : {"2pc-pa", "2pc", "2pc-pc"}) QTest::addRow("%s, three participants that may only read, two crashes", protocol) << Explored{protocol, 3, 0, 2, 2, 3, true};
         QTest::addRow("3pc-quorum, two participants, two crashes") << Explored{"3pc-quorum", 2, 0, 2, 2};
@@ -42,7 +46,10 @@ class ExploreNightlyTest : public QObject {
 
     void the_advisor_is_proved_for_quorums_of_branches_data() {
         QTest::addColumn<QByteArray>("protocol");
-        for (const char* protocol : {"3pc-quorum", "3pc-e3pc"}) QTest::newRow(protocol) << QByteArray(protocol);
+        for (const char* protocol : {"3pc-quorum", "3pc-e3pc"}) {
+            QTest::newRow(protocol) << QByteArray(protocol);
+            if (in_gate()) return;
+        }
     }
     // Within the bound that `indoubtctl explore` has by default.
     void the_advisor_is_proved_for_quorums_of_branches() {
@@ -58,7 +65,10 @@ class ExploreNightlyTest : public QObject {
 
     void the_reduced_proof_of_the_advisor_sees_what_the_exact_one_sees_data() {
         QTest::addColumn<Explored>("one");
-        for (const char* protocol : {"2pc", "2pc-pc", "paxos-commit", "raft-2pc"}) QTest::addRow("%s, a crash", protocol) << Explored{protocol, 2, 0, 1, 1};
+        for (const char* protocol : {"2pc", "2pc-pc", "paxos-commit", "raft-2pc"}) {
+            QTest::addRow("%s, a crash", protocol) << Explored{protocol, 2, 0, 1, 1};
+            if (in_gate()) return;
+        }
         QTest::addRow("3pc-e3pc, no election, a crash") << Explored{"3pc-e3pc", 2, 0, 1, 1, 1};
         QTest::addRow("3pc-quorum, one participant, two crashes") << Explored{"3pc-quorum", 1, 0, 2, 2};
     }
@@ -69,7 +79,10 @@ class ExploreNightlyTest : public QObject {
 
     void three_participants_are_interchangeable_data() {
         QTest::addColumn<QByteArray>("protocol");
-        for (const char* protocol : {"2pc-pa", "2pc", "2pc-pc"}) QTest::newRow(protocol) << QByteArray(protocol);
+        for (const char* protocol : {"2pc-pa", "2pc", "2pc-pc"}) {
+            QTest::newRow(protocol) << QByteArray(protocol);
+            if (in_gate()) return;
+        }
     }
     // The states that are left when they are renamed stand for exactly those that there are when they are not.
     void three_participants_are_interchangeable() {
@@ -97,7 +110,10 @@ class ExploreNightlyTest : public QObject {
 
     void beyond_that_it_says_that_it_is_not_complete_data() {
         QTest::addColumn<Explored>("one");
-        for (const char* protocol : {"3pc-quorum", "3pc-e3pc"}) QTest::addRow("%s", protocol) << Explored{protocol, 3, 0, 2, 2, 3};
+        for (const char* protocol : {"3pc-quorum", "3pc-e3pc"}) {
+            QTest::addRow("%s", protocol) << Explored{protocol, 3, 0, 2, 2, 3};
+            if (in_gate()) return;
+        }
         for (const char* protocol : {"paxos-commit", "paxos-commit-fast"}) QTest::addRow("%s", protocol) << Explored{protocol, 3, 1, 2, 2, 3};
         QTest::addRow("raft-2pc") << Explored{"raft-2pc", 2, 1, 1, 1, 2};
     }

@@ -75,7 +75,7 @@ class ExploreSpecsTest : public QObject {
     void whoever_watches_may_cancel() {
         TwoPhaseSpec spec(7);
         StateSet seen(spec.words());
-        const Report report = search(spec, {}, seen, [](const explore::Progress& progress) { return progress.states < 1; });
+        const Report report = search(spec, {}, seen, [](const Progress& progress) { return progress.states < 1; });
         QVERIFY(!report.complete);
         QCOMPARE(report.stopped, std::string("cancelled"));
     }

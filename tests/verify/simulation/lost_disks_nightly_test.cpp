@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=nightly timeout=1800
 // Lost disks: many seeds of each protocol.
+#include "support/rotation.h"
 #include "support/test_main.h"
 #include "verify/simulation/lost_disks.h"
 
@@ -19,7 +20,8 @@ class LostDisksNightlyTest : public QObject {
     void money_is_conserved_and_no_branch_aborts_what_another_has_committed() {
         QFETCH(QString, protocol);
         QFETCH(int, disks);
-        const auto found = tests::lose_disks(protocol.toStdString(), disks, 21, 1000);
+        const auto [first, count] = tests::seeds({21, 980}, 40);
+        const auto found = tests::lose_disks(protocol.toStdString(), disks, first, first + count - 1);
         QVERIFY2(found.broken.empty(), found.broken.c_str());
         QVERIFY(found.judged > 0);
     }

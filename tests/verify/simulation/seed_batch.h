@@ -2,22 +2,27 @@
 // Runs stretches of seeds and remembers what they exercised. A failing seed prints the command that replays it.
 #pragma once
 #include "verify/simulation/seed.h"
+#include "support/rotation.h"
 #include "support/test_main.h"
 
 namespace indoubt::tests {
 
 class SeedBatch {
   public:
-    // Rows of 1000 seeds for a data-driven slot.
-    static void rows(std::uint64_t first, std::uint64_t count) {
+    // Rows of up to 1000 seeds for a data-driven slot.
+    static void rows(SeedRange range) {
         QTest::addColumn<qulonglong>("first");
-        for (std::uint64_t seed = first; seed < first + count; seed += 1000)
-            QTest::newRow(qPrintable(QString("seeds %1 to %2").arg(seed).arg(seed + 999))) << static_cast<qulonglong>(seed);
+        QTest::addColumn<qulonglong>("end");
+        for (qulonglong first = range.first; first < range.first + range.count; first += 1000) {
+            const qulonglong end = std::min<qulonglong>(first + 1000, range.first + range.count);
+            QTest::addRow("seeds %llu to %llu", first, end - 1) << first << end;
+        }
     }
     void run() {
         QFETCH(qulonglong, first);
+        QFETCH(qulonglong, end);
         int failed = 0;
-        for (std::uint64_t seed = first; seed < first + 1000; ++seed) {
+        for (std::uint64_t seed = first; seed < end; ++seed) {
             simulation::SeedOptions options;
             options.check_determinism = seed % 50 == 0;
             const simulation::SeedReport report = simulation::run_seed(seed, options);

@@ -7,7 +7,7 @@ class SeedsFirstHalfTest : public QObject {
     indoubt::tests::SeedBatch m_batch;
 
   private slots:
-    void random_lives_keep_every_invariant_data() { indoubt::tests::SeedBatch::rows(1, 15000); }
+    void random_lives_keep_every_invariant_data() { indoubt::tests::SeedBatch::rows({1, 15000}); }
     // Guarantee: A payment commits at every participant or at none, unless an operator forces an outcome.
     // Guarantee: Crashes and repeated messages never book a payment twice.
     // Guarantee: The total per currency changes only when an account is opened with a balance, or while heuristic damage is

@@ -11,7 +11,8 @@ class SeedsNightlyFamilyTest : public QObject {
     void random_lives_keep_every_invariant_data() { indoubt::tests::family_rows(true); }
     void random_lives_keep_every_invariant() {
         QFETCH(QByteArray, protocol);
-        indoubt::tests::run_family(protocol, 2'000'001, 22'500);
+        const auto [first, count] = indoubt::tests::seeds({2'000'001, 22'500}, 100);
+        indoubt::tests::run_family(protocol, first, count);
     }
 };
 INDOUBT_TEST(SeedsNightlyFamilyTest);

@@ -12,6 +12,7 @@
 #include "view/advice/remedy.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/decision_record.h"
+#include "view/fold/view.h"
 #include "view/queries/waited.h"
 #include "view/timeline/timeline_model.h"
 

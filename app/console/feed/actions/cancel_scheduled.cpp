@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 #include <QLineEdit>
 
+#include "client/api/operator_client.h"
 #include "feed/text/days.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/dialog_frame.h"

@@ -8,6 +8,7 @@
 #include <atomic>
 
 #include "base/output_file.h"
+#include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/export_dialog.h"

@@ -6,6 +6,7 @@
 #include <memory>
 #include <stop_token>
 
+#include "client/api/operator_client.h"
 #include "feed/stream/place.h"
 #include "ui/widgets/dialog_frame.h"
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/operator_client.h"
 #include "feed/queries/payment_source.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"

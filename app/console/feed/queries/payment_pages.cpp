@@ -9,6 +9,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "client/api/operator_client.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::feed {

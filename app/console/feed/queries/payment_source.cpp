@@ -4,6 +4,7 @@
 #include <QDateTime>
 #include <algorithm>
 
+#include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/filter/filter.h"

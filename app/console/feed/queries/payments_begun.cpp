@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/operator_client.h"
+
 namespace indoubt::console::feed {
 
 namespace {

@@ -6,6 +6,7 @@
 #include <memory>
 #include <utility>
 
+#include "client/api/operator_client.h"
 #include "client/api/payment_calls.h"
 #include "view/fold/xa.h"
 #include "view/queries/payment_rows.h"

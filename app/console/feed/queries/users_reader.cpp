@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "feed/queries/users_reader.h"
 
+#include "client/api/operator_client.h"
+
 namespace indoubt::console::feed {
 
 namespace {

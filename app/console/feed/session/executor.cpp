@@ -4,6 +4,8 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "client/api/operator_client.h"
+
 namespace indoubt::console::feed {
 
 Executor::Executor(QObject* parent) : QObject(parent), m_pool(this) {

@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "feed/session/serial_queue.h"
 
 namespace indoubt::console::feed {

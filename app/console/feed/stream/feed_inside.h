@@ -3,6 +3,7 @@
 #pragma once
 #include <QTimer>
 
+#include "client/api/operator_client.h"
 #include "feed/session/serial_queue.h"
 #include "feed/stream/feed.h"
 #include "feed/stream/feed_engine.h"

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "view/fold/view.h"
 #include "view/queries/held_order.h"
 
 namespace indoubt::console::feed {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 
 namespace indoubt::console::feed {

@@ -8,7 +8,7 @@
 #include <memory>
 #include <optional>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "feed/session/serial_queue.h"
 #include "view/store/history.h"
 

@@ -19,6 +19,7 @@
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/causes/rejections.h"
+#include "view/fold/view.h"
 
 namespace indoubt::console::feed {
 

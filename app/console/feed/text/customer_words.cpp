@@ -6,6 +6,7 @@
 #include "feed/text/sentences.h"
 #include "view/advice/customer.h"
 #include "feed/text/localized.h"
+#include "view/fold/view.h"
 
 namespace indoubt::console::feed {
 

@@ -5,7 +5,7 @@
 
 #include "feed/session/selection.h"
 #include "view/advice/customer.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::console::feed {
 

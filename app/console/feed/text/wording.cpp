@@ -20,6 +20,7 @@
 #include "view/fold/accounts/external.h"
 #include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/forced_outcomes.h"
+#include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 
 namespace indoubt::console::feed {

@@ -6,9 +6,9 @@
 
 #include "feed/session/session.h"
 #include "ui/theme/glyphs.h"
-#include "view/fold/view.h"
-#include "view/fold/written_time.h"
 #include "ui/widgets/amount.h"
+#include "view/fold/rows.h"
+#include "view/fold/written_time.h"
 
 namespace indoubt::console::feed {
 

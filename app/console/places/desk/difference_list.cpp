@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <span>
 
+#include "client/api/operator_client.h"
 #include "client/api/statement_calls.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"

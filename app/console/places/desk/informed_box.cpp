@@ -4,6 +4,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include "client/api/operator_client.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/customer_words.h"
 #include "feed/text/wording.h"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/log_reading.h"
 
+#include "client/api/operator_client.h"
+
 namespace indoubt::console::desk {
 
 base::Result<FoundDecision> findDecision(client::OperatorClient& client, base::NodeId node, const base::Xid& xid, std::uint64_t from_lsn) {

@@ -2,7 +2,7 @@
 // Looks for a payment's decision in a node's durable log, by the service: what is on that disk, not what was heard of it. Blocks;
 // for a worker.
 #pragma once
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 
 namespace indoubt::console::desk {
 

@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/operator_client.h"
 #include "events/order.h"
 #include "feed/actions/may_order.h"
 #include "feed/queries/vote_time.h"

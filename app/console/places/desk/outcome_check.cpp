@@ -8,6 +8,7 @@
 #include "view/advice/evidence.h"
 #include "feed/text/wording.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/view.h"
 
 namespace indoubt::console::desk {
 

@@ -5,8 +5,8 @@
 #include <QString>
 #include <optional>
 
-#include "client/api/operator_client.h"
-#include "view/fold/view.h"
+#include "client/api/replies.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::console::desk {
 

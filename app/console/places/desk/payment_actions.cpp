@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "client/api/operator_client.h"
 #include "client/api/risk_calls.h"
 #include "feed/actions/cancel_scheduled.h"
 #include "feed/actions/may_order.h"

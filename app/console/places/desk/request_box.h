@@ -5,6 +5,7 @@
 #pragma once
 #include <QWidget>
 
+#include "client/api/operator_client.h"
 #include "feed/stream/place.h"
 #include "places/desk/force_dialog.h"
 #include "ui/widgets/fwd.h"

@@ -2,6 +2,7 @@
 #include "places/desk/select_all.h"
 
 #include <algorithm>
+#include "client/api/operator_client.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::desk {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/wide_sum.h"
+#include "client/api/operator_client.h"
 #include "events/references.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/typed_text.h"

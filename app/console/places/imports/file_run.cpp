@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "base/output_file.h"
+#include "client/api/operator_client.h"
 #include "client/import/status_report.h"
 #include "feed/text/wording.h"
 #include "view/queries/iso_status.h"

@@ -10,6 +10,7 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "client/api/operator_client.h"
 #include "engine/commit/declared.h"
 #include "engine/runtime/impossible_faults.h"
 #include "feed/actions/may_order.h"

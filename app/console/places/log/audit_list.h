@@ -7,7 +7,7 @@
 #include <set>
 #include <vector>
 
-#include "client/api/operator_client.h"
+#include "client/api/replies.h"
 #include "feed/session/session.h"
 #include "ui/widgets/column.h"
 #include "view/export/csv_tables.h"

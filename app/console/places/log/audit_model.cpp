@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "client/api/operator_client.h"
 #include "events/order_record.h"
 #include "feed/queries/ask_again.h"
 #include "feed/text/wording.h"

@@ -6,6 +6,7 @@
 #include <QScrollBar>
 #include <QVBoxLayout>
 
+#include "client/api/operator_client.h"
 #include "client/api/order_pages.h"
 #include "feed/filter/filter_language.h"
 #include "feed/text/localized.h"

@@ -12,6 +12,7 @@
 #include "feed/text/wording.h"
 #include "view/fold/retries.h"
 #include "view/fold/causes/rejections.h"
+#include "view/fold/view.h"
 
 namespace indoubt::console::log {
 namespace {

@@ -7,7 +7,7 @@
 #include "feed/session/session.h"
 #include "places/log/fields.h"
 #include "ui/theme/glyphs.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::console::log {
 

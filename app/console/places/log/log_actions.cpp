@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "client/api/find_events.h"
+#include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/log/fact_view.h"

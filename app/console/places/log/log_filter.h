@@ -12,6 +12,7 @@
 #include "feed/session/serial_queue.h"
 #include "feed/session/session.h"
 #include "view/filter/filter.h"
+#include "view/fold/view.h"
 
 namespace indoubt::console::log {
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/operator_client.h"
 #include "feed/queries/ask_again.h"
 #include "feed/stream/feed.h"
 #include "feed/text/localized.h"

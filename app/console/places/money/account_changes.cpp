@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "base/account_number.h"
+#include "client/api/operator_client.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/accounts/account_line.h"
 

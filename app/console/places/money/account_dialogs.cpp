@@ -9,6 +9,7 @@
 
 #include "base/written_amount.h"
 #include "client/api/close_account.h"
+#include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/imports/account_box.h"

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_bar.h"
@@ -44,7 +45,7 @@ CurrencySums damaged(const view::View& view) {
         if (cause.kind != view::Cause::Kind::damage && cause.kind != view::Cause::Kind::heuristic) continue;
         for (const auto& xid : cause.payments)
             if (const auto t = view.find(xid); t && !t->open())  // else it is under way
-                for (const auto& leg : view::missing(*t)) sum[leg.amount.currency] -= leg.signed_minor();
+                for (const auto& leg : view::missing_legs(*t)) sum[leg.amount.currency] -= leg.signed_minor();
     }
     return sum;
 }

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <numeric>
 
+#include "client/api/operator_client.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::money {

@@ -12,6 +12,7 @@
 #include <QVBoxLayout>
 
 #include "base/wide_sum.h"
+#include "client/api/operator_client.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/discrepancy.h"
 #include "feed/filter/row_language.h"

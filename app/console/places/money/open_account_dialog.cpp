@@ -8,6 +8,7 @@
 
 #include "base/account_number.h"
 #include "client/api/open_account.h"
+#include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_dialogs.h"

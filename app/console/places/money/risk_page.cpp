@@ -10,6 +10,7 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
+#include "client/api/operator_client.h"
 #include "client/api/risk_calls.h"
 #include "client/import/risk_files.h"
 #include "feed/actions/may_order.h"

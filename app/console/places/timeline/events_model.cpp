@@ -12,6 +12,7 @@
 #include "places/timeline/scene_builder.h"
 #include "ui/widgets/roles.h"
 #include "ui/widgets/typed_text.h"
+#include "view/fold/view.h"
 
 namespace indoubt::console::timeline {
 

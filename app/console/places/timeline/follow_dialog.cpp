@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/written_amount.h"
+#include "client/api/operator_client.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "payments/types/request_limits.h"

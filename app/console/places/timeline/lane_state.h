@@ -2,7 +2,7 @@
 // The state that a lane head shows for its node at the end of the diagram.
 #pragma once
 #include "places/timeline/scene.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 #include "view/timeline/timeline_model.h"
 
 namespace indoubt::console::timeline {

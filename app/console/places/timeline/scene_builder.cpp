@@ -12,6 +12,7 @@
 #include "places/log/facts.h"
 #include "places/timeline/folding.h"
 #include "places/timeline/lane_state.h"
+#include "view/fold/view.h"
 
 namespace indoubt::console::timeline {
 namespace {

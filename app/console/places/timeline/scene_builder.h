@@ -5,7 +5,7 @@
 
 #include "feed/session/session.h"
 #include "places/timeline/scene.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 #include "view/timeline/timeline_model.h"
 
 namespace indoubt::console::timeline {

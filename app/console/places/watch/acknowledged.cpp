@@ -4,6 +4,8 @@
 #include <QSettings>
 #include <algorithm>
 
+#include "view/fold/view.h"
+
 namespace indoubt::console::watch {
 namespace {
 

@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::console::watch {
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/watch/acknowledgements.h"
 
+#include "client/api/operator_client.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::watch {

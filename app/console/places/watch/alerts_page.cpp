@@ -8,6 +8,7 @@
 #include <QVBoxLayout>
 
 #include "alerts/rules/built_in.h"
+#include "client/api/operator_client.h"
 #include "events/alert_names.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/cause_words.h"

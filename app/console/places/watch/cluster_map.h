@@ -9,7 +9,7 @@
 
 #include "base/ids.h"
 #include "ui/theme/tokens.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::console::watch {
 

@@ -8,6 +8,7 @@
 #include <cmath>
 
 #include "alerts/rules/findings.h"
+#include "client/api/operator_client.h"
 #include "engine/commit/declared.h"
 #include "feed/invariants/invariants_badge.h"
 #include "feed/stream/nodes_shown.h"

@@ -5,6 +5,7 @@
 #include <QMenu>
 #include <algorithm>
 
+#include "client/api/operator_client.h"
 #include "engine/runtime/faults.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"

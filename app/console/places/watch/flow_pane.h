@@ -5,6 +5,7 @@
 #include <QWidget>
 #include <memory>
 
+#include "client/api/operator_client.h"
 #include "feed/stream/place.h"
 #include "places/watch/flow_series.h"
 #include "ui/widgets/fwd.h"

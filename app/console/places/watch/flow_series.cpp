@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "view/export/flow_points.h"
+#include "view/fold/view.h"
 
 namespace indoubt::console::watch {
 

@@ -4,7 +4,7 @@
 #include <QVector>
 #include <cstdint>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 #include "view/summary/range_summary.h"
 
 namespace indoubt::console::watch {

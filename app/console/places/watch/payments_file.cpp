@@ -6,6 +6,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "client/api/operator_client.h"
 #include "feed/queries/payment_source.h"
 
 namespace indoubt::console::watch {

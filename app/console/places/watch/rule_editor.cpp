@@ -10,6 +10,7 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 
+#include "client/api/operator_client.h"
 #include "feed/actions/may_order.h"
 #include "feed/filter/filter_language.h"
 #include "feed/text/wording.h"

@@ -7,6 +7,7 @@
 #include <QVBoxLayout>
 
 #include "alerts/rules/suggested.h"
+#include "client/api/operator_client.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Exports the statement of an account, and reconciles a bank's statement with one.
 #pragma once
+#include "client/api/operator_client.h"
 #include "client/books/statements.h"
 #include "feed/actions/job_dialog.h"
 

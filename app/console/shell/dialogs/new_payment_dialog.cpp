@@ -12,6 +12,7 @@
 
 #include "base/account_number.h"
 #include "base/written_amount.h"
+#include "client/api/operator_client.h"
 #include "client/api/payment_calls.h"
 #include "engine/commit/machine.h"
 #include "engine/runtime/external_accounts.h"

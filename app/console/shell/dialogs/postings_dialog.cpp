@@ -4,6 +4,7 @@
 #include <QLineEdit>
 #include <QVBoxLayout>
 
+#include "client/api/operator_client.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"

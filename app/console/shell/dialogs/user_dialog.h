@@ -3,6 +3,7 @@
 #pragma once
 #include <vector>
 
+#include "client/api/operator_client.h"
 #include "feed/actions/job_dialog.h"
 
 class QCheckBox;

@@ -4,10 +4,10 @@
 #include <QDirIterator>
 #include <QFile>
 #include <QRegularExpression>
+#include <QResource>
 #include <algorithm>
 
-// Q_INIT_RESOURCE cannot be used in a namespace.
-static void loadManual() { Q_INIT_RESOURCE(manual); }
+extern "C" const uchar indoubt_manual[];  // The build embeds this resource archive.
 
 namespace indoubt::console::shell {
 
@@ -60,7 +60,7 @@ const QList<ManualSection>& manualSections() {
 }  // namespace
 
 QString manualFolder() {
-    loadManual();
+    [[maybe_unused]] static const bool registered = QResource::registerResource(indoubt_manual);
     return QStringLiteral(":/manual/docs/");
 }
 

@@ -5,6 +5,7 @@
 #include <QSettings>
 #include <algorithm>
 
+#include "client/api/operator_client.h"
 #include "events/order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"

@@ -4,6 +4,7 @@
 #include <QSettings>
 #include <vector>
 
+#include "client/api/operator_client.h"
 #include "events/note_facts.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"

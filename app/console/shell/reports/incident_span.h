@@ -7,7 +7,7 @@
 
 #include "client/report/words.h"
 #include "events/event.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 #include "view/store/event_store.h"
 
 namespace indoubt::console::shell {

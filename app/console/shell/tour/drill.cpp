@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "client/api/operator_client.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/wording.h"
 #include "shell/tour/story.h"

@@ -7,6 +7,7 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "client/api/operator_client.h"
 #include "feed/text/customer_words.h"
 #include "feed/text/wording.h"
 #include "shell/frame/place_stack.h"

@@ -5,6 +5,7 @@
 
 #include "base/demo_accounts.h"
 #include "feed/text/wording.h"
+#include "view/fold/view.h"
 
 namespace indoubt::console::shell {
 

@@ -5,7 +5,7 @@
 #include <QStringList>
 #include <optional>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::console::shell {
 

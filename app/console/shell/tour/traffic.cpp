@@ -4,6 +4,7 @@
 #include <QThreadPool>
 #include <algorithm>
 
+#include "client/api/operator_client.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"

@@ -5,6 +5,7 @@
 
 #include "base/account_number.h"
 #include "view/fold/text_match.h"
+#include "view/fold/view.h"
 
 namespace indoubt::view {
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "view/fold/accounts/account_line.h"
+#include "view/fold/view.h"
 
 namespace indoubt::view {
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "view/fold/outcomes/damage.h"
+#include "view/fold/view.h"
 
 namespace indoubt::view {
 

@@ -11,6 +11,7 @@
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/causes/reachability.h"
 #include "view/fold/text_match.h"
+#include "view/fold/view.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::view {

@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "base/limits.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::view {
 

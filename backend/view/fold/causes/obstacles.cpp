@@ -2,6 +2,7 @@
 #include "view/fold/causes/obstacles.h"
 #include "view/fold/causes/link_fault.h"
 #include "view/fold/text_match.h"
+#include "view/fold/view.h"
 
 #include <algorithm>
 #include <iterator>

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "view/fold/facts.h"
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::view {
 

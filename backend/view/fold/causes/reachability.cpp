@@ -2,6 +2,7 @@
 #include "view/fold/causes/reachability.h"
 
 #include "view/fold/history_gaps.h"
+#include "view/fold/view.h"
 #include "view/fold/written_time.h"
 
 namespace indoubt::view {

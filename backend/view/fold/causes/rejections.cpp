@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "view/fold/causes/cause_text.h"
 #include "view/fold/history_gaps.h"
+#include "view/fold/view.h"
 
 namespace indoubt::view {
 

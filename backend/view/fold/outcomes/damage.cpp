@@ -66,7 +66,7 @@ std::vector<events::Leg> owed(const Transaction& tx) {
     return legs_of(tx, tx.decision, [&](const Branch& branch) { return damage_open(tx, branch); });
 }
 
-std::vector<events::Leg> missing(const Transaction& tx) {
+std::vector<events::Leg> missing_legs(const Transaction& tx) {
     return legs_of(tx, tx.decision, [&](const Branch& branch) { return contradicts(tx, branch) && forced_open(tx, branch); });
 }
 

@@ -28,7 +28,7 @@ std::vector<events::Leg> wrong_if(const Transaction& tx, Outcome stands);
 // What damaged branches have to book so that every account says what was decided.
 std::vector<events::Leg> owed(const Transaction& tx);
 // The same for every branch that contradicts the decision and is not forgotten: what its accounts are wrong by, also before it is on record.
-std::vector<events::Leg> missing(const Transaction& tx);
+std::vector<events::Leg> missing_legs(const Transaction& tx);
 
 // "120.00 EUR too much". `amount` is without a sign, written as its reader writes amounts.
 inline Text off_by(const std::string& amount, bool has_too_much) {

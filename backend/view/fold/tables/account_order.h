@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "view/fold/rows.h"
 #include "view/fold/tables/cow.h"
-#include "view/fold/view.h"
 
 namespace indoubt::view {
 

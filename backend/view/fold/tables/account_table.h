@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "base/wide_sum.h"
+#include "view/fold/rows.h"
 #include "view/fold/tables/account_order.h"
 #include "view/fold/tables/cow.h"
-#include "view/fold/view.h"
 
 namespace indoubt::view {
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::view {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "view/fold/view.h"
+#include "view/fold/rows.h"
 
 namespace indoubt::view {
 

@@ -3,8 +3,8 @@
 #pragma once
 #include <vector>
 
+#include "view/fold/rows.h"
 #include "view/fold/tables/cow.h"
-#include "view/fold/view.h"
 #include "view/fold/xa.h"
 
 namespace indoubt::view {

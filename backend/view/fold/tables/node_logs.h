@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "events/losses.h"
+#include "view/fold/rows.h"
 #include "view/fold/tables/replica_log.h"
-#include "view/fold/view.h"
 
 namespace indoubt::view {
 

@@ -5,8 +5,8 @@
 #include <map>
 #include <string>
 
+#include "view/fold/rows.h"
 #include "view/fold/tables/cow.h"
-#include "view/fold/view.h"
 
 namespace indoubt::view {
 

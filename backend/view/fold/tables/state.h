@@ -9,6 +9,7 @@
 #include "view/fold/tables/lock_waiters.h"
 #include "view/fold/causes/pace.h"
 #include "view/fold/tables/scheduled_table.h"
+#include "view/fold/view.h"
 
 namespace indoubt::view {
 

@@ -50,7 +50,7 @@ struct Seat {
                 desk.activate();
                 return payment && wanted(*payment);
             },
-            15'000);
+            tests::wait_limit_ms);
     }
     template <class Widget>
     Widget* find(const char* name) {

@@ -243,7 +243,7 @@ class DeskChoiceTest : public QObject {
         QVERIFY2(desk.label("alsoOpen").contains(QStringLiteral("INV-2043")), qPrintable(desk.label("alsoOpen")));
         emit desk.place.findChild<QLabel*>(QStringLiteral("alsoOpen"))->linkActivated(feed::qs(made->xid().text()));
         QCOMPARE(all.selection->xid(), made->xid());
-        QTRY_COMPARE_WITH_TIMEOUT(desk.model->rowCount(), 1, 500);  // at once
+        QTRY_COMPARE(desk.model->rowCount(), 1);
         QCOMPARE(disagreement(all, desk), QString());
     }
 

@@ -6,6 +6,7 @@
 #include "feed/text/customer_words.h"
 #include "view/advice/evidence.h"
 #include "support/test_main.h"
+#include "view/fold/view.h"
 
 namespace indoubt::tests {
 

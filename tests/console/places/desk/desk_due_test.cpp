@@ -165,7 +165,7 @@ class DeskDueTest : public QObject {
                 for (auto* table : {queue, place.findChild<widgets::DataTable*>(QStringLiteral("evidenceTable"))}) cut << cutCells(*table);
                 return cut.isEmpty();
             };
-            QVERIFY2(QTest::qWaitFor(whole), qPrintable(cut.join(QStringLiteral("; "))));
+            QVERIFY2(QTest::qWaitFor(whole, tests::wait_limit_ms), qPrintable(cut.join(QStringLiteral("; "))));
         }
     }
 };

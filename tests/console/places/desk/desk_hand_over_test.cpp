@@ -55,7 +55,7 @@ class DeskHandOverTest : public QObject {
     // Presses the button beside the claim and enters a remark in its dialog.
     static bool handOver(const desk::DeskPlace& place, const QString& does, const QString& remark) {
         auto* button = place.findChild<QPushButton*>(QStringLiteral("claim"));
-        if (!QTest::qWaitFor([&] { return button->isEnabled() && button->text() == does; }, 5000)) return false;
+        if (!QTest::qWaitFor([&] { return button->isEnabled() && button->text() == does; }, tests::wait_limit_ms)) return false;
         QTest::mouseClick(button, Qt::LeftButton);
         auto* dialog = place.findChild<desk::HandOverDialog*>();
         if (!dialog) return false;
@@ -77,10 +77,11 @@ class DeskHandOverTest : public QObject {
 
     // Selects the payment once the console has received the note.
     bool selectNoted(const desk::DeskPlace& place, const base::Xid& xid, const char* reference) {
-        if (!QTest::qWaitFor([&] { return m_fed.feed().view().find(xid) != nullptr; }, 10'000)) return false;
+        if (!QTest::qWaitFor([&] { return m_fed.feed().view().find(xid) != nullptr; }, tests::wait_limit_ms)) return false;
         m_fed.selection().selectPayment(xid);
         return QTest::qWaitFor(
-            [&] { return place.findChild<QLabel*>(QStringLiteral("caseReference"))->text() == QLatin1String(reference); }, 10'000);
+            [&] { return place.findChild<QLabel*>(QStringLiteral("caseReference"))->text() == QLatin1String(reference); },
+            tests::wait_limit_ms);
     }
 
   private slots:

@@ -24,7 +24,8 @@ QStringList historyOf(tests::LiveCluster& cluster, const base::Xid& xid) {
     console::desk::DeskPlace desk(parts.context);
     parts.feed.attach(std::shared_ptr<client::OperatorClient>(std::shared_ptr<void>(), &cluster.client()));
     const auto detach = qScopeGuard([&] { parts.feed.detach(); });
-    if (!QTest::qWaitFor([&] { return parts.feed.newest().account_count() >= 5 && !parts.feed.reading(); }, 15'000)) return {"never read"};
+    if (!QTest::qWaitFor([&] { return parts.feed.newest().account_count() >= 5 && !parts.feed.reading(); }, tests::wait_limit_ms))
+        return {"never read"};
     parts.feed.wantTrace(xid);  // as opening the payment does
     desk.show();
     parts.selection.selectPayment(xid);

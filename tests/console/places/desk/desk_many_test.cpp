@@ -82,7 +82,8 @@ class DeskManyTest : public QObject {
         auto* commit = [&]() -> QPushButton* {
             QPushButton* button = nullptr;
             return QTest::qWaitFor(
-                       [&] { return (button = place.findChild<QPushButton*>(QStringLiteral("manyAct.0"))) && button->isVisible(); }, 5000)
+                       [&] { return (button = place.findChild<QPushButton*>(QStringLiteral("manyAct.0"))) && button->isVisible(); },
+                       tests::wait_limit_ms)
                        ? button
                        : nullptr;
         }();
@@ -163,13 +164,13 @@ class DeskManyTest : public QObject {
         auto* title = place.findChild<widgets::TextLabel*>(QStringLiteral("manyTitle"));
         QCOMPARE(title->text(), QStringLiteral("3 payments"));
         QSignalSpy read(place.findChild<desk::QueueModel*>(), &desk::QueueModel::refreshed);
-        QVERIFY(read.wait());
+        QVERIFY(read.wait(tests::wait_limit_ms));
         QCOMPARE(title->text(), QStringLiteral("3 payments"));
 
         // A payment deselected with Ctrl is not the one displayed.
         click(1, Qt::ControlModifier);
         QCOMPARE(title->text(), QStringLiteral("2 payments"));
-        QVERIFY(read.wait());
+        QVERIFY(read.wait(tests::wait_limit_ms));
         QVERIFY(many->isVisible());
         click(2, Qt::ControlModifier);
         QTRY_VERIFY(!many->isVisible());

@@ -252,7 +252,7 @@ class DeskOrdersTest : public QObject {
         const auto press = [&](const char* says) {
             QSignalSpy said(here.navigator.get(), &feed::Navigator::noticeRequested);
             dialog->actButton()->click();
-            return QTest::qWaitFor([&] { return !said.isEmpty(); }, 5000) && said[0][0].toString().contains(QLatin1String(says));
+            return QTest::qWaitFor([&] { return !said.isEmpty(); }, tests::wait_limit_ms) && said[0][0].toString().contains(QLatin1String(says));
         };
         here.cluster->fail(error);
         QVERIFY(press("Not recorded"));

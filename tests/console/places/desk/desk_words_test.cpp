@@ -7,6 +7,7 @@
 #include "verify/simulation/seed.h"
 #include "verify/simulation/truth.h"
 #include "view/advice/evidence.h"
+#include "view/fold/view.h"
 
 using namespace indoubt;
 using console::desk::AdviceWords;

@@ -40,7 +40,7 @@ class PayPicturesTest : public QObject {
         return wrong;
     }
     static bool untilReady(tests::ConsoleUnderTest& console) {
-        return QTest::qWaitFor([&] { return console.find<QAbstractButton>(QStringLiteral("file.pay")) != nullptr; }, 10000);
+        return QTest::qWaitFor([&] { return console.find<QAbstractButton>(QStringLiteral("file.pay")) != nullptr; }, tests::wait_limit_ms);
     }
 
   private slots:

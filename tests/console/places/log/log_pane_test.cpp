@@ -58,7 +58,7 @@ class LogPaneTest : public QObject {
   private:
     tests::Trace m_trace;
     static bool settled(log::LogPane& pane) {
-        return QTest::qWaitFor([&] { return !pane.counting(); }, 5000);
+        return QTest::qWaitFor([&] { return !pane.counting(); }, tests::wait_limit_ms);
     }
 };
 

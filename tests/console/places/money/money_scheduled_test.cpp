@@ -29,7 +29,7 @@ class MoneyScheduledTest : public QObject {
     }
     static bool openPage(tests::ConsoleUnderTest& console) {
         console.context().navigator->run(QStringLiteral("money.parked"));
-        return QTest::qWaitFor([&] { return console.find<QTableView>(QStringLiteral("parkedTable")) != nullptr; }, 5000);
+        return QTest::qWaitFor([&] { return console.find<QTableView>(QStringLiteral("parkedTable")) != nullptr; }, tests::wait_limit_ms);
     }
 
   private slots:

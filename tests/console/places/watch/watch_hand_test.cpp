@@ -94,9 +94,12 @@ class WatchHandTest : public QObject {
         watch.hear();
         auto* more = [&]() -> QPushButton* {
             QPushButton* button = nullptr;
-            return QTest::qWaitFor([&] {
-                return (button = table->findChild<QPushButton*>(QStringLiteral("newRows"))) && button->text() == QStringLiteral("2 new");
-            })
+            return QTest::qWaitFor(
+                       [&] {
+                           return (button = table->findChild<QPushButton*>(QStringLiteral("newRows"))) &&
+                                  button->text() == QStringLiteral("2 new");
+                       },
+                       tests::wait_limit_ms)
                        ? button
                        : nullptr;
         }();

@@ -161,7 +161,7 @@ class WatchPlaceTest : public QObject {
         // The list is filtered on a worker: from all of them, or an earlier answer would do.
         const auto opens = [&](std::size_t count, const std::vector<base::Xid>& payments, const auto& press) {
             place.payments()->setFilter({});
-            if (!QTest::qWaitFor([&] { return model->matching() == all.feed->view().size(); })) return false;
+            if (!QTest::qWaitFor([&] { return model->matching() == all.feed->view().size(); }, tests::wait_limit_ms)) return false;
             press();
             return !place.payments()->filter().isEmpty() && QTest::qWaitFor([&] {
                 return model->matching() == count && std::all_of(payments.begin(), payments.end(), [&](const base::Xid& xid) { return model->rowOf(xid) >= 0; });

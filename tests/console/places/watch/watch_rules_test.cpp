@@ -24,12 +24,12 @@ class WatchRulesTest : public QObject {
         console.go(1);
         console::widgets::SegmentedControl* pages = nullptr;
         if (!QTest::qWaitFor([&] { return (pages = console.find<console::widgets::SegmentedControl>(QStringLiteral("watchPages"))); },
-                             5000))
+                             tests::wait_limit_ms))
             return false;
         pages->setFocus();
         while (pages->currentIndex() > 0) QTest::keyClick(pages, Qt::Key_Left);
         for (int i = 0; i < 3; ++i) QTest::keyClick(pages, Qt::Key_Right);
-        return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("rulesPage")) != nullptr; }, 5000);
+        return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("rulesPage")) != nullptr; }, tests::wait_limit_ms);
     }
     // Half of these payments exceed the available funds and are rejected.
     static bool payAndBeRefused(tests::ConsoleUnderTest& console) {
@@ -41,7 +41,7 @@ class WatchRulesTest : public QObject {
         }
         const std::int64_t over = console.client().clock()->now_hlc;
         constexpr std::int64_t whole_second = 2'000'000'000;  // a rule evaluates only completed seconds
-        return QTest::qWaitFor([&] { return console.feed().liveHlc() > over + whole_second; }, 15000);
+        return QTest::qWaitFor([&] { return console.feed().liveHlc() > over + whole_second; }, tests::wait_limit_ms);
     }
     static QAbstractButton* button(tests::ConsoleUnderTest& console, const char* name) {
         return console.find<QAbstractButton>(QLatin1String(name));

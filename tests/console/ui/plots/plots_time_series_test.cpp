@@ -120,7 +120,7 @@ void PlotsTimeSeriesTest::before_it_has_a_window_it_names_no_time() {
         if (placed) plot.setWindow(0, 100'000);
         plot.resize(300, 268);
         plot.show();
-        if (!QTest::qWaitForWindowExposed(&plot) || !QTest::qWaitFor([&] { return plot.replotCount() > 0; })) return -1;
+        if (!QTest::qWaitForWindowExposed(&plot) || !QTest::qWaitFor([&] { return plot.replotCount() > 0; }, indoubt::tests::wait_limit_ms)) return -1;
         const QImage image = gallery::shot(plot, 1);
         int dark = 0;
         for (int x = 0; x < 300; ++x)
@@ -163,7 +163,7 @@ void PlotsTimeSeriesTest::a_value_that_stands_alone_is_drawn() {
         plot.setData(p50, {40'000, 50'000, 60'000}, values);
         plot.resize(300, 268);
         plot.show();
-        if (!QTest::qWaitForWindowExposed(&plot) || !QTest::qWaitFor([&] { return plot.replotCount() > 0; })) return -1;
+        if (!QTest::qWaitForWindowExposed(&plot) || !QTest::qWaitFor([&] { return plot.replotCount() > 0; }, indoubt::tests::wait_limit_ms)) return -1;
         const QImage image = gallery::shot(plot, 1);
         int dark = 0;
         for (int x = 60; x < 240; ++x)

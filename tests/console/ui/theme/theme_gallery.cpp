@@ -273,3 +273,5 @@ QImage shot(QWidget& widget, qreal scale) {
 }
 
 }  // namespace indoubt::console::gallery
+
+#include "moc_theme_gallery.cpp"
