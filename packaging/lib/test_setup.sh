@@ -26,23 +26,24 @@ install_for_all_tests() {
   install_node_packages tests/service/http connect-client
 }
 
-# Installs the database servers that Debian 12 lacks. A failure only makes their tests skip.
+# Installs the servers that Debian 12 lacks. A failure only makes their tests skip.
 install_test_servers() {
   # The same directory as in tests/xa/server_kinds.h. Root's tests run PostgreSQL as the user postgres, who cannot read root's home.
-  local cache=${XDG_CACHE_HOME:-$HOME/.cache} server name directory
+  local cache=${XDG_CACHE_HOME:-$HOME/.cache} server name directory wanted
   [ "$(id -u)" -ne 0 ] || cache=/var/cache
   export INDOUBT_TEST_SERVERS=${INDOUBT_TEST_SERVERS:-$cache/indoubt-test-servers}
-  step "Database servers from conda-forge ($INDOUBT_TEST_SERVERS)"
-  for server in mysql-8:mysql-server=8 mysql-9:mysql-server=9 postgresql-18:postgresql=18; do
+  step "Servers from conda-forge ($INDOUBT_TEST_SERVERS)"
+  for server in mysql-8:mysql-server=8 mysql-9:mysql-server=9 postgresql-18:postgresql=18 'flink:apache-flink-libraries=2.2 openjdk=17'; do
     name=${server%%:*}
     directory=$INDOUBT_TEST_SERVERS/$name
-    if [ -x "$directory/bin/mysqld" ] || [ -x "$directory/bin/postgres" ]; then
+    read -ra wanted <<<"${server#*:}"
+    if [ -x "$directory/bin/mysqld" ] || [ -x "$directory/bin/postgres" ] || [ -x "$directory/bin/java" ]; then
       note "$name is installed"
     elif ! command -v micromamba >/dev/null; then
       note "$name is missing and there is no micromamba to install it; its tests are skipped"
     elif [ -e "$directory" ]; then
       note "$directory holds no server; remove it to install $name again. Its tests are skipped"
-    elif (umask 022 && timeout 600 micromamba create -y -q -p "$directory" --override-channels -c conda-forge "${server#*:}"); then
+    elif (umask 022 && timeout 600 micromamba create -y -q -p "$directory" --override-channels -c conda-forge "${wanted[@]}"); then
       note "$name was installed"
     else
       rm -rf "$directory"
@@ -63,6 +64,23 @@ install_node_packages() {
     cp "$manifest" "$directory/installed.json"
   fi
   note "they are installed"
+}
+
+# Prints a number that grows with every tenth commit, so that a small fix is tested like the commit that it follows.
+rotation_of_checkout() {
+  [ "$(git -C "$root" rev-parse --is-shallow-repository 2>/dev/null)" = false ] ||
+    fail "the gate counts the commits, but this is no Git checkout with the whole history; give it a number, as in --gate=12"
+  echo $(($(git -C "$root" rev-list --count HEAD) / 10))
+}
+
+# labels_of_folder FOLDER: prints a regular expression for the labels of that source folder, of those inside it and of those around it.
+labels_of_folder() {
+  local folder=$1 labels="$1(/.*)?"
+  while [[ $folder == */* ]]; do
+    folder=${folder%/*}
+    labels+="|$folder"
+  done
+  echo "^($labels)\$"
 }
 
 # run_tests AT_ONCE LEFT_OUT STRICT [CTEST OPTION...]: runs the tests of the build that have none of the labels LEFT_OUT, such as "a|b". If

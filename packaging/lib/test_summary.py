@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reports which tests of a ctest run failed, were skipped or were left out. Usage: test_summary.py BUILD LEFT_OUT STRICT
+"""Reports where the time of a ctest run went, and which tests failed, were skipped or were left out.
+Usage: test_summary.py BUILD LEFT_OUT STRICT
 
 LEFT_OUT lists the labels that the run excluded, as in "a|b". If STRICT is "true", a skipped test makes the exit code 1.
 """
 import json
+import os
 import re
 import subprocess
 import sys
@@ -14,6 +16,7 @@ from xml.etree import ElementTree
 # A test with several of these labels is counted under the first.
 REASONS = {
     "bench": "benchmarks (after --all: ctest --preset bench)",
+    "slice": "tests of the other slices (packaging/test.sh --gate=ROTATION)",
     "nightly": "very long tests (after --all: ctest --preset nightly)",
     "outside": "tests with database servers, brokers, etcd, Prometheus, a browser or packaging tools (packaging/test.sh --all)",
     "sources": "source checks (packaging/test.sh --all)",
@@ -23,14 +26,30 @@ REASONS = {
 SKIP_MESSAGE = re.compile(r"^(?:SKIP +: \S+\(.*?\) |skipped: )(.*)", re.MULTILINE)
 
 
-def print_left_out(build: str, excluded: list[str], ran: set[str]) -> None:
+def read_labels(build: str) -> dict[str, list[str]]:
     listing = json.loads(subprocess.check_output(["ctest", "--test-dir", build, "--show-only=json-v1"], stderr=subprocess.DEVNULL))
+    return {test["name"]: [label for item in test.get("properties", []) if item["name"] == "LABELS" for label in item["value"]]
+            for test in listing["tests"]}
+
+
+def print_times(labels: dict[str, list[str]], seconds: dict[str, float]) -> None:
+    by_label: dict[str, list[float]] = {}
+    for name, time in seconds.items():
+        for label in labels.get(name, []):
+            by_label.setdefault(label, []).append(time)
+    print("Time for each label (a test counts for all its labels, and several tests run at once):")
+    for label, times in sorted(by_label.items(), key=lambda item: -sum(item[1])):
+        print(f"{sum(times):8.0f} s  {label} ({len(times)})")
+    print("The slowest tests:")
+    for name in sorted(seconds, key=lambda name: -seconds[name])[:10]:
+        print(f"{seconds[name]:8.0f} s  {name}")
+
+
+def print_left_out(labels: dict[str, list[str]], excluded: list[str], ran: set[str]) -> None:
     counts: Counter[str] = Counter()
-    for test in listing["tests"]:
-        if test["name"] in ran:
-            continue
-        labels = [label for item in test.get("properties", []) if item["name"] == "LABELS" for label in item["value"]]
-        counts[next((label for label in REASONS if label in labels and label in excluded), "")] += 1
+    for name in labels.keys() - ran:
+        kinds = [re.sub(r"-\d+$", "", label) for label in labels[name]]
+        counts[next((label for label in REASONS if label in kinds and label in excluded), "")] += 1
     for label in reversed(REASONS):
         if counts[label]:
             print(f"Left out: {counts[label]} {REASONS[label]}")
@@ -42,7 +61,10 @@ def main(build: str, left_out: str, strict: str) -> int:
         print("No test was run.")
         return 1
     cases = list(ElementTree.parse(report).iter("testcase"))
-    print_left_out(build, left_out.split("|"), {case.get("name", "") for case in cases})
+    labels = read_labels(build)
+    seconds = {case.get("name", ""): float(case.get("time", "0")) for case in cases}
+    print_times(labels, seconds)
+    print_left_out(labels, left_out.split("|"), set(seconds))
     passed = failed = skipped = 0
     for case in cases:
         not_run = case.find("skipped")
@@ -56,7 +78,8 @@ def main(build: str, left_out: str, strict: str) -> int:
             failed += 1
             print(f"Failed: {case.get('name')}")
     if failed:
-        print(f"To repeat one test: ctest --test-dir {build} --output-on-failure -R NAME")
+        rotation = f"INDOUBT_ROTATION={os.environ['INDOUBT_ROTATION']} " if "INDOUBT_ROTATION" in os.environ else ""
+        print(f"To repeat one test: {rotation}ctest --test-dir {build} --output-on-failure -R NAME")
     skip_fails = skipped > 0 and strict == "true"
     if skip_fails:
         print("With --strict, a skipped test is a failure.")

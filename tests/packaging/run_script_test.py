@@ -23,12 +23,19 @@ foreach(name plain outside long sources nightly bench)
   add_test(NAME ${name} COMMAND sh ${PROJECT_SOURCE_DIR}/test.sh ${name})
   set_tests_properties(${name} PROPERTIES LABELS ${name} SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 endforeach()
+set_property(TEST plain APPEND PROPERTY LABELS short backend/storage)
+set_property(TEST outside APPEND PROPERTY LABELS core backend/storage/backup)
+set_property(TEST long APPEND PROPERTY LABELS slice-1 backend/service)
+set_property(TEST nightly APPEND PROPERTY LABELS slice-2 backend/storage/log)
+set_property(TEST bench APPEND PROPERTY LABELS backend/storage)
 """,
     # With a display, indoubtctl cannot be linked until the console has started.
     "gate.sh": 'until [ -z "$DISPLAY" ] || [ -e started ]; do sleep 0.1; done\n[ ! -e broken ]\n',
     "main.cpp": '#include <stdio.h>\nint main(int, char** words) { fputs(words[1], fopen("started", "w")); return 7; }\n',
     "packaging/lib/first_payment.sh": "echo first payment\n",
-    "test.sh": 'echo "$1" >>ran\necho "skipped: no server"\nexit "$(cat "$1.code" || echo 0)"\n',
+    "packaging/sanitize.sh": 'echo "$1" >>ran\nexit "$(cat asan.code || echo 0)"\n',
+    "backend/storage/log/log.h": "",
+    "test.sh": 'echo "$1$INDOUBT_ROTATION" >>ran\necho "skipped: no server"\nexit "$(cat "$1.code" || echo 0)"\n',
     "resources/examples/accounts/node/package.json": "{}",
     "tests/service/http/package.json": "{}",
     # The test installs nothing.
@@ -54,6 +61,7 @@ class MiniatureTest(unittest.TestCase):
     def bash(self, *words, display=""):
         environment = dict(os.environ, DISPLAY=display, WAYLAND_DISPLAY="", PATH=f"{self.root}/tools:{os.environ['PATH']}",
                            INDOUBT_TEST_SERVERS=str(self.root / "servers"))
+        environment.pop("INDOUBT_ROTATION", None)
         return subprocess.run(["bash", *words], cwd=self.root, env=environment, capture_output=True, text=True)
 
 
@@ -111,6 +119,38 @@ class TestScriptTest(MiniatureTest):
         result = self.bash("packaging/test.sh")
         self.assertEqual(result.returncode, 1)
         self.assertRegex(result.stdout, r"Failed: plain\n.*\n0 passed, 1 failed, 0 skipped\n$")
+        self.assertRegex(result.stdout, r"Time for each label.*\n( +\d+ s .*\n)+The slowest tests:\n +\d+ s  plain\n")
+
+    def ran_in(self, *options):
+        (self.root / "ran").write_text("")
+        result = self.bash("packaging/test.sh", *options)
+        self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+        self.output = result.stdout
+        return self.lines("ran")
+
+    def commit(self, times):
+        commit = "git -c user.name=test -c user.email=test@example.org commit -q --allow-empty -m change"
+        self.assertEqual(self.bash("-c", "git init -q" + f" && {commit}" * times).returncode, 0)
+
+    def test_the_gate_takes_the_next_slice_with_every_tenth_commit(self):
+        self.assertIn("no Git checkout with the whole history", self.bash("packaging/test.sh", "--gate").stderr)
+        first = ["asan-engine", "long0", "outside0", "plain0", "sources0"]
+        self.commit(9)
+        self.assertEqual(self.ran_in("--gate", "--strict"), first)
+        self.assertIn("To repeat it: packaging/test.sh --gate=0 --strict", self.output)
+        self.commit(1)
+        self.assertEqual(self.ran_in("--gate"), ["asan-service", "nightly1", "outside1", "plain1", "sources1"])
+        self.assertEqual(self.ran_in("--gate=0"), first)
+
+    def test_a_sanitizer_report_fails_the_gate(self):
+        (self.root / "asan.code").write_text("1")
+        self.assertEqual(self.bash("packaging/test.sh", "--gate=0").returncode, 1)
+        self.assertIn("asan-engine", self.lines("ran"))
+
+    def test_a_folder_has_the_tests_inside_it_and_around_it(self):
+        self.assertEqual(self.ran_in("--folder=backend/storage/"), ["nightly", "outside", "plain"])
+        self.assertEqual(self.ran_in("--folder=backend/storage/log"), ["nightly", "plain"])
+        self.assertIn("name a folder", self.bash("packaging/test.sh", "--folder=backend/storag").stderr)
 
 
 if __name__ == "__main__":
