@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "payments/types/bank_books.h"
+#include "payments/types/fill.h"
 
 namespace indoubt::types {
 
@@ -42,7 +43,11 @@ Text why_not_reversible(const Type& type, const events::Payment& payment, const 
         if (leg.kind == events::LegKind::own_out && is_customer_leg(leg)) return hidden_debit(leg);
         if (type.name != return_type || !leg.moves_money() || leg.kind == events::LegKind::fee) continue;
         if (leg.amount.currency != payment.amount.currency) return msg("it moves more than one currency");
-        const bool of_party = is_account_of(payment.debtor, leg) || (events::gives(leg.kind) && is_account_of(payment.creditor, leg));
+        const auto belongs_to = [&](const events::Party& party) {  // A stored party has only a number, which several banks may use.
+            const auto account = account_in(payment, party);
+            return is_account_of(party, leg) && (!account || (account->node == leg.node && account->bank == leg.bank));
+        };
+        const bool of_party = belongs_to(payment.debtor) || (events::gives(leg.kind) && belongs_to(payment.creditor));
         if (is_customer_leg(leg) && !of_party) return msg("it also moves money on the account %1", leg.name());
     }
     return {};

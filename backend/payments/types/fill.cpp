@@ -55,14 +55,20 @@ std::string own_account(base::NodeId bank, const std::string& own) { return bank
 std::optional<Account> account_in(const events::Payment& payment, const events::Party& party) {
     const bool debtor = &party == &payment.debtor;
     INDOUBT_CHECK(debtor || &party == &payment.creditor, "the party is the payment's own");
-    // Accounts at two banks may have the same number. Then the debtor's leg is the one that pays, and the creditor's is the last of the
-    // others.
+    // Accounts at two banks may have the same number. Then the debtor's leg is the one that pays, and the creditor's is the one that
+    // receives. A fee or a check stands for a party only if it has no such leg.
+    const auto rank = [debtor](const events::Leg& leg) {
+        if (!leg.moves_money()) return 1;
+        if (events::takes(leg.kind) != debtor) return 0;
+        return leg.kind == events::LegKind::fee ? 2 : 3;
+    };
     const bool alike = payment.debtor.account == payment.creditor.account;
-    std::optional<Account> found;
-    for (const events::Leg& leg : payment.legs)
-        if (leg.account == party.account && (alike ? events::takes(leg.kind) == debtor : !found))
-            found = Account{leg.node, party, leg.bank};
-    return found;
+    const events::Leg* best = nullptr;
+    for (const events::Leg& leg : payment.legs) {
+        if (leg.account != party.account || (alike && events::takes(leg.kind) != debtor)) continue;
+        if (!best || rank(leg) > rank(*best) || (alike && rank(leg) == rank(*best))) best = &leg;
+    }
+    return best ? std::optional(Account{best->node, party, best->bank}) : std::nullopt;
 }
 
 Text beyond_rest(const Remainder& left, events::Amount amount) {

@@ -7,7 +7,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[2]))
 from payments.series.bank import run
 from support.api import events, grpc
-from support.checks import equal, matches
+from support.checks import equal, eventually, matches
 
 TRANSFER = ("A", "DEBIT", "PAYER", 10000), ("B", "CREDIT", "PAYEE", 10000)
 
@@ -26,7 +26,7 @@ def submit(bank, key, *legs, debtor="PAYER", creditor="PAYEE", amount=10000):
 
 
 def one_number_at_two_banks_is_two_payments(bank):
-    """Guarantee: A request that reuses a key with another amount, other accounts or another execution date is rejected."""
+    """Guarantee: A request that reuses a paid or scheduled key with another amount, other accounts or another execution date is rejected."""
     bank("account", "open", "1001", "--node", "C", "--bank", "AAAADEFF")
     bank.pay("before", 1, payee="1001@AAAADEFF")
     bank("account", "open", "1001", "--node", "C", "--bank", "BBBBDEFF")
@@ -80,6 +80,17 @@ def a_return_sends_everything_back_or_is_refused(bank):
     bank.expect_balances({"PAYER": 979900, "PAYEE": 16000, "SECOND": 4000, "FEES": 100, "PAYER-USD": 10800})
 
 
+def a_return_tells_apart_the_banks_of_one_number(bank):
+    for node, bic in ("A", "AAAADEFF"), ("C", "BBBBDEFF"):
+        bank("account", "open", "1001", "--node", node, "--bank", bic, "--balance", 500)
+    assert not submit(bank, "checked", ("C", "CHECK", "1001", 10000), ("A", "DEBIT", "1001", 10000), TRANSFER[1], debtor="1001@AAAADEFF")
+    assert not submit(bank, "shared", ("A", "DEBIT", "1001", 4000), ("C", "DEBIT", "1001", 6000), TRANSFER[1], debtor="1001@AAAADEFF")
+    bank("submit", "--type", "return", "--of", "checked", "--wait", "applied")
+    matches("also moves money on the account 1001", bank.error("submit", "--type", "return", "--of", "shared"))
+    eventually(lambda: equal({row["node"]: row["posted_minor"] for row in bank("account", "list")["accounts"] if row["account"].startswith("1001")},
+                             {"A": 46000, "C": 44000}))
+
+
 def restrictions_hold_between_concurrent_payments(bank):
     """Guarantee: Limits and freezes also hold between concurrent payments."""
     def committed(round_name):
@@ -101,4 +112,5 @@ def restrictions_hold_between_concurrent_payments(bank):
 
 if __name__ == "__main__":
     run(__doc__, [one_number_at_two_banks_is_two_payments, a_request_that_contradicts_its_legs_is_refused,
-                  a_return_sends_everything_back_or_is_refused, restrictions_hold_between_concurrent_payments])
+                  a_return_sends_everything_back_or_is_refused, a_return_tells_apart_the_banks_of_one_number,
+                  restrictions_hold_between_concurrent_payments])
