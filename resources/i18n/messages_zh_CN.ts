@@ -1380,10 +1380,6 @@
         <translation>无法开立账户 %1：%2</translation>
     </message>
     <message>
-        <source>%1; %2</source>
-        <translation>%1；%2</translation>
-    </message>
-    <message>
         <source>this requires a running cluster</source>
         <translation>此操作需要正在运行的集群</translation>
     </message>
@@ -1438,6 +1434,10 @@
     <message>
         <source>the cluster has not sent its complete state: %1</source>
         <translation>集群尚未发送完整状态：%1</translation>
+    </message>
+    <message>
+        <source>%1; %2</source>
+        <translation>%1；%2</translation>
     </message>
     <message>
         <source>the payment was not made: the session was closed before it could be retried</source>
@@ -10262,6 +10262,10 @@
     <message>
         <source>every branch already has this outcome</source>
         <translation>所有分支均已是该结果</translation>
+    </message>
+    <message>
+        <source>the attempt %1 has also paid this key; close this one as unpaid</source>
+        <translation>尝试 %1 也已用该幂等键完成支付；请将本次尝试按未支付结案</translation>
     </message>
     <message>
         <source>reason: required to close a case</source>

@@ -143,6 +143,17 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
     return paid == found.end() ? found.back() : *paid;
 }
 
+Result<view::TransactionPtr> other_paid_attempt(Host& host, const view::Transaction& attempt) {
+    if (!attempt.payment || attempt.payment->idempotency_key.empty()) return view::TransactionPtr();
+    const std::string& key = attempt.payment->idempotency_key;
+    const auto has_key = [&](const events::Payment& payment) { return payment.idempotency_key == key; };
+    const auto attempts = in_the_history(host, view::with_reference(key), has_key, chain_banks(*attempt.payment));
+    if (!attempts) return attempts.error();
+    for (const view::TransactionPtr& other : *attempts)
+        if (other->xid != attempt.xid && view::booked_outcome(*other) == events::Outcome::commit) return other;
+    return view::TransactionPtr();
+}
+
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::Transaction& payment, std::int64_t from_ns) {
     const std::int64_t since_hlc = follow_ups_since(payment, from_ns);
     const std::set<NodeId> banks = chain_banks(*payment.payment);

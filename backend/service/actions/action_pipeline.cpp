@@ -10,6 +10,7 @@
 #include "events/closing.h"
 #include "events/notes.h"
 #include "service/access/permissions.h"
+#include "service/accounts/chain.h"
 #include "service/actions/approvals.h"
 #include "service/actions/earlier_actions.h"
 #include "service/actions/intents.h"
@@ -60,8 +61,7 @@ class ActionPipeline::Job {
         auto reply = execute_plan(m_host, m_action, m_note, *m_payment, *plan);
         if (!reply) return competitor.explain(reply.error(), *plan);
         record(plan->steps, reply->missed);
-        if (m_action == Action::forget && m_host.hub().catch_up())
-            if (const auto now = find_payment(m_host, m_xid).transaction) witness_forgotten_branches(m_host, *now);
+        if (m_action == Action::forget) witness_after_forgetting(m_host, m_xid);
         return reply;
     }
 
@@ -96,6 +96,13 @@ class ActionPipeline::Job {
         if (report->refusal.empty() && report->way.empty())
             report->refusal =
                 asked.closes ? msg("the case is already closed with this result") : msg("every branch already has this outcome");
+        const bool keeps_commit = asked.closes && report->forces && m_action == Action::force_commit;
+        if (keeps_commit && report->refusal.empty()) {
+            const auto other = other_paid_attempt(m_host, *m_payment);
+            if (!other) return other.error();
+            if (*other)
+                report->refusal = msg("the attempt %1 has also paid this key; close this one as unpaid", (*other)->xid.short_text());
+        }
         if (m_request.whole == Whole::preview) return ActionReply{.text = {}, .whole = report};
 
         if (m_note.facts.comment.empty())

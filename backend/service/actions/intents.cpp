@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "events/closing.h"
 #include "events/notes.h"
+#include "service/history/forgotten_branches.h"
 #include "service/host/barrier.h"
 
 namespace indoubt::operators {
@@ -25,7 +26,9 @@ Result<ActionReply> take_step(Host& host, const view::Transaction& payment, cons
         OrderPlan steps{{}, {}, true};
         for (const advice::ClosingStep& step : plan.closing_steps)
             steps.steps.push_back({step.node, step.kind, step.proof_lsn, step.proof_node});
-        return execute_plan(host, events::asked_for(steps.steps.front().kind), note, payment, steps);
+        auto reply = execute_plan(host, events::asked_for(steps.steps.front().kind), note, payment, steps);
+        if (plan.ends_closing && plan.report.forces) witness_after_forgetting(host, payment.xid);
+        return reply;
     }
     if (plan.safe_step) {
         const auto branch = plan.safe_step->branch.empty() ? std::nullopt : std::optional(plan.safe_step->branch);

@@ -58,14 +58,18 @@ base::Error paid_already(const Xid& xid) {
         msg("the scheduled payment was already executed as %1; only a reverse payment can return the money", xid.short_text()));
 }
 
-// An attempt that was aborted may have been booked by force.
+// After a forced outcome, an aborted attempt may be booked, and a committed one may not be.
 Result<> require_unbooked(Host& host, const view::ScheduledRow& row) {
-    if (row.over || events::day_of(row.due()) > host.today()) return base::Ok{};
+    const bool started = row.end() == events::ParkedEnd::started;
+    if (!started && (row.over || events::day_of(row.due()) > host.today())) return base::Ok{};
     if (auto known = require_forced_keys(host); !known) return known;
     const auto holder = forced_holder(host, row.key());
     if (!holder) return holder.error();
-    if (!*holder) return base::Ok{};
-    if (view::booked_result(**holder) != view::BookedResult::pending) return paid_already((*holder)->xid);
+    if (!*holder) return started ? paid_already(row.xid()) : Result<>(base::Ok{});
+    const view::BookedResult result = view::booked_result(**holder);
+    if (result == view::BookedResult::kept_commit) return paid_already((*holder)->xid);
+    if (result != view::BookedResult::pending)
+        return base::failed_precondition(answer_by_bookings(**holder).text, base::ReasonCode::key_spent);
     return base::failed_precondition(msg("an outcome of its attempt %1 was forced; close that case first", (*holder)->xid.short_text()),
                                      base::ReasonCode::forced_outcome_pending);
 }
@@ -76,7 +80,7 @@ Result<view::ScheduledRow> find_unpaid(Host& host, const std::string& name) {
     if (!row)  // An unreachable coordinator may have it.
         if (const auto heard = require_reachable(host, &view::NodeRow::coordinator); !heard) return heard.error();
     if (!row) return row.error();
-    if (row->end() == events::ParkedEnd::started) return paid_already(row->xid());
+    if (row->end() == events::ParkedEnd::started) return require_unbooked(host, *row).error();
     return row;
 }
 

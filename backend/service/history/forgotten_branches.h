@@ -8,5 +8,7 @@ namespace indoubt::operators {
 
 // Writes the notes that this payment lacks. Returns false if it must be called again.
 bool witness_forgotten_branches(Host& host, const view::Transaction& payment);
+// Does that at once after an operator action. After a failure, it is repeated in the background.
+void witness_after_forgetting(Host& host, const Xid& xid);
 
 }  // namespace indoubt::operators

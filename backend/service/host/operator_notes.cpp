@@ -26,11 +26,15 @@ base::Error not_written_yet(NodeId node) {
 Result<NodeId> write_down(Host& host, const Xid& xid, const view::Transaction* payment, events::OperatorNote note) {
     const auto node = writer_of(host, payment);
     if (!node) return base::unavailable(msg("no node is up to log this action; start one first"));
+    return write_down_at(host, *node, xid, std::move(note));
+}
+
+Result<NodeId> write_down_at(Host& host, NodeId node, const Xid& xid, events::OperatorNote note) {
     auto first = first_answer();
-    auto sent = host.remark(*node, xid, std::make_shared<events::OperatorNote>(std::move(note)), std::move(first.callback));
+    auto sent = host.remark(node, xid, std::make_shared<events::OperatorNote>(std::move(note)), std::move(first.callback));
     if (!sent) return sent.error();
-    if (const auto answer = await_answer(first.future, order_answer_most, not_written_yet(*node)); !answer) return answer.error();
-    return *node;
+    if (const auto answer = await_answer(first.future, order_answer_most, not_written_yet(node)); !answer) return answer.error();
+    return node;
 }
 
 }  // namespace indoubt::operators

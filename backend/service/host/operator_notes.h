@@ -15,5 +15,6 @@ base::Error not_written_yet(NodeId node);
 // The note is on disk on return. `xid` is the payment that it concerns, and may be empty. Errors: UNAVAILABLE if no node is up,
 // DEADLINE_EXCEEDED if the note may still be written.
 Result<NodeId> write_down(Host& host, const Xid& xid, const view::Transaction* payment, events::OperatorNote note);
+Result<NodeId> write_down_at(Host& host, NodeId node, const Xid& xid, events::OperatorNote note);
 
 }  // namespace indoubt::operators

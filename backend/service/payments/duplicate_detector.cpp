@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <unordered_set>
 
 #include "service/history/forced_attempts.h"
 #include "service/host/barrier.h"
@@ -41,6 +42,22 @@ base::Result<> drop_unpaid(Host& host, std::vector<EarlierPayment>& found) {
         if (holder && *holder) one.decided = true;  // Waiting would not help, and booked_answer_of() has the answer.
         return holder && *holder && view::booked_outcome(**holder) == events::Outcome::abort;
     });
+    return base::Ok{};
+}
+
+// The payer's log counts a row as unpaid after an abort, although another bank may have been forced to book it.
+base::Result<> add_partly_booked(Host& host, base::NodeId payer, const std::function<bool(const Likeness&)>& matches,
+                                 std::vector<EarlierPayment>& found) {
+    if (auto known = require_forced_keys(host); !known) return known;
+    for (const std::string& key : host.hub().forced_keys().keys_of_rows(matches)) {
+        const auto holder = forced_holder(host, key);
+        if (!holder) return holder.error();
+        if (!*holder || view::booked_outcome(**holder) == events::Outcome::abort) continue;
+        const view::Transaction& attempt = **holder;
+        if (payer_of(*attempt.payment) == payer && std::ranges::count(found, attempt.xid, &EarlierPayment::xid) == 0)
+            found.push_back(
+                {attempt.xid, events::likeness_of(*attempt.payment), attempt.payment->refs.file, events::day_of_ns(attempt.begun_hlc)});
+    }
     return base::Ok{};
 }
 
@@ -296,6 +313,10 @@ DuplicateDetector::LookedUp DuplicateDetector::look_up(const std::vector<FileRow
         }
         auto found = m_host.paid_like(payer, likes);
         auto settled = found ? settle_undecided(payer, *found) : base::Result<>(found.error());
+        std::unordered_set<std::string_view> money;
+        for (const Likeness& like : likes) money.insert(like.money);
+        const auto is_asked_for = [&](const Likeness& like) { return money.contains(like.money); };
+        if (settled) settled = add_partly_booked(m_host, payer, is_asked_for, *found);
         if (settled)
             std::move(found->begin(), found->end(), std::back_inserter(result.earlier));
         else
@@ -319,8 +340,11 @@ DuplicateDetector::Earlier DuplicateDetector::look_up_remapped(const events::Sou
     for (const auto& member : shape.members) {
         if (!shape.participates(member.node) || failures.unknown.contains(member.node)) continue;
         auto found = m_host.paid_like(member.node, query);
-        if (found) std::erase_if(*found, [&](const EarlierPayment& one) { return !one.like.source.is_remapped_by(source); });
-        if (const auto settled = found ? settle_undecided(member.node, *found) : base::Result<>(found.error()))
+        const auto is_remapped = [&](const Likeness& like) { return like.source.is_remapped_by(source); };
+        if (found) std::erase_if(*found, [&](const EarlierPayment& one) { return !is_remapped(one.like); });
+        auto settled = found ? settle_undecided(member.node, *found) : base::Result<>(found.error());
+        if (settled) settled = add_partly_booked(m_host, member.node, is_remapped, *found);
+        if (settled)
             std::move(found->begin(), found->end(), std::back_inserter(remapped));
         else
             failures.unknown.emplace(member.node, settled.error());

@@ -15,10 +15,11 @@
 namespace indoubt::operators {
 
 // Earlier versions wrote no witness for a forgotten branch, and a crash can prevent it.
-static bool read_history(Host& host) {
+static void scan_history(Host& host) {
+    if (!host.hub().forced_keys().take_scan_request()) return;
     std::vector<view::TransactionPtr> deviating;
-    return load_forced_keys(host, &deviating) &&
-           std::ranges::all_of(deviating, [&](const auto& payment) { return witness_forgotten_branches(host, *payment); });
+    const auto witness = [&](const view::TransactionPtr& payment) { return witness_forgotten_branches(host, *payment); };
+    if (!load_forced_keys(host, &deviating) || !std::ranges::all_of(deviating, witness)) host.hub().forced_keys().request_scan();
 }
 
 struct KeyGuard::Request {
@@ -31,7 +32,7 @@ struct KeyGuard::Request {
 KeyGuard::KeyGuard(Host& host, NextStep next)
     : m_host(host),
       m_next(std::move(next)),
-      m_loader(host.clock(), "forced-keys", std::chrono::seconds(2), [this] { m_loaded_all = m_loaded_all || read_history(m_host); }) {
+      m_loader(host.clock(), "forced-keys", std::chrono::seconds(2), [this] { scan_history(m_host); }) {
     m_lifetime->guard = this;
     m_loader.wake();
 }

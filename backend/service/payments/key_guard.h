@@ -52,7 +52,6 @@ class KeyGuard {
     const NextStep m_next;
     const std::shared_ptr<Lifetime> m_lifetime = std::make_shared<Lifetime>();
     Worker m_worker{"operator-keys"};  // One job at a time keeps the answers of a request in order.
-    bool m_loaded_all = false;         // used by m_loader only
     base::PeriodicTask m_loader;
 };
 

@@ -7,7 +7,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))
 from fixture import OPENED_ON, WRITTEN_ON, main
 from payments.series.bank import Bank
 from support.api import events
-from support.checks import equal, eventually
+from support.checks import equal, eventually, matches
 from support.failures import UNAVAILABLE
 
 # The decision, the forced outcome, the forced banks, and what the operator did afterwards. Payment number n moves 2^n EUR.
@@ -106,6 +106,7 @@ def check(programs, fixture):
         equal(balances(bank), before)
 
         bank("tx", "close", "partial", "--as", "unpaid", "--reason", "the payee received nothing")
+        matches("has also paid this key", bank.error("tx", "close", "twice", "--as", "paid", "--reason", "the customer has paid"))
         bank("tx", "close", "twice", "--as", "unpaid", "--reason", "a second attempt has paid it")
         assert retry("twice")["duplicate"]
         for key in "partial", "undone":

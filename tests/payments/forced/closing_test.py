@@ -190,16 +190,71 @@ def a_kept_outcome_survives_a_lost_log(bank):
         bank.expect_balances({"PAYER": 964000, "PAYEE": 24000})
 
 
+def lose_log(bank, node):
+    bank.stop()
+    for file in bank.data.glob(f"{node}.db*"):
+        if not file.name.endswith("lock"):
+            file.unlink()
+    bank.start("--accept-loss", node, "--reason", "the disk has failed")
+
+
+def an_outcome_kept_without_the_coordinator_survives_a_lost_log(bank):
+    bank.open("NEIGHBOUR", "A", 0)
+    for key, amount, payee in ("within", 120, "NEIGHBOUR"), ("between", 30, "PAYEE"):
+        crash_coordinator(bank, "commit")
+        bank.pay(key, amount, payee=payee, codes=(1,))
+        xid = force(bank, key, "rollback", "A")
+        bank("node", "start", "T")
+        eventually(lambda: equal([bank("tx", "show", xid)[name] for name in ("state", "damage")], ["committed", True]))
+    bank.pay("ordinary", 1, "--wait", "applied")
+    bank("node", "crash", "T")
+    close(bank, "within", "unpaid")
+    bank("tx", "forget", "between", "--branch", "A", "--reason", "the payer paid in cash")
+    lose_log(bank, "A")
+    eventually(lambda: bank.pay("probe", 1, "--wait", "applied", payer="PAYEE", payee="PAYER"), retrying=[TRANSIENT, STALE_VIEW])
+    bank.open("PAYER", "A", 10000)
+    bank.expect_balances({"PAYER": 1000000, "PAYEE": 3000})
+    eventually(lambda: equal([bank("payment", "show", key)["state"] for key in ("within", "between")], ["failed", "dismissed"]))
+
+
+def an_edited_file_does_not_repeat_a_row_that_only_the_payee_has_booked(bank):
+    rows = ["debtor_account,creditor_account,amount,currency,end_to_end_id", "PAYER,PAYEE,120.00,EUR,wage"]
+
+    def import_rows(*more):
+        rows.extend(more)
+        (bank.directory / "wages.csv").write_text("\n".join(rows) + "\n")
+        return bank("import", "wages.csv", codes=(0, 1))
+
+    crash_coordinator(bank, "abort")
+    import_rows()
+    xid = force(bank, "wage", "commit", "B")
+    bank("node", "start", "T")
+    eventually(lambda: equal([bank("tx", "show", xid)[name] for name in ("state", "damage")], ["aborted", True]))
+    matches("is pending", import_rows("PAYER,PAYEE,1.00,EUR,second"))
+    bank("tx", "forget", xid, "--branch", "B", "--reason", "the payer paid in cash")
+    bank.restart()
+    matches("key is spent", import_rows("PAYER,PAYEE,2.00,EUR,third"))
+    bank.expect_balances({"PAYER": 999700, "PAYEE": 12300})
+
+
+def a_scheduled_payment_that_was_closed_as_unpaid_is_not_called_executed(bank):
+    bank.pay("rent", 120, "--execution-date", "2056-02-01")
+    start_day_with_crash(bank, "2056-02-01", "commit")
+    xid = force(bank, "rent", "rollback")
+    bank("node", "start", "T")
+    eventually(lambda: close(bank, xid, "unpaid"), retrying=[UNAVAILABLE, DECISION_PENDING])
+    bank.expect_scheduled("waiting", [])
+    matches("closed as unpaid", bank.error("scheduled", "cancel", "rent", "--reason", "not needed"))
+    equal(bank.pay("rent", 120, "--execution-date", "2056-02-01", codes=(1,))["error"]["reason"], "KEY_SPENT")
+    expect_paid(bank, 0)
+
+
 def a_case_is_closed_although_the_decision_is_lost(bank):
     crash_coordinator(bank, "commit")
     bank.pay("apart", 120, codes=(1,))
     xid = force(bank, "apart", "commit", "A")
     force(bank, "apart", "rollback", "B")
-    bank.stop()
-    for file in bank.data.glob("T.db*"):
-        if not file.name.endswith("lock"):
-            file.unlink()
-    bank.start("--accept-loss", "T", "--reason", "the disk has failed")
+    lose_log(bank, "T")
     eventually(lambda: equal(bank.pay("apart", 120, codes=(1,))["error"]["reason"], "FORCED_OUTCOME_PENDING"), retrying=TRANSIENT)
     eventually(lambda: close(bank, xid, "paid"), retrying=[UNAVAILABLE, DECISION_PENDING])
     assert bank.pay("apart", 120)["duplicate"]
@@ -303,6 +358,8 @@ def a_flipped_bit_in_the_paid_keys_is_found_and_pays_nothing(bank):
 if __name__ == "__main__":
     run(__doc__, [a_kept_commit_is_paid_everywhere, a_kept_rollback_is_unpaid_everywhere, closing_needs_a_reason_and_one_approval,
                   a_closing_takes_before_it_gives_and_resumes, a_kept_outcome_survives_a_lost_log,
-                  a_case_is_closed_although_the_decision_is_lost,
+                  an_outcome_kept_without_the_coordinator_survives_a_lost_log, a_case_is_closed_although_the_decision_is_lost,
+                  an_edited_file_does_not_repeat_a_row_that_only_the_payee_has_booked,
+                  a_scheduled_payment_that_was_closed_as_unpaid_is_not_called_executed,
                   a_scheduled_payment_neither_repeats_nor_expires_while_it_is_forced, a_queued_request_is_refused_only_if_nothing_stays_booked,
                   a_loan_follows_its_bookings, a_flipped_bit_in_the_paid_keys_is_found_and_pays_nothing], first_day=TODAY)
