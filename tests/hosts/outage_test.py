@@ -234,6 +234,30 @@ def a_primary_that_reaches_only_etcd_is_replaced(cluster):
     verify(cluster, history)
 
 
+def a_restarted_gateway_does_not_reopen_a_payment_of_a_deposed_leader(cluster):
+    def leader():
+        return eventually(lambda: next((name for name, node in cluster.primary().client.nodes().items() if node.leads_term), None))
+
+    history = [pay(cluster.primary().client, "before")]
+    cluster.retry("fault", "add", "drop PREPARE always")
+    deposed = leader()
+    cluster.retry("submit", "--from", "A-000001", "--to", "B-000001", "--amount", 1, "--key", "abandoned", "--wait", "none")
+    cluster.retry("node", "stop", deposed)
+    cluster.retry("fault", "clear")
+    history.append(pay(cluster.primary().client, "after"))
+    # This gateway sees neither the start of the deposed leader nor an election.
+    gateway = next(host for host in cluster.gateways if deposed not in host.nodes)
+    while (current := leader()) in gateway.nodes:
+        cluster.retry("node", "restart", current)
+    cluster.retry("node", "start", deposed)
+    history.append(pay(cluster.primary().client, "later"))
+    verify(cluster, history)
+    gateway.kill()
+    gateway.start()
+    cluster.wait_until_healthy()
+    verify(cluster, history)
+
+
 @contextmanager
 def etcd_behind_refusing_members(programs):
     """The first two endpoints answer as a learner of etcd 3.6 does, and as a member that lags in applying its log."""
@@ -270,7 +294,8 @@ def the_client_tries_the_next_member(fixture):
 if __name__ == "__main__":
     DEAD_HOSTS = [the_primarys_host_is_dead, the_standbys_host_is_dead, the_third_host_is_dead, risk_rules_stay_in_force]
     run_parts(__doc__, **{"etcd-2pc": (running, [*DEAD_HOSTS, an_interrupted_follow_up_is_not_overtaken]),
-                           "raft-2pc": (lambda programs: running(programs, "--protocol", "raft-2pc"), DEAD_HOSTS)},
+                           "raft-2pc": (lambda programs: running(programs, "--protocol", "raft-2pc"),
+                                        [*DEAD_HOSTS, a_restarted_gateway_does_not_reopen_a_payment_of_a_deposed_leader])},
               settings=(running, [a_removed_user_stays_removed, a_takeover_gives_up_the_lost_change]),
               isolation=(lambda programs: running(programs, network=Namespaces()), [a_primary_that_reaches_only_etcd_is_replaced]),
               etcd=(etcd_behind_refusing_members, [the_client_tries_the_next_member]))

@@ -60,7 +60,10 @@ void HistoryReplay::tell_history() {
                                       record.kind == events::RecordKind::scheduled_over || events::moves_schedule(record);
             const bool alert =
                 record.kind == events::RecordKind::order && record.xid.empty() && record.order && events::alert_of(*record.order);
-            return of_the_books || alert || (!record.xid.empty() && (all || open.contains(record.xid) || last.contains(record.xid)));
+            // A later term shows that a leader has abandoned its undecided payments. A gateway may never see that election live.
+            const bool new_term = record.kind == events::RecordKind::raft_term;
+            return of_the_books || alert || new_term ||
+                   (!record.xid.empty() && (all || open.contains(record.xid) || last.contains(record.xid)));
         };
         RecordTimes times;
         auto orders = open_orders(*life, open, orders_read_most, &times);
