@@ -170,9 +170,11 @@ class AuditTest : public QObject {
         QFile listing(in_source("tests/formats/3/one-coordinator.records.txt"));
         QVERIFY(listing.open(QIODevice::ReadOnly));
         const qsizetype written = QString::fromUtf8(listing.readAll()).count(QRegularExpression(" bytes [0-9a-f]+ ORDER"));
-        QJsonArray earlier;  // without the note that the upgrade adds for a forgotten branch
+        QJsonArray earlier;  // without the note that the upgrade adds for a forgotten branch, and the alerts that have fired since
         for (const auto& row : orders(daemon))
-            if (row.toObject().value("reason") != "A keeps its forced rollback") earlier << row;
+            if (row.toObject().value("reason") != "A keeps its forced rollback" &&
+                !row.toObject().value("actor").toString().startsWith("rule "))
+                earlier << row;
         QStringList listed = actions(earlier);
         QCOMPARE(listed.removeAll("open accounts"), 2);
         QCOMPARE(listed.size(), written);

@@ -43,6 +43,7 @@ def a_bank_joins_one_process(daemon):
     assert "lost" not in daemon.process.output(), daemon.process.output()
     equal(first.submit(daemon.client).xid, first.answers[-2].xid)
     matches("rent", daemon.ctl("scheduled", "list", "--json"))
+    eventually(lambda: matches("D/clearing", daemon.client.balances()))  # The cluster opens it shortly after its start.
     pay(daemon.client, "after", "DAB")
     matches("after", daemon.ctl("tx", "list", "--filter", "node:D"))
     daemon.ctl("submit", "--from", "D-000001", "--to", "A-000001", "--amount", 5, "--wait", "applied")

@@ -4,10 +4,12 @@
 A command is left out only if it needs the dead host's bank. Every other one must get the answer of the model while the host stays dead.
 """
 from comparison import BANKS, expect
+from hosts.checker import read_log, read_logs
 from hosts.harness import Cluster, edited_json
 from ledger import CAPTURES, Request, Verdict
 from sequence import Sequence
 from service import Service
+from support.checks import eventually
 from support.failures import UNAVAILABLE
 
 
@@ -32,6 +34,10 @@ class ThreeHosts(Service):
     def stop(self, kill):
         for host in self.alive():
             host.kill() if kill else host.stop()
+
+    def mirrors_are_current(self):
+        logs = read_logs(self.cluster)
+        return all(len(read_log(host.data / "gateway" / f"{bank}.db")) >= len(logs[bank]) for host in self.cluster.gateways for bank in BANKS)
 
     def kill_host(self, name):
         self.dead = self.cluster.hosts[name]
@@ -94,6 +100,8 @@ class OutageSequence(Sequence):
     def begin_outage(self, name):
         self.schedule()
         payment = self.make_payment("transfer")
+        # A gateway shows a dead bank as it last saw it, and the model knows only the current balances.
+        eventually(self.service.mirrors_are_current)
         self.service.kill_host(name)
         self.transcript.append(f"{name} is dead")
         bank, = set(self.service.dead.nodes) & set(BANKS)

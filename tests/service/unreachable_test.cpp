@@ -107,10 +107,10 @@ class Returns {
         payment.follows = "original";
         payment.idempotency_key = "return-" + std::to_string(++m_submitted);
         host.on_payment = [answer](const operators::ProgressCallback& progress) { progress(operators::Progress(answer)); };
-        const auto told = std::make_shared<std::promise<Text>>();
-        auto future = told->get_future();
+        const auto reply = std::make_shared<std::promise<Text>>();
+        auto future = reply->get_future();
         operators::PaymentAdmission::Session session(*m_admission);
-        const auto taken = session.submit({payment}, [told](const operators::Progress& step) { told->set_value(step.text); });
+        const auto taken = session.submit({payment}, [reply](const operators::Progress& step) { reply->set_value(step.text); });
         return QString::fromStdString((taken ? future.get() : taken.error().message).english());
     }
 

@@ -28,7 +28,7 @@ FORMAT_ID = 4711
 
 def conda_programs(kind):
     """The same directory as in tests/xa/server_kinds.h."""
-    cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
+    cache = Path("/var/cache" if os.geteuid() == 0 else os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     return Path(os.environ.get("INDOUBT_TEST_SERVERS") or cache / "indoubt-test-servers") / kind / "bin"
 
 

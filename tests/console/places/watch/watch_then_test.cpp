@@ -35,11 +35,15 @@ struct WatchOfThen {
         parts.executor.setClient(nullptr);
     }
     QString count() const { return place.findChild<widgets::TextLabel*>(QStringLiteral("paymentsCount"))->text(); }
-    QString commits() const { return place.findChild<plots::TimeSeriesPlot*>()->asText(); }
+    const plots::TimeSeriesPlot* throughput() const {
+        const auto charts = place.findChildren<plots::TimeSeriesPlot*>();
+        return *std::ranges::find_if(charts, [](const auto* chart) { return chart->asText().startsWith(QStringLiteral("Throughput")); });
+    }
+    QString commits() const { return throughput()->asText(); }
     // Commits in the minute that the chart shows.
     int committed() const {
         double sum = 0;
-        for (const auto& row : place.findChild<plots::TimeSeriesPlot*>()->asTable()) sum += row.values.front().toDouble();
+        for (const auto& row : throughput()->asTable()) sum += row.values.front().toDouble();
         return qRound(sum);
     }
     QString map() const { return place.findChild<watch::ClusterMap*>()->asText(); }

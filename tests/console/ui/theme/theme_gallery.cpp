@@ -273,5 +273,3 @@ QImage shot(QWidget& widget, qreal scale) {
 }
 
 }  // namespace indoubt::console::gallery
-
-#include "moc_theme_gallery.cpp"

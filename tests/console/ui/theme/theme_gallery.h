@@ -9,7 +9,6 @@
 namespace indoubt::console::gallery {
 
 class Sheet : public QWidget {
-    Q_OBJECT
   public:
     Sheet(const theme::Tokens& tokens, QWidget* parent = nullptr);
     static constexpr int sheetWidth = 720, sheetHeight = 900;
