@@ -1564,8 +1564,8 @@
         <translation>重试送达</translation>
     </message>
     <message>
-        <source>compare with the coordinator's decision, then forget</source>
-        <translation>与协调者的决定核对，然后清除</translation>
+        <source>compare with the coordinator's decision, then close the case</source>
+        <translation>与协调者的决定核对，然后结案</translation>
     </message>
     <message>
         <source>compensate once the branch has received the decision</source>
@@ -2336,14 +2336,6 @@
         <translation>日报</translation>
     </message>
     <message>
-        <source>aborted</source>
-        <translation>已中止</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>进行中</translation>
-    </message>
-    <message>
         <source>accepted by the rules</source>
         <translation>规则通过</translation>
     </message>
@@ -2424,6 +2416,14 @@
         <translation>没有已支付的款项。</translation>
     </message>
     <message>
+        <source>aborted</source>
+        <translation>已中止</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>进行中</translation>
+    </message>
+    <message>
         <source>Attempts by outcome</source>
         <translation>按结果统计的尝试</translation>
     </message>
@@ -2446,6 +2446,10 @@
     <message>
         <source>Type</source>
         <translation>类型</translation>
+    </message>
+    <message>
+        <source>closed as unpaid, or reason unknown</source>
+        <translation>已按未支付结案，或原因未知</translation>
     </message>
     <message>
         <source>reason unknown</source>
@@ -3170,6 +3174,10 @@
     <message>
         <source>Ticket</source>
         <translation>工单</translation>
+    </message>
+    <message>
+        <source>rule %1</source>
+        <translation>规则 %1</translation>
     </message>
     <message>
         <source>%1, for %2 transactions</source>
@@ -13964,10 +13972,6 @@
         <translation>存疑；将收到决定</translation>
     </message>
     <message>
-        <source>%1; this stays</source>
-        <translation>%1；保持不变</translation>
-    </message>
-    <message>
         <source>will debit %1</source>
         <translation>将借记 %1</translation>
     </message>
@@ -14198,6 +14202,10 @@
     <message>
         <source>We posted part of this payment incorrectly and have corrected it.</source>
         <translation>这笔支付有部分入账因我方原因有误，现已更正。</translation>
+    </message>
+    <message>
+        <source>We are checking this payment. Please do not pay again until we confirm its result.</source>
+        <translation>我们正在核查这笔支付。在我们确认结果之前，请勿重复支付。</translation>
     </message>
     <message>
         <source>We posted part of this payment incorrectly and are correcting it.</source>
@@ -14484,8 +14492,12 @@
         <translation>安全方式所需的节点不可达，因此将强制结果。决定不可能与之相反。</translation>
     </message>
     <message>
-        <source>The decision is unknown, so the outcome is forced. If the decision turns out to be the opposite, every forced branch must be compensated.</source>
-        <translation>决定未知，因此将强制结果。如果决定与之相反，每个被强制的分支都必须补偿。</translation>
+        <source>The decision is unknown, so the outcome is forced. If the decision turns out to be the opposite, you must correct or keep the bookings when you close the case.</source>
+        <translation>决定未知，因此将强制结果。如果决定与之相反，结案时必须更正或保留这些分录。</translation>
+    </message>
+    <message>
+        <source>%1 This does not cancel the scheduled payment: if the decision is ABORT, a new attempt can pay it at once.</source>
+        <translation>%1这不会取消预约支付：如果决定是 ABORT，新的尝试可能立即完成支付。</translation>
     </message>
     <message>
         <source>%1 chose to %2. That has stopped: %3.</source>
@@ -14778,6 +14790,14 @@
     <message>
         <source>heuristic damage was compensated</source>
         <translation>启发式不一致已补偿</translation>
+    </message>
+    <message>
+        <source>a forced commit was kept instead of the decision</source>
+        <translation>保留了强制提交，而未采用决定</translation>
+    </message>
+    <message>
+        <source>a forced rollback was kept instead of the decision</source>
+        <translation>保留了强制回滚，而未采用决定</translation>
     </message>
     <message>
         <source>not finished</source>
@@ -16966,6 +16986,18 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>compare with the coordinator's decision, then forget</source>
+        <translation type="vanished">与协调者的决定核对，然后清除</translation>
+    </message>
+    <message>
+        <source>%1; this stays</source>
+        <translation type="vanished">%1；保持不变</translation>
+    </message>
+    <message>
+        <source>The decision is unknown, so the outcome is forced. If the decision turns out to be the opposite, every forced branch must be compensated.</source>
+        <translation type="vanished">决定未知，因此将强制结果。如果决定与之相反，每个被强制的分支都必须补偿。</translation>
     </message>
     <message>
         <source>this idempotency key belongs to %1, which started before the coordinator restarted and is not decided yet; retry with the same key</source>

@@ -48,7 +48,7 @@ Text step_for_kind(const view::View& view, const view::Cause& cause, const Prosp
         case CauseKind::not_delivered:
             return msg("retry the delivery");
         case CauseKind::heuristic:
-            return msg("compare with the coordinator's decision, then forget");
+            return msg("compare with the coordinator's decision, then close the case");
         case CauseKind::damage:
             return first && first->forced_open() && !first->damage_open() ? msg("compensate once the branch has received the decision")
                                                                           : msg("compensate");

@@ -5,6 +5,7 @@
 #include <limits>
 #include <tuple>
 
+#include "base/reason_code.h"
 #include "base/written_amount.h"
 #include "client/import/account_places.h"
 #include "engine/ledger/wording.h"
@@ -277,10 +278,12 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
     result.remark = payment.remark;
     if (!reply) {
         const bool refused = reply.error().code == base::ErrorCode::invalid_argument;
-        result.outcome = refused ? OrderOutcome::rejected : OrderOutcome::unknown;
-        result.code = refused ? "FF01" : "";
+        const bool spent = reply.error().reason == base::ReasonCode::key_spent;
+        result.outcome = refused || spent ? OrderOutcome::rejected : OrderOutcome::unknown;
+        result.code = refused ? "FF01" : spent ? "MS03" : "";
         // After a denial the outcome stays unknown, because an earlier import may have paid the row.
-        const bool responded = refused || reply.error().code == base::ErrorCode::permission_denied;
+        const bool responded = refused || spent || reply.error().reason == base::ReasonCode::forced_outcome_pending ||
+                               reply.error().code == base::ErrorCode::permission_denied;
         result.reason =
             responded ? reply.error().message : msg("no response (%1); importing the file again is safe", reply.error().message);
         return result;

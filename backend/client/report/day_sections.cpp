@@ -35,10 +35,11 @@ DaySection largest_first(DaySection section, const Text& if_empty = msg("No paym
     return section;
 }
 
-DayRow outcome_row(events::Outcome outcome, const std::string& filter) {
-    if (outcome == events::Outcome::commit) return {"committed", msg("committed"), filter + " state:committed"};
-    if (outcome == events::Outcome::abort) return {"aborted", msg("aborted"), filter + " state:aborted"};
-    return {"open", msg("in progress"), filter + " is:open"};
+// The figures follow a forced outcome that was kept, whereas `state:` follows the decision.
+std::string outcome_terms(const DayReport& report, events::Outcome outcome) {
+    const bool commits = outcome == events::Outcome::commit;
+    if (report.range.forced.kept.count == 0) return commits ? " state:committed" : " state:aborted";
+    return commits ? " (state:committed or is:kept-commit) -is:kept-rollback" : " (state:aborted or is:kept-rollback) -is:kept-commit";
 }
 
 DayRow currency_row(const DayRow& all, base::Currency currency) {
@@ -81,7 +82,7 @@ class DaySections {
         : m_report(report),
           m_no_clearing(std::ranges::any_of(report.figures.groups, &Group::clearing) ? " -is:clearing" : ""),
           m_all(report.day.filter() + m_no_clearing),
-          m_committed(m_all + " state:committed") {
+          m_committed(m_all + outcome_terms(report, events::Outcome::commit)) {
         for (const Group& group : report.figures.groups) m_types.insert(group.type);
     }
 
@@ -146,6 +147,12 @@ class DaySections {
         return largest_first(std::move(section), msg("Nothing was paid."));
     }
 
+    DayRow outcome_row(events::Outcome outcome, const std::string& filter) const {
+        if (outcome == events::Outcome::commit) return {"committed", msg("committed"), filter + outcome_terms(m_report, outcome)};
+        if (outcome == events::Outcome::abort) return {"aborted", msg("aborted"), filter + outcome_terms(m_report, outcome)};
+        return {"open", msg("in progress"), filter + " is:open"};
+    }
+
     DaySection outcomes() const {
         DaySection section{"outcomes", msg("Attempts by outcome"), msg("Outcome")};
         section.remarks = {msg("Every retry, authorisation and release counts here, and in the tables of committed and aborted attempts.")};
@@ -192,10 +199,11 @@ class DaySections {
     }
 
     DaySection failures() const {
+        const Text no_reason = m_report.range.forced.kept.count > 0 ? msg("closed as unpaid, or reason unknown") : msg("reason unknown");
         const auto row_of = [&](const Group& group) -> DayRow {
             const std::string word(events::word(group.refusal));
-            return {word, group.refusal == events::Refusal::none ? msg("reason unknown") : view::refusal_text(group.refusal),
-                    m_all + " state:aborted" + day_term("refusal", word)};
+            return {word, group.refusal == events::Refusal::none ? no_reason : view::refusal_text(group.refusal),
+                    outcome_row(events::Outcome::abort, m_all).filter + day_term("refusal", word)};
         };
         DaySection section =
             largest_first(grouped({"failures", msg("Aborted, by reason"), msg("Abort reason")}, events::Outcome::abort, row_of),
@@ -315,8 +323,8 @@ class DaySections {
         section.counted = msg("Attempts");
         for (std::size_t hour = 0; hour < CalendarDay::hours; ++hour)
             section.rows.push_back({hour_text(hour), verbatim(hour_text(hour)),
-                                    m_report.day.filter(hour) + m_no_clearing + " state:committed", m_report.figures.hours[hour].committed,
-                                    m_report.last_week.hours[hour].committed});
+                                    m_report.day.filter(hour) + m_no_clearing + outcome_terms(m_report, events::Outcome::commit),
+                                    m_report.figures.hours[hour].committed, m_report.last_week.hours[hour].committed});
         return section;
     }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/wide_sum.h"
+#include "events/notes.h"
 #include "view/summary/action_lines.h"
 #include "view/summary/steps.h"
 #include "view/summary/summarise.h"
@@ -143,7 +144,9 @@ Table orders_table(const summary::Actions& actions, std::int64_t known_ns, const
         const view::GivenOrder& order = one.order;
         const bool many = with_payment && one.payments > 1;
         auto& row = table.rows.emplace_back();
-        row = {verbatim(time_beside(order.hlc, known_ns, reader.zone)), verbatim(order.actor),
+        constexpr std::string_view rule = events::phrase::rule;
+        const Text actor = order.actor.starts_with(rule) ? msg("rule %1", order.actor.substr(rule.size())) : verbatim(order.actor);
+        row = {verbatim(time_beside(order.hlc, known_ns, reader.zone)), actor,
                !many       ? order.action
                : databases ? msg("%1, for %2 transactions", order.action, one.payments)
                            : msg("%1, for %2 payments", order.action, one.payments)};

@@ -97,6 +97,8 @@ std::int64_t flags_for(FilterIs fact) {
         case FilterIs::heuristic:
         case FilterIs::damaged:
         case FilterIs::compensated:
+        case FilterIs::kept_commit:
+        case FilterIs::kept_rollback:
         case FilterIs::uncompared:
         case FilterIs::uncorrected:
         case FilterIs::to_approve:

@@ -13,7 +13,7 @@ constexpr const char* fault_kinds[] = {
     "crash", "crash of all nodes", "crash at a protocol point", "restart", "sync in flight lost", "sync in flight landed in part", "sync in flight landed",
     "loss", "delay", "duplication", "late duplicate", "reordering", "one-way cut", "isolated node", "halves", "dropped message", "held message", "doubled message",
     "delayed message", "slow disk", "pause", "clock step", "clock drift", "snapshot", "operator abort", "operator heuristic commit", "operator heuristic rollback",
-    "operator compensate", "operator forget", "operator retry", "operator refuse", "client retry"};
+    "operator compensate", "operator forget", "operator retry", "operator refuse", "client retry", "retry after a forced outcome"};
 
 }  // namespace
 

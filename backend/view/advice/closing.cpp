@@ -114,7 +114,7 @@ class ClosingPlanner {
         if (!branch.in_doubt() && !view::forced_open(m_payment, branch)) return {branch.node, Kind::done, booked};
         if (!reached(m_view, branch.node)) return {branch.node, Kind::unreachable, msg("unreachable; it follows when it is back")};
         if (branch.in_doubt()) return {branch.node, Kind::pending, msg("in doubt; it receives the decision")};
-        if (!needs_compensation(branch)) return {branch.node, Kind::pending, msg("%1; this stays", booked)};
+        if (!needs_compensation(branch)) return {branch.node, Kind::pending, booked};
         std::vector<Text> postings;
         for (const events::Leg& leg : owed(branch))
             postings.push_back(events::takes(leg.kind) ? msg("will debit %1", base::text(leg.amount, true))

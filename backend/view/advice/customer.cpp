@@ -310,6 +310,11 @@ Sentences customer_words(const view::View& view, const view::Transaction& t, con
     }
     if (!wrong || verdict == commit::Verdict::undetermined || verdict == commit::Verdict::safe_once_fenced)
         return by_verdict(verdict, view, t, attempts);
+    const auto follows_decision = [&](const view::Branch& branch) {
+        return branch.updater && std::ranges::count(against.branches, branch.node) == 0;
+    };
+    if (std::ranges::none_of(t.branches, follows_decision))  // The case can still be closed with either result.
+        return {msg("We are checking this payment. Please do not pay again until we confirm its result.")};
     // Evidence may prove the outcome before the deciding node has announced it.
     const auto outcome = t.decision != events::Outcome::none ? t.decision : against.proved;
     return {msg("We posted part of this payment incorrectly and are correcting it."),

@@ -101,8 +101,12 @@ WholePlan plan_whole(const view::View& view, const view::Transaction& transactio
     report.way =
         advice.toward == wanted
             ? msg("The outcome is forced, because a node that the safe way needs is unreachable. The decision cannot contradict it.")
-            : msg("The decision is unknown, so the outcome is forced. If the decision turns out to be the opposite, every forced branch "
-                  "must be compensated.");
+            : msg("The decision is unknown, so the outcome is forced. If the decision turns out to be the opposite, you must correct "
+                  "or keep the bookings when you close the case.");
+    const auto request = transaction.payment ? view.scheduled(transaction.payment->idempotency_key) : std::nullopt;
+    if (wanted == Outcome::abort && request && !request->over)
+        report.way =
+            msg("%1 This does not cancel the scheduled payment: if the decision is ABORT, a new attempt can pay it at once.", report.way);
     for (const view::Branch& branch : transaction.branches)
         if (branch.in_doubt() && outcome_at(branch) == Outcome::none && reached(view, branch.node)) plan.to_force.push_back(branch.node);
     return plan;

@@ -134,7 +134,10 @@ const std::vector<FilterChoice>& filter_choices(FilterField field) {
     static const std::vector<FilterChoice> facts = {
         {"stuck", translatable("in doubt longer than two seconds")}, {"blocked", translatable("in doubt, and the decision cannot be "
                                                                                               "obtained")}, {"heuristic", translatable("an operator forced an outcome")},
-        {"damaged", translatable("a forced outcome contradicts the decision")}, {"compensated", translatable("heuristic damage was compensated")}, {"waiting", translatable("waiting for a lock")}, {"open", translatable("not finished")}, {"finished", translatable("committed or aborted")},
+        {"damaged", translatable("a forced outcome contradicts the decision")}, {"compensated", translatable("heuristic damage was compensated")},
+        {"kept-commit", translatable("a forced commit was kept instead of the decision")},
+        {"kept-rollback", translatable("a forced rollback was kept instead of the decision")},
+        {"waiting", translatable("waiting for a lock")}, {"open", translatable("not finished")}, {"finished", translatable("committed or aborted")},
         {"overdue", translatable("open and past its due time")},
         {"undelivered", translatable("COMMIT not yet delivered to a branch")}, {"unheard", translatable("decision not yet delivered to an in-doubt branch")}, {"uncompared", translatable("a forced outcome is not yet reviewed and forgotten")}, {"uncorrected", translatable("heuristic damage, neither compensated nor forgotten")},
         {"to-approve", translatable("a forced outcome awaits approval")},

@@ -8,6 +8,7 @@
 #include "events/likeness.h"
 #include "events/references.h"
 #include "view/fold/accounts/account_identity.h"
+#include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/filter/filter_node.h"
 #include "view/queries/iso_status.h"
@@ -139,6 +140,8 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
         case FilterIs::heuristic: return tx.heuristic != Heuristic::none;
         case FilterIs::damaged: return tx.damage || damage_known(tx);
         case FilterIs::compensated: return compensated(tx);
+        case FilterIs::kept_commit: return kept_outcome(tx) == Outcome::commit;
+        case FilterIs::kept_rollback: return kept_outcome(tx) == Outcome::abort;
         case FilterIs::waiting: return tx.waiting();
         case FilterIs::open: return tx.open() || (is_request(tx.xid) && is_waiting(status_of(tx, 0)));
         case FilterIs::finished: return !is_matches(FilterIs::open, tx, context);

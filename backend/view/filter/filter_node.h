@@ -55,7 +55,7 @@ inline std::span<const FilterChoice> field_choices(const FilterFieldInfo& field)
     return field.own_choices.empty() ? std::span(filter_choices(field.field)) : field.own_choices;
 }
 
-enum class FilterIs : std::uint8_t { stuck, blocked, heuristic, damaged, compensated, waiting, open, finished, overdue, undelivered, unheard, uncompared, uncorrected, to_approve, to_tell, look_again, reminder, reminder_due, refused, faulted, clearing, drill, watched, mine };
+enum class FilterIs : std::uint8_t { stuck, blocked, heuristic, damaged, compensated, kept_commit, kept_rollback, waiting, open, finished, overdue, undelivered, unheard, uncompared, uncorrected, to_approve, to_tell, look_again, reminder, reminder_due, refused, faulted, clearing, drill, watched, mine };
 
 enum class Compare : std::uint8_t { has, less, most, more, least };
 std::string_view word(Compare compare);

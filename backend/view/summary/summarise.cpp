@@ -97,12 +97,12 @@ class PaymentPass {
         Sums damage;
     };
 
-    // It began in the range, or was open at its start.
     static bool ended_unpaid(const view::Transaction& payment) {
         const events::Outcome kept = view::kept_outcome(payment);
         return kept == events::Outcome::none ? payment.state == view::PaymentState::aborted : kept == events::Outcome::abort;
     }
 
+    // It began in the range, or was open at its start.
     bool in_range(const view::Transaction& payment) const {
         return payment.begun_hlc <= m_span.until_hlc && (payment.begun_hlc >= m_span.from_hlc || end_of(payment) > m_span.from_hlc);
     }

@@ -6,7 +6,8 @@ An answer is pending, spent, paid (just now), duplicate, stored (the schedule ha
 import json
 
 from support.api import SERVICE, queue_messages
-from support.checks import equal
+from support.checks import equal, eventually
+from support.failures import STALE_VIEW, TRANSIENT
 
 AMOUNT = 12000
 REASONS = {"FORCED_OUTCOME_PENDING": "pending", "KEY_SPENT": "spent", "UNAVAILABLE": "unknown"}
@@ -33,6 +34,9 @@ class Direct:
     def accounts(self):
         return {account: bank for account, (bank, _) in self.legs.items()}
 
+    def prepare(self):
+        """Runs when the accounts are open, before any fault. It must leave their balances as they are."""
+
     def options(self):
         return "--fee", "0.60", "--fee-account", f"{self.key}-FEE"
 
@@ -53,6 +57,16 @@ class Typed(Direct):
 
     def options(self):
         return "--type", "transfer"
+
+
+class Returned(Typed):
+    def prepare(self):
+        for key, payer, payee in ("funds", self.payer, self.payee), ("original", self.payee, self.payer):
+            eventually(lambda: self.service.do("submit", "--from", payer, "--to", payee, "--amount", self.amount // 100, "--wait", "applied",
+                                               "--key", f"{key}-{self.key[1:]}"), retrying=[TRANSIENT, STALE_VIEW])
+
+    def command(self):
+        return "submit", "--type", "return", "--of", f"original-{self.key[1:]}", "--key", self.key, "--reference", self.key, "--wait", "applied"
 
 
 class Imported(Typed):
@@ -121,4 +135,4 @@ class Loan(Direct):
         return answer_in(reply) if "error" in reply else "stored"
 
 
-ENTRIES = {entry.__name__.lower(): entry for entry in (Direct, Typed, Imported, Queued, StandingOrder, Held, Loan)}
+ENTRIES = {entry.__name__.lower(): entry for entry in (Direct, Typed, Returned, Imported, Queued, StandingOrder, Held, Loan)}

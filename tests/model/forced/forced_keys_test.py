@@ -100,6 +100,7 @@ class Case:
         """Leaves every branch of the first attempt prepared. Returns the first client."""
         for account, bank in self.entry.accounts().items():
             eventually(lambda: self.service.do("account", "open", account, "--node", bank, "--balance", OPENING // 100), retrying=UNAVAILABLE)
+        self.entry.prepare()
         if self.crashes:
             self.service.do("fault", "add", f"crash {'after' if decision else 'before'} force COMMIT at T")
         else:
@@ -186,6 +187,8 @@ def check_feed(service, cases):
         for case, closed_as in cases:
             equal(events.get(f"{case.xid}/closed", {"data": {}})["data"].get("result"), closed_as)
             equal(f"{case.xid}/committed" in events, case.model.decision or closed_as == "paid")
+            if case.model.result() == "paid":
+                equal([event for event in events.values() if "refused" in event["type"] and event["subject"] == case.entry.key], [])
         return True
     eventually(agrees, PATIENCE_S, retrying=FEED_INTERRUPTED)
 

@@ -52,12 +52,19 @@ def feed(bank):
     return [json.loads(line) for line in bank.ctl("publish", "books", "--to", "-", "--once").splitlines()]
 
 
+def check_filters_of_the_day(bank):
+    report = bank("report", "day")
+    for row in report["outcomes"] + report["failures"] + report["payer_banks"]:
+        equal(len(bank("tx", "list", "--filter", row["filter"])["transactions"]), row["payments"])
+
+
 def a_kept_commit_is_paid_everywhere(bank):
     """Guarantee: After a case is closed, the payment's state, its follow-ups, the reports and the event feed follow its result."""
     xid = forced_payment(bank, "kept", "abort", "commit")
     matches("close that case first", bank.error("submit", "--type", "return", "--of", "kept"))
     for command in ("payment", "show"), ("tx", "advise"), ("report", "payment"):
         matches("close the case as unpaid to reverse it, or as paid to keep it", bank.ctl(*command, "kept"))
+    matches("until we confirm its result", bank("payment", "show", "kept")["customer"])
     preview = bank("tx", "close", "kept", "--as", "paid", "--dry-run")
     equal((preview["keeps_forced_outcome"], preview["resolved"]), (True, False))
     for _ in range(2):
@@ -70,6 +77,7 @@ def a_kept_commit_is_paid_everywhere(bank):
         equal([row["xid"] for row in bank("payment", "list", "--filter", "state:paid")["payments"]], [xid])
         matches("State:? +closed as paid", bank.ctl("report", "payment", "kept"))
         matches(r"paid +1 +120.00 EUR", bank.ctl("report", "day"))
+        check_filters_of_the_day(bank)
         equal(bank.pay("kept", 120)["xid"], xid)
         matches("different payment", bank.pay("kept", 121, codes=(2,))["error"]["message"])
         bank("alerts")  # Exit code 0 means that nothing needs attention.
@@ -91,6 +99,7 @@ def a_kept_rollback_is_unpaid_everywhere(bank):
     matches("was not carried out", shown["customer"])
     equal(bank("payment", "list", "--filter", "state:paid")["payments"], [])
     equal(bank.pay("undone", 120, codes=(1,))["error"]["reason"], "KEY_SPENT")
+    check_filters_of_the_day(bank)
     matches("was aborted", bank.error("submit", "--type", "return", "--of", "undone"))
     expect_paid(bank, 0)
 
@@ -233,7 +242,9 @@ def an_edited_file_does_not_repeat_a_row_that_only_the_payee_has_booked(bank):
     matches("is pending", import_rows("PAYER,PAYEE,1.00,EUR,second"))
     bank("tx", "forget", xid, "--branch", "B", "--reason", "the payer paid in cash")
     bank.restart()
-    matches("key is spent", import_rows("PAYER,PAYEE,2.00,EUR,third"))
+    wage = import_rows("PAYER,PAYEE,2.00,EUR,third")["results"][0]
+    equal(wage["outcome"], "rejected")
+    matches("key is spent", wage)
     bank.expect_balances({"PAYER": 999700, "PAYEE": 12300})
 
 
@@ -265,6 +276,7 @@ def a_scheduled_payment_neither_repeats_nor_expires_while_it_is_forced(bank):
     """Guarantee: It is either paid once, or listed with the reason why it was not paid."""
     bank.pay("rent", 120, "--execution-date", "2056-02-01")
     start_day_with_crash(bank, "2056-02-01")
+    eventually(lambda: matches("does not cancel the scheduled payment", bank.ctl("tx", "resolve", "rent", "--rollback", "--all-branches", "--dry-run")))
     xid = force(bank, "rent", "commit")
     for day in "2056-02-01", "2056-03-15":
         bank.restart(day)

@@ -172,6 +172,25 @@ const std::vector<Lie>& lies() {
              }
              return !key.empty();
          }},
+        {"the key of a forced commit pays again", "2pc-pa", "Exactly once", "is booked twice",
+         [](Trace& trace) {
+             // Only one of the two payments has the decision COMMIT, so a count of decisions would find nothing.
+             std::set<base::Xid> committed, forced;
+             for (const Event& e : trace) {
+                 if (appends(e, RecordKind::decision) && e.record()->outcome == events::Outcome::commit) committed.insert(e.xid);
+                 if (appends(e, RecordKind::heuristic) && e.record()->outcome == events::Outcome::commit) forced.insert(e.xid);
+             }
+             std::erase_if(forced, [&](const base::Xid& xid) { return committed.contains(xid); });
+             if (forced.empty() || committed.empty()) return false;
+             for (Event& event : trace) {
+                 if (event.kind != EventKind::submit || (event.xid != *forced.begin() && event.xid != *committed.begin())) continue;
+                 events::Note* note = own_note(event);
+                 events::Payment payment = *note->payment;
+                 payment.idempotency_key = "shared";
+                 note->payment = std::make_shared<const events::Payment>(std::move(payment));
+             }
+             return true;
+         }},
         {"a restart recovers another balance", "2pc-pa", "Exactly once", "but its postings add up to",
          [](Trace& trace) {
              for (auto at = trace.rbegin(); at != trace.rend(); ++at)

@@ -113,6 +113,7 @@ void WholeDialog::showBanks(const view::WholeOutcome& report, bool preview) {
         const theme::Glyph glyph = reached                                  ? theme::Glyph::Check
                                    : branch.kind == BankResult::unreachable ? theme::Glyph::Crash
                                    : branch.kind == BankResult::contradicts ? theme::Glyph::Damage
+                                   : m_closes                               ? theme::Glyph::Heuristic
                                                                             : theme::Glyph::InDoubt;
         rows << widgets::CellRow{{{feed::nodeTitle(m_context.feed->view(), branch.node)},
                                   {.text = feed::localized(branch.text), .glyph = glyph},

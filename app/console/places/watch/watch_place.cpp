@@ -270,6 +270,7 @@ void WatchPlace::showAlert() {
         return m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(summary) : summary);
     }
     const auto onlyAwaitsClosing = [&view](const view::Cause& cause) {
+        if (cause.over()) return true;
         return cause.kind == view::Cause::Kind::heuristic && std::ranges::all_of(cause.payments, [&view](const base::Xid& xid) {
                    const auto payment = view.find(xid);
                    return payment && !payment->open() && payment->decision_durable && view::booked_result(*payment) == view::BookedResult::as_decided;

@@ -191,6 +191,17 @@ class DeskStoryTest : public QObject {
         }));
     }
 
+    void the_banner_is_calm_once_the_decision_confirms_a_forced_rollback() {
+        const base::Xid xid = stuck("crash before force COMMIT at T");
+        QVERIFY(client::resolve_whole(m_console->client(), {xid, false, false, true, "ana", "the customer waits", {}, "whole"}).ok());
+        m_console->context().navigator->open("watch");
+        const auto banner = [this] { return m_console->find<QWidget>("alertBar")->accessibleName(); };
+        QVERIFY(m_console->until(xid, [](const view::Transaction& one) { return one.heuristic == events::Heuristic::rollback; }));
+        QVERIFY(!banner().contains("agrees with its decision"));
+        QVERIFY(m_console->client().node(base::NodeId::of("T"), view::NodeAction::restart, "test").ok());
+        QTRY_VERIFY2(banner().contains("agrees with its decision"), qPrintable(banner()));
+    }
+
     void a_wrong_forced_commit_is_closed_in_one_dialog_data() {
         QTest::addColumn<bool>("paid");
         QTest::newRow("kept") << true;
