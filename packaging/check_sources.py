@@ -182,7 +182,8 @@ def check_tidy(build: str, record: bool = False) -> int:
         unit = folder / (re.sub(r"\W", "_", paths[0]) + ".cpp")
         members = [f"{ROOT}/{path}" for path in paths]
         has_tests = any(path.endswith("_test.cpp") for path in paths)
-        unit.write_text(unit_text(members) if has_tests else "".join(f'#include "{path}"  // NOLINT\n' for path in members), encoding="utf-8")
+        text = unit_text(members) if has_tests else "".join(f'#include "{path}"\n' for path in members)
+        unit.write_text(f"// NOLINTBEGIN\n{text}// NOLINTEND\n", encoding="utf-8")  # This exempts only the generated lines.
         code, output = run([CLANG_TIDY, "--quiet", "--warnings-as-errors=*", f"--config-file={ROOT}/.clang-tidy",
                             f"--header-filter=/({'|'.join(map(re.escape, paths))})$", str(unit), "--", *flags, "-w"], directory)
         rejected = {path for path in paths if re.search(rf"/{re.escape(path)}:\d+:\d+: error", output)}

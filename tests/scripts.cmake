@@ -68,7 +68,8 @@ indoubt_script(accounts.kills.random.paxos-commit ${kills} --random 15 "--daemon
 foreach(pair "postgresql;mariadb" "postgresql-18;mysql-8" "postgresql-18;mysql-9")
   list(GET pair 1 second)
   indoubt_script(xa.bitronix.${second} xa/end_to_end/bitronix_test.py ${bin} --servers ${pair})
-  indoubt_script(xa.interruptions.every-statement.${second} xa/end_to_end/interruptions_test.py ${bin} --every-statement --servers ${pair} LABELS nightly)
+  indoubt_script(xa.interruptions.every-statement.${second} xa/end_to_end/interruptions_test.py ${bin} --every-statement --servers ${pair}
+                 SHORTER --sample LABELS nightly)
 endforeach()
 indoubt_script(xa.bitronix.late-copy xa/end_to_end/bitronix_test.py ${bin} --late-copy LABELS nightly)
 indoubt_script(xa.first_use.mariadb xa/end_to_end/first_use_test.py ${bin})

@@ -47,7 +47,7 @@ indoubt_label(backend/service "(model|forced)\\..*")
 indoubt_label(backend/cluster/distributed "(hosts|growth)\\..*" ".*\\.(hosts|gateways)(\\..*)?")
 indoubt_label(app/console "xa_window\\..*")
 
-# The gate runs the short tests of one of these areas under AddressSanitizer, and sanitize.sh runs all three.
+# The gate runs a quarter of the short tests of the first area under AddressSanitizer, and sanitize.sh runs all three.
 set(engine "(base|events|wire|commit|ledger|runtime|view|storage|read_model)\\..*_test")
 set(service "(service|standby|gateway|subscriptions|cluster|distributed|backup)\\..*_test")
 indoubt_label(asan-engine ${engine})

@@ -44,4 +44,5 @@ class Attempts {
 #define QTRY_VERIFY_WITH_TIMEOUT(condition, limit_ms) INDOUBT_WAIT(condition, limit_ms, QFAIL("timed out: " #condition))
 #define QTRY_VERIFY2_WITH_TIMEOUT(condition, message, limit_ms) \
     INDOUBT_WAIT(condition, limit_ms, if (!QTest::qVerify(false, #condition, (message), __FILE__, __LINE__)) return )
+// NOLINTNEXTLINE(readability-container-size-empty): a comparison with an empty value prints the actual one.
 #define QTRY_COMPARE_WITH_TIMEOUT(actual, expected, limit_ms) INDOUBT_WAIT((actual) == (expected), limit_ms, QCOMPARE(actual, expected))

@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "base/wide_sum.h"
 #include "view/fold/facts.h"
 #include "view/fold/rows.h"
 

@@ -8,6 +8,7 @@ test tries the opposite outcome in every way that the command line offers, finis
 import contextlib
 import itertools
 import re
+import random
 import shutil
 import subprocess
 import sys
@@ -16,7 +17,7 @@ import time
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2]))
-from support.cases import argument_parser
+from support.cases import NEW_SEED, argument_parser
 from support.checks import wait_for
 from support.process import reply_of
 from xa.end_to_end.programs import Indoubt, expect
@@ -171,6 +172,15 @@ class Trial:
                 number, runs = number + 1, runs + 1
         return runs
 
+    def at_one_statement(self, victim, count):
+        rng = random.Random(f"{NEW_SEED} {victim} {count}")
+        server, after = rng.choice(self.servers), rng.random() < 0.5
+        number = rng.randint(1, 20)
+        while not self.interrupt(victim, count, server, at_statement(number), after):  # The command has fewer statements.
+            assert number > 1, "no statement was interrupted"
+            number //= 2
+        return 1
+
     def race(self, times):
         for _ in range(times):
             transfers = self.take(1)
@@ -197,6 +207,7 @@ def main():
     parser = argument_parser(__doc__)
     parser.add_argument("--servers", nargs=2, default=["postgresql", "mariadb"], help="a PostgreSQL, and a MariaDB or MySQL")
     parser.add_argument("--every-statement", action="store_true", help="not only the statements that commit or roll back")
+    parser.add_argument("--sample", action="store_true", help="with --every-statement, choose one statement for each victim")
     parser.add_argument("--only", nargs="+", choices=["indoubtctl", "server", "rival", "daemon"])
     arguments = parser.parse_args()
     with contextlib.ExitStack() as stack:
@@ -204,11 +215,12 @@ def main():
         plan = [("indoubtctl", 1), ("indoubtctl", BULK), ("server", BULK), ("rival", 1), ("daemon", 1)]
         if arguments.every_statement:
             plan += [("server", 1), ("rival", BULK)]
+        any_statement = trial.at_one_statement if arguments.sample else trial.at_every_statement
         for victim, count in plan:
             if victim in (arguments.only or [victim]):
-                runs = (trial.at_every_statement if arguments.every_statement else trial.around_the_resolving_statements)(victim, count)
+                runs = (any_statement if arguments.every_statement else trial.around_the_resolving_statements)(victim, count)
                 print(f"{victim}, {count} at once: passed at {runs} points", flush=True)
-        trial.race(100 if arguments.every_statement else 5)
+        trial.race(100 if arguments.every_statement and not arguments.sample else 5)
         trial.detects_a_lost_decision()
         print("passed")
 

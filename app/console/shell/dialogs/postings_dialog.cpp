@@ -6,6 +6,7 @@
 
 #include "client/api/operator_client.h"
 #include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
 
