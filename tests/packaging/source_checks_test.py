@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs the source checks on a miniature project, to show that each of them can fail."""
 import json
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -38,8 +37,8 @@ class CheckSourcesTest(Project):
         commands = [{"directory": str(self.root), "file": f"{self.root}/backend/{name}", "command": f"g++ -c backend/{name}"}
                     for name in ("old.cpp", "new.cpp")]
         self.write("build/compile_commands.json", json.dumps(commands))
-        for name in (".clang-tidy", "packaging/check_sources.py", "packaging/lib/test_unit.py"):
-            shutil.copy(SOURCE / name, self.root / name)
+        for name in (".clang-tidy", "packaging/check_sources.py", "packaging/lib/__init__.py", "packaging/lib/test_unit.py"):
+            self.write(name, (SOURCE / name).read_text(encoding="utf-8"))
         subprocess.run("git init -q && git add backend packaging", shell=True, cwd=self.root, check=True)
 
     def check(self, code, text, *arguments):
