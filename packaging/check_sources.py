@@ -89,13 +89,12 @@ class Commands:
                     self.by_file.setdefault(os.path.relpath(member, ROOT), entry)
 
     def find(self, path: str) -> dict[str, str] | None:
-        """The entry of the file, or of a neighbour: a header has none of its own."""
+        """The entry of the file, or of the neighbour with the most include paths: a header has none of its own."""
         folder = os.path.dirname(path)
         entry = self.by_file.get(path) or self.by_file.get(path[:-2] + ".cpp")
         while entry is None and folder:
-            neighbours = [other for file, other in self.by_file.items() if file.startswith(folder + "/")]
-            neighbours.sort(key=lambda other: len(other["command"]))  # The longest command has the most include paths.
-            entry = neighbours[-1] if neighbours else None
+            neighbours = [other for file, other in sorted(self.by_file.items()) if file.startswith(folder + "/")]
+            entry = max(neighbours, key=lambda other: len(re.findall(r" -(?:I|isystem)", other["command"])), default=None)
             folder = os.path.dirname(folder)
         return entry
 

@@ -58,6 +58,18 @@ class CheckSourcesTest(Project):
             self.check(1, finding, "baseline", "build")
             self.check(1, finding, "tidy", "build")
 
+    def test_a_header_gets_the_same_flags_wherever_the_checkout_is(self):
+        self.write("library/library.h", "struct Library {};\n")
+        self.write("backend/helper.h", "#include <library.h>\n")
+        subprocess.run("git add backend && git -c user.name=A -c user.email=a@example.com commit -qm Start", shell=True, cwd=self.root, check=True)
+        for checkout in ("/a", "/a/much/longer/path/of/the/checkout"):
+            commands = [{"directory": str(self.root), "file": f"{self.root}/backend/{name}", "command": f"g++ {flags} -c backend/{name}"}
+                        for name, flags in (("old.cpp", f"-DROOT={checkout}"), ("new.cpp", "-isystem library"))]
+            self.write("build/compile_commands.json", json.dumps(commands))
+            self.check(0, "4 checked", "alone", "build")
+        self.write("backend/helper.h", "Library library;\n")
+        self.check(1, "helper.h does not compile on its own", "alone", "build")
+
     def test_a_script_without_annotations_is_rejected(self):
         self.write("packaging/untyped.py", "def double(amount):\n    return 2 * amount\n")
         subprocess.run(["git", "add", "packaging"], cwd=self.root, check=True)
