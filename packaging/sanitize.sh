@@ -5,6 +5,7 @@
 #   asan       The engine, storage, service, cluster and console tests under AddressSanitizer and UndefinedBehaviorSanitizer.
 #   asan-AREA  The short ones among them in one area: engine, service or console.
 #   tsan       The tests that use threads but neither gRPC nor a window, under ThreadSanitizer.
+# With INDOUBT_STRICT=true, a skipped test is a failure.
 set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/lib/setup.sh"
 source "$root/packaging/lib/test_setup.sh"
@@ -34,7 +35,7 @@ for label in "${labels[@]}"; do
   export ASAN_OPTIONS="log_path='$reports/asan'" UBSAN_OPTIONS="log_path='$reports/ubsan':print_stacktrace=1"
   # ThreadSanitizer takes a test that has started a program with QProcess for a forked child.
   export TSAN_OPTIONS="log_path='$reports/tsan':die_after_fork=0:suppressions='$root/tests/support/tsan.suppressions'"
-  run_tests "$(($(nproc) + 1))" "$left_out" false --label-regex "^$label\$" "$@" || result=1
+  run_tests "$(($(nproc) + 1))" "$left_out" "${INDOUBT_STRICT:-false}" --label-regex "^$label\$" "$@" || result=1
   if [ -n "$(ls -A "$reports")" ]; then
     grep -hE 'SUMMARY|runtime error' "$reports"/* | sort | uniq -c || true
     note "The sanitizers' reports are in $reports"

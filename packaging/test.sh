@@ -4,8 +4,8 @@
 # Installs what is missing, builds the programs and tests every layer. It needs no database server, broker, browser, JDK or npm.
 # The next three options also install those. No system service is started or enabled.
 #   --all            Also run the tests with real servers, the long simulations and the source checks.
-#   --gate           Run what CI runs: the short tests, the source checks, the core, one slice of all other tests, and a quarter of the
-#                    engine's tests under the sanitizers. These and the seeds change with every tenth commit. ROTATION repeats an earlier run.
+#   --gate           Run what CI runs: the short tests, the source checks, the core, one slice of all other tests, and the engine's
+#                    short tests under the sanitizers. The slice and the seeds change with every tenth commit. ROTATION repeats an earlier run.
 #   --folder=FOLDER  Run all tests of a source folder, such as backend/storage, including the very long ones.
 #   --strict         Fail if a test is skipped or the compiler warns about a file that this run compiles, as CI does.
 set -euo pipefail
@@ -32,9 +32,8 @@ case $mode in
     [[ $rotation =~ ^(0|[1-9][0-9]{0,8})$ ]] || fail "the rotation must be a number, as in --gate=12"
     export INDOUBT_ROTATION=$rotation
     slice=slice-$((rotation % 8 + 1))
-    area=asan-engine  # The other areas take too long to build, and their tests run into the product's timeouts on a busy machine.
-    quarter=$((rotation % 4 + 1))  # Sanitized tests are so slow that a whole area would exceed the budget.
-    repeat="Gate: $slice, and quarter $quarter of $area. To repeat it: packaging/test.sh --gate=$rotation$($strict && echo ' --strict' || true)"
+    area=asan-engine  # With a cold compiler cache, building another area would exceed the budget.
+    repeat="Gate: $slice and $area. To repeat it: packaging/test.sh --gate=$rotation$($strict && echo ' --strict' || true)"
     step "$repeat"
     left_out='bench|slice'
     ctest_options+=(--label-regex "^(short|sources|core|$slice)\$")
@@ -55,7 +54,7 @@ build_targets "the programs and the tests" $target
 status=0
 run_tests $((2 * $(nproc))) "$left_out" $strict "${ctest_options[@]}" || status=$?
 if [ $mode = gate ]; then
-  [ "$status" -ne 0 ] || bash "$root/packaging/sanitize.sh" "$area" -I "$quarter,,4" || status=$?
+  [ "$status" -ne 0 ] || INDOUBT_STRICT=$strict bash "$root/packaging/sanitize.sh" "$area" || status=$?
   step "$repeat"
 fi
 exit "$status"

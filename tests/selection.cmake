@@ -45,9 +45,15 @@ indoubt_label(backend/engine "(simulation|golden|external_accounts|queued|series
 indoubt_label(backend/storage "(formats|compatibility)\\..*" "cluster\\.(backup|kill|power|lost).*")
 indoubt_label(backend/service "(model|forced)\\..*")
 indoubt_label(backend/cluster/distributed "(hosts|growth)\\..*" ".*\\.(hosts|gateways)(\\..*)?")
+indoubt_label(backend/messaging/subscriptions "subscriptions\\..*")
+indoubt_label(backend/net/http "(http|caller_context)\\..*")
+indoubt_label(backend/net/transport "(cluster|hosts)\\..*")
+indoubt_label(backend/rpcs "(access|api)\\..*")
+indoubt_label(app/arguments "cli\\..*")
+indoubt_label(app/daemon "cli\\..*")
 indoubt_label(app/console "xa_window\\..*")
 
-# The gate runs a quarter of the short tests of the first area under AddressSanitizer, and sanitize.sh runs all three.
+# The gate runs the short tests of the first area under AddressSanitizer, and sanitize.sh runs all three.
 set(engine "(base|events|wire|commit|ledger|runtime|view|storage|read_model)\\..*_test")
 set(service "(service|standby|gateway|subscriptions|cluster|distributed|backup)\\..*_test")
 indoubt_label(asan-engine ${engine})

@@ -33,7 +33,7 @@ set_property(TEST bench APPEND PROPERTY LABELS backend/storage)
     "gate.sh": 'until [ -z "$DISPLAY" ] || [ -e started ]; do sleep 0.1; done\n[ ! -e broken ]\n',
     "main.cpp": '#include <stdio.h>\nint main(int, char** words) { fputs(words[1], fopen("started", "w")); return 7; }\n',
     "packaging/lib/first_payment.sh": "echo first payment\n",
-    "packaging/sanitize.sh": 'echo "$1:$3" >>ran\nexit "$(cat asan.code || echo 0)"\n',
+    "packaging/sanitize.sh": 'echo "$@" >>ran\nexit "$(cat asan.code || echo 0)"\n',
     "backend/storage/log/log.h": "",
     "test.sh": 'echo "$1$INDOUBT_ROTATION" >>ran\necho "skipped: no server"\nexit "$(cat "$1.code" || echo 0)"\n',
     "resources/examples/accounts/node/package.json": "{}",
@@ -93,6 +93,11 @@ class RunScriptTest(MiniatureTest):
 
 
 class TestScriptTest(MiniatureTest):
+    def setUp(self):
+        super().setUp()
+        # RunScriptTest covers the estimate of the build time, which compiles samples with g++. CMake calls c++.
+        (self.root / "tools/g++").symlink_to(shutil.which("true"))
+
     def lines(self, name):
         return sorted((self.root / name).read_text().split())
 
@@ -134,18 +139,18 @@ class TestScriptTest(MiniatureTest):
 
     def test_the_gate_takes_the_next_slice_with_every_tenth_commit(self):
         self.assertIn("no Git checkout with the whole history", self.bash("packaging/test.sh", "--gate").stderr)
-        first = ["asan-engine:1,,4", "long0", "outside0", "plain0", "sources0"]
+        first = ["asan-engine", "long0", "outside0", "plain0", "sources0"]
         self.commit(9)
         self.assertEqual(self.ran_in("--gate", "--strict"), first)
         self.assertIn("To repeat it: packaging/test.sh --gate=0 --strict", self.output)
         self.commit(1)
-        self.assertEqual(self.ran_in("--gate"), ["asan-engine:2,,4", "nightly1", "outside1", "plain1", "sources1"])
+        self.assertEqual(self.ran_in("--gate"), ["asan-engine", "nightly1", "outside1", "plain1", "sources1"])
         self.assertEqual(self.ran_in("--gate=0"), first)
 
     def test_a_sanitizer_report_fails_the_gate(self):
         (self.root / "asan.code").write_text("1")
         self.assertEqual(self.bash("packaging/test.sh", "--gate=0").returncode, 1)
-        self.assertIn("asan-engine:1,,4", self.lines("ran"))
+        self.assertIn("asan-engine", self.lines("ran"))
 
     def test_a_folder_has_the_tests_inside_it_and_around_it(self):
         self.assertEqual(self.ran_in("--folder=backend/storage/"), ["nightly", "outside", "plain"])
