@@ -81,11 +81,13 @@ const Fence kFences[] = {
 
 QStringList fence_violations(const QVector<SourceFile>& tree) {
     QStringList wrong;
+    QHash<const Fence*, QRegularExpression> headers;
+    for (const Fence& fence : kFences) headers[&fence].setPattern(fence.header);
     for (const SourceFile& file : tree) {
         if (!file.path.endsWith(".h") && !file.path.endsWith(".cpp")) continue;
         for (const Include& include : includes_of(file))
             for (const Fence& fence : kFences)
-                if (include.target.contains(QRegularExpression(fence.header)) && !file.path.contains(QRegularExpression(fence.allowed)))
+                if (include.target.contains(headers[&fence]) && !file.path.contains(QRegularExpression(fence.allowed)))
                     wrong << at(file, include, fence.why);
     }
     return wrong;

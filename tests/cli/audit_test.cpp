@@ -200,8 +200,9 @@ class AuditTest : public QObject {
         Daemon daemon({"--protocol", "raft-2pc", "--faults", "1"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString tomorrow = QDateTime::currentDateTimeUtc().date().addDays(1).toString(Qt::ISODate);
-        QTRY_COMPARE_WITH_TIMEOUT(daemon.ctl({"submit", "--first", "--reference", "RENT-7", "--key", "rent", "--on", tomorrow}).code, 0,
-                                  20'000);
+        Answer rent;
+        QTRY_VERIFY(!(rent = daemon.json({"submit", "--first", "--reference", "RENT-7", "--key", "rent", "--on", tomorrow})).too_early());
+        QVERIFY2(rent.code == 0, rent.text());
         const Answer gone = daemon.ctl({"parked", "withdraw", "RENT-7", "--reason", "paid in cash"});
         QVERIFY2(gone.code == 0, gone.text());
         QCOMPARE(daemon.ctl({"tx", "list"}).code, 0);

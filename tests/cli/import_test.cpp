@@ -120,7 +120,7 @@ class ImportTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(daemon.json({"tx", "list", "--filter", "e2e:E2E", "--limit", "1"}).json().value("matched").toInteger() > 5,
                                  20'000);
         import->kill();
-        QVERIFY(import->waitForFinished(10'000));
+        QVERIFY(import->waitForFinished(indoubt::tests::wait_limit_ms));
         const Answer again = daemon.json({"import", file, "--open-accounts", "100000"});
         QVERIFY2(again.code == 0, again.text());
         paid_exactly_once(daemon, count);

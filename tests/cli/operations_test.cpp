@@ -39,7 +39,7 @@ class OperationsTest : public QObject {
         const Answer accounts = m_daemon->ctl({"account", "list"});
         QVERIFY2(accounts.out.contains("Total 2,790.75 EUR: matches the opening balances"), accounts.text());
         QVERIFY2(!m_daemon->ctl({"account", "list", "--limit", "1"}).out.contains("Total "), "part of the accounts agrees with nothing");
-        submit->waitForFinished(10'000);
+        submit->waitForFinished(indoubt::tests::wait_limit_ms);
     }
 
     // The order rests on the record at T, which lies in its past: no checker misses the votes that came before.
@@ -52,7 +52,7 @@ class OperationsTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(m_daemon->total("EUR", "held_minor"), 0, 10'000);
         const Answer told = m_daemon->ctl({"tx", "timeline", "INV-2042"});
         QVERIFY2(told.code == 0 && !told.out.contains("Violated"), told.text());
-        submit->waitForFinished(10'000);
+        submit->waitForFinished(indoubt::tests::wait_limit_ms);
     }
 
     void a_vote_held_back_lets_the_operator_abort_safely() {

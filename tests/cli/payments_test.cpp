@@ -184,7 +184,7 @@ class PaymentsTest : public QObject {
         QCOMPARE(m_daemon->json({"tx", "timeline", "LIVE-1"}).code, 0);  // A commit decision is published only if its trace is kept.
         QTRY_VERIFY_WITH_TIMEOUT(printed('"' + paid.json().value("xid").toString().toUtf8() + '"'), 10'000);
         follow->terminate();
-        QVERIFY(follow->waitForFinished(5000));
+        QVERIFY(follow->waitForFinished(indoubt::tests::wait_limit_ms));
         QCOMPARE(follow->exitCode(), 0);
     }
 

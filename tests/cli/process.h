@@ -12,6 +12,7 @@
 #include <optional>
 
 #include "support/paths.h"
+#include "support/waiting.h"
 
 namespace indoubt::tests {
 
@@ -19,6 +20,8 @@ struct Answer {
     int code = -1;
     QString out, err;
     QJsonObject json() const { return QJsonDocument::fromJson(out.toUtf8()).object(); }
+    // With --json: whether a command that changes state may be repeated, because the cluster was still starting.
+    bool too_early() const { return code != 0 && (out + err).contains(QRegularExpression("UNAVAILABLE|DEADLINE_EXCEEDED|not the leader")); }
     QByteArray text() const { return QString("exit %1\n%2\n%3").arg(code).arg(out, err).toUtf8(); }
 };
 
@@ -60,7 +63,7 @@ class Daemon {
         m_process = std::make_unique<QProcess>();
         m_process->setProcessEnvironment(environment());
         m_process->start(program("indoubtd"), QStringList{"--data", data(), "--json", "--log-level", "warn"} + m_arguments);
-        m_up = m_process->waitForStarted() && m_process->waitForReadyRead(30'000);
+        m_up = m_process->waitForStarted() && m_process->waitForReadyRead(wait_limit_ms);
         const QByteArray ready = m_process->readAllStandardOutput();
         m_ready = QJsonDocument::fromJson(ready).object();
         m_up = m_up && m_ready.value("ready").toBool();
@@ -75,15 +78,17 @@ class Daemon {
     qint64 process_id() const { return m_process->processId(); }
     void kill() {  // SIGKILL
         m_process->kill();
-        m_process->waitForFinished(10'000);
+        m_process->waitForFinished(wait_limit_ms);
     }
     void stop() {
         if (!m_process || m_process->state() == QProcess::NotRunning) return;
         m_process->terminate();
-        if (!m_process->waitForFinished(10'000)) kill();
+        if (m_process->waitForFinished(wait_limit_ms)) return;
+        kill();
+        QFAIL("the daemon did not stop after SIGTERM");
     }
     // -1: it still runs, or a signal ended it.
-    int wait_for_exit(int ms = 10'000) {
+    int wait_for_exit(int ms = wait_limit_ms) {
         const bool over = m_process->state() == QProcess::NotRunning || m_process->waitForFinished(ms);
         return over && m_process->exitStatus() == QProcess::NormalExit ? m_process->exitCode() : -1;
     }

@@ -43,7 +43,9 @@ class RefundKeysTest : public QObject {
         capture(bank, "TWO");
         VERIFY_EXIT(bank.submit("--type refund --of ONE --amount 60.00 --key R-1"), 0);
         bank.restart();
-        QTRY_VERIFY_WITH_TIMEOUT(bank.submit("--type refund --of ONE --amount 60.00 --key R-1").json().value("duplicate").toBool(), 60'000);
+        indoubt::tests::Answer repeated;
+        QTRY_VERIFY(!(repeated = bank.submit("--type refund --of ONE --amount 60.00 --key R-1")).too_early());
+        QVERIFY2(repeated.json().value("duplicate").toBool(), repeated.text());
         VERIFY_EXIT(bank.submit("--type refund --of ONE --amount 10.00 --key R-1"), 2);
         VERIFY_EXIT(bank.submit("--type refund --of TWO --amount 60.00 --key R-1"), 2);
         VERIFY_EXIT(bank.submit("--type refund --of TWO --amount 60.00 --key ONE"), 2);
@@ -111,8 +113,9 @@ class RefundKeysTest : public QObject {
         VERIFY_EXIT(bank.pay("--amount 12.00 --key ORD-12"), 0);
         VERIFY_EXIT(bank.pay("--amount 3.00 --reference RENT"), 0);
         QTRY_COMPARE_WITH_TIMEOUT(bank.run("tx show --json ORD-1").json().value("xid").toString(), order, 60'000);
-        QTRY_VERIFY_WITH_TIMEOUT(bank.submit("--type refund --of CARD --amount 60.00 --key R-1").json().value("duplicate").toBool(),
-                                 60'000);
+        indoubt::tests::Answer repeated;
+        QTRY_VERIFY(!(repeated = bank.submit("--type refund --of CARD --amount 60.00 --key R-1")).too_early());
+        QVERIFY2(repeated.json().value("duplicate").toBool(), repeated.text());
         VERIFY_EXIT(bank.submit("--type return --of RENT"), 1);
         VERIFY_EXIT(bank.submit("--type refund --of CARD --amount 60.00 --key R-2"), 1);
         QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 94200, 120'000);  // once the authorisation has expired

@@ -109,11 +109,15 @@ class CrashStoryTest : public QObject {
         auto shown = live.show(xid);
         QVERIFY(!shown->damage);
         // A branch that does not know the decision yet refuses to forget, for that could hide damage.
-        // Each learns it at its own time, and an order that one of them takes is no error.
+        bool accepted = false;
         const auto forgotten = [&] {
             const auto now = live.show(xid);
             if (now && now->branch(NodeId::of("A"))->phase == view::BranchPhase::forgotten) return true;
-            (void)live.client().order(order_of(xid, Action::forget));
+            if (accepted) return false;
+            const auto reply = live.client().order(order_of(xid, Action::forget, NodeId::of("A")));
+            accepted = reply.ok();
+            if (!accepted && reply.error().message.english().find("decision yet") == std::string::npos)
+                QTest::qFail(reply.error().message.english().c_str(), __FILE__, __LINE__);
             return false;
         };
         QTRY_VERIFY_WITH_TIMEOUT(forgotten(), 15000);

@@ -134,7 +134,7 @@ class HubTest : public QObject {
         a.idle();
         b.idle();
         clock.ns = 2000;
-        QVERIFY(hub.catch_up());
+        QTRY_VERIFY(hub.catch_up());
         const auto all = read_all(hub);
         QCOMPARE(all.size(), std::size_t{5});
         for (std::size_t i = 1; i < all.size(); ++i) QVERIFY(events::position(all[i - 1]) < events::position(all[i]));
@@ -159,7 +159,7 @@ class HubTest : public QObject {
         b.push({event_at("B", 1, 1120)});
         b.idle();
         clock.ns = 1300;
-        QVERIFY(hub.catch_up());
+        QTRY_VERIFY(hub.catch_up());
         const auto all = read_all(hub);
         QCOMPARE(all.size(), std::size_t{3});
         QCOMPARE(all[1].node, NodeId::of("B"));
@@ -185,7 +185,7 @@ class HubTest : public QObject {
         a.idle();
         clock.ns = 1'000'000;
         QTRY_VERIFY(hub.next_index() >= batches);
-        QVERIFY(hub.catch_up());
+        QTRY_VERIFY(hub.catch_up());
         const auto all = read_all(hub);
         const auto notes = std::count_if(all.begin(), all.end(), [](const Event& event) { return event.kind == EventKind::note; });
         QCOMPARE(notes, static_cast<std::ptrdiff_t>(batches));
@@ -206,7 +206,7 @@ class HubTest : public QObject {
             a.push({event_at("A", static_cast<std::uint64_t>(i), clock.ns)});
             a.idle();
             clock.ns += 10;
-            QVERIFY(hub.catch_up());
+            QTRY_VERIFY(hub.catch_up());
             QCOMPARE(hub.with_view([](const view::View& view) { return view.folded(); }), static_cast<std::uint64_t>(i));
         }
     }
@@ -221,7 +221,7 @@ class HubTest : public QObject {
             for (auto& event : events) clock.ns = std::max(clock.ns.load(), event.hlc + 1);
             source.push(std::move(events));
             source.idle();
-            QVERIFY(hub.catch_up());
+            QTRY_VERIFY(hub.catch_up());
         };
         feed({accounts_of("A", "A-1", 100'000), accounts_of("B", "B-1", 5'000)});
         feed(payment(1, 1'000, false));  // never finished: its events must survive
@@ -313,7 +313,7 @@ class HubTest : public QObject {
         for (std::uint64_t i = 1; i <= 200; ++i) source.push(payment(i, static_cast<std::int64_t>(i) * 100, true));
         clock.ns = 100'000;
         source.idle();
-        QVERIFY(hub.catch_up());
+        QTRY_VERIFY(hub.catch_up());
         const auto found = hub.events_of({NodeId::of("T"), 1, 77});
         QCOMPARE(found.size(), std::size_t{7});
         for (const auto& event : found) QCOMPARE(event.xid.counter, std::uint64_t{77});

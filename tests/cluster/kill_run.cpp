@@ -11,6 +11,7 @@
 #include <chrono>
 
 #include "support/paths.h"
+#include "support/waiting.h"
 
 namespace indoubt::tests {
 namespace {
@@ -24,7 +25,7 @@ class Daemon {
         m_process.start(program("indoubtd"),
                         {"--data", QString::fromStdString(m_directory + "/data"), "--bench-accounts", QString::number(load_accounts), "--no-story-accounts", "--hidden", "--json", "--log-level", "off", "--protocol",
                          QString::fromStdString(m_protocol), "--faults", QString::number(m_faults)});
-        if (!m_process.waitForReadyRead(15000)) return "the daemon did not start: " + m_process.readAllStandardError().toStdString();
+        if (!m_process.waitForReadyRead(wait_limit_ms)) return "the daemon did not start: " + m_process.readAllStandardError().toStdString();
         const QByteArray line = m_process.readLine();
         if (!line.contains("\"ready\":true")) return "no ready line: " + line.toStdString();
         return {};
@@ -32,7 +33,7 @@ class Daemon {
     void kill() {
         if (m_process.state() == QProcess::NotRunning) return;
         m_process.kill();
-        m_process.waitForFinished(5000);
+        m_process.waitForFinished(wait_limit_ms);
     }
     std::unique_ptr<client::OperatorClient> connect() {
         return client::connect({{"unix:" + m_directory + "/data/run/operator.sock", m_directory + "/data/token"}}).value();

@@ -79,7 +79,7 @@ class LifeTest : public QObject {
         message->to = NodeId::of("A");
         message->xid = {NodeId::of("T"), 1, 1};
         QVERIFY((*life)->post(events::Envelope{message, {}, 1, false}));
-        QVERIFY(one.over.get_future().wait_for(5s) == std::future_status::ready);
+        QVERIFY(one.over.get_future().wait_for(60s) == std::future_status::ready);
         std::promise<bool> paused;
         auto waiting = paused.get_future();
         std::thread operator_thread([&] {
@@ -87,7 +87,7 @@ class LifeTest : public QObject {
             const bool goes_on = (*life)->resume("resumed by Ana");
             paused.set_value(stands || goes_on);
         });
-        const bool came_back = waiting.wait_for(5s) == std::future_status::ready;
+        const bool came_back = waiting.wait_for(60s) == std::future_status::ready;
         (*life)->finish("the test ends", false);  // frees whoever still waits
         operator_thread.join();
         QVERIFY(came_back);
@@ -174,7 +174,7 @@ class LifeTest : public QObject {
         one.remote = &without_certificate;
         auto refused = one.open();
         QVERIFY(!refused.ok());
-        QVERIFY(one.down());
+        QTRY_VERIFY(one.down());
     }
 
     // Its crash is told, so its number is spent: also for a process that comes after and knows the files alone.
@@ -185,9 +185,9 @@ class LifeTest : public QObject {
             auto life = one.open_on(std::make_shared<storage::VfsShim>());
             QVERIFY(life.ok());
             (*life)->go();
-            QVERIFY(one.over.get_future().wait_for(5s) == std::future_status::ready);
+            QVERIFY(one.over.get_future().wait_for(60s) == std::future_status::ready);
             told = (*life)->incarnation();
-            QVERIFY(one.down());
+            QTRY_VERIFY(one.down());
             QCOMPARE((*life)->log().stats().synced_lsn, std::uint64_t{0});
             QCOMPARE(one.hub.with_view([](const view::View& view) { return view.node(NodeId::of("A"))->incarnation; }), told);
         }

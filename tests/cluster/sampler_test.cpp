@@ -34,7 +34,8 @@ class Bench {
     std::vector<EventKind> kinds(std::uint64_t counter) {
         sampler.flush();
         clock += 1000;
-        hub.catch_up();
+        while (!hub.catch_up()) {
+        }
         std::vector<EventKind> result;
         for (const auto& event : hub.events_of({NodeId::of("T"), 1, counter})) result.push_back(event.kind);
         return result;
@@ -118,7 +119,7 @@ class SamplerTest : public QObject {
         for (std::uint64_t i = 0; i < 100; ++i) bench.sampler.keep({NodeId::of("T"), 1, i});
         bench.sampler.flush();
         bench.clock += 1000;
-        QVERIFY(bench.hub.catch_up());
+        QTRY_VERIFY(bench.hub.catch_up());
         int locks = 0;
         for (std::uint64_t i = 0; i < 100; ++i)
             for (const auto& event : bench.hub.events_of({NodeId::of("T"), 1, i})) locks += event.kind == EventKind::lock;

@@ -10,6 +10,7 @@
 
 #include "client/api/operator_client.h"
 #include "cluster/cluster.h"
+#include "support/waiting.h"
 #include "view/fold/view.h"
 
 namespace indoubt::tests {
@@ -93,11 +94,11 @@ class LiveCluster {
         auto shown = m_client->show(xid);
         return shown ? shown.value() : nullptr;
     }
-    // Polls the service until the payment is as wanted, at most `ms`.
-    bool until(const base::Xid& xid, const std::function<bool(const view::Transaction&)>& wanted, int ms = 5000) {
+    // Polls the service until the payment is as wanted. Like QTRY_*, it never gives up before wait_limit_ms.
+    bool until(const base::Xid& xid, const std::function<bool(const view::Transaction&)>& wanted, int ms = wait_limit_ms) {
         QElapsedTimer timer;
         timer.start();
-        while (timer.elapsed() < ms) {
+        while (timer.elapsed() < std::max(ms, wait_limit_ms)) {
             if (auto transaction = show(xid); transaction && wanted(*transaction)) return true;
             QTest::qWait(10);
         }

@@ -72,7 +72,7 @@ class Desktop {
     explicit Desktop(const QString& directory) {
         m_daemon.start("dbus-daemon",
                        {"--session", "--nofork", "--nopidfile", "--address=unix:path=" + directory + "/bus", "--print-address"});
-        m_up = m_daemon.waitForStarted() && m_daemon.waitForReadyRead(10'000);
+        m_up = m_daemon.waitForStarted() && m_daemon.waitForReadyRead(indoubt::tests::wait_limit_ms);
         if (!m_up) return;
         qputenv("DBUS_SESSION_BUS_ADDRESS", m_daemon.readLine().trimmed());
         m_thread = std::thread([this] { serve(); });

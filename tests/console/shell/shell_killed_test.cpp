@@ -45,7 +45,7 @@ struct WatchWithAlert {
 // The part of the process that will be killed.
 [[noreturn]] void acknowledgeAndWait() {
     WatchWithAlert watch;
-    if (QTest::qWaitFor([&] { return watch.alert->text().contains(QStringLiteral("has not reached B")); })) {
+    if (QTest::qWaitFor([&] { return watch.alert->text().contains(QStringLiteral("has not reached B")); }, tests::wait_limit_ms)) {
         emit watch.alert->acknowledged();
         QCoreApplication::processEvents();
         std::puts("acknowledged");

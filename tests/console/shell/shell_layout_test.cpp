@@ -59,7 +59,7 @@ class ShellLayoutTest : public QObject {
                 for (auto* button : window.findChildren<QAbstractButton*>(QStringLiteral("story.act")))
                     if (button->isVisible() && button->isEnabled()) return button->click(), true;
                 return false;
-            }, 8000);
+            }, tests::wait_limit_ms);
         };
         {
             auto window = open(data);

@@ -171,7 +171,7 @@ class ShellRoomTest : public QObject {
                 wrong << look(console, at + QStringLiteral("rules"));
                 console.context().navigator->run(QStringLiteral("rule.new"));
                 wrong << look(console, at + QStringLiteral("new rule"));
-                console.press(QStringLiteral("rule.cancel"));
+                QVERIFY(console.press(QStringLiteral("rule.cancel")));
                 console.context().navigator->openFiltered(QStringLiteral("watch"), QStringLiteral("is:stuck"));
                 wrong << look(console, at + QStringLiteral("stuck"));
                 console.context().navigator->openFiltered(QStringLiteral("watch"), QString());
@@ -258,7 +258,7 @@ class ShellRoomTest : public QObject {
             console.window().resize(1016, 550);
             QVERIFY(console.untilLive());
             QTRY_VERIFY(console.find<QPushButton>(QStringLiteral("story.act")));
-            console.press(QStringLiteral("story.act"));
+            QVERIFY(console.press(QStringLiteral("story.act")));
             DataTable* money = nullptr;
             QTRY_VERIFY_WITH_TIMEOUT((money = console.find<DataTable>(QStringLiteral("storyMoney"))) &&
                                          console.rows(QStringLiteral("storyMoney")).join(u' ').contains(QStringLiteral("119.40")),

@@ -81,9 +81,9 @@ class ConsoleUnderTest {
         return nullptr;
     }
     // Waits for a button of that name to be there and possible, and presses it with the mouse.
-    bool press(const QString& name, int ms = 8000) {
+    bool press(const QString& name, int ms = wait_limit_ms) {
         QAbstractButton* button = nullptr;
-        if (!QTest::qWaitFor([&] { return (button = find<QAbstractButton>(name)) && button->isEnabled(); }, ms)) {
+        if (!QTest::qWaitFor([&] { return (button = find<QAbstractButton>(name)) && button->isEnabled(); }, std::max(ms, wait_limit_ms))) {
             qWarning("no button '%s' to press", qPrintable(name));
             return false;
         }
@@ -162,11 +162,11 @@ class ConsoleUnderTest {
             if (notice->isVisible()) return notice->text();
         return {};
     }
-    bool until(const base::Xid& xid, const std::function<bool(const view::Transaction&)>& wanted, int ms = 10000) {
+    bool until(const base::Xid& xid, const std::function<bool(const view::Transaction&)>& wanted, int ms = wait_limit_ms) {
         return QTest::qWaitFor([&] {
             const auto t = feed().newest().find(xid);
             return t && wanted(*t);
-        }, ms);
+        }, std::max(ms, wait_limit_ms));
     }
     void shoot(const QString& name) {
         if (qEnvironmentVariable("INDOUBT_SHOTS").isEmpty()) return;

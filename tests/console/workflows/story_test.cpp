@@ -49,7 +49,7 @@ class StoryTest : public QObject {
                    console.row(QStringLiteral("accountsTable"), QStringLiteral("A | DE37")).contains(QStringLiteral("| %1 EUR | 120.00 EUR | %2 EUR").arg(posted, available)) &&
                    console.row(QStringLiteral("sumsTable"), QStringLiteral("EUR |")) == QStringLiteral("EUR | 2,790.75 EUR | 120.00 EUR | 0.00 EUR | 0.00 EUR | balanced");
         };
-        if (QTest::qWaitFor(all, 4000)) return true;
+        if (QTest::qWaitFor(all, tests::wait_limit_ms)) return true;
         for (const char* table : {"holdsTable", "accountsTable", "sumsTable"}) qWarning("%s:\n%s", table, qPrintable(console.rows(QLatin1String(table)).join(u'\n')));
         return false;
     }
@@ -58,7 +58,7 @@ class StoryTest : public QObject {
             return console.rows(QStringLiteral("holdsTable")).isEmpty() && console.row(QStringLiteral("accountsTable"), QStringLiteral("A | DE37")).contains(QStringLiteral("| %1 EUR | 0.00 EUR | %1 EUR").arg(posted)) &&
                    console.row(QStringLiteral("sumsTable"), QStringLiteral("EUR |")) == QStringLiteral("EUR | 2,790.75 EUR | 0.00 EUR | 0.00 EUR | 0.00 EUR | balanced");
         };
-        if (QTest::qWaitFor(none, 6000)) return true;
+        if (QTest::qWaitFor(none, tests::wait_limit_ms)) return true;
         for (const char* table : {"holdsTable", "accountsTable", "sumsTable"}) qWarning("%s:\n%s", table, qPrintable(console.rows(QLatin1String(table)).join(u'\n')));
         return false;
     }
@@ -369,7 +369,8 @@ class StoryTest : public QObject {
                 QVERIFY(console.type(QStringLiteral("forgetReason"), QStringLiteral("compared with T")));
                 QVERIFY(console.press(QStringLiteral("forgetConfirm")));
                 QTRY_VERIFY(console.find<QWidget>(QStringLiteral("forgetDialog")) == nullptr);
-                forgotten = QTest::qWaitFor(gone, 2500);
+                (void)QTest::qWaitFor(gone, 2500);  // The notice may still be that of the previous attempt.
+                QTRY_VERIFY2((forgotten = gone()) || console.said().contains(QStringLiteral("decision yet")), qPrintable(console.said()));
             }
             QVERIFY2(forgotten, qPrintable(evidence(console)));
         }

@@ -33,10 +33,15 @@ class SimulatedHost final : public operators::Host {
         m_facts.trace = "all";
         cluster.start(m_hub.add_source(), down);
         m_hub.start();
+        catch_up();
+    }
+    ~SimulatedHost() override { m_cluster.kill(); }
+
+    // Unlike the hub's own function, this has no time limit.
+    void catch_up() {
         while (!m_hub.catch_up()) {
         }
     }
-    ~SimulatedHost() override { m_cluster.kill(); }
 
     // Advances the nodes and the service's periodic tasks together. The tasks run on the calling thread.
     void advance(std::int64_t duration_ns) {

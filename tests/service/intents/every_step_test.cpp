@@ -70,7 +70,7 @@ class IntentRun {
         submit.payment = payment;
         m_cluster.notify(NodeId::of("T"), std::move(submit));
         m_host->advance(20 * ms);
-        m_host->hub().catch_up();
+        m_host->catch_up();
         m_xid = m_host->hub().with_view([](const view::View& view) { return view.open_transactions().at(0); });
     }
 
@@ -114,11 +114,11 @@ class IntentRun {
     // A failed step is tried again after ten seconds.
     void resume() {
         for (const std::int64_t pause_ms : {100, 100, 10'500, 100}) {
-            m_host->hub().catch_up();
+            m_host->catch_up();
             m_pipeline->resume_intents();
             m_host->advance(pause_ms * ms);
         }
-        m_host->hub().catch_up();
+        m_host->catch_up();
     }
 
     Logged logged() const {

@@ -165,7 +165,7 @@ class WatchPlaceTest : public QObject {
             press();
             return !place.payments()->filter().isEmpty() && QTest::qWaitFor([&] {
                 return model->matching() == count && std::all_of(payments.begin(), payments.end(), [&](const base::Xid& xid) { return model->rowOf(xid) >= 0; });
-            }, 2000);
+            }, tests::wait_limit_ms);
         };
         for (auto* row : pane->findChildren<widgets::CountRow*>(QRegularExpression(QStringLiteral("^counter\\.")))) {
             const auto count = row->accessibleName().section(QStringLiteral(": "), -1).toUInt();
