@@ -10,8 +10,6 @@ namespace indoubt::types {
 
 namespace {
 
-bool is_customer_leg(const events::Leg& leg) { return leg.moves_money() && purpose_of(leg.node, leg.account).empty(); }
-
 Text parties_against_legs(const events::Payment& payment, const IsAccountOf& is_account_of) {
     if (std::ranges::none_of(payment.legs, &events::Leg::moves_money)) return {};
     const auto has_leg = [&](const events::Party& party, bool (*direction)(events::LegKind)) {
@@ -36,19 +34,22 @@ Text contradiction_in(const events::Payment& payment, const IsAccountOf& is_acco
     return hidden == payment.legs.end() ? parties_against_legs(payment, is_account_of) : hidden_debit(*hidden);
 }
 
-Text why_not_reversible(const Type& type, const events::Payment& payment, const IsAccountOf& is_account_of) {
+Text why_not_reversible(const Type& type, const events::Payment& payment, const IsAccountOf& is_account_of, const IsInternal& is_internal) {
     if (!type.goes_back()) return {};
     if (Text why = parties_against_legs(payment, is_account_of); !why.empty()) return why;
     for (const events::Leg& leg : payment.legs) {
-        if (leg.kind == events::LegKind::own_out && is_customer_leg(leg)) return hidden_debit(leg);
-        if (type.name != return_type || !leg.moves_money() || leg.kind == events::LegKind::fee) continue;
+        if (!leg.moves_money()) continue;
+        const bool internal = is_internal(leg);
+        if (leg.kind == events::LegKind::own_out && !internal) return hidden_debit(leg);
+        if (type.name != return_type || leg.kind == events::LegKind::fee) continue;
         if (leg.amount.currency != payment.amount.currency) return msg("it moves more than one currency");
         const auto belongs_to = [&](const events::Party& party) {  // A stored party has only a number, which several banks may use.
             const auto account = account_in(payment, party);
             return is_account_of(party, leg) && (!account || (account->node == leg.node && account->bank == leg.bank));
         };
         const bool of_party = belongs_to(payment.debtor) || (events::gives(leg.kind) && belongs_to(payment.creditor));
-        if (is_customer_leg(leg) && !of_party) return msg("it also moves money on the account %1", leg.name());
+        const bool bank_has_paid = leg.kind == events::LegKind::debit && !is_reserved(leg);  // A return would give that part to the debtor.
+        if (!of_party && (!internal || bank_has_paid)) return msg("it also moves money on the account %1", leg.name());
     }
     return {};
 }

@@ -12,10 +12,12 @@ namespace indoubt::types {
 
 // Whether the leg is on the party's account. Only the ledger's accounts can tell that for an alias, or for a number with its bank.
 using IsAccountOf = std::function<bool(const events::Party&, const events::Leg&)>;
+// Whether the leg is on one of a bank's own accounts. Its name cannot tell that, because a customer's account may have any name.
+using IsInternal = std::function<bool(const events::Leg&)>;
 
 // For the legs of a client, whose accounts have the ledger's names.
 Text contradiction_in(const events::Payment& payment, const IsAccountOf& is_account_of);
 // Why a follow-up of this type would not send back what each party of the payment has received. Fees are not sent back.
-Text why_not_reversible(const Type& type, const events::Payment& payment, const IsAccountOf& is_account_of);
+Text why_not_reversible(const Type& type, const events::Payment& payment, const IsAccountOf& is_account_of, const IsInternal& is_internal);
 
 }  // namespace indoubt::types

@@ -11,9 +11,10 @@ std::int64_t left_for(const Type& type, const Remainder& left) {
     if (!type.goes_back() || std::find(type.after.begin(), type.after.end(), any_type) == type.after.end()) return left.left_minor;
     const events::Payment& paid = *left.payment;
     std::int64_t got = 0;
-    for (const events::Leg& leg : paid.legs)
-        if (leg.kind == events::LegKind::credit && leg.account == paid.creditor.account && leg.amount.currency == paid.amount.currency)
-            got += leg.amount.minor;
+    for (const events::Leg& leg : paid.legs) {
+        const bool is_received = events::gives(leg.kind) && leg.kind != events::LegKind::fee;
+        if (is_received && leg.account == paid.creditor.account && leg.amount.currency == paid.amount.currency) got += leg.amount.minor;
+    }
     return left.left_minor - std::max<std::int64_t>(paid.amount.minor - got, 0);
 }
 

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "payments/types/bank_books.h"
 #include "payments/types/contradictions.h"
+#include "service/accounts/client_legs.h"
 #include "service/history/past.h"
 #include "view/filter/lookups.h"
 #include "view/fold/accounts/account_identity.h"
@@ -119,7 +120,9 @@ Result<> may_continue(Host& host, const types::Type& type, const view::Transacti
     if (const events::Outcome outcome = view::booked_outcome(before); outcome != events::Outcome::commit)
         return base::failed_precondition(outcome == events::Outcome::abort ? msg("the original payment was not committed")
                                                                            : msg("the original payment is not decided yet"));
-    if (const Text why = types::why_not_reversible(type, continued, std::bind_front(is_account_of, std::ref(host))); !why.empty())
+    const Text why = types::why_not_reversible(type, continued, std::bind_front(is_account_of, std::ref(host)),
+                                               std::bind_front(is_internal, std::ref(host)));
+    if (!why.empty())
         return base::failed_precondition(
             msg("%1 cannot undo payment %2, because %3; make a separate payment instead", type.name, before.xid.short_text(), why));
     if (continued.expires_at_ns != 0 && continued.expires_at_ns <= host.now_ns() && !type.releases())
@@ -141,17 +144,6 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
     if (found.empty()) return view::TransactionPtr();
     const auto paid = std::ranges::find_if(found, [](const auto& one) { return !aborted(*one); });
     return paid == found.end() ? found.back() : *paid;
-}
-
-Result<view::TransactionPtr> other_paid_attempt(Host& host, const view::Transaction& attempt) {
-    if (!attempt.payment || attempt.payment->idempotency_key.empty()) return view::TransactionPtr();
-    const std::string& key = attempt.payment->idempotency_key;
-    const auto has_key = [&](const events::Payment& payment) { return payment.idempotency_key == key; };
-    const auto attempts = in_the_history(host, view::with_reference(key), has_key, chain_banks(*attempt.payment));
-    if (!attempts) return attempts.error();
-    for (const view::TransactionPtr& other : *attempts)
-        if (other->xid != attempt.xid && view::booked_outcome(*other) == events::Outcome::commit) return other;
-    return view::TransactionPtr();
 }
 
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::Transaction& payment, std::int64_t from_ns) {

@@ -34,8 +34,6 @@ view::Filter reserving_filter();
 // The payment with this idempotency key that has committed or may still commit. An aborted one is returned only if there is no other. Null
 // if none is known.
 Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key);
-// Before 0.5.0, a retry could pay the key of a forced attempt again. Null if none has.
-Result<view::TransactionPtr> other_paid_attempt(Host& host, const view::Transaction& attempt);
 
 // The payment's direct follow-ups, and the returns of its refunds. `from_ns` is the start time of this process.
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const view::Transaction& payment, std::int64_t from_ns);

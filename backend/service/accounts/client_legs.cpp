@@ -28,19 +28,27 @@ static Result<> check_loan_debit(Host& host, const events::Payment& payment, con
     return base::invalid_argument(msg("%1 is the account of a loan; only an overpayment can be transferred from it", leg.account));
 }
 
-Result<> client_may_book(Host& host, const events::Leg& leg) {
-    const std::string_view purpose = types::purpose_of(leg.node, leg.account);
-    if (purpose.empty()) return base::Ok{};
-    const auto row = host.hub().with_view([&](const view::View& view) {
+static auto account_row(Host& host, const events::Leg& leg) {
+    return host.hub().with_view([&](const view::View& view) {
         auto named = view.account(leg.node, leg.name());
         return named ? named : view.account(leg.node, leg.account);
     });
-    if (row && events::is_loan_account(leg.node, leg.account, row->kind))
-        return check_loan_leg(host, leg.account.substr(events::loan_account_name(leg.node, "").size()), leg);
+}
+
+bool is_internal(Host& host, const events::Leg& leg) {
+    const std::string_view purpose = types::purpose_of(leg.node, leg.account);
+    if (purpose.empty()) return false;
+    const auto row = account_row(host, leg);
     // An account that is not in the view may have just been opened.
-    const bool internal =
-        row ? is_of_bank(row->kind) : types::is_usual_purpose(purpose) || host.facts().shape.has_external_accounts(leg.node);
-    if (!internal) return base::Ok{};
+    return row ? is_of_bank(row->kind) : types::is_usual_purpose(purpose) || host.facts().shape.has_external_accounts(leg.node);
+}
+
+Result<> client_may_book(Host& host, const events::Leg& leg) {
+    const std::string_view purpose = types::purpose_of(leg.node, leg.account);
+    if (purpose.empty()) return base::Ok{};
+    if (const auto row = account_row(host, leg); row && events::is_loan_account(leg.node, leg.account, row->kind))
+        return check_loan_leg(host, leg.account.substr(events::loan_account_name(leg.node, "").size()), leg);
+    if (!is_internal(host, leg)) return base::Ok{};
     if (types::is_for_settlement(purpose))
         return base::invalid_argument(
             msg("%1 is an internal account and is reserved for settlement; specify a customer account", leg.account));

@@ -12,6 +12,7 @@ constexpr bool is_of_bank(events::AccountKind kind) {
 }
 
 // The leg must use the ledger's name of its account (account_resolver.h). Only a name such as A/... at A is looked up.
+bool is_internal(Host& host, const events::Leg& leg);
 Result<> client_may_book(Host& host, const events::Leg& leg);
 // Checks all legs of the payment, and its type.
 Result<> client_may_pay(Host& host, const events::Payment& payment);

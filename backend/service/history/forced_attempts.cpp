@@ -2,11 +2,14 @@
 #include "service/history/forced_attempts.h"
 
 #include <algorithm>
+#include <chrono>
+#include <set>
 
 #include "base/check.h"
 #include "base/reason_code.h"
 #include "events/series.h"
 #include "service/history/past.h"
+#include "view/filter/lookups.h"
 #include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::operators {
@@ -32,6 +35,25 @@ Result<> require_forced_keys(Host& host) {
     return base::unavailable(msg("the payment history is still being read, so earlier forced outcomes are unknown; try again shortly"));
 }
 
+Result<view::TransactionPtr> other_paid_attempt(Host& host, const view::Transaction& attempt) {
+    view::TransactionPtr paid;
+    if (!attempt.payment || attempt.payment->idempotency_key.empty()) return paid;
+    const std::string& key = attempt.payment->idempotency_key;
+    std::set<NodeId> banks;
+    for (const events::Leg& leg : attempt.payment->legs)
+        if (leg.moves_money()) banks.insert(leg.node);
+    const auto until = host.clock().now() + std::chrono::seconds(5);
+    const auto too_late = [&] { return host.clock().now() >= until; };
+    const auto visit = [&](const view::TransactionPtr& other) {
+        const bool has_key = other->payment && other->payment->idempotency_key == key && !other->duplicates_another();
+        if (has_key && other->xid != attempt.xid && view::booked_outcome(*other) == events::Outcome::commit) paid = other;
+        return !paid;
+    };
+    const auto searched = search_history(host, view::with_reference(key), too_late, visit, banks);
+    if (!searched && !paid) return searched.error();
+    return paid;
+}
+
 Result<view::TransactionPtr> forced_holder(Host& host, const std::string& key) {
     const std::vector<Xid> attempts = host.hub().forced_keys().attempts(key);
     if (!attempts.empty() && !host.hub().catch_up())
@@ -45,6 +67,11 @@ Result<view::TransactionPtr> forced_holder(Host& host, const std::string& key) {
         // Earlier versions allowed several such attempts under one key.
         if (result == view::BookedResult::pending) return found.transaction;
         if (result != view::BookedResult::as_decided && (!holder || result == view::BookedResult::kept_commit)) holder = found.transaction;
+    }
+    if (holder && view::booked_result(*holder) == view::BookedResult::dismissed) {
+        const auto paid = other_paid_attempt(host, *holder);
+        if (!paid) return paid.error();
+        if (*paid) return view::TransactionPtr();
     }
     return holder;
 }
@@ -93,12 +120,18 @@ runtime::Screening screen_forced_outcomes(Host& host, const events::Payment& sto
     const auto holder = forced_holder(host, stored.idempotency_key);
     if (is_pending(holder)) return {.forced = pending};
     if (*holder) return {.forced = booked, .attempt = (*holder)->xid};
-    const bool banks_report = host.hub().with_view([&](const view::View& view) {
-        return std::ranges::none_of(stored.legs, [&](const events::Leg& leg) {
+    const bool may_be_booked = host.hub().with_view([&](const view::View& view) {
+        const auto is_unreachable = [&](const events::Leg& leg) {
             return view.node(leg.node) && view.node(leg.node)->state == view::NodeState::unreachable;
-        });
+        };
+        const auto can_be_forced = [&](const Xid& xid) {
+            const view::TransactionPtr attempt = view.find(xid);
+            return attempt->payment && attempt->payment->idempotency_key == stored.idempotency_key &&
+                   std::ranges::any_of(attempt->branches, &view::Branch::in_doubt);
+        };
+        return std::ranges::any_of(stored.legs, is_unreachable) || std::ranges::any_of(view.open_transactions(), can_be_forced);
     });
-    return {.forced = has_history && banks_report ? none : unknown};
+    return {.forced = has_history && !may_be_booked ? none : unknown};
 }
 
 }  // namespace indoubt::operators

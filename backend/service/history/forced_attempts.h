@@ -14,7 +14,9 @@ bool load_forced_keys(Host& host, std::vector<view::TransactionPtr>* deviating =
 // Fails with UNAVAILABLE unless the hub has those keys, or gets them now.
 Result<> require_forced_keys(Host& host);
 
-// The attempt that holds the key although, or otherwise than, its decision says. Null if the hub's forced keys show none.
+// Before 0.5.0, a retry could pay the key of a forced attempt again. Null if none has.
+Result<view::TransactionPtr> other_paid_attempt(Host& host, const view::Transaction& attempt);
+// The attempt that holds the key with bookings that differ from its decision. Null if the coordinator's answer about the key is right.
 Result<view::TransactionPtr> forced_holder(Host& host, const std::string& key);
 // What a request under the key of that attempt is told.
 Progress answer_by_bookings(const view::Transaction& holder);

@@ -8,7 +8,7 @@ from fixture import OPENED_ON, WRITTEN_ON, main
 from payments.series.bank import Bank
 from support.api import events
 from support.checks import equal, eventually, matches
-from support.failures import UNAVAILABLE
+from support.failures import DECISION_PENDING, UNAVAILABLE
 
 # The decision, the forced outcome, the forced banks, and what the operator did afterwards. Payment number n moves 2^n EUR.
 FORCED = {
@@ -125,6 +125,18 @@ def check(programs, fixture):
         eventually(lambda: balances(bank).get("PAYER") == before["PAYER"] - 1000000)  # The opening balance is lost.
         bank.open("PAYER", "A", 10000)
         bank.expect_balances({account: before[account] for account in ("PAYER", "PAYEE")})
+
+    with Bank(programs) as bank:  # The release has paid this key with a second attempt, so dismissing the first does not spend it.
+        fixture.unpack(bank.directory)
+        bank.restart(OPENED_ON)
+        (first,) = bank("tx", "list", "--filter", "twice state:aborted")["transactions"]
+        (second,) = bank("tx", "list", "--filter", "twice state:committed")["transactions"]
+        bank("tx", "compensate", first["xid"], "--branch", "B", "--reason", "the payee was paid twice")
+        eventually(lambda: bank("tx", "forget", first["xid"], "--branch", "A", "--reason", "the payer was repaid in cash"),
+                   retrying=[UNAVAILABLE, DECISION_PENDING])
+        equal(bank("tx", "show", first["xid"])["booked_result"], "dismissed")
+        reply = bank.pay("twice", AMOUNTS["twice"], "--wait", "applied")
+        equal((reply["xid"], reply["duplicate"]), (second["xid"], True))
 
 
 if __name__ == "__main__":

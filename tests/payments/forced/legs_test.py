@@ -80,6 +80,21 @@ def a_return_sends_everything_back_or_is_refused(bank):
     bank.expect_balances({"PAYER": 979900, "PAYEE": 16000, "SECOND": 4000, "FEES": 100, "PAYER-USD": 10800})
 
 
+def a_return_goes_by_what_each_account_paid_and_received(bank):
+    bank.open("A/savings", "A", 500)
+    assert not submit(bank, "two-payers", ("A", "DEBIT", "PAYER", 100), ("A", "DEBIT", "A/savings", 9900), TRANSFER[1])
+    assert not submit(bank, "two-payees", TRANSFER[0], ("A", "CREDIT", "A/savings", 9900), ("B", "CREDIT", "PAYEE", 100))
+    (bank.directory / "types").write_text("bonus debit payer amount; debit payer.bank/outside 5.00 EUR; credit payee rest\n")
+    bank("type", "load", "types", "--reason", "test")
+    bank.pay("bonus", 1, "--type", "bonus", "--wait", "applied")
+    for key, account in ("two-payers", "A/savings"), ("two-payees", "A/savings"), ("bonus", "A/outside"):
+        matches(f"also moves money on the account {account}", bank.error("submit", "--type", "return", "--of", key))
+
+    assert not submit(bank, "own-in", TRANSFER[0], ("B", "CREDIT", "PAYEE", 6000), ("B", "OWN_IN", "PAYEE", 4000))
+    bank("submit", "--type", "return", "--of", "own-in", "--wait", "applied")
+    bank.expect_balances({"PAYER": 989800, "PAYEE": 10700, "A/savings": 50000})
+
+
 def a_return_tells_apart_the_banks_of_one_number(bank):
     for node, bic in ("A", "AAAADEFF"), ("C", "BBBBDEFF"):
         bank("account", "open", "1001", "--node", node, "--bank", bic, "--balance", 500)
@@ -112,5 +127,5 @@ def restrictions_hold_between_concurrent_payments(bank):
 
 if __name__ == "__main__":
     run(__doc__, [one_number_at_two_banks_is_two_payments, a_request_that_contradicts_its_legs_is_refused,
-                  a_return_sends_everything_back_or_is_refused, a_return_tells_apart_the_banks_of_one_number,
-                  restrictions_hold_between_concurrent_payments])
+                  a_return_sends_everything_back_or_is_refused, a_return_goes_by_what_each_account_paid_and_received,
+                  a_return_tells_apart_the_banks_of_one_number, restrictions_hold_between_concurrent_payments])
