@@ -10784,8 +10784,8 @@
         <translation>该预约支付已执行，即 %1；只能通过反向支付退回资金</translation>
     </message>
     <message>
-        <source>an outcome of its attempt %1 was forced; close that case first</source>
-        <translation>其尝试 %1 有被强制的结果；请先结案</translation>
+        <source>an outcome of its attempt %1 was forced; close that case first. To prevent a new attempt, freeze the payer's account before you close it or start the coordinator</source>
+        <translation>其尝试 %1 有被强制的结果；请先结案。若要阻止新的尝试，请在结案或启动协调者之前冻结付款方账户</translation>
     </message>
     <message>
         <source>the action was accepted but has not completed yet; check the result before retrying</source>
@@ -13920,12 +13920,12 @@
         <translation>已按已支付结案</translation>
     </message>
     <message>
-        <source>%1 has not booked the payment, and no decision allows it to; close it as unpaid</source>
-        <translation>%1 尚未入账该支付，且没有允许其入账的决定；请按未支付结案</translation>
+        <source>%1 has not booked the payment, and the decision is not COMMIT; close it as unpaid</source>
+        <translation>%1 尚未入账该支付，且决定不是 COMMIT；请按未支付结案</translation>
     </message>
     <message>
-        <source>%1 has not rolled back the payment, and no decision allows it to; close it as paid</source>
-        <translation>%1 尚未回滚该支付，且没有允许其回滚的决定；请按已支付结案</translation>
+        <source>%1 has not rolled back the payment, and the decision is not ABORT; close it as paid</source>
+        <translation>%1 尚未回滚该支付，且决定不是 ABORT；请按已支付结案</translation>
     </message>
     <message>
         <source>the branch at %1 was forgotten, so it can no longer be compensated</source>
@@ -14002,6 +14002,10 @@
     <message>
         <source>the forced commit contradicts the decision; close the case as unpaid to reverse it</source>
         <translation>强制提交与决定相反；请按未支付结案以将其冲正</translation>
+    </message>
+    <message>
+        <source>%1 and let the schedule pay it again</source>
+        <translation>%1，随后由预约重新支付</translation>
     </message>
     <message>
         <source>%1, or as unpaid to keep it</source>
@@ -14212,12 +14216,12 @@
         <translation>这笔支付有部分入账因我方原因有误，我们正在更正。</translation>
     </message>
     <message>
-        <source>The payment itself was not carried out: please do not pay again until we confirm the correction.</source>
-        <translation>这笔支付本身未执行：在我们确认已更正之前，请勿重复支付。</translation>
-    </message>
-    <message>
         <source>The payment itself is valid: please do not pay again.</source>
         <translation>这笔支付本身有效：请勿重复支付。</translation>
+    </message>
+    <message>
+        <source>The payment itself was not carried out: please do not pay again until we confirm the correction.</source>
+        <translation>这笔支付本身未执行：在我们确认已更正之前，请勿重复支付。</translation>
     </message>
     <message>
         <source> (record %1)</source>

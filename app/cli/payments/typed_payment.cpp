@@ -58,7 +58,7 @@ base::Result<client::ChainedPayment> continued_by(const Context& context, client
     if (!chain) return chain.error();
     const auto named = std::find_if(chain->begin(), chain->end(), [&](const auto& one) { return one.xid == *xid; });
     if (named != chain->end() && named->outcome == events::Outcome::abort)
-        return base::failed_precondition("--of " + of + " names payment " + xid->short_text() + ", which was aborted");
+        return base::failed_precondition("--of " + of + " names payment " + xid->short_text() + ", which was not paid");
     Chain targets = named == chain->end() ? Chain() : targets_of(*chain, *named, *type);
     // A retry goes to the payment that its key belongs to, even if nothing is left of it by now.
     for (const auto& target : targets) {

@@ -70,7 +70,9 @@ Result<> require_unbooked(Host& host, const view::ScheduledRow& row) {
     if (result == view::BookedResult::kept_commit) return paid_already((*holder)->xid);
     if (result != view::BookedResult::pending)
         return base::failed_precondition(answer_by_bookings(**holder).text, base::ReasonCode::key_spent);
-    return base::failed_precondition(msg("an outcome of its attempt %1 was forced; close that case first", (*holder)->xid.short_text()),
+    return base::failed_precondition(msg("an outcome of its attempt %1 was forced; close that case first. To prevent a new attempt, freeze "
+                                         "the payer's account before you close it or start the coordinator",
+                                         (*holder)->xid.short_text()),
                                      base::ReasonCode::forced_outcome_pending);
 }
 

@@ -86,8 +86,8 @@ class ClosingPlanner {
             m_decision == events::Outcome::none && first_where([this](const auto& one) { return was_forced_to_result(one); });
         if (m_decision != m_result && !may_rule) {
             const view::Branch* other = first_where([this](const auto& one) { return !was_forced_to_result(one); });
-            return m_paid ? msg("%1 has not booked the payment, and no decision allows it to; close it as unpaid", other->node.name())
-                          : msg("%1 has not rolled back the payment, and no decision allows it to; close it as paid", other->node.name());
+            return m_paid ? msg("%1 has not booked the payment, and the decision is not COMMIT; close it as unpaid", other->node.name())
+                          : msg("%1 has not rolled back the payment, and the decision is not ABORT; close it as paid", other->node.name());
         }
         const auto* lost = first_where([this](const auto& one) { return one.phase == view::BranchPhase::forgotten && !has_result(one); });
         if (!lost) return {};
@@ -101,8 +101,7 @@ class ClosingPlanner {
         if (!first_where([this](const auto& one) { return needs_compensation(one); }))
             return msg("Nothing is compensated, because the forced outcome agrees with the decision.");
         if (m_paid) return msg("The missing legs are booked, and the payment counts as paid.");
-        const auto request = m_payment.payment ? m_view.scheduled(m_payment.payment->idempotency_key) : std::nullopt;
-        if (request && !request->over)
+        if (is_still_scheduled(m_view, m_payment))
             return msg("The forced bookings are reversed. The payment is still scheduled, so a new attempt then pays it.");
         return msg("The forced bookings are reversed, and the payment counts as unpaid.");
     }
@@ -165,6 +164,11 @@ WholePlan plan_closing(const view::View& view, const view::Transaction& payment,
     return ClosingPlanner(view, payment, result).plan();
 }
 
+bool is_still_scheduled(const view::View& view, const view::Transaction& attempt) {
+    const auto request = attempt.payment ? view.scheduled(attempt.payment->idempotency_key) : std::nullopt;
+    return request && !request->over;
+}
+
 Text case_text(const view::View& view, const view::Transaction& payment) {
     const view::BookedResult result = view::booked_result(payment);
     if (result == view::BookedResult::kept_commit) return msg("closed as paid; the forced commit was kept at every bank");
@@ -176,6 +180,7 @@ Text case_text(const view::View& view, const view::Transaction& payment) {
     const bool commits = payment.decision == events::Outcome::commit;
     Text as_decided = commits ? msg("the forced rollback contradicts the decision; close the case as paid to book what is missing")
                               : msg("the forced commit contradicts the decision; close the case as unpaid to reverse it");
+    if (!commits && is_still_scheduled(view, payment)) as_decided = msg("%1 and let the schedule pay it again", as_decided);
     if (!plan_closing(view, payment, commits ? events::Outcome::abort : events::Outcome::commit).report.refusal.empty()) return as_decided;
     return commits ? msg("%1, or as unpaid to keep it", as_decided) : msg("%1, or as paid to keep it", as_decided);
 }

@@ -11,6 +11,9 @@ WholePlan plan_closing(const view::View& view, const view::Transaction& payment,
 // How the case of a finished payment with forced branches stands. Empty if there is none, or if it was closed as decided.
 Text case_text(const view::View& view, const view::Transaction& payment);
 
+// Whether the attempt belongs to a stored payment, which is tried again as soon as nothing is booked.
+bool is_still_scheduled(const view::View& view, const view::Transaction& attempt);
+
 // The outcome that is kept once these branches are forgotten by hand; none if that does not complete such a closing.
 events::Outcome kept_by_forgetting(const view::View& view, view::Transaction payment, const std::vector<base::NodeId>& branches);
 

@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "base/text.h"
+#include "view/advice/closing.h"
 #include "view/advice/evidence.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/reachability.h"
@@ -132,8 +133,7 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
         return msg("Another payment of the same amount to the same payee is still pending: please do not pay again until we confirm.");
     if (attempt_open) return msg("Another attempt is still in progress: please do not pay again until we confirm.");
     if (!waiting.empty()) return waiting;
-    if (const auto scheduled = view.scheduled(failed.idempotency_key); scheduled && !scheduled->over)
-        return msg("It is still scheduled and will be retried: please do not pay again.");
+    if (is_still_scheduled(view, t)) return msg("It is still scheduled and will be retried: please do not pay again.");
     if (similar_paid && !declined)
         return msg("Another payment of the same amount was made to the same payee: please check it before you pay again.");
     if (attempts.unknown || !view::unreachable_for(view, t).empty())
@@ -317,10 +317,10 @@ Sentences customer_words(const view::View& view, const view::Transaction& t, con
         return {msg("We are checking this payment. Please do not pay again until we confirm its result.")};
     // Evidence may prove the outcome before the deciding node has announced it.
     const auto outcome = t.decision != events::Outcome::none ? t.decision : against.proved;
-    return {msg("We posted part of this payment incorrectly and are correcting it."),
-            outcome == events::Outcome::abort
-                ? msg("The payment itself was not carried out: please do not pay again until we confirm the correction.")
-                : msg("The payment itself is valid: please do not pay again.")};
+    const Text correcting = msg("We posted part of this payment incorrectly and are correcting it.");
+    if (outcome != events::Outcome::abort) return {correcting, msg("The payment itself is valid: please do not pay again.")};
+    if (is_still_scheduled(view, t)) return {correcting, msg("It is still scheduled and will be retried: please do not pay again.")};
+    return {correcting, msg("The payment itself was not carried out: please do not pay again until we confirm the correction.")};
 }
 
 // With four-eyes approval, the customer was informed at the time of the request, not of the approval.

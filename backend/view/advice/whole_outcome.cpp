@@ -103,8 +103,7 @@ WholePlan plan_whole(const view::View& view, const view::Transaction& transactio
             ? msg("The outcome is forced, because a node that the safe way needs is unreachable. The decision cannot contradict it.")
             : msg("The decision is unknown, so the outcome is forced. If the decision turns out to be the opposite, you must correct "
                   "or keep the bookings when you close the case.");
-    const auto request = transaction.payment ? view.scheduled(transaction.payment->idempotency_key) : std::nullopt;
-    if (wanted == Outcome::abort && request && !request->over)
+    if (wanted == Outcome::abort && is_still_scheduled(view, transaction))
         report.way =
             msg("%1 This does not cancel the scheduled payment: if the decision is ABORT, a new attempt can pay it at once.", report.way);
     for (const view::Branch& branch : transaction.branches)

@@ -100,7 +100,7 @@ def a_kept_rollback_is_unpaid_everywhere(bank):
     equal(bank("payment", "list", "--filter", "state:paid")["payments"], [])
     equal(bank.pay("undone", 120, codes=(1,))["error"]["reason"], "KEY_SPENT")
     check_filters_of_the_day(bank)
-    matches("was aborted", bank.error("submit", "--type", "return", "--of", "undone"))
+    matches("was not paid", bank.error("submit", "--type", "return", "--of", "undone"))
     expect_paid(bank, 0)
 
 
@@ -132,8 +132,8 @@ def closing_needs_a_reason_and_one_approval(bank):
 
 
 def a_closing_takes_before_it_gives_and_resumes(bank):
-    """Guarantee: A closing that was acknowledged is completed after a crash, or as soon as its banks and their funds allow it, unless the case is first
-    closed with the other result."""
+    """Guarantee: A closing that was acknowledged is completed after a crash, or as soon as its banks and their funds allow it, unless an operator first
+    forgets one of its branches or closes the case with the other result."""
     forced_payment(bank, "spent", "abort", "commit")
     bank.open("SHOP", "C", 0)
     bank.pay("shopping", 100, "--wait", "applied", payer="PAYEE", payee="SHOP")
@@ -249,12 +249,15 @@ def an_edited_file_does_not_repeat_a_row_that_only_the_payee_has_booked(bank):
 
 
 def a_scheduled_payment_that_was_closed_as_unpaid_is_not_called_executed(bank):
+    """Guarantee: It is either paid once, or listed with the reason why it was not paid."""
     bank.pay("rent", 120, "--execution-date", "2056-02-01")
     start_day_with_crash(bank, "2056-02-01", "commit")
     xid = force(bank, "rent", "rollback")
     bank("node", "start", "T")
     eventually(lambda: close(bank, xid, "unpaid"), retrying=[UNAVAILABLE, DECISION_PENDING])
     bank.expect_scheduled("waiting", [])
+    equal([row["xid"] for row in bank("payment", "list", "--filter", "state:failed")["payments"]], [xid])
+    matches("closed as unpaid", bank.ctl("payment", "show", "rent"))
     matches("closed as unpaid", bank.error("scheduled", "cancel", "rent", "--reason", "not needed"))
     equal(bank.pay("rent", 120, "--execution-date", "2056-02-01", codes=(1,))["error"]["reason"], "KEY_SPENT")
     expect_paid(bank, 0)
@@ -289,17 +292,30 @@ def a_scheduled_payment_neither_repeats_nor_expires_while_it_is_forced(bank):
     expect_paid(bank, 120)
 
 
-def a_queued_request_is_refused_only_if_nothing_stays_booked(bank):
-    def enqueue(key):
-        payment = {"idempotencyKey": key, "refs": {"reference": key}, "debtor": {"account": "PAYER"}, "creditor": {"account": "PAYEE"},
-                   "amount": {"minor": 12000, "currency": "EUR"}}
-        body = json.dumps({"payment": payment, "expiresAt": "2056-01-31T12:00:00Z"}).encode()
-        request = queue_messages.EnqueueRequest(messages=[{"body": body}]).SerializeToString()
-        bank.client.channel.unary_unary(f"/{SERVICE.full_name}/Enqueue")(request, 30, bank.client.metadata)
+def the_advice_says_that_a_reversed_scheduled_payment_is_paid_again(bank):
+    bank.pay("rent", 120, "--execution-date", "2056-02-01")
+    start_day_with_crash(bank, "2056-02-01")
+    xid = force(bank, "rent", "commit", "B")
+    matches("freeze the payer's account", bank.error("scheduled", "cancel", "rent", "--reason", "not needed"))
+    bank("node", "start", "T")
+    for command in ("payment", "show"), ("tx", "advise"):
+        eventually(lambda: matches(r"reverse it and let the schedule pay it again[\s\S]*It is still scheduled", bank.ctl(*command, xid)))
+    close(bank, xid, "unpaid")
+    expect_paid(bank, 120)
 
+
+def enqueue(bank, key, expires_at=f"{TODAY}T12:00:00Z", payee="PAYEE"):
+    payment = {"idempotencyKey": key, "refs": {"reference": key}, "debtor": {"account": "PAYER"}, "creditor": {"account": payee},
+               "amount": {"minor": 12000, "currency": "EUR"}}
+    body = json.dumps({"payment": payment, "expiresAt": expires_at}).encode()
+    request = queue_messages.EnqueueRequest(messages=[{"body": body}]).SerializeToString()
+    bank.client.channel.unary_unary(f"/{SERVICE.full_name}/Enqueue")(request, 30, bank.client.metadata)
+
+
+def a_queued_request_is_refused_only_if_nothing_stays_booked(bank):
     for key in "kept", "reversed":
         crash_coordinator(bank, "abort")
-        eventually(lambda: enqueue(key) or bank.client.nodes()["T"].state == "down" or bank("tx", "list", "--filter", key)["transactions"],
+        eventually(lambda: enqueue(bank, key) or bank.client.nodes()["T"].state == "down" or bank("tx", "list", "--filter", key)["transactions"],
                    retrying=UNAVAILABLE)
         force(bank, key, "commit")
         bank("node", "start", "T")
@@ -309,6 +325,31 @@ def a_queued_request_is_refused_only_if_nothing_stays_booked(bank):
     close(bank, "reversed", "unpaid")
     bank.expect_scheduled("waiting", [])
     equal([event["subject"] for event in feed(bank) if "refused" in event["type"]], ["reversed"])
+    expect_paid(bank, 120)
+
+
+def a_queued_request_does_not_expire_while_its_banks_are_in_doubt(bank):
+    bank.open("SHOP", "C", 0)
+    bank.environment |= fake_clock(seconds_until(f"{TODAY}T12:00+00:00") - 20)
+    bank.restart()
+    crash_coordinator(bank, "abort")
+    eventually(lambda: enqueue(bank, "doubtful") or bank.client.nodes()["T"].state == "down", retrying=UNAVAILABLE)
+    eventually(lambda: bank.client.nodes()["T"].state == "down")
+    for node in "ABC":
+        bank("node", "crash", node)
+    bank("node", "start", "T")
+    eventually(lambda: enqueue(bank, "later", f"{TODAY}T12:00:03Z", "SHOP") or True, retrying=UNAVAILABLE)
+    eventually(lambda: matches("later", bank("scheduled", "list", "--filter", "not state:waiting")))
+    bank.expect_scheduled("waiting", [("doubtful", TODAY)])
+
+    bank("node", "crash", "T")
+    for node in "ABC":
+        bank("node", "start", node)
+    xid = force(bank, "doubtful", "commit")
+    bank("node", "start", "T")
+    eventually(lambda: close(bank, xid, "paid"), retrying=[UNAVAILABLE, DECISION_PENDING])
+    bank.expect_scheduled("waiting", [])
+    equal([event["subject"] for event in feed(bank) if "refused" in event["type"]], ["later"])
     expect_paid(bank, 120)
 
 
@@ -374,4 +415,5 @@ if __name__ == "__main__":
                   an_edited_file_does_not_repeat_a_row_that_only_the_payee_has_booked,
                   a_scheduled_payment_that_was_closed_as_unpaid_is_not_called_executed,
                   a_scheduled_payment_neither_repeats_nor_expires_while_it_is_forced, a_queued_request_is_refused_only_if_nothing_stays_booked,
-                  a_loan_follows_its_bookings, a_flipped_bit_in_the_paid_keys_is_found_and_pays_nothing], first_day=TODAY)
+                  a_queued_request_does_not_expire_while_its_banks_are_in_doubt, a_loan_follows_its_bookings,
+                  the_advice_says_that_a_reversed_scheduled_payment_is_paid_again, a_flipped_bit_in_the_paid_keys_is_found_and_pays_nothing], first_day=TODAY)
