@@ -94,7 +94,8 @@ class Commands:
         entry = self.by_file.get(path) or self.by_file.get(path[:-2] + ".cpp")
         while entry is None and folder:
             neighbours = [other for file, other in sorted(self.by_file.items()) if file.startswith(folder + "/")]
-            entry = max(neighbours, key=lambda other: len(re.findall(r" -(?:I|isystem)", other["command"])), default=None)
+            if neighbours:
+                entry = max(neighbours, key=lambda other: len(re.findall(r" -(?:I|isystem)", other["command"])))
             folder = os.path.dirname(folder)
         return entry
 

@@ -34,8 +34,7 @@ class Bench {
     std::vector<EventKind> kinds(std::uint64_t counter) {
         sampler.flush();
         clock += 1000;
-        while (!hub.catch_up()) {
-        }
+        if (!QTest::qWaitFor([this] { return hub.catch_up(); }, indoubt::tests::wait_limit_ms)) qFatal("the hub did not catch up");
         std::vector<EventKind> result;
         for (const auto& event : hub.events_of({NodeId::of("T"), 1, counter})) result.push_back(event.kind);
         return result;

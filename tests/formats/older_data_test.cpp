@@ -220,7 +220,9 @@ class OlderDataTest : public QObject {
             const bool is_partly_booked = one.toObject().value("iso_status") == "PDNG";
             const bool is_same_payment =
                 again.json().value("duplicate").toBool() && again.json().value("xid") == one.toObject().value("xid");
-            QVERIFY2(is_partly_booked ? again.code == 1 && again.json().contains("error") : is_same_payment, again.text());
+            const QString reason = again.json().value("error").toObject().value("reason").toString();
+            const bool awaits_or_is_spent = reason == "FORCED_OUTCOME_PENDING" || reason == "KEY_SPENT";
+            QVERIFY2(is_partly_booked ? again.code == 1 && awaits_or_is_spent : is_same_payment, again.text());
         }
         QCOMPARE(changed(), QString());
         const Answer fresh = daemon.json({"submit", "--first", "--reference", "TODAY", "--wait", "applied"});

@@ -20,7 +20,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2]))
 from entries import ENTRIES
 from hosts.harness import Cluster
 from keys import Key
-from support.cases import argument_parser, report
+from support.cases import NEW_SEED, argument_parser, report
 from support.checks import attempts, equal, eventually
 from support.daemon import Daemon
 from support.failures import DECISION_PENDING, FEED_INTERRUPTED, ROW_INTERRUPTED, TRANSIENT, UNAVAILABLE
@@ -200,9 +200,10 @@ def main():
     parser.add_argument("--entries", nargs="+", choices=ENTRIES, default=list(ENTRIES))
     parser.add_argument("--all-endings", action="store_true", help="run each case with every ending, instead of one")
     parser.add_argument("--sample", type=int, help="run only so many cases")
-    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--seed", type=int, default=NEW_SEED)
     arguments = parser.parse_args()
-    rng = random.Random(arguments.seed)
+    report(f"To repeat these cases, pass --seed {arguments.seed}.")
+    rng = random.Random(f"{arguments.seed} {arguments.protocol}")
     planned = []
     for entry, outcomes, decision in all_cases(arguments.entries):
         can_be_kept = outcomes == dict.fromkeys(ENTRIES[entry].banks, not decision)
