@@ -17,7 +17,8 @@ Stretch meant(const FilterValue& value, Zone zone, std::int64_t now_ns) {
     if (!value.of_day && !value.of_year) return stretch;
     const std::int64_t now = shown_ns(now_ns, zone);
     if (value.of_year) {
-        const std::int64_t later = in_last_year(value.low.value_or(*value.high), now) - value.low.value_or(*value.high);
+        const std::int64_t written = value.low ? stretch.from : stretch.to;
+        const std::int64_t later = in_last_year(written, now) - written;
         return {value.low ? *value.low + later : 0, value.high ? *value.high + later : last_ns};
     }
     std::int64_t midnight = now - (now % day_ns + day_ns) % day_ns;
