@@ -241,7 +241,9 @@ void DeskPlace::selectSomething() {
     m_queues->openUrgent();
     // A selected payment that the view lacks is being fetched.
     if (chosen || (!selection().xid().empty() && feed().connected() && feed().isLive())) return;
-    m_proposed = m_queues->model()->xidAt(0);
+    QueueModel& queue = *m_queues->model();
+    if (queue.belonging() < queue.rowCount()) queue.refresh();  // This drops the row that was kept only for the previous selection.
+    m_proposed = queue.xidAt(0);
     if (!m_proposed.empty()) selection().selectPayment(m_proposed);
 }
 

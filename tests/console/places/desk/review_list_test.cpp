@@ -40,7 +40,9 @@ class ReviewListTest : public QObject {
             QTest::keyClicks(dialog->findChildren<QLineEdit*>().first(), "checked by phone");
             QVERIFY(console.press("dialog.act"));
             // The selected payment keeps its row until the selection changes.
-            QTRY_COMPARE(qobject_cast<console::desk::QueueModel*>(console.find<QTableView>("queueTable")->model())->belonging(), left);
+            auto* queue = qobject_cast<console::desk::QueueModel*>(console.find<QTableView>("queueTable")->model());
+            QTRY_COMPARE(queue->belonging(), left);
+            queue->refresh();  // The Desk reacts to this when nothing is selected, but before that row is gone.
             console.context().selection->clear();
             QTRY_COMPARE(console.rows("queueTable").size(), left);
         }
