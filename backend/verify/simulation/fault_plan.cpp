@@ -136,8 +136,10 @@ void FaultPlan::crash_at_point(std::int64_t at_ns) {
 
 // Some points are only reached on the way back from another crash, or when somebody asks for it.
 void FaultPlan::lead_to(const FaultRule& rule, std::int64_t at_ns) {
-    if (rule.what == "INCARNATION" || rule.what == "INQUIRY" || rule.what == "UNDECIDED" || rule.what.starts_with("STATE-") || rule.what.starts_with("MOVE") || rule.what == "ELECTED" || rule.what == "PRE-ABORTED")
-        crash(at_ns + between(1, 300) * ms, rule.what == "INCARNATION" ? rule.at : any_node());
+    if (rule.what == "INCARNATION" || rule.what == "INQUIRY" || rule.what == "UNDECIDED" || rule.what.starts_with("STATE-") || rule.what.starts_with("MOVE") || rule.what == "ELECTED" || rule.what == "PRE-ABORTED") {
+        const NodeId node = rule.what == "INCARNATION" ? rule.at : any_node();
+        crash(at_ns + between(1, 300) * ms, node);
+    }
     if (rule.what == "ACCOUNT") {
         m_world->scheduler().at(at_ns + between(1, 300) * ms, [this, node = rule.at] {
             m_world->open_accounts(node, {{node.name() + "-LATE-" + std::to_string(++m_late_accounts), "Late", base::Currency::of("EUR"), 5'000, -1}});

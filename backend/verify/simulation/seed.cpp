@@ -93,7 +93,8 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
         scheduler.at(trouble_from_ns + prng.between(0, rush_ms) * ms, [&run, &world, &prng, &participants] {
             const NodeId node = participants[prng.below(participants.size())];
             const auto lines = seed_accounts(node);
-            if (world.set_account(node, lines[prng.below(lines.size())].name(), {.alone = prng.chance(500)})) ++run.coverage.faults["account set"];
+            const bool alone = prng.chance(500);  // Compilers evaluate arguments in different orders, so a call may have only one draw.
+            if (world.set_account(node, lines[prng.below(lines.size())].name(), {.alone = alone})) ++run.coverage.faults["account set"];
         });
     for (std::int64_t at = trouble_from_ns + 300 * ms; counts && at < heal_ns; at += 700 * ms) treasurer.plan(at);
     if (options.lost_disks > 0) {
