@@ -2,6 +2,7 @@
 // The leader's part of a manager.
 #include "base/text.h"
 #include "engine/commit/paxos/manager.h"
+#include "engine/commit/two_phase/coordinator.h"
 
 namespace indoubt::commit::paxos {
 
