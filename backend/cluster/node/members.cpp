@@ -57,7 +57,7 @@ bool Roster::all_coordinate() const { return commit::declared_of(m_shape->protoc
 // The coordinator's log proves a participant's payments, and the participants' logs prove the coordinator's keys. With several managers, no
 // single one knows all decisions, so every log is needed.
 std::vector<base::NodeId> Roster::witnesses_of(base::NodeId lost) const {
-    const bool everyone = m_shape->managers().size() > 1 || lost == m_shape->coordinator;
+    const bool everyone = m_shape->managers().size() > 1 || all_coordinate() || lost == m_shape->coordinator;
     std::vector<base::NodeId> witnesses;
     for (const auto& member : m_shape->members)
         if (member.node != lost && (everyone || member.node == m_shape->coordinator)) witnesses.push_back(member.node);

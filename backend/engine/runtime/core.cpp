@@ -7,6 +7,7 @@
 #include "base/check.h"
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "engine/commit/declared.h"
 #include "events/order_record.h"
 #include "engine/runtime/account_change.h"
 #include "engine/runtime/digest.h"
@@ -261,7 +262,9 @@ void Core::on_message(const events::Message& message, std::uint64_t token, Outpu
         if (message.kind == MessageKind::prepare && m_losses.cover(message.xid, m_config.self)) return;
         // The lost records may include a forced outcome that was kept. The repair finds that, and delivers every other outcome.
         const bool hearsay = message.kind == MessageKind::peer_answer || (message.presumed && message.kind != MessageKind::undecided);
-        if (hearsay && !key.coordinator && m_losses.open() && m_losses.cover(message.xid, m_config.self)) return;
+        // A presumed COMMIT holds only for a branch that has voted YES. The coordinator forgets an abort without the ACK of one that voted NO.
+        const bool assumes_yes = message.presumed && message.kind == MessageKind::commit && commit::declared_of(message.protocol.name).presumes_commit;
+        if (hearsay && !key.coordinator && (m_losses.open() || assumes_yes) && m_losses.cover(message.xid, m_config.self)) return;
         const bool votes = message.kind == MessageKind::vote_yes || message.kind == MessageKind::vote_no || message.kind == MessageKind::vote_read_only;
         if (votes) m_vote_queue.voted(message, queue_time());
         run(key, message, token, outputs);

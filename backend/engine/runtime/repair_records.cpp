@@ -223,7 +223,10 @@ void Proofs::of_coordinator(const events::Event& event, std::vector<events::Reco
 bool Proofs::concerns(const events::Record& ready) const {
     const bool voted = std::any_of(ready.enrolled.begin(), ready.enrolled.end(),
                                    [&](const events::Enrolled& one) { return one.node == m_lost && one.updater; });
-    return voted && !m_tells(ready.xid.coordinator);
+    // A coordinator whose decisions are kept elsewhere does not force its own records, so a crash may have removed the payment from its
+    // log.
+    const bool is_logged_lazily = commit::declared_of(ready.protocol.name).keepers == commit::Keepers::managers;
+    return voted && (is_logged_lazily || !m_tells(ready.xid.coordinator));
 }
 
 void Proofs::of_peer(const events::Event& event, std::vector<events::RecordPtr>& found) {

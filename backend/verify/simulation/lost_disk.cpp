@@ -5,6 +5,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "engine/commit/declared.h"
 #include "engine/runtime/repair_records.h"
 #include "verify/simulation/world.h"
 
@@ -16,7 +17,7 @@ constexpr std::int64_t between_looks_ns = 50'000'000;
 
 std::vector<NodeId> World::witnesses_of(NodeId lost) const {
     std::vector<NodeId> witnesses{coordinator()};
-    if (m_managers.size() > 1 || lost == coordinator()) witnesses = m_order;
+    if (m_managers.size() > 1 || commit::declared_of(protocol().name).uses_store || lost == coordinator()) witnesses = m_order;
     std::erase(witnesses, lost);
     return witnesses;
 }

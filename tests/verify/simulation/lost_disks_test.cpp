@@ -41,6 +41,8 @@ class LostDisksTest : public QObject {
         QTest::newRow("asked to refuse") << "2pc" << 1 << quint64{2496};
         QTest::newRow("COMMIT that got lost") << "2pc-pc" << 1 << quint64{1930};
         QTest::newRow("COMMIT that came while it still asked") << "2pc-pc" << 1 << quint64{2450};
+        QTest::newRow("COMMIT presumed for a lost NO") << "2pc-pc" << 1 << quint64{217};
+        QTest::newRow("payment missing from the coordinator's log") << "etcd-2pc" << 1 << quint64{444};
     }
     void regression_seeds_pass() {
         QFETCH(QString, protocol);
