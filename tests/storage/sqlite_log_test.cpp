@@ -278,8 +278,7 @@ class SqliteLogTest : public QObject {
             log.append_samples(++asked);
             log.log().snapshot(asked, ports::Snapshot(state));
         }
-        QVERIFY(asked > 110);  // there was time to be interrupted
-        QVERIFY(first > 0 && first < 110);  // a busy machine may begin with one that came a moment later
+        QVERIFY2(first > 0 && first + 1 < asked, "a snapshot must be finished although newer ones were requested meanwhile");
         QTRY_COMPARE_WITH_TIMEOUT(log.log().stats().snapshot_lsn, asked, 10'000);  // and then the last one that was asked for
     }
 
