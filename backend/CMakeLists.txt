@@ -36,7 +36,7 @@ indoubt_library(payments/files    COMPILE_SOON ARROWS workbook events base LIBRA
 indoubt_library(payments/statements PART_OF types ARROWS events base)
 indoubt_library(payments/camt     ARROWS statements files view)
 
-indoubt_library(alerts/rules    ARROWS view hosts wire events base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
+indoubt_library(alerts/rules    ARROWS summary view hosts wire events base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(alerts/channels COMPILE_SOON ARROWS rules security events base
                 PRIVATE_LIBRARIES CURL::libcurl PkgConfig::SYSTEMD PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
 

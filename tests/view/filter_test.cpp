@@ -155,7 +155,7 @@ class FilterTest : public QObject {
         row("bic:HAFB", "1234");
         row("reason:\"insufficient funds\"", "2");
         row("reason:available", "2");
-        row("is:stuck", "3");
+        row("is:stuck", "34");
         row("is:blocked", "3");
         row("is:waiting", "4");
         row("is:open", "34");

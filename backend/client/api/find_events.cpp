@@ -43,7 +43,8 @@ class Source {
 // Later events determine a payment's state, so a batch is filtered only after the next batch has been folded.
 class Judge {
   public:
-    Judge(const EventQuestion& question, const EventFound& found) : m_question(question), m_found(found) {}
+    Judge(const EventQuestion& question, const EventFound& found, std::int64_t present_hlc)
+        : m_question(question), m_found(found), m_present_hlc(present_hlc) {}
 
     bool add(std::vector<events::Event>&& batch) {
         for (const auto& event : batch) m_history.append(event);
@@ -60,6 +61,7 @@ class Judge {
         view::FilterContext context;
         context.view = &m_history.now();
         context.now_hlc = m_history.now().last_hlc();
+        context.present_hlc = m_present_hlc;
         context.zone = m_question.zone;
         context.actor = m_question.actor;
         context.watched = m_question.watched;
@@ -78,6 +80,7 @@ class Judge {
 
     const EventQuestion& m_question;
     const EventFound& m_found;
+    const std::int64_t m_present_hlc;
     view::History m_history;
     std::vector<events::Event> m_waiting;
 };
@@ -106,7 +109,8 @@ Result<std::vector<Text>> find_events(OperatorClient& client, const EventQuestio
         if (auto event = on_event()) one.push_back(std::move(*event));
         return one;
     });
-    Judge judge(question, found);
+    const auto clock = client.clock();  // An older service does not report its time.
+    Judge judge(question, found, question.until_hlc != 0 || !clock ? question.until_hlc : clock->now_hlc);
     std::vector<events::Event> batch;
     std::optional<decltype(events::position(batch.front()))> last;
     for (;;) {

@@ -116,13 +116,6 @@ std::string change_text(base::WideSum now, base::WideSum before) {
     return sign + std::to_string(static_cast<int>(std::min(percent, percent_max))) + "%";
 }
 
-std::string plain_decimal(const summary::Sum& sum) {
-    std::string digits = base::wide_sum_text(sum.minor, sum.currency);
-    digits.resize(digits.find(' '));
-    std::erase(digits, ',');
-    return digits;
-}
-
 std::vector<Text> day_headlines(const DayReport& report) {
     std::vector<Text> sentences;
     if (!report.complete_until.exact()) sentences.push_back(view::incomplete_text(report.complete_until, report.reader.zone));

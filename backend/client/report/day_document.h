@@ -15,6 +15,5 @@ std::string day_csv(const DayReport& report);
 std::vector<Text> day_headlines(const DayReport& report);
 std::vector<Text> latency_sentences(const summary::Latency& now, const summary::Latency& before);
 std::string change_text(base::WideSum now, base::WideSum before);  // "+12%"; empty if there was nothing before
-std::string plain_decimal(const summary::Sum& sum);                // "1200.50"
 
 }  // namespace indoubt::report

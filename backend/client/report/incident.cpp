@@ -263,12 +263,6 @@ Table impact_table(const summary::Impact& impact) {
     return table;
 }
 
-// The margins cover the payments that were under way at its start, and those that were retried after the repair.
-Span span_of(const summary::Incident& incident, std::int64_t now_hlc) {
-    constexpr std::int64_t margin_ns = 10'000'000'000;
-    return {incident.from_hlc - margin_ns, incident.until_hlc == 0 ? now_hlc : std::min(now_hlc, incident.until_hlc + margin_ns)};
-}
-
 Text causes_text(const summary::Incident& incident) {
     std::vector<Text> distinct;
     for (const summary::CauseTotal& cause : incident.causes)

@@ -5,6 +5,7 @@
 #include <stop_token>
 
 #include "client/report/words.h"
+#include "view/summary/incident_text.h"
 
 namespace indoubt::report {
 
@@ -18,7 +19,6 @@ base::Result<Report> of_shift(client::OperatorClient& client, Span span, const R
 
 Table causes_table(const summary::RangeSummary& range, Span span, const Reader& reader);
 Table impact_table(const summary::Impact& impact);
-Span span_of(const summary::Incident& incident, std::int64_t now_hlc);  // the range of its report
-Text causes_text(const summary::Incident& incident);                    // in one line
+Text causes_text(const summary::Incident& incident);  // in one line
 
 }  // namespace indoubt::report

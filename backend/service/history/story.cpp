@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "service/history/range_source.h"
 #include "view/advice/closing.h"
 #include "view/advice/customer.h"
 #include "view/advice/evidence.h"
@@ -14,9 +15,11 @@
 #include "view/filter/lookups.h"
 #include "view/filter/order_filter.h"
 #include "view/filter/search.h"
+#include "view/fold/causes/rejections.h"
 #include "view/fold/outcomes/booked_result.h"
 #include "view/queries/payment_status.h"
 #include "view/queries/same_payer.h"
+#include "view/summary/incident_text.h"
 
 namespace indoubt::operators {
 namespace {
@@ -157,6 +160,18 @@ class StoryReader {
     view::PaymentStory m_story;
 };
 
+Result<view::PaymentStory> with_incident(Host& host, Result<view::PaymentStory> story, const GivenUp& given_up) {
+    if (!story) return story;
+    const view::Transaction& row = *story->payment;
+    const bool failed = row.stored ? row.stored->outage : row.state == view::PaymentState::aborted && view::is_failure(row.refusal);
+    if (!failed && !row.stuck(story->now_hlc)) return story;
+    const auto listed = summarise_history(host, {{row.begun_hlc, row.begun_hlc + row.age_ns(story->now_hlc)}, true}, given_up);
+    if (!listed || listed->incidents.empty()) return story;
+    story->incident = summary::title_of(listed->incidents.back());
+    story->incident_hlc = listed->incidents.back().from_hlc;
+    return story;
+}
+
 base::Error no_story(const HistoryReading& reading, const Text& what) {
     if (reading.has_every_payment()) return base::not_found(what);
     return base::unavailable(msg("%1, but %2; try again in a few seconds", what, view::cause_text(reading.complete_until())));
@@ -192,7 +207,7 @@ Result<view::PaymentStory> story_of(Host& host, const Xid& row, const GivenUp& g
     const auto found = reading->find(row);
     if (!found) return found.error();
     if (!*found) return no_story(*reading, unknown_payment(row).message);
-    return StoryReader(host, *reading).read(*found);
+    return with_incident(host, StoryReader(host, *reading).read(*found), given_up);
 }
 
 Result<view::PaymentStory> story_of(Host& host, const std::string& text, const GivenUp& given_up) {
@@ -212,7 +227,7 @@ Result<view::PaymentStory> story_of(Host& host, const std::string& text, const G
     if (matches.empty()) return no_story(*reading, msg("no payment matches '%1'", text));
     const auto meant = only_payment(std::move(matches), text);
     if (!meant) return meant.error();
-    return StoryReader(host, *reading).read(*meant);
+    return with_incident(host, StoryReader(host, *reading).read(*meant), given_up);
 }
 
 }  // namespace indoubt::operators

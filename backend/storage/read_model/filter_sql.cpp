@@ -89,7 +89,6 @@ SqlCondition possibly(SqlCondition rows) {
 // The flags without which a payment has the same answer to `is:` as its route.
 std::int64_t flags_for(FilterIs fact) {
     switch (fact) {
-        case FilterIs::stuck:
         case FilterIs::waiting:
         case FilterIs::undelivered:
         case FilterIs::unheard:
@@ -103,6 +102,7 @@ std::int64_t flags_for(FilterIs fact) {
         case FilterIs::uncorrected:
         case FilterIs::to_approve:
             return flag::forced;
+        case FilterIs::stuck:
         case FilterIs::overdue:
             return flag::open;
         case FilterIs::to_tell:

@@ -84,7 +84,8 @@ void add_action_steps(const std::vector<view::GivenOrder>& actions, std::vector<
 }  // namespace
 
 std::string_view word(StoryStep::Kind kind) {
-    static constexpr std::array<std::string_view, 7> words{"submitted", "assessed", "request", "attempt", "action", "follow-up", "similar"};
+    static constexpr std::array<std::string_view, 8> words{"submitted", "assessed",  "request", "attempt",
+                                                           "action",    "follow-up", "similar", "incident"};
     return words.at(static_cast<std::size_t>(kind));
 }
 
@@ -121,6 +122,7 @@ std::vector<StoryStep> steps_of(const view::PaymentStory& story) {
         steps.push_back({Kind::attempt, row.begun_hlc, msg("attempt %1", number), attempt_result(row, story.now_hlc), row.xid});
     }
     add_action_steps(story.actions, steps);
+    if (!story.incident.empty()) steps.push_back({Kind::incident, story.incident_hlc, msg("incident began"), story.incident});
     for (const view::Transaction& row : story.follow_ups)
         steps.push_back({Kind::follow_up, row.begun_hlc, types::title(row.payment->type), amount_and_status(row), row.xid});
     for (const view::Transaction& row : story.similar)

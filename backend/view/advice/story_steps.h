@@ -11,7 +11,7 @@
 namespace indoubt::advice {
 
 struct StoryStep {
-    enum class Kind : std::uint8_t { submitted, assessed, request, attempt, action, follow_up, similar };
+    enum class Kind : std::uint8_t { submitted, assessed, request, attempt, action, follow_up, similar, incident };
     Kind kind = Kind::submitted;
     std::int64_t hlc = 0;
     Text what, detail = {};

@@ -9,6 +9,7 @@
 #include "events/references.h"
 #include "view/fold/accounts/account_choice.h"
 #include "view/fold/causes/why.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::view {
 
@@ -86,10 +87,10 @@ CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
     CsvCells cells{day_of(started),
                    started,
                    iso_time(payment.ended_hlc, look.zone),
-                   std::string(word(payment.state)),
+                   std::string(state_word(payment)),
                    amount(ordered.amount.minor),
                    payment.payment ? ordered.amount.currency.code() : std::string(),
-                   payment.xid.text(),
+                   payment.stored ? std::string() : payment.xid.text(),
                    ordered.debtor.name,
                    shown(look, ordered.debtor.account),
                    ordered.creditor.name,

@@ -194,6 +194,7 @@ constexpr void visit_fields(V& v, In<V, Transaction>& x) {
     v.shared(49, "intent", x.intent);
     v.shared(50, "stored", x.stored);
     v.shared(51, "whole", x.whole);
+    v.flag(52, "votes_traced", x.votes_traced);
 }
 
 template <class V>
@@ -403,6 +404,9 @@ constexpr void visit_fields(V& v, In<V, PaymentStory>& x) {
     v.fixed(11, "now_hlc", x.now_hlc);
     v.part(12, "complete_until", x.complete_until, [] { return true; });
     v.flag(14, "has_every_payment", x.has_every_payment);
+    v.text(15, "incident", x.incident);
+    v.ids(16, "incident_ids", x.incident);
+    v.fixed(17, "incident_hlc", x.incident_hlc);
 }
 
 template <class V>

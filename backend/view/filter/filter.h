@@ -44,6 +44,8 @@ struct FilterContext {
     Zone zone = nullptr;                                                   // of whoever wrote at:09:00
     std::string_view actor;                                                // for is:mine and claimed:me
     const std::unordered_set<Xid, base::IdHash>* watched = nullptr;        // for is:watched
+    std::int64_t present_hlc = 0;  // for since: and at:, if the view is of an earlier time than that of the question
+    std::int64_t present() const { return present_hlc > now_hlc ? present_hlc : now_hlc; }
 };
 
 // The filter for a reader in another zone: its times are written as instants. What cannot be read stays as it is.

@@ -39,6 +39,16 @@ std::shared_ptr<const events::OperatorNote> order_of(const events::Event& event)
     return event.note() ? events::as_given(event.note()->order) : nullptr;
 }
 
+// A participant's PREPARED or REFUSED record proves its vote, and stands for the vote's own event if that was not traced.
+Vote untraced_vote(const EventRows& rows, const EventRow& row) {
+    if (row.kind != EventKind::append || !row.is(EventRow::is_record) || row.xid == no_xid) return Vote::none;
+    const auto kind = static_cast<events::RecordKind>(row.what);
+    if (kind != events::RecordKind::prepared && kind != events::RecordKind::refused) return Vote::none;
+    const auto is_its_vote = [&](RowId id) { return rows.row(id).kind == EventKind::vote && rows.row(id).node == row.node; };
+    if (std::ranges::any_of(rows.rows_of(rows.xid(row.xid)), is_its_vote)) return Vote::none;
+    return kind == events::RecordKind::prepared ? Vote::yes : Vote::no;
+}
+
 }  // namespace
 
 EventMatcher::EventMatcher(Filter filter, const EventRows& rows, FilterContext context) : m_filter(std::move(filter)), m_rows(rows), m_context(context) {}
@@ -77,10 +87,15 @@ bool EventMatcher::evaluate(const FilterNode& node, RowId id, const EventRow& ro
             const NodeId here = m_rows.node(row);
             return std::any_of(node.values.begin(), node.values.end(), [&](const FilterValue& value) { return value.node == here; });
         }
-        case FilterField::kind: return names_choice(node, static_cast<std::size_t>(row.kind) - 1);
+        case FilterField::kind:
+            return names_choice(node, static_cast<std::size_t>(row.kind) - 1) ||
+                   (names_choice(node, static_cast<std::size_t>(EventKind::vote) - 1) && untraced_vote(m_rows, row) != Vote::none);
         case FilterField::message: return row.is(EventRow::is_message) && names_choice(node, static_cast<std::size_t>(row.what) - 1);
         case FilterField::record: return row.is(EventRow::is_record) && names_choice(node, static_cast<std::size_t>(row.what) - 1);
-        case FilterField::vote: return row.vote != 0 && names_choice(node, row.vote);
+        case FilterField::vote: {
+            const Vote vote = row.vote != 0 ? static_cast<Vote>(row.vote) : untraced_vote(m_rows, row);
+            return vote != Vote::none && names_choice(node, vote);
+        }
         case FilterField::at: return time_matches(node, row.at_ns, m_context) || time_matches(node, row.hlc, m_context);  // lists show either; they differ after a clock was set
         case FilterField::since: return since_matches(node, row.hlc, m_context);
         case FilterField::by: {

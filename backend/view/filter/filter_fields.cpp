@@ -132,7 +132,7 @@ const std::vector<FilterChoice>& filter_choices(FilterField field) {
         {"aborting", translatable("ABORT decided, not yet applied everywhere")}, {"aborted", translatable("aborted, no money moved")}};
     static const std::vector<FilterChoice> votes = {{"none", translatable("no vote yet")}, {"yes", translatable("prepared, on disk")}, {"no", translatable("cannot commit")}, {"read-only", translatable("made no changes")}};
     static const std::vector<FilterChoice> facts = {
-        {"stuck", translatable("in doubt longer than two seconds")}, {"blocked", translatable("in doubt, and the decision cannot be "
+        {"stuck", translatable("blocked, or open for more than two seconds")}, {"blocked", translatable("in doubt, and the decision cannot be "
                                                                                               "obtained")}, {"heuristic", translatable("an operator forced an outcome")},
         {"damaged", translatable("a forced outcome contradicts the decision")}, {"compensated", translatable("heuristic damage was compensated")},
         {"kept-commit", translatable("a forced commit was kept instead of the decision")},

@@ -53,18 +53,18 @@ std::string in_utc(const FilterValue& value, Zone zone, std::int64_t now_ns) {
 }  // namespace
 
 bool since_matches(const FilterNode& term, std::int64_t at_ns, const FilterContext& context) {
-    const std::int64_t ago = std::max<std::int64_t>(context.now_hlc - at_ns, 0);
+    const std::int64_t ago = std::max<std::int64_t>(context.present() - at_ns, 0);
     return std::ranges::any_of(term.values, [&](const FilterValue& value) {
         if (!value.clock) return (!value.low || ago >= *value.low) && (!value.high || ago <= *value.high);
         const Zone zone = zone_of(value, context.zone);
-        return at_ns >= first_shown(meant(value, zone, context.now_hlc).from, zone);
+        return at_ns >= first_shown(meant(value, zone, context.present()).from, zone);
     });
 }
 
 bool time_matches(const FilterNode& term, std::int64_t at_ns, const FilterContext& context) {
     return std::ranges::any_of(term.values, [&](const FilterValue& value) {
         const Zone zone = zone_of(value, context.zone);
-        const Stretch stretch = meant(value, zone, context.now_hlc);
+        const Stretch stretch = meant(value, zone, context.present());
         const std::int64_t shown = shown_ns(at_ns, zone);
         return shown >= stretch.from && shown <= stretch.to;
     });
@@ -75,13 +75,13 @@ std::vector<Stretch> times_of(const FilterNode& term, const FilterContext& conte
     for (const FilterValue& value : term.values) {
         const Zone zone = zone_of(value, context.zone);
         if (term.field != FilterField::since) {
-            const auto parts = instants_of(meant(value, zone, context.now_hlc), zone);
+            const auto parts = instants_of(meant(value, zone, context.present()), zone);
             times.insert(times.end(), parts.begin(), parts.end());
         } else if (value.clock) {
-            times.push_back({first_shown(meant(value, zone, context.now_hlc).from, zone), last_ns});
+            times.push_back({first_shown(meant(value, zone, context.present()).from, zone), last_ns});
         } else if (value.high.value_or(0) >= 0) {  // an event in the future has age 0
             times.push_back(
-                {value.high ? context.now_hlc - *value.high : 0, value.low && *value.low > 0 ? context.now_hlc - *value.low : last_ns});
+                {value.high ? context.present() - *value.high : 0, value.low && *value.low > 0 ? context.present() - *value.low : last_ns});
         }
     }
     return times;

@@ -96,8 +96,15 @@ std::int64_t Transaction::age_ns(std::int64_t now_hlc) const {
     return begun_hlc == 0 || stored ? 0 : std::max<std::int64_t>(end - begun_hlc, 0);
 }
 
-bool Transaction::stuck(std::int64_t now_hlc, std::int64_t stuck_after_ms) const {
-    return in_doubt_hlc != 0 && now_hlc - in_doubt_hlc > stuck_after_ms * 1'000'000;
+bool Transaction::stuck(std::int64_t now_hlc) const {
+    if (!open() || state == PaymentState::blocked) return open();
+    const bool completed_by_force = heuristic != Heuristic::none && in_doubt_hlc == 0;
+    const bool only_late_events = !payment && in_doubt_hlc == 0;  // of a payment that has finished and left the view
+    return !completed_by_force && !only_late_events && age_ns(now_hlc) > base::limits::stuck_after_ms * 1'000'000;
+}
+
+bool Transaction::long_in_doubt(std::int64_t now_hlc) const {
+    return in_doubt_hlc != 0 && now_hlc - in_doubt_hlc > base::limits::stuck_after_ms * 1'000'000;
 }
 
 }  // namespace indoubt::view

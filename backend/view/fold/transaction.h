@@ -116,6 +116,7 @@ struct Transaction {
     std::int64_t last_hlc = 0;
     std::uint32_t events = 0, messages = 0, forced_writes = 0, repeats = 0;
     bool traced = false;                     // message events were seen: counts are complete
+    bool votes_traced = false;               // the coordinator's messages were seen, so a vote that it lacks has not arrived
     Text last_event;                         // "COMMIT sent, 1 ACK", for the list
     std::shared_ptr<const events::OperatorNote> order;  // the last operator's order that concerned it; null: none
     std::int64_t order_hlc = 0;              // when that was given; 0: there is none, or an older service does not tell
@@ -159,8 +160,10 @@ struct Transaction {
     // What a payment took, as every list, head and filter says it: from its begin until the last branch wrote down how it ended, for until
     // then money is on hold. The coordinator may have decided long before. Logs tell the same after a restart. While it is open: until now.
     std::int64_t age_ns(std::int64_t now_hlc) const;
-    // In doubt for longer than stuck_after_ms at `now_hlc`.
-    bool stuck(std::int64_t now_hlc, std::int64_t stuck_after_ms = base::limits::stuck_after_ms) const;
+    // The only definition of "stuck": it is blocked, or has been open for longer than base::limits::stuck_after_ms. A payment that
+    // operators have completed by force holds no money, and waits for a review instead.
+    bool stuck(std::int64_t now_hlc) const;
+    bool long_in_doubt(std::int64_t now_hlc) const;  // a branch has been in doubt for that long
 };
 
 // The payment is finished, but has a reminder or a customer who has yet to be informed.

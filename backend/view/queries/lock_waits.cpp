@@ -18,7 +18,7 @@ using Why = LockHolder::Why;
 
 Why why_kept(const Transaction& payment, const Branch& branch, std::int64_t now_hlc) {
     if (payment.waiting()) return Why::waits;
-    if (payment.stuck(now_hlc)) return Why::stuck;
+    if (payment.long_in_doubt(now_hlc)) return Why::stuck;
     return branch.in_doubt() ? Why::in_doubt : Why::slow;
 }
 

@@ -79,8 +79,7 @@ PaymentStatus status_of(const Transaction& row, std::int64_t now_hlc) {
     if (row.stored) return status_of_request(*row.stored);
     if (damage_known(row) || row.contradictory()) return PaymentStatus::damaged;
     if (row.decision == Outcome::none && row.forced_open()) return PaymentStatus::forced;
-    if (row.open())
-        return row.age_ns(now_hlc) > base::limits::stuck_after_ms * 1'000'000 ? PaymentStatus::stuck : PaymentStatus::in_progress;
+    if (row.open()) return row.stuck(now_hlc) ? PaymentStatus::stuck : PaymentStatus::in_progress;
     if (booked_result(row) == BookedResult::dismissed) return PaymentStatus::dismissed;
     if (booked_outcome(row) != Outcome::commit) return PaymentStatus::failed;
     return row.payment ? status_of_committed(*row.payment) : PaymentStatus::paid;

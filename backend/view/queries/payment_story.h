@@ -21,6 +21,8 @@ struct PaymentStory {
     std::int64_t now_hlc = 0;
     CompleteUntil complete_until;
     bool has_every_payment = false;
+    Text incident;
+    std::int64_t incident_hlc = 0;
 };
 
 struct BranchResult {

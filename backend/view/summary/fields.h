@@ -86,6 +86,7 @@ constexpr void visit_fields(V& v, In<V, CauseTotal>& x) {
     v.fixed(6, "since_hlc", x.since_hlc);
     v.fixed(7, "until_hlc", x.until_hlc);
     visit_one(v, 8, "waited", x.waited);
+    v.name(9, "alert", x.alert);
 }
 
 template <class V>

@@ -13,7 +13,7 @@ struct PastCause : CauseTotal {
 };
 
 inline CauseTotal total_of(const view::Cause& cause, Text text, std::int64_t until_hlc) {
-    return {std::string(view::word(cause.kind)), cause.node, cause.peer, std::move(text), cause.since_hlc, until_hlc};
+    return {std::string(view::word(cause.kind)), cause.node, cause.peer, std::move(text), cause.since_hlc, until_hlc, {}, cause.rule};
 }
 
 }  // namespace indoubt::summary

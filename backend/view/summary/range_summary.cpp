@@ -18,6 +18,13 @@ std::string sums_text(const Sums& sums) {
     return text;
 }
 
+std::string plain_decimal(const Sum& sum) {
+    std::string digits = base::wide_sum_text(sum.minor, sum.currency);
+    digits.resize(digits.find(' '));
+    std::erase(digits, ',');
+    return digits;
+}
+
 void Figure::add(const view::Transaction& payment) {
     ++count;
     if (payment.payment && !payment.payment->amount.currency.empty())

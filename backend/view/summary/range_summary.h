@@ -26,7 +26,8 @@ struct Sum {
 };
 using Sums = std::vector<Sum>;  // ordered by currency
 void add(Sums& sums, base::Currency currency, base::WideSum minor);
-std::string sums_text(const Sums& sums);  // "119.40 EUR + 100 JPY"
+std::string sums_text(const Sums& sums);    // "119.40 EUR + 100 JPY"
+std::string plain_decimal(const Sum& sum);  // "1200.50"
 
 // A number of payments and their amounts.
 struct Figure {
@@ -44,7 +45,7 @@ struct Total {
 
 // What failures of the cluster did to the payments of a range. Each attempt is in at most one of the figures.
 struct Impact {
-    Figure stuck;     // open after more than two seconds
+    Figure stuck;     // see view::Transaction::stuck()
     Figure delayed;   // committed after more than two seconds
     Figure aborted;   // see view::is_failure()
     Figure rejected;  // before they began
@@ -74,6 +75,7 @@ struct CauseTotal {
     Text text = {};
     std::int64_t since_hlc = 0, until_hlc = 0;  // until 0: ongoing
     Figure waited = {};                         // the payments of the range that waited for it
+    std::string alert = {};                     // its name, if it is an alert
 
     bool meets(std::int64_t from_hlc, std::int64_t to_hlc) const {
         return since_hlc <= to_hlc && (until_hlc == 0 || until_hlc >= from_hlc);

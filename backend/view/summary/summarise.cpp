@@ -120,7 +120,8 @@ class PaymentPass {
         m_flow.add(tally);
         if (payment.begun_hlc >= m_span.from_hlc) add_totals(tally);
         if (!waited || !add_attempt(payment)) add_aborted(tally);
-        if (waited && !ended_unpaid(payment)) (payment.open() ? m_result.impact.stuck : m_result.impact.delayed).add(payment);
+        if (payment.stuck(m_now_hlc)) m_result.impact.stuck.add(payment);
+        if (waited && !payment.open() && !ended_unpaid(payment)) m_result.impact.delayed.add(payment);
         const std::int64_t commit = committed_hlc(payment);
         if (payment.open() && commit != 0 && commit >= m_span.from_hlc && commit <= m_span.until_hlc) ++m_unbooked;
 

@@ -68,7 +68,7 @@ base::Result<> add_stuck(DaySummary& day, Source& source, std::int64_t now_hlc) 
     std::map<view::PaymentState, Volumes> states;
     auto read = source.notable({0, std::numeric_limits<std::int64_t>::max()}, now_hlc, [&](const view::TransactionPtr& payment) {
         if (view::damage_known(*payment)) add(day.damaged, volume_of(*payment));
-        if (!payment->open() || payment->age_ns(now_hlc) <= slow_after_ns) return;
+        if (!payment->stuck(now_hlc)) return;
         add(states[payment->state], volume_of(*payment));
         for (const auto& [currency, minor] : payment->held()) add(day.on_hold, currency, minor);
         if (day.oldest_stuck_hlc == 0 || payment->begun_hlc < day.oldest_stuck_hlc) day.oldest_stuck_hlc = payment->begun_hlc;

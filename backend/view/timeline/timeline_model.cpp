@@ -117,7 +117,7 @@ void drop_node_events_after_end(std::vector<Event>& events, const Xid& xid) {
     events = std::move(kept);
 }
 
-void build_lanes(TimelineModel& model, const Transaction& tx, const TimelineOptions& options) {
+void build_lanes(TimelineModel& model, const Transaction& tx, const View& cluster, const TimelineOptions& options) {
     const auto add = [&](NodeId node, LaneRole role) -> TimelineLane& {
         TimelineLane lane;
         lane.node = node;
@@ -134,8 +134,10 @@ void build_lanes(TimelineModel& model, const Transaction& tx, const TimelineOpti
     if (tx.decision_durable && !tx.contradictory() && (tx.decided_at == tx.xid.coordinator || only_read)) coordinator.outcome = tx.decision;  // branches may have ended it without
     for (const Branch& branch : tx.branches) {
         TimelineLane& lane = add(branch.node, LaneRole::none);
-        lane.vote = branch.vote;
-        lane.vote_received = branch.vote_received;
+        const BranchVote vote = vote_of(cluster, tx, branch);
+        lane.vote = vote.vote;
+        lane.vote_received = vote.stage == VoteStage::received;
+        lane.vote_stage = vote.stage;
         lane.outcome = branch.phase == BranchPhase::committed ? Outcome::commit : branch.phase == BranchPhase::aborted ? Outcome::abort : Outcome::none;
         lane.heuristic = branch.heuristic;
         lane.damage = branch.damage && !compensated(tx, branch);
@@ -395,11 +397,12 @@ TimelineModel make_timeline(const Xid& xid, std::vector<Event> events, const Tim
     model.end_hlc = std::max(model.events.back().hlc, tx.open() ? options.now_hlc : 0);
     model.age_ns = tx.begun_hlc == 0 ? model.end_hlc - model.begin_hlc : tx.age_ns(model.end_hlc);
 
-    build_lanes(model, tx, options);
+    build_lanes(model, tx, options.cluster ? *options.cluster : view, options);
     model.lane_of.reserve(model.events.size());
     for (const Event& event : model.events) model.lane_of.push_back(model.lane_index(event.node));
     build_messages(model, !tx.open() && tx.ended, std::max(model.end_hlc, options.now_hlc));
     build_writes(model);
+    infer_messages(model);
     build_locks(model);
     build_marks(model);
     build_bands(model, turns);

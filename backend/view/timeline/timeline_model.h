@@ -13,6 +13,7 @@
 
 #include "base/text.h"
 #include "view/fold/transaction.h"
+#include "view/queries/votes.h"
 
 namespace indoubt::view {
 
@@ -28,6 +29,7 @@ struct TimelineLane {
     std::string account;
     Vote vote = Vote::none;
     bool vote_received = false;
+    VoteStage vote_stage = VoteStage::waiting;
     Outcome outcome = Outcome::none;       // durable here
     Heuristic heuristic = Heuristic::none;
     bool damage = false;
@@ -47,6 +49,13 @@ struct TimelineMessage {
     bool injected = false;                 // a fault made its fate
     Text name;                             // "PREPARE", "asks T"
     Text label;                            // with its number: "COMMIT #2"
+};
+
+// An untraced message that log records prove. It was sent and received, but nothing shows when.
+struct InferredMessage {
+    events::MessageKind kind = events::MessageKind::prepare;
+    int from = 0, to = 0;                  // lanes
+    int after = 0, before = 0;             // events: the records at the two ends of its arrow
 };
 
 enum class BandKind : std::uint8_t { in_doubt, blocked, waiting, down, suspended, heuristic, damage };
@@ -116,6 +125,7 @@ struct TimelineModel {
     std::vector<events::Event> events;
     std::vector<TimelineLane> lanes;       // the coordinator, its replicas, then the participants by name
     std::vector<TimelineMessage> messages;
+    std::vector<InferredMessage> inferred;
     std::vector<TimelineBand> bands;
     std::vector<TimelineWrite> writes;
     std::vector<TimelineLock> locks;
@@ -137,6 +147,7 @@ struct TimelineModel {
 struct TimelineOptions {
     std::int64_t now_hlc = 0;              // 0: the last event
     std::vector<std::pair<NodeId, std::string>> titles;
+    const View* cluster = nullptr;         // knows the nodes that are unreachable; null: only the payment's events count
     // n branches, of which `noes` refused and `readers` only read. From engine/commit/cost.h, which the view does not see; none: no formula.
     std::function<TimelineBill(const std::string& protocol, std::uint32_t n, std::uint32_t noes, std::uint32_t readers)> bill;
 };

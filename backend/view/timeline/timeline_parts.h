@@ -19,6 +19,7 @@ struct BlockedTurns {
 };
 
 bool is_stored_in_etcd(const TimelineModel& model);  // The payment has committed with etcd-2pc.
+void infer_messages(TimelineModel& model);            // requires the messages and the writes
 void build_marks(TimelineModel& model);
 void build_bands(TimelineModel& model, const BlockedTurns& turns);
 void build_breaks(TimelineModel& model);

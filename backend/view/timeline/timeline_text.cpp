@@ -114,6 +114,7 @@ class Sheet {
         const auto own = std::count_if(m_model.events.begin(), m_model.events.end(), [&](const Event& event) { return event.xid == m_model.xid; });
         std::string second = "xid " + m_model.xid.short_text() + ", " + m_model.protocol.name + (m_model.protocol.cooperative ? ", cooperative" : "") + ", " + std::to_string(own) + (own == 1 ? " event" : " events");
         if (m_model.untraced != 0) second += ", messages not traced";
+        if (!m_model.inferred.empty()) second += ", (arrows) inferred from records";
         if (!m_model.skew_note.empty()) second += ", " + m_model.skew_note.english();
         put(cut(second, m_width));
         put("");
@@ -200,6 +201,8 @@ class Sheet {
         const Event& now = m_model.events[index];
         const int lane = m_model.lane_of[index];
         if (lane < 0) return;
+        for (const InferredMessage& message : m_model.inferred)
+            if (message.before == at) arrow(at, message.from, message.to, "(" + std::string(events::word(message.kind)) + ")", false, true);
         for (const TimelineMessage& message : m_model.messages) {
             const bool both = message.from >= 0 && message.to >= 0 && message.from != message.to;
             if (message.received == at) {

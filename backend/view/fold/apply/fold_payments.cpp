@@ -108,12 +108,15 @@ void TraceFold::fold_message(const Event& event, FoldedTransaction& tx, Slot slo
             ++tx.messages;
             if (message->repeat) ++tx.repeats;
             if (kind == MessageKind::prepare) {
+                tx.votes_traced = tx.votes_traced || (!message->repeat && event.node == tx.xid.coordinator);
                 if (!message->enrolled.empty() && tx.branches.empty()) enrol(tx, message->enrolled);
                 if (!tx.payment) learn_payment(tx, message->payment, false);
                 tx.last_event = recurring(translatable("PREPARE sent, 0 of %1"), tx.branches.size());
                 m_lifecycle.derive(tx, slot, event.hlc);
             } else if (kind == MessageKind::commit) {  // an ABORT keeps the words that say why
                 tx.last_event = commit_sent(tx);
+            } else if (kind == MessageKind::vote_no && tx.decision == Outcome::none) {  // some refusals leave no record
+                if (Branch& branch = branch_of(tx, event.node); branch.vote == Vote::none) branch.vote = Vote::no;
             } else if (kind == MessageKind::inquiry || kind == MessageKind::peer_inquiry) {
                 if (kind == MessageKind::inquiry) count_question(event, tx);
                 tx.last_event = msg("%1 asks %2", event.node.name(), event.peer.name());

@@ -101,7 +101,7 @@ std::optional<Reason> Diagnosis::why_in_doubt(Slot slot, const Transaction& tx, 
     for (const Branch& branch : tx.branches)  // A vote is missing because its node is away.
         if (vote_missing(tx, branch))
             if (const auto broken = broken_node(branch.node)) return broken;
-    if (!tx.stuck(now_hlc)) return std::nullopt;  // One unanswered inquiry is not a cause yet.
+    if (!tx.long_in_doubt(now_hlc)) return std::nullopt;  // One unanswered inquiry is not a cause yet.
     if (accounts) return accounts;
     if (const NodeRow* row = m_nodes.find(tx.xid.coordinator); row && !row->store_problem.empty() && tx.decision == Outcome::none)
         return Reason{Cause::Kind::no_answer, row->node, tx.in_doubt_hlc};
@@ -138,14 +138,14 @@ std::optional<Reason> Diagnosis::why_in_doubt(Slot slot, const Transaction& tx, 
 }
 
 std::optional<Reason> Diagnosis::why_unsettled(Slot slot, const Transaction& tx, std::int64_t now_hlc) const {
-    if (tx.in_doubt_hlc != 0 && (tx.stuck(now_hlc) || tx.state == PaymentState::blocked)) return why_in_doubt(slot, tx, now_hlc);
+    if (tx.in_doubt_hlc != 0 && (tx.long_in_doubt(now_hlc) || tx.state == PaymentState::blocked)) return why_in_doubt(slot, tx, now_hlc);
     for (const Branch& branch : tx.branches) {
         if (!branch.waiting || now_hlc - branch.waiting_hlc <= stuck_after_ns) continue;
         // Behind a stuck payment's lock: that payment's cause is the one to remedy.
         const auto& holders = branch.waits_for.xids;
         const bool behind_stuck = std::ranges::any_of(holders, [&](const Xid& xid) {
             const auto holder = m_payments.find(xid);
-            return holder != TransactionTable::none && m_payments.get(holder)->stuck(now_hlc);
+            return holder != TransactionTable::none && m_payments.get(holder)->long_in_doubt(now_hlc);
         });
         if (behind_stuck) continue;
         return Reason{Cause::Kind::lock_wait, branch.node, branch.waiting_hlc};
@@ -160,7 +160,19 @@ std::optional<Reason> Diagnosis::why_unsettled(Slot slot, const Transaction& tx,
         const auto branch = std::ranges::find_if(tx.branches, not_delivered_yet);
         return Reason{Cause::Kind::not_delivered, branch == tx.branches.end() ? tx.xid.coordinator : branch->node, tx.decided_hlc};
     }
-    return std::nullopt;
+    return tx.stuck(now_hlc) && tx.decision == Outcome::none && !tx.waiting() ? why_no_votes(tx, now_hlc) : std::nullopt;
+}
+
+// No branch has been in doubt for long, so the payment has spent its time waiting for votes.
+std::optional<Reason> Diagnosis::why_no_votes(const Transaction& tx, std::int64_t now_hlc) const {
+    if (const auto broken = broken_node(tx.xid.coordinator)) return broken;
+    for (const Branch& branch : tx.branches)
+        if (const auto broken = vote_missing(tx, branch) ? broken_node(branch.node) : std::nullopt) return broken;
+    if (const auto cut = broken_link(tx)) return cut;
+    if (const auto accounts = broken_accounts(tx, now_hlc)) return accounts;
+    if (const auto healed = repaired(tx, now_hlc)) return healed;
+    const bool none_voted = std::ranges::all_of(tx.branches, [](const Branch& branch) { return branch.vote == Vote::none; });
+    return none_voted ? std::optional(Reason{Cause::Kind::not_known, tx.xid.coordinator, tx.begun_hlc}) : std::nullopt;
 }
 
 // A node is blamed for not answering only if every other reason can be excluded. That is impossible if node states were not recorded, or

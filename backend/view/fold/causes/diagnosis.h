@@ -27,6 +27,7 @@ class Diagnosis {
     std::optional<Reason> repaired(const Transaction& tx, std::int64_t now_hlc) const;
     std::optional<Reason> why_in_doubt(Slot slot, const Transaction& tx, std::int64_t now_hlc) const;
     std::optional<Reason> why_unsettled(Slot slot, const Transaction& tx, std::int64_t now_hlc) const;
+    std::optional<Reason> why_no_votes(const Transaction& tx, std::int64_t now_hlc) const;
     std::int64_t lost_since(const Transaction& tx) const;  // When its coordinator found records missing; 0 if unknown.
 
     const NodeTable& m_nodes;

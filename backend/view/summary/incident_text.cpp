@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/summary/incident_text.h"
+
+#include <algorithm>
+
+#include "view/fold/causes/causes.h"
+
+namespace indoubt::summary {
+
+namespace {
+
+Text alert_title(const std::string& alert) {
+    const auto dot = alert.find('.');
+    if (view::cause_kind(alert.substr(0, dot)) == view::Cause::Kind::no_answer) return msg("%1 slow or silent", alert.substr(dot + 1));
+    return base::verbatim(alert.ends_with(".cluster") ? alert.substr(0, dot) : alert);
+}
+
+Text outage_title(const CauseTotal& cause, const Incident& incident) {
+    if (cause.kind == daemon_stopped) return msg("daemon stopped");
+    if (cause.kind == daemon_failed) return msg("daemon failed");
+    const auto kind = view::cause_kind(cause.kind);
+    const std::string node = cause.node.name();
+    if (kind == view::Cause::Kind::cut_link) return msg("link between %1 and %2 cut", node, cause.peer.name());
+    if (kind == view::Cause::Kind::external_accounts) return msg("accounts of %1 unavailable", node);
+    const auto is_alike = [&](const CauseTotal& other) { return other.kind == cause.kind && other.node == cause.node; };
+    if (static_cast<std::size_t>(std::ranges::count_if(incident.causes, is_alike)) >= flapping_outages) return msg("%1 flapping", node);
+    if (kind == view::Cause::Kind::node_suspended) return msg("%1 suspended", node);
+    return kind == view::Cause::Kind::node_unreachable ? msg("%1 unreachable", node) : msg("%1 down", node);
+}
+
+}  // namespace
+
+// The margins cover the payments that were under way at its start, and those that were retried after the repair.
+Span span_of(const Incident& incident, std::int64_t now_hlc) {
+    constexpr std::int64_t margin_ns = 10'000'000'000;
+    return {incident.from_hlc - margin_ns, incident.until_hlc == 0 ? now_hlc : std::min(now_hlc, incident.until_hlc + margin_ns)};
+}
+
+// Outages explain alerts, and both say more than the fault that was injected to cause them.
+Text title_of(const Incident& incident) {
+    constexpr std::size_t named_most = 2;
+    std::vector<Text> outages, alerts;
+    for (const CauseTotal& cause : incident.causes) {
+        if (cause.kind == injected_fault) continue;
+        const bool is_alert = view::cause_kind(cause.kind) == view::Cause::Kind::rule;
+        const Text title = !is_alert ? outage_title(cause, incident) : cause.alert.empty() ? msg("alert") : alert_title(cause.alert);
+        if (auto& titles = is_alert ? alerts : outages; std::ranges::count(titles, title) == 0) titles.push_back(title);
+    }
+    std::vector<Text> titles = outages.empty() ? alerts : outages;
+    if (titles.empty()) return msg("injected fault");
+    const std::size_t more = titles.size() - std::min(titles.size(), named_most);
+    titles.resize(titles.size() - more);
+    return more == 0 ? base::join(titles) : msg("%1 and %2 more", base::join(titles), more);
+}
+
+Text impact_text(const Impact& impact, bool exact) {
+    std::vector<Text> parts;
+    const auto add = [&parts](const Figure& figure, const Text& counted) {
+        if (figure.count > 0) parts.push_back(figure.money.empty() ? counted : msg("%1 (%2)", counted, sums_text(figure.money)));
+    };
+    add(impact.stuck, msg("%1 stuck", impact.stuck.count));
+    add(impact.aborted, msg("%1 aborted", impact.aborted.count));
+    add(impact.rejected, msg("%1 rejected", impact.rejected.count));
+    add(impact.delayed, msg("%1 committed late", impact.delayed.count));
+    return exact || parts.empty() ? base::join(parts) : msg("at least %1", base::join(parts));
+}
+
+}  // namespace indoubt::summary
