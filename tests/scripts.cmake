@@ -114,7 +114,9 @@ foreach(suite "subscriptions;service/subscriptions/end_to_end_test.py;alert" "no
   endforeach()
 endforeach()
 
-indoubt_script(health.daemon alerts/health_test.py ${bin} daemon)
+foreach(part daemon overlaps stuck production)
+  indoubt_script(health.${part} alerts/health_test.py ${bin} ${part})
+endforeach()
 foreach(part slow disk timeouts accounts quiet)
   indoubt_script(health.${part} alerts/health_test.py ${bin} ${part} LABELS nightly)
 endforeach()

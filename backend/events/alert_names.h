@@ -11,6 +11,7 @@ namespace indoubt::events {
 
 inline const std::string schedule_alert_rule = translatable("Scheduled payments failed");  // a scheduled payment has finally failed
 inline const std::string arrears_alert_rule = translatable("Loans in arrears");            // an instalment is overdue
+inline const std::string approval_alert_rule = "Approval requested";                       // only notified, and never logged
 inline const std::string test_alert_rule = translatable("Test of the window");             // a user tests whether notifications arrive
 
 // Each subscription has its own alert for lag. Users cannot give a rule a name with this prefix.

@@ -4,6 +4,7 @@ import http.client
 import http.server
 import itertools
 import os
+import pty
 import random
 import shutil
 import signal
@@ -55,6 +56,14 @@ class Site(MonitoredDaemon):
 class ShortTimeout(Site):
     """Payments abort before they count as stuck."""
     fixed_options = *MonitoredDaemon.fixed_options, *DAEMON_OPTIONS, "--prepare-timeout-ms", 1200
+
+
+class LongTimeout(Site):
+    fixed_options = *MonitoredDaemon.fixed_options, *DAEMON_OPTIONS, "--prepare-timeout-ms", 120_000
+
+
+class Production(Site):
+    fixed_options = *MonitoredDaemon.fixed_options, "--environment", "production"
 
 
 class SmallDisk(Site):
@@ -306,7 +315,7 @@ class Trouble:
             if self.harm == "delayed":
                 stuck = lambda: site.json("status", codes=(1,))["incidents"][0]["impact"]["stuck"]
                 eventually(lambda: equal(stuck(), figure([one for one in transfers[healthy:] if tally([one], "abort")["payments"] == 0])))
-        site.webhook.expect(self.alert, "firing", "resolved")
+        resolved = site.webhook.expect(self.alert, "firing", "resolved")
         eventually(lambda: site.json("status", codes=(0, 1))["healthy"])
         equal({one["cause"] for one in site.webhook.received} - {self.alert.split(".")[0], *self.also}, set())
         eventually(lambda: equal(sum(row["actor"] == f"rule {self.alert}" for row in site.json("audit")["orders"]), 2))
@@ -327,6 +336,9 @@ class Trouble:
                 equal([there["aborted"], there["rejected"]], [impact["aborted"], impact["rejected"]])
                 equal(site.ctl("payment", "list", "--filter", "state:rejected", via=gateway.name).json["matched"], impact["rejected"]["payments"])
         equal([impact["aborted"], impact["rejected"]], final_tally(site, transfers))
+        if self.harm == "rejected" and not isinstance(site, Hosts):
+            equal(resolved["impact"]["rejected"], impact["rejected"])
+            matches(rf"on [^:]*: in total .*{impact['rejected']['payments']} rejected \(", resolved["text"])
         site.restart_all()
         if site.__class__ is Hosts:
             site.first_primary = site.primary()
@@ -337,6 +349,120 @@ class Trouble:
     @staticmethod
     def fail(site):
         raise AssertionError(site.webhook.received)
+
+
+def flap(site, name, until):
+    """No outage is long enough for an alert of its own."""
+    def once():
+        site.json("node", "crash", name)
+        time.sleep(2)
+        site.json("node", "restart", name)
+        time.sleep(2)
+        return until()
+    eventually(once)
+
+
+def a_flapping_coordinator_notifies(site):
+    transfers = []
+    with payments(site, transfers):
+        flap(site, "T", lambda: site.webhook.of("flapping.T") and site.webhook.of("failing-commits.cluster"))
+    first = site.webhook.of("failing-commits.cluster")[0]
+    assert first["impact"]["rejected"]["payments"] >= 10, first
+    matches(r"on [^:]*: [^;]*\d+ rejected \([\d,.]+ EUR\)[^;]*; \d+ of \d+ payments failed", first["text"])
+    # A call that a crash has interrupted was not rejected.
+    rejected = [one for one in transfers if one.answers[-1].outcome == "unknown" and not one.answers[-1].xid and "is down" in one.answers[-1].detail]
+    equal(site.webhook.expect("flapping.T", "firing", "resolved")["impact"]["rejected"], figure(rejected))
+    incident, = site.json("report", "list")["incidents"]
+    equal([incident["title"], incident["impact"]["rejected"]], ["T flapping", figure(rejected)])
+    matches("incident began +T flapping", site.ctl("payment", "show", rejected[0].key))
+
+
+def one_alert_does_not_hide_the_failures_of_another_fault(site):
+    site.json("node", "crash", "C")
+    site.webhook.expect("node-down.C", "firing")
+    done, rng = threading.Event(), random.Random(1)
+
+    def pay_without_c():
+        for number in itertools.count():
+            if done.wait(0.1):
+                return
+            Transfer.between(f"ab{number}", "AB", rng).submit(site.client)
+
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(pay_without_c)
+        try:
+            flap(site, "T", lambda: site.webhook.of("failing-commits.cluster"))
+        finally:
+            done.set()
+
+
+def stuck_counts(site):
+    status = site.json("status", codes=(0, 1))
+    metric = next(line for line in site.metrics().splitlines() if line.startswith("indoubt_payments_stuck "))
+    return [sum(one["impact"]["stuck"]["payments"] for one in status["incidents"]),
+            site.json("tx", "list", "--filter", "is:stuck")["matched"],
+            site.json("payment", "list", "--filter", "state:stuck")["matched"], int(metric.split()[1])]
+
+
+def payments_without_any_vote_are_stuck_everywhere(site):
+    for bank in "AB":
+        site.json("node", "pause", bank)
+    with ThreadPoolExecutor(5) as pool:
+        for number in range(5):
+            pool.submit(Transfer.between(f"p{number}", "AB", random.Random(number)).submit, site.client, 120)
+        try:
+            eventually(lambda: equal(stuck_counts(site), [5, 5, 5, 5]))
+            equal(site.webhook.expect("node-suspended.A", "firing")["impact"]["stuck"]["payments"], 5)
+            for command in ("events",), ("events", "--csv"), ("events", "--since", "1"):  # That alert took ten seconds.
+                assert "BEGIN" in site.ctl(*command, "--filter", "record:begin since:1h")
+                assert "BEGIN" not in site.ctl(*command, "--filter", "record:begin since:5s")
+        finally:
+            for bank in "AB":
+                site.json("node", "resume", bank)
+    eventually(lambda: equal(stuck_counts(site), [0, 0, 0, 0]))
+
+
+def a_stalled_daemon_is_never_healthy_and_loses_nothing(site):
+    transfers = []
+    with payments(site, transfers):
+        eventually(lambda: len(transfers) >= 20)
+        site.process.freeze()
+        try:
+            equal(site.json("status", codes=(2,)).get("healthy"), None)
+        finally:
+            site.process.thaw()
+        resumed = len(transfers)
+        eventually(lambda: len(transfers) >= resumed + 20)
+    eventually(lambda: site.json("status", codes=(0, 1))["healthy"])
+    equal(stuck_counts(site), [0, 0, 0, 0])
+    equal(site.json("payment", "list", "--filter", "state:paid")["matched"], tally(transfers, "commit")["payments"])
+
+
+def approvers_are_notified_of_a_request(site):
+    for name in "Ana", "Ben":
+        site.ctl("user", "add", name, "--permissions", "resolve,approve", "--token-file", site.directory / name)
+    site.ctl("user", "approval-threshold", "100EUR")
+    site.ctl("fault", "add", "crash before force COMMIT at T")
+    site.ctl("submit", "--demo", "--reference", "BIG", codes=(1,))
+    force = "tx", "resolve", "BIG", "--rollback", "--branch", "A", "--reason", "the customer is waiting"
+    site.ctl("--token-file", site.directory / "Ana", *force, codes=(1,))
+    matches("^Ana asks for approval to force ROLLBACK", site.webhook.expect("Approval requested", "firing")["detail"])
+    site.ctl("--token-file", site.directory / "Ben", "tx", "approve", "BIG")
+    site.webhook.expect("Approval requested", "firing", "resolved")
+
+
+def a_restart_in_production_asks_only_at_a_terminal(site):
+    def incarnation_after(answer, *options):
+        controller, terminal = pty.openpty()
+        os.write(controller, answer)
+        subprocess.run([site.ctl_program, "node", "restart", "B", *options], stdin=terminal, stderr=terminal, env=site.environment,
+                       stdout=subprocess.DEVNULL, check=False, timeout=120)
+        os.close(controller)
+        os.close(terminal)
+        return next(node["incarnation"] for node in site.json("node", "list")["nodes"] if node["node"] == "B")
+
+    equal([incarnation_after(b"n\n"), incarnation_after(b"y\n"), incarnation_after(b"", "--yes")], [1, 2, 3])
+    matches("incarnation 4", site.ctl("node", "restart", "B"))
 
 
 def a_trace_survives_a_kill(site):
@@ -455,6 +581,10 @@ if __name__ == "__main__":
                            Trouble("silent_link", a_silent_link_and_harmless_faults, "no-answer.B", "Banque du Lac", harm="aborted"),
                            Trouble("history_lag", a_locked_history, "history-lag.cluster", "history is .* behind", "warning", "none"),
                            a_retried_payment_counts_once]),
+              overlaps=(Site, [a_flapping_coordinator_notifies, one_alert_does_not_hide_the_failures_of_another_fault,
+                               a_stalled_daemon_is_never_healthy_and_loses_nothing, approvers_are_notified_of_a_request]),
+              stuck=(LongTimeout, [payments_without_any_vote_are_stuck_everywhere]),
+              production=(Production, [a_restart_in_production_asks_only_at_a_terminal]),
               disk=(SmallDisk, [Trouble("disk_reserve", a_filled_disk, "disk-full.cluster", "less than its reserve", harm="rejected", also=("disk-space",))]),
               timeouts=(ShortTimeout, [Trouble("failing_commits", fault("drop PREPARE from T to C always"), "failing-commits.cluster", "payments failed", harm="aborted")]),
               accounts=(ExternalBank, [Trouble("external_accounts", a_killed_service, "external-accounts.B", "accounts", harm="aborted")]),

@@ -202,6 +202,35 @@ class AlertEvaluatorTest : public QObject {
         QCOMPARE(mailbox.subjects().size(), 2);
     }
 
+    void a_critical_alert_is_repeated_until_it_is_acknowledged() {
+        const QTemporaryDir directory;
+        const Mailbox mailbox;
+        SteppedAlertHost host(directory.path());
+        QFile book(directory.filePath("rules.json"));
+        const auto writeBook = [&book](const std::vector<rules::Acknowledgement>& acknowledgements) {
+            const auto rule = [](const char* name, rules::Severity severity) {
+                return rules::Rule{name, "", "count>0", 86'400, {rules::ChannelKind::mail}, severity};
+            };
+            const rules::Book rules{
+                {rule("grave", rules::Severity::critical), rule("mild", rules::Severity::warning), rule("seen", rules::Severity::critical)},
+                {.webhook = {}, .mail = {"ops@example.org"}},
+                {},
+                acknowledgements};
+            return book.open(QIODevice::WriteOnly) && book.setPermissions(QFile::ReadOwner | QFile::WriteOwner) &&
+                   book.write(rules::written(rules).c_str()) > 0 && book.flush();
+        };
+        QVERIFY(writeBook({{"rule.seen", host.now_ns() + 60'000'000'000, "Mara", {}}, {"rule.grave", 1, "Mara", "of an earlier alert"}}));
+        const AlertEvaluator evaluator(host);
+        host.evaluate();
+        host.pay(1);
+        host.evaluate();
+        QCOMPARE(mailbox.subjects().size(), 3);
+        host.advance(14min);
+        QCOMPARE(mailbox.subjects().size(), 3);
+        host.advance(2min);
+        QCOMPARE(mailbox.subjects().mid(3), QStringList{"Indoubt: grave (still firing)"});
+    }
+
     void unaccepted_payments_fire_as_rejected_even_for_a_rule_added_later() {
         const QTemporaryDir directory;
         SteppedAlertHost host(directory.path());

@@ -7,6 +7,8 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "view/summary/incident_text.h"
+
 namespace indoubt::channels {  // untranslated: this text goes into emails and to other programs
 
 namespace {
@@ -56,11 +58,33 @@ std::string without_markup(const std::string& text) {
     return escaped;
 }
 
+// The impact comes first, because a reader may see only the beginning.
+std::string with_impact(const Message& message) {
+    const std::string& text = message.alert.text.english();
+    const Text impact = message.impact ? summary::impact_text(*message.impact, message.impact_exact) : Text();
+    const char* lead = message.alert.firing ? "" : message.incident_continues ? "so far " : "in total ";
+    return impact.empty() ? text : lead + impact.english() + "; " + text;
+}
+
+Payload impact_payload(const Message& message) {
+    if (!message.impact) return {};
+    const auto figure = [](const summary::Figure& one) {
+        Payload amounts = Payload::object();
+        for (const summary::Sum& sum : one.money) amounts[sum.currency.code()] = summary::plain_decimal(sum);
+        return Payload{{"payments", one.count}, {"amounts", amounts}};
+    };
+    return {{"stuck", figure(message.impact->stuck)},
+            {"aborted", figure(message.impact->aborted)},
+            {"rejected", figure(message.impact->rejected)},
+            {"delayed", figure(message.impact->delayed)},
+            {"complete", message.impact_exact}};
+}
+
 // One line that is enough for a receiver that shows nothing else.
-std::string summary(const Message& message) {
+std::string headline(const Message& message) {
     const events::Alert& alert = message.alert;
-    const std::string subject = message.test ? "[TEST] Indoubt" : (alert.firing ? "[FIRING] " : "[RESOLVED] ") + alert.rule;
-    return subject + " on " + message.cluster + ": " + alert.text.english();
+    const char* state = message.reminder ? "[STILL FIRING] " : alert.firing ? "[FIRING] " : "[RESOLVED] ";
+    return (message.test ? "[TEST] Indoubt" : state + alert.rule) + " on " + message.cluster + ": " + with_impact(message);
 }
 
 std::string details(const Message& message) {
@@ -80,7 +104,7 @@ Payload alertmanager_labels(const Message& message) {
 }
 
 Payload alertmanager_alert(const Message& message, const Payload& labels, bool firing, std::int64_t now_ns) {
-    Payload annotations = {{"summary", message.alert.text.english()}, {"cause", message.cause}};
+    Payload annotations = {{"summary", with_impact(message)}, {"cause", message.cause}};
     if (!message.alert.filter.empty()) annotations["filter"] = message.alert.filter;
     return {{"labels", labels},
             {"annotations", annotations},
@@ -92,12 +116,12 @@ Payload alertmanager_alert(const Message& message, const Payload& labels, bool f
 
 std::string title(const Message& message) {
     if (message.test) return "Indoubt: test notification";
-    return "Indoubt: " + message.alert.rule + (message.alert.firing ? "" : " (resolved)");
+    return "Indoubt: " + message.alert.rule + (message.reminder ? " (still firing)" : message.alert.firing ? "" : " (resolved)");
 }
 
 std::string body(const Message& message) {
     if (message.test) return message.alert.text.english() + "\nCluster: " + message.cluster + "\n";
-    return message.alert.text.english() + "\n" + details(message) + "Cluster: " + message.cluster + "\n";
+    return with_impact(message) + "\n" + details(message) + "Cluster: " + message.cluster + "\n";
 }
 
 std::string as_json(const Message& message) {
@@ -107,19 +131,21 @@ std::string as_json(const Message& message) {
                           {"rings", message.alert.firing},
                           {"status", message.alert.firing ? "firing" : "resolved"},
                           {"severity", word(message.severity)},
-                          {"text", summary(message)},
+                          {"text", headline(message)},
                           {"detail", message.alert.text.english()},
                           {"cause", message.cause},
                           {"node", message.node},
                           {"filter", message.alert.filter},
                           {"since", utc(message.alert.since_ns)},
                           {"since_ns", message.alert.since_ns},
-                          {"cluster", message.cluster}};
+                          {"cluster", message.cluster},
+                          {"impact", impact_payload(message)},
+                          {"reminder", message.reminder}};
     return serialized(json);
 }
 
 std::string as_slack(const Message& message) {
-    const std::string text = summary(message) + (message.test ? "" : "\n" + details(message));
+    const std::string text = headline(message) + (message.test ? "" : "\n" + details(message));
     return serialized(
         {{"text", without_markup(text)}, {"mrkdwn", false}, {"parse", "none"}, {"unfurl_links", false}, {"unfurl_media", false}});
 }

@@ -9,6 +9,7 @@
 
 #include "alerts/rules/severity.h"
 #include "events/notes.h"
+#include "view/summary/range_summary.h"
 
 namespace indoubt::channels {
 
@@ -17,8 +18,12 @@ struct Message {
     std::string cluster;  // the cluster's name
     bool test = false;    // a test of the channel
     rules::Severity severity = rules::Severity::warning;
-    std::string cause = "rule";  // the kind of cause: "node-down", "node-unreachable", "damage" or "rule"
-    std::string node = {};       // the node that a built-in alert is about
+    std::string cause = "rule";                  // the kind of cause: "node-down", "node-unreachable", "damage" or "rule"
+    std::string node = {};                       // the node that a built-in alert is about
+    std::optional<summary::Impact> impact = {};  // of the alert's incident so far; absent if it has none, or if that is unknown
+    bool impact_exact = true;
+    bool incident_continues = false;  // this alert has resolved, but another one that affects payments has not
+    bool reminder = false;            // it repeats a critical alert that nobody has acknowledged
 };
 
 std::string title(const Message& message);  // one line, such as "Indoubt: many refusals"

@@ -11,11 +11,12 @@ std::span<const BuiltInRule> built_in_rules() {
     using namespace std::chrono_literals;
     using enum Severity;
     using enum Effect;
-    static const std::array<BuiltInRule, 26> all{{
+    static const std::array<BuiltInRule, 27> all{{
         {"damage", critical, 0s, none, translatable("a forced outcome contradicts the decision")},
         {"node-down", critical, 5s, outage, translatable("a node is down")},
         {"node-unreachable", critical, 10s, outage, translatable("a node is unreachable")},
         {"node-suspended", warning, 10s, outage, translatable("a node is suspended")},
+        {checks::flapping, critical, 0s, outage, translatable("a node has failed three times in quick succession")},
         {"external-accounts", critical, 5s, outage, translatable("a bank cannot use its external accounts")},
         {"cut-link", warning, 5s, outage, translatable("payments wait for a link that is cut")},
         {"no-answer", warning, 5s, interrupts, translatable("a node is slow or does not respond")},
@@ -49,9 +50,16 @@ Text BuiltInRule::condition() const {
 bool BuiltInRule::is_cause() const { return view::cause_kind(word).has_value(); }
 
 base::NodeId BuiltInName::node() const {
-    if (!rule || subject.empty() || (!rule->is_cause() && rule->word != checks::link)) return {};
+    if (!rule || subject.empty() || (!rule->is_cause() && rule->word != checks::link && rule->word != checks::flapping)) return {};
     const auto parsed = base::NodeId::parse(subject.substr(0, subject.find('.')));
     return parsed ? *parsed : base::NodeId();
+}
+
+std::vector<base::NodeId> BuiltInName::nodes() const {
+    if (node().empty()) return {};
+    const auto dot = subject.find('.');
+    const auto peer = base::NodeId::parse(dot == std::string::npos ? std::string() : subject.substr(dot + 1));
+    return peer ? std::vector{node(), *peer} : std::vector{node()};
 }
 
 BuiltInName built_in_name(std::string_view name) {
@@ -88,6 +96,7 @@ Text next_step_of(std::string_view alert) {
     if (rule == checks::history_lag) return msg("check the daemon's log and its disk");
     if (rule == checks::risk_history) return msg("restore the missing host or log, or review the held payments");
     if (rule == checks::failing_commits) return msg("look at the reasons of the aborted payments");
+    if (rule == checks::flapping) return msg("find out why the node keeps failing");
     if (rule == checks::no_primary) return msg("start the primary's host, or restore etcd, or take over");
     return msg("run `indoubtctl cluster check`");
 }

@@ -16,7 +16,7 @@ namespace checks {
 inline constexpr std::string_view no_primary = "no-primary", host = "host", link = "link", etcd = "etcd", etcd_member = "etcd-member",
                                   clock = "clock", certificate = "certificate", mirror_lag = "mirror-lag", disk_full = "disk-full",
                                   disk_space = "disk-space", failing_commits = "failing-commits", history_lag = "history-lag",
-                                  notifications = "notifications", risk_history = "risk-history";
+                                  notifications = "notifications", risk_history = "risk-history", flapping = "flapping";
 }
 inline constexpr const char* whole_cluster = "cluster";  // the subject of a rule that has no other
 
@@ -40,9 +40,10 @@ struct BuiltInRule {
 std::span<const BuiltInRule> built_in_rules();
 
 struct BuiltInName {
-    const BuiltInRule* rule = nullptr;  // null: the name is not built in
-    std::string subject = {};           // empty: it names the whole rule
-    base::NodeId node() const;          // the first node of the subject; empty if the rule is not about nodes
+    const BuiltInRule* rule = nullptr;        // null: the name is not built in
+    std::string subject = {};                 // empty: it names the whole rule
+    std::vector<base::NodeId> nodes() const;  // both ends of a link
+    base::NodeId node() const;                // the first node of the subject; empty if the rule is not about nodes
 };
 BuiltInName built_in_name(std::string_view name);
 

@@ -12,46 +12,59 @@ namespace indoubt::rules {
 
 class FailureRate {
   public:
+    using Nodes = std::vector<base::NodeId>;
+
     void add(const view::Transaction& finished) {
-        if (finished.begun_hlc < m_explained_hlc) return;  // It may time out long after the repair.
         const bool failed = finished.state == view::PaymentState::aborted && view::is_failure(finished.refusal) &&
                             finished.refusal != events::Refusal::operator_order;
-        add(finished.ended_hlc, 1, failed);
+        if (!failed) return void(++m_seconds[finished.ended_hlc / ns_per_s].others);
+        Nodes nodes{finished.xid.coordinator};
+        for (const view::Branch& branch : finished.branches) nodes.push_back(branch.node);
+        add_failures(nodes, finished.begun_hlc, finished.ended_hlc, 1);
     }
-    void add(std::int64_t hlc, std::uint64_t payments, bool failed) {
-        Second& second = m_seconds[hlc / ns_per_s];
-        second.all += payments;
-        second.failed += failed ? payments : 0;
+    void add_rejected(base::NodeId coordinator, std::int64_t hlc, std::uint64_t payments) {
+        add_failures({coordinator}, hlc, hlc, payments);
     }
-    // Another alert explains the failures of the payments that have begun so far.
-    void explained(std::int64_t now_hlc) {
-        m_seconds.clear();
-        m_explained_hlc = now_hlc;
+
+    // Another alert explains the failures of the payments that involve all these nodes and have begun so far.
+    void explained(const Nodes& nodes, std::int64_t now_hlc) {
+        m_explained_hlc[nodes] = now_hlc;
+        for (auto& [time, second] : m_seconds) std::erase_if(second.failed, [&](const auto& one) { return involves(one.first, nodes); });
     }
 
     Findings findings(std::int64_t now_hlc) {
         m_seconds.erase(m_seconds.begin(), m_seconds.lower_bound(now_hlc / ns_per_s - window_s));
-        Second sum;
-        for (const auto& [time, second] : m_seconds) sum = {sum.all + second.all, sum.failed + second.failed};
-        if (sum.failed < failures_min || sum.failed * 5 < sum.all) return {};
-        const auto first = std::ranges::find_if(m_seconds, [](const auto& one) { return one.second.failed > 0; });
-        return {{checks::failing_commits,
-                 whole_cluster,
-                 msg("%1 of %2 payments failed within %3 s", sum.failed, sum.all, window_s),
-                 first->first * ns_per_s,
-                 {},
-                 true,
-                 "state:aborted"}};
+        std::uint64_t failed = 0, others = 0;
+        std::int64_t first_s = 0;
+        for (const auto& [time, second] : m_seconds) {
+            if (failed == 0) first_s = time;
+            others += second.others;
+            for (const auto& [nodes, payments] : second.failed) failed += payments;
+        }
+        if (failed < failures_min || failed * 5 < failed + others) return {};
+        const Text text = msg("%1 of %2 payments failed within %3 s", failed, failed + others, window_s);
+        return {{checks::failing_commits, whole_cluster, text, first_s * ns_per_s, {}, true, "is:refused"}};
     }
 
   private:
     static constexpr std::int64_t ns_per_s = 1'000'000'000, window_s = 15;
     static constexpr std::uint64_t failures_min = 10;
     struct Second {
-        std::uint64_t all = 0, failed = 0;
+        std::uint64_t others = 0;
+        std::map<Nodes, std::uint64_t> failed;
     };
+
+    static bool involves(const Nodes& payment, const Nodes& nodes) {
+        return std::ranges::all_of(nodes, [&](base::NodeId node) { return std::ranges::count(payment, node) > 0; });
+    }
+    void add_failures(const Nodes& nodes, std::int64_t begun_hlc, std::int64_t ended_hlc, std::uint64_t payments) {
+        // A payment may time out long after the repair.
+        const auto explains = [&](const auto& one) { return begun_hlc < one.second && involves(nodes, one.first); };
+        if (std::ranges::none_of(m_explained_hlc, explains)) m_seconds[ended_hlc / ns_per_s].failed[nodes] += payments;
+    }
+
     std::map<std::int64_t, Second> m_seconds;
-    std::int64_t m_explained_hlc = 0;
+    std::map<Nodes, std::int64_t> m_explained_hlc;
 };
 
 }  // namespace indoubt::rules

@@ -27,7 +27,8 @@ using events::schedule_alert_rule;
 using events::test_alert_rule;
 
 bool is_built_in_alert(const std::string& name) {
-    return name == schedule_alert_rule || name == events::arrears_alert_rule || events::is_subscription_alert(name);
+    return name == schedule_alert_rule || name == events::arrears_alert_rule || name == events::approval_alert_rule ||
+           events::is_subscription_alert(name);
 }
 
 // The complete rule, for the audit log. The wording does not depend on the threshold.
@@ -76,8 +77,11 @@ AlertEvaluator::AlertEvaluator(Host& host, const LagMonitor* lag, RiskControl* r
             if (const auto notified = security::read_private_file(m_notified_path, rules::notified_bytes_max, security::Holds::settings))
                 m_notified = rules::NotifiedChannels::read(*notified);
         (void)load();
-        for (const auto& [name, since_ns] : m_notified.alerts())
-            if (!m_gauges.contains(name)) m_built_in.resume(name, since_ns);
+        for (const auto& [name, since_ns] : m_notified.alerts()) {
+            if (m_gauges.contains(name)) continue;
+            if (name == events::approval_alert_rule) m_approvals.resume(since_ns);
+            m_built_in.resume(name, since_ns);
+        }
     }
     m_task.wake();
 }
@@ -86,6 +90,7 @@ AlertEvaluator::~AlertEvaluator() { stop(); }
 
 void AlertEvaluator::stop() {
     m_task.stop();
+    if (m_impact_reading.valid()) m_impact_reading.wait();
     m_alert_notifier.stop();  // This also ends a channel test that a caller is waiting for.
     m_keeper.stop();
 }
@@ -179,6 +184,8 @@ void AlertEvaluator::judge() {
     const auto at_the_door = hub.take_payments_rejected();
     m_expirer.look(changed, notified);
     std::lock_guard lock(m_mutex);
+    if (const auto request = m_approvals.update(changed, m_host.clock().now()); request && !m_gauges.contains(request->rule))
+        notify(*request, configured_channels());
     for (const auto& payment : changed) {
         const auto news = m_ends.look(*payment);
         if (news == rules::PaymentEnds::News::known) continue;
@@ -193,7 +200,7 @@ void AlertEvaluator::judge() {
         for (auto& [name, kept] : m_gauges) kept.gauge.turned_away(event.hlc, payments);
         m_totals.refused += payments;
         m_totals.turned_away += payments;
-        m_failures.add(event.hlc, payments, true);
+        m_failures.add_rejected(event.node, event.hlc, payments);
         m_rejections.push_back(event);
     }
     for (const auto& payment : at_the_door) {

@@ -4,6 +4,7 @@
 #pragma once
 #include <chrono>
 #include <deque>
+#include <future>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -15,6 +16,7 @@
 #include "alerts/rules/book.h"
 #include "alerts/rules/built_in_alerts.h"
 #include "alerts/rules/failure_rate.h"
+#include "alerts/rules/flapping.h"
 #include "alerts/rules/gauge.h"
 #include "alerts/rules/notified_channels.h"
 #include "alerts/rules/payments.h"
@@ -22,6 +24,7 @@
 #include "base/periodic_task.h"
 #include "base/text.h"
 #include "service/actions/approval_expirer.h"
+#include "service/alerts/approval_alert.h"
 #include "service/alerts/arrears_alert.h"
 #include "service/alerts/schedule_alert.h"
 #include "service/alerts/subscription_alerts.h"
@@ -82,6 +85,12 @@ class AlertEvaluator {
         channels::Message message;
         std::vector<rules::ChannelKind> notify_via;
         bool silenced = false;
+        base::Clock::Time sent = {};
+        bool due_again = false;  // it has escalated, or needs a reminder
+    };
+    struct KnownImpact {
+        summary::Impact figures;
+        bool exact = false;
     };
     enum class Repeat : std::uint8_t { no, yes };
     using Record = std::shared_ptr<const events::OperatorNote>;
@@ -98,6 +107,8 @@ class AlertEvaluator {
     void resume_firing(std::chrono::milliseconds patience);  // resumes the alerts that were firing when the last process ended
     void take_up();                                          // requires m_mutex; does the same once the rules are loaded
     void notify_transitions();
+    std::map<std::string, KnownImpact> impacts_if_quick(std::vector<events::Alert> alerts);
+    std::map<std::string, KnownImpact> read_impacts(const std::vector<events::Alert>& alerts);
     void write_turns();
     void arrived(const events::Alert& alert, rules::ChannelKind channel);
     // Writes to the log of a running node. If its disk is stalled, a record that may be repeated is also written to the next node.
@@ -116,6 +127,7 @@ class AlertEvaluator {
     void notify(const events::Alert& alert, std::vector<rules::ChannelKind> notify_via);
     void send_firing(Firing& firing);
     void review_firing();
+    void mark_reminders();
     void save_notified();
     std::vector<rules::ChannelKind> configured_channels() const { return rules::configured_channels(m_book.channels); }
 
@@ -138,7 +150,10 @@ class AlertEvaluator {
     SubscriptionAlerts m_subscription_alerts;
     rules::BuiltInAlerts m_built_in;
     rules::FailureRate m_failures;
-    std::map<std::string, Firing> m_firing;  // by name
+    rules::Flapping m_flapping;
+    ApprovalAlert m_approvals;
+    std::map<std::string, KnownImpact> m_impacts;  // of the alerts that are being notified
+    std::map<std::string, Firing> m_firing;        // by name
     rules::Totals m_totals;
     std::deque<events::Event> m_rejections;          // events about rejected payments, kept as long as a rule may need them
     std::deque<view::TransactionPtr> m_at_the_door;  // the latest rejected payments, for filtered rules that are added later
@@ -150,6 +165,7 @@ class AlertEvaluator {
     Worker m_keeper{"rules-notified"};                // so that a stalled disk delays no alert
     channels::Notifier m_alert_notifier;
     base::PeriodicTask m_task;
+    std::future<std::map<std::string, KnownImpact>> m_impact_reading;
 };
 
 }  // namespace indoubt::operators

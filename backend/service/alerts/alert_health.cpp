@@ -50,7 +50,8 @@ void AlertEvaluator::judge_health() {
     }
     std::ranges::move(find_problems(), std::back_inserter(found));
     std::lock_guard lock(m_mutex);
-    if (m_built_in.explains_failures()) m_failures.explained(now_hlc);
+    std::ranges::move(m_flapping.update(found, m_host.clock().now(), now_hlc), std::back_inserter(found));
+    for (const auto& nodes : m_built_in.explanations()) m_failures.explained(nodes, now_hlc);
     std::ranges::move(m_failures.findings(now_hlc), std::back_inserter(found));
     // A rule may have had such a name before it was reserved.
     std::erase_if(found, [this](const rules::Finding& one) { return m_gauges.contains(one.name()); });
@@ -77,7 +78,7 @@ void AlertEvaluator::escalate(const events::Alert& alert) {
     const auto firing = m_firing.find(alert.rule);
     if (firing == m_firing.end()) return;
     firing->second.message = message_of(alert);
-    if (!firing->second.silenced) m_alert_notifier.dispatch(firing->second.message, firing->second.notify_via);
+    firing->second.due_again = true;
 }
 
 }  // namespace indoubt::operators

@@ -18,7 +18,7 @@ std::vector<rules::Silence> AlertEvaluator::active_silences() const {
 // A misspelled name would silence nothing, so it is rejected.
 Result<> AlertEvaluator::check_silence_target(const std::string& alert) const {
     if (alert == rules::all_alerts || alert == events::schedule_alert_rule || alert == events::arrears_alert_rule ||
-        events::is_subscription_alert(alert) || m_gauges.contains(alert))
+        alert == events::approval_alert_rule || events::is_subscription_alert(alert) || m_gauges.contains(alert))
         return base::Ok{};
     const auto name = rules::built_in_name(alert);
     if (!name.rule) return base::not_found(msg("alert rule \"%1\" does not exist; `indoubtctl alert-rule list` shows all rules", alert));

@@ -170,7 +170,7 @@ std::string metrics_text(Host& host, const rules::Totals& totals, const LagMonit
     tell_payments(page, totals);
     page.gauge("indoubt_payments_open", "Payments that have not finished.", counters.open);
     page.gauge("indoubt_payments_in_doubt", "Payments with a branch that voted YES and has not received the decision.", counters.in_doubt);
-    page.gauge("indoubt_payments_stuck", "Payments that have been in doubt for more than two seconds.", counters.stuck);
+    page.gauge("indoubt_payments_stuck", "Payments that are blocked, or have been open for more than two seconds.", counters.stuck);
     page.gauge("indoubt_payments_blocked", "In-doubt payments whose outcome no reachable node knows.", counters.blocked);
     page.gauge("indoubt_payments_damaged", "Payments with a forced outcome that contradicts the decision.", counters.damage);
     add_open_payment_metrics(page, open);

@@ -3,6 +3,7 @@
 
 #include "alerts/rules/book.h"
 #include "alerts/rules/failure_rate.h"
+#include "alerts/rules/flapping.h"
 #include "cluster/node/disk_gauge.h"
 #include "support/test_main.h"
 #include "view/fold/causes/reachability.h"
@@ -122,8 +123,48 @@ class BuiltInAlertsTest : public QObject {
         QCOMPARE(end(19, events::Refusal::lock_timeout), "");
         QCOMPARE(end(1, events::Refusal::timeout), "20 of 100 payments failed within 15 s");
         QVERIFY(rate.findings(now + 16'000'000'000).empty());
-        rate.explained(now);
+        rate.explained({}, now);
         QCOMPARE(end(50, events::Refusal::timeout), "");
+    }
+
+    void an_alert_explains_only_the_failures_of_its_own_node() {
+        constexpr std::int64_t now = 1'700'000'000'000'000'000;
+        rules::FailureRate rate;
+        rate.add_rejected(base::NodeId::of("T"), now, 30);
+        rate.explained({base::NodeId::of("C")}, now);
+        QCOMPARE(rate.findings(now).size(), 1U);
+        rate.explained({base::NodeId::of("T")}, now);
+        QVERIFY(rate.findings(now).empty());
+    }
+
+    void failures_wait_for_a_pending_alert_but_are_not_hidden_by_it() {
+        for (const bool lasts : {true, false}) {
+            Node node;
+            node.others = {{"node-suspended", "B", "it is suspended"}, {rules::checks::failing_commits, "cluster", "payments fail"}};
+            QCOMPARE(node.run(8), "");
+            QVERIFY(node.alerts.explanations().empty());
+            if (!lasts) node.others.erase(node.others.begin());
+            QCOMPARE(node.run(3), lasts ? "+node-suspended.B" : "+failing-commits.cluster");
+            QCOMPARE(node.alerts.explanations().size(), lasts ? 1U : 0U);
+        }
+    }
+
+    void three_outages_in_quick_succession_are_flapping() {
+        rules::Flapping flapping;
+        base::Clock::Time now;
+        const auto pass = [&](int seconds, bool down) {
+            const rules::Findings causes = down ? rules::Findings{{"node-down", "T", "it is down"}} : rules::Findings();
+            rules::Findings found;
+            for (int i = 0; i < seconds; ++i) found = flapping.update(causes, now += std::chrono::seconds(1), 1);
+            return found.empty() ? std::string() : found.front().name();
+        };
+        for (const int up_seconds : {20, 20, 20, 20, 3, 3}) {
+            QCOMPARE(pass(3, true), "");
+            QCOMPARE(pass(up_seconds, false), "");
+        }
+        QCOMPARE(pass(3, true), "flapping.T");
+        QCOMPARE(pass(10, false), "flapping.T");
+        QCOMPARE(pass(10, false), "");
     }
 
     void the_free_space_is_extrapolated_to_the_reserve() {
