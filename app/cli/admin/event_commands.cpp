@@ -227,6 +227,11 @@ void add_event_commands(CLI::App& app, Context& context) {
             if (auto* client = context.client()) print_all_events_csv(context, *client, options->filter);
             return;
         }
+        if (!options->filter.empty()) {
+            auto* client = context.client();
+            if (!client) return;
+            filter->set_present(now_ns_of(*client));
+        }
         if (from->count() == 0) return context.connected(watch, *options, *filter);
         std::uint64_t lsn = 0;
         const char* end = options->from.data() + options->from.size();

@@ -2,6 +2,7 @@
 // node list|crash|restart|pause|resume|start|stop|kill-host, fault add|list|clear.
 #include <fmt/format.h>
 
+#include "cli/common/confirm.h"
 #include "cli/common/json.h"
 #include "alerts/rules/findings.h"
 #include "cli/common/render.h"
@@ -77,12 +78,19 @@ void list_nodes(Context& context, client::OperatorClient& client) {
     if (!info->hosts.empty()) list_hosts(*info);
 }
 
-void act_on_node(Context& context, client::OperatorClient& client, const std::string& name, client::NodeAction action, const std::string* accepted) {
+void act_on_node(Context& context, client::OperatorClient& client, const std::string& name, client::NodeAction action, const std::string* accepted, bool yes) {
     auto id = node_by_name(name);
     if (!context.take(id)) return;
     bool ran = false;
-    if (const auto info = action == client::NodeAction::restart ? client.info() : base::Result<client::ClusterInfo>(client::ClusterInfo{}))
+    if (action == client::NodeAction::restart) {
+        const auto info = client.info();
+        if (!context.take(info)) return;
         for (const auto& node : info->nodes) ran = ran || (node.node == *id && node.state != "down");
+        // Released scripts restart nodes without a question, so only a person is asked.
+        const bool asks = ran && info->shape.environment == "production" && can_answer(context);
+        const std::string intention = fmt::format("{} is running in production. A restart aborts or delays its payments in progress. Restart {}", id->name(), id->name());
+        if (asks && !confirmed(context, yes, intention)) return;
+    }
     client::Coverages coverage;
     auto status = accepted ? client.accept_loss(*id, *accepted, context.actor, &coverage) : client.node(*id, action, context.actor, &coverage);
     if (!context.take(status)) return;
@@ -192,7 +200,7 @@ void add_node_commands(CLI::App& app, Context& context) {
         auto name = std::make_shared<std::string>();
         command->add_option("node", *name, "the node id, such as T, A or B")->required()->type_name("NODE");
         if (one.action != client::NodeAction::restart) {
-            command->callback([&context, name, action = one.action] { context.connected(act_on_node, *name, action, nullptr); });
+            command->callback([&context, name, action = one.action] { context.connected(act_on_node, *name, action, nullptr, false); });
             continue;
         }
         auto reason = std::make_shared<std::string>();
@@ -200,7 +208,9 @@ void add_node_commands(CLI::App& app, Context& context) {
         auto* accept = command->add_flag("--accept-loss", *accepted, "start the node although log records are lost, with the remaining "
                                                                      "records or an empty log");
         accept->needs(command->add_option("--reason", *reason, "the reason to record in the node's log")->needs(accept));
-        command->callback([&context, name, reason, accepted] { context.connected(act_on_node, *name, client::NodeAction::restart, *accepted ? reason.get() : nullptr); });
+        auto yes = std::make_shared<bool>(false);
+        command->add_flag("--yes", *yes, "at a terminal, do not ask before restarting a running node in production");
+        command->callback([&context, name, reason, accepted, yes] { context.connected(act_on_node, *name, client::NodeAction::restart, *accepted ? reason.get() : nullptr, *yes); });
     }
     add_faults_group(app, context);
 }

@@ -17,6 +17,7 @@
 #include "cli/common/report_file.h"
 #include "cli/common/time_given.h"
 #include "view/fold/written_time.h"
+#include "view/summary/incident_text.h"
 
 namespace indoubt::cli {
 
@@ -134,19 +135,40 @@ void report_incident(Context& context, const ReportOptions& options) {
     });
 }
 
-void print_incidents(const summary::RangeSummary& found) {
-    Table table({{"SINCE"}, {"UNTIL"}, {"DURATION", Align::right}, {"CAUSES", Align::left, 0}});
+// The impacts of the newest incidents, newest first. Each takes a query of its own.
+std::vector<summary::RangeSummary> read_impacts(client::OperatorClient& client, const std::vector<summary::Incident>& incidents) {
+    constexpr std::size_t read_most = 20;
+    const std::int64_t now = now_ns_of(client);
+    std::vector<summary::RangeSummary> ranges;
+    for (auto one = incidents.rbegin(); one != incidents.rend() && ranges.size() < read_most; ++one) {
+        auto range = client.summarise({summary::span_of(*one, now)}, {});
+        if (!range) break;
+        ranges.push_back(std::move(*range));
+    }
+    return ranges;
+}
+
+Text impact_cell(const std::vector<summary::RangeSummary>& impacts, std::size_t row) {
+    if (row >= impacts.size()) return msg("see its report");
+    const bool exact = impacts[row].complete_until.exact();
+    const Text text = summary::impact_text(impacts[row].impact, exact);
+    return !text.empty() ? text : exact ? msg("none") : msg("unknown");
+}
+
+void print_incidents(const summary::RangeSummary& found, const std::vector<summary::RangeSummary>& impacts) {
+    Table table({{"SINCE"}, {"DURATION", Align::right}, {"IMPACT", Align::left, 0}, {"INCIDENT", Align::left, 0}});
     for (auto one = found.incidents.rbegin(); one != found.incidents.rend(); ++one) {
         const bool lasts = one->until_hlc == 0;
-        table.row({local_time(one->from_hlc), lasts ? std::string("ongoing") : local_time(one->until_hlc),
-                   lasts ? std::string() : base::duration_text(one->until_hlc - one->from_hlc).english(), report::causes_text(*one)});
+        table.row({local_time(one->from_hlc),
+                   lasts ? std::string("ongoing") : base::duration_text(one->until_hlc - one->from_hlc).english(),
+                   impact_cell(impacts, static_cast<std::size_t>(one - found.incidents.rbegin())), summary::title_of(*one)});
     }
     if (table.empty()) return say("No incidents.\n");
     table.print();
     if (found.incident_count > found.incidents.size())
         say("Showing the newest {} of {}. Use --until for older ones.\n", count_text(found.incidents.size()),
             count_text(found.incident_count));
-    const summary::Span newest = report::span_of(found.incidents.back(), std::numeric_limits<std::int64_t>::max());
+    const summary::Span newest = summary::span_of(found.incidents.back(), std::numeric_limits<std::int64_t>::max());
     say("\nThe report on the newest: indoubtctl report incident --since {}{}\n", view::utc_text(newest.from_hlc),
         found.incidents.back().until_hlc == 0 ? "" : " --until " + view::utc_text(newest.until_hlc));
 }
@@ -160,8 +182,9 @@ void list_past_incidents(Context& context, const ReportOptions& options) {
     auto found = client->summarise({{*from, *until == 0 ? std::numeric_limits<std::int64_t>::max() : *until}, true}, {});
     if (!context.take(found)) return;
     warn_if_incomplete(context, found->complete_until);
-    if (context.json) return context.print(incidents_json(*found));
-    print_incidents(*found);
+    const auto impacts = read_impacts(*context.client(), found->incidents);
+    if (context.json) return context.print(incidents_json(*found, impacts));
+    print_incidents(*found, impacts);
 }
 
 }  // namespace

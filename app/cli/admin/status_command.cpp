@@ -8,6 +8,7 @@
 #include "cli/admin/summary_json.h"
 #include "cli/common/render.h"
 #include "client/report/incident.h"
+#include "view/summary/incident_text.h"
 
 namespace indoubt::cli {
 namespace {
@@ -22,7 +23,7 @@ base::Result<std::optional<OpenIncident>> open_incident(client::OperatorClient& 
     const auto listed = client.summarise({{now, std::numeric_limits<std::int64_t>::max()}, true}, {});
     if (!listed) return listed.error();
     if (listed->incidents.empty() || listed->incidents.back().until_hlc != 0) return std::optional<OpenIncident>();
-    auto range = client.summarise({report::span_of(listed->incidents.back(), now)}, {});
+    auto range = client.summarise({summary::span_of(listed->incidents.back(), now)}, {});
     if (!range) return range.error();
     return std::optional(OpenIncident{listed->incidents.back(), std::move(*range)});
 }
@@ -75,6 +76,7 @@ void show_status(Context& context, client::OperatorClient& client) {
     Json incidents = open ? Json::array() : Json();
     if (incident)
         incidents.push_back({{"since", incident->incident.from_hlc},
+                             {"title", summary::title_of(incident->incident)},
                              {"causes", report::causes_text(incident->incident)},
                              {"impact", impact_json(incident->range.impact)},
                              {"complete", incident->range.complete_until.exact()}});

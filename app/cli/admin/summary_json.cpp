@@ -9,6 +9,7 @@
 #include "client/report/day_document.h"
 #include "client/report/incident.h"
 #include "view/queries/payment_status.h"
+#include "view/summary/incident_text.h"
 
 namespace indoubt::cli {
 
@@ -19,7 +20,7 @@ Json instant_or_null(std::int64_t hlc) { return hlc == 0 ? Json() : Json(view::u
 // Amounts are decimal text, because a sum may not fit in 64 bits.
 Json with_figure(Json object, const summary::Figure& figure) {
     Json by_currency = Json::object();
-    for (const summary::Sum& sum : figure.money) by_currency[sum.currency.code()] = report::plain_decimal(sum);
+    for (const summary::Sum& sum : figure.money) by_currency[sum.currency.code()] = summary::plain_decimal(sum);
     object["payments"] = figure.count;
     object["amounts"] = by_currency;
     return object;
@@ -134,14 +135,16 @@ Json summary_json(summary::Span span, const summary::RangeSummary& range) {
             {"complete_until", to_json(range.complete_until)}};
 }
 
-Json incidents_json(const summary::RangeSummary& found) {
+Json incidents_json(const summary::RangeSummary& found, const std::vector<summary::RangeSummary>& impacts) {
     Json incidents = Json::array();
     for (auto one = found.incidents.rbegin(); one != found.incidents.rend(); ++one)
         incidents.push_back({{"from", instant_or_null(one->from_hlc)},
                              {"until", instant_or_null(one->until_hlc)},
-                             {"report_since", instant_or_null(report::span_of(*one, 0).from_hlc)},
+                             {"report_since", instant_or_null(summary::span_of(*one, 0).from_hlc)},
                              {"causes", list_of(one->causes, past_cause_json)},
-                             {"cause_count", one->cause_count}});
+                             {"cause_count", one->cause_count},
+                             {"title", summary::title_of(*one)},
+                             {"impact", incidents.size() < impacts.size() ? impact_json(impacts[incidents.size()].impact) : Json()}});
     return {{"incidents", incidents}, {"matched", found.incident_count}, {"complete_until", to_json(found.complete_until)}};
 }
 

@@ -9,7 +9,7 @@ namespace indoubt::cli {
 
 Json impact_json(const summary::Impact& impact);
 Json summary_json(summary::Span span, const summary::RangeSummary& range);
-Json incidents_json(const summary::RangeSummary& found);
+Json incidents_json(const summary::RangeSummary& found, const std::vector<summary::RangeSummary>& impacts);
 Json day_json(const report::DayReport& report);
 
 }  // namespace indoubt::cli
