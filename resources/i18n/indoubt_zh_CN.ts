@@ -310,14 +310,6 @@
         <translation>启发式不一致：强制结果与决定相反</translation>
     </message>
     <message>
-        <source>in doubt &gt; 2 s, 1 finishing</source>
-        <translation>存疑超过 2 秒，1 笔即将结束</translation>
-    </message>
-    <message>
-        <source>in doubt &gt; 2 s, %1 finishing</source>
-        <translation>存疑超过 2 秒，%1 笔即将结束</translation>
-    </message>
-    <message>
         <source>resolved</source>
         <comment>all causes that are listed</comment>
         <translation>已恢复</translation>
@@ -530,10 +522,6 @@
         <source>%1, at %2</source>
         <comment>what an alert rule read, and when</comment>
         <translation>%1，时间 %2</translation>
-    </message>
-    <message>
-        <source>in doubt &gt; 2 s</source>
-        <translation>存疑超过 2 秒</translation>
     </message>
     <message>
         <source>%1, %2</source>
@@ -1507,6 +1495,38 @@
         <source>resume</source>
         <translation>继续</translation>
     </message>
+    <message>
+        <source>YES, arrival unknown</source>
+        <translation>YES，是否送达未知</translation>
+    </message>
+    <message>
+        <source>NO, arrival unknown</source>
+        <translation>NO，是否送达未知</translation>
+    </message>
+    <message>
+        <source>read-only, arrival unknown</source>
+        <translation>只读，是否送达未知</translation>
+    </message>
+    <message>
+        <source>YES, not arrived</source>
+        <translation>YES，尚未送达</translation>
+    </message>
+    <message>
+        <source>NO, not arrived</source>
+        <translation>NO，尚未送达</translation>
+    </message>
+    <message>
+        <source>read-only, not arrived</source>
+        <translation>只读，尚未送达</translation>
+    </message>
+    <message>
+        <source>vote unknown</source>
+        <translation>投票未知</translation>
+    </message>
+    <message>
+        <source>no vote</source>
+        <translation>未投票</translation>
+    </message>
 </context>
 <context>
     <name>Invariants</name>
@@ -2400,6 +2420,18 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Heuristic outcome</source>
         <translation>启发式结果</translation>
     </message>
+    <message>
+        <source>Message that log records prove; its times are unknown</source>
+        <translation>由日志记录证明的消息，其时间未知</translation>
+    </message>
+    <message>
+        <source>Vote that was cast, and has not arrived</source>
+        <translation>已投出但尚未送达的投票</translation>
+    </message>
+    <message>
+        <source>Vote whose arrival is unknown</source>
+        <translation>是否送达未知的投票</translation>
+    </message>
 </context>
 <context>
     <name>VoteTime</name>
@@ -2410,6 +2442,37 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>If votes are missing %1 after a payment started, the coordinator aborts it.</source>
         <translation>支付开始 %1 后仍未收齐投票，协调者会自动中止。</translation>
+    </message>
+</context>
+<context>
+    <name>VotesCell</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>decision: %1</source>
+        <translation>决定：%1</translation>
+    </message>
+    <message>
+        <source>acknowledged by %1</source>
+        <translation>%1 已确认</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>1 payment</source>
+        <translation>1 笔支付</translation>
+    </message>
+    <message>
+        <source>%1 payments</source>
+        <translation>%1 笔支付</translation>
+    </message>
+    <message>
+        <source>Vote missing from %1</source>
+        <translation>缺少 %1 的投票</translation>
     </message>
 </context>
 <context>
@@ -4782,6 +4845,10 @@ All views will show that point in time. The history starts at %1.</source>
         <comment>a cause, and how much waits for it</comment>
         <translation>%1：%2</translation>
     </message>
+    <message>
+        <source>No common cause.</source>
+        <translation>没有共同原因。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::CompensateDialog</name>
@@ -5848,10 +5915,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>按原因</translation>
     </message>
     <message>
-        <source>in doubt &gt; 2 s</source>
-        <translation>存疑超过 2 秒</translation>
-    </message>
-    <message>
         <source>decided, not delivered</source>
         <translation>已决定，未送达</translation>
     </message>
@@ -6018,10 +6081,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>您没有关注任何支付。在支付的建议中点击“通知我”即可关注。</translation>
     </message>
     <message>
-        <source>No payment has been in doubt for more than 2 s.</source>
-        <translation>没有存疑超过 2 秒的支付。</translation>
-    </message>
-    <message>
         <source>1 has heuristic damage.</source>
         <translation>1 笔存在启发式不一致。</translation>
     </message>
@@ -6065,6 +6124,14 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>No payments are held for review.</source>
         <translation>没有待审核的支付。</translation>
+    </message>
+    <message>
+        <source>stuck in all</source>
+        <translation>滞留总数</translation>
+    </message>
+    <message>
+        <source>No payment is stuck.</source>
+        <translation>没有滞留的支付。</translation>
     </message>
 </context>
 <context>
@@ -6715,6 +6782,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>The list is out of date. %1</source>
         <translation>列表未能更新。%1</translation>
+    </message>
+    <message>
+        <source>The cluster is slow to answer.</source>
+        <translation>集群响应缓慢。</translation>
     </message>
 </context>
 <context>
@@ -11252,6 +11323,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Show the postings to an account of %1...</source>
         <translation>显示 %1 某账户的分录...</translation>
     </message>
+    <message>
+        <source>%1 is running. A restart aborts or delays its payments in progress.</source>
+        <translation>%1 正在运行。重启会中止或延迟其进行中的支付。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::ClusterConnection</name>
@@ -13011,8 +13086,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>历史事故</translation>
     </message>
     <message>
-        <source>for the time range of the current alert or the last incident</source>
-        <translation>针对当前告警或最近一次事故的时间范围</translation>
+        <source>for the current incident, or the last one</source>
+        <translation>针对当前事故或最近一次事故</translation>
     </message>
 </context>
 <context>
@@ -15257,6 +15332,18 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Filter this payment&apos;s events</source>
         <translation>筛选此支付的事件</translation>
     </message>
+    <message>
+        <source>Follow the payment that has been open longest, or else the newest</source>
+        <translation>跟随未完成时间最长的支付；若没有，则跟随最新的支付</translation>
+    </message>
+    <message>
+        <source>Following</source>
+        <translation>跟随中</translation>
+    </message>
+    <message>
+        <source>Follow</source>
+        <translation>跟随</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::timeline::TimelinePanel</name>
@@ -15381,10 +15468,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>该支付在此时间点尚未开始。可前进一个事件，或按 End 返回实时。</translation>
     </message>
     <message>
-        <source>Select a payment to see its messages, votes, forced writes and locks.</source>
-        <translation>选择一笔支付，查看其消息、投票、强制写盘和锁。</translation>
-    </message>
-    <message>
         <source>Timeline of %1</source>
         <translation>%1 的时间线</translation>
     </message>
@@ -15460,6 +15543,22 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>   XID %1</source>
         <translation>   XID %1</translation>
+    </message>
+    <message>
+        <source>This payment has not been started, so it has no messages or votes.</source>
+        <translation>这笔支付尚未开始，因此没有消息或投票。</translation>
+    </message>
+    <message>
+        <source>The messages, votes, forced writes and locks of a payment appear here.</source>
+        <translation>支付的消息、投票、强制写盘和锁会显示在这里。</translation>
+    </message>
+    <message>
+        <source>%1; faint arrows are inferred from log records</source>
+        <translation>%1；浅色箭头由日志记录推断</translation>
+    </message>
+    <message>
+        <source>%1, and earlier crashes and faults are not shown</source>
+        <translation>%1，更早的崩溃和故障不显示</translation>
     </message>
 </context>
 <context>
@@ -15714,10 +15813,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>没有滞留支付。</translation>
     </message>
     <message>
-        <source>in doubt &gt; 2 s</source>
-        <translation>存疑超过 2 秒</translation>
-    </message>
-    <message>
         <source>decided, not delivered</source>
         <translation>已决定，未送达</translation>
     </message>
@@ -15728,10 +15823,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Open these payments on the Desk</source>
         <translation>在处置台中打开这些支付</translation>
-    </message>
-    <message>
-        <source>stuck after %1 ms</source>
-        <translation>超过 %1 ms 即为滞留</translation>
     </message>
     <message>
         <source>Resolved</source>
@@ -15764,6 +15855,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Open the last incident</source>
         <translation>打开最近一次事故</translation>
+    </message>
+    <message>
+        <source>stuck in all</source>
+        <translation>滞留总数</translation>
+    </message>
+    <message>
+        <source>A payment is stuck if it is blocked, or has been open for more than 2 seconds.</source>
+        <translation>支付被阻塞或超过 2 秒仍未完成，即为滞留。</translation>
+    </message>
+    <message>
+        <source>No common cause.</source>
+        <translation>没有共同原因。</translation>
     </message>
 </context>
 <context>
@@ -16028,20 +16131,20 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>磁盘：%1</translation>
     </message>
     <message>
-        <source>messages/s, median fsync</source>
-        <translation>消息/秒，fsync 中位数</translation>
-    </message>
-    <message>
-        <source>as of %1, median fsync</source>
-        <translation>截至 %1，fsync 中位数</translation>
-    </message>
-    <message>
         <source>schedule owner</source>
         <translation>计划表所有者</translation>
     </message>
     <message>
         <source>ready</source>
         <translation>就绪</translation>
+    </message>
+    <message>
+        <source>Links show messages per second. Nodes show the time until their vote arrives, and their median fsync.</source>
+        <translation>连线显示每秒消息数。节点显示其投票送达所需的时间和 fsync 中位数。</translation>
+    </message>
+    <message>
+        <source>as of %1</source>
+        <translation>截至 %1</translation>
     </message>
 </context>
 <context>
@@ -16332,6 +16435,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Last incident, %1 to %2, now over: %3.</source>
         <translation>最近一次事故（%1 至 %2，现已结束）：%3。</translation>
     </message>
+    <message>
+        <source>Last incident (%1): %2.</source>
+        <translation>最近一次事故（%1）：%2。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::ImpactRows</name>
@@ -16464,6 +16571,26 @@ All views will show that point in time. The history starts at %1.</source>
         <source>committed in the time shown</source>
         <translation>所示时段内已提交</translation>
     </message>
+    <message>
+        <source>impact</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>incident</source>
+        <translation>事故</translation>
+    </message>
+    <message>
+        <source>no payment affected</source>
+        <translation>没有支付受影响</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>out of date</source>
+        <translation>已过时</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::PaymentsModel</name>
@@ -16544,10 +16671,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>认领人</translation>
     </message>
     <message>
-        <source>none</source>
-        <translation>无</translation>
-    </message>
-    <message>
         <source>No common cause</source>
         <translation>没有共同原因</translation>
     </message>
@@ -16576,6 +16699,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>XID</source>
         <translation>XID</translation>
     </message>
+    <message>
+        <source>Each bank&apos;s vote, then the decision, then the banks that have acknowledged it. Point at a cell to read it.</source>
+        <translation>依次为各银行的投票、决定，以及已确认该决定的银行。将指针停在单元格上可查看说明。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::PaymentsPane</name>
@@ -16600,16 +16727,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>最新优先</translation>
     </message>
     <message>
-        <source>by due time, then (1 + waiting) × age × amount</source>
-        <translation>先按到期时间，再按 (1 + 等待数) × 时长 × 金额</translation>
-    </message>
-    <message>
         <source>as of %1, %2</source>
         <translation>截至 %1，%2</translation>
-    </message>
-    <message>
-        <source>%1, paused while in use</source>
-        <translation>%1，操作期间暂停更新</translation>
     </message>
     <message>
         <source>live, %1</source>
@@ -16883,6 +17002,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>matches</source>
         <translation>笔匹配</translation>
+    </message>
+    <message>
+        <source>out of date, %1</source>
+        <translation>已过时，%1</translation>
+    </message>
+    <message>
+        <source>paused while in use</source>
+        <translation>操作期间暂停更新</translation>
+    </message>
+    <message>
+        <source>Show or hide the timeline here</source>
+        <translation>在此显示或隐藏时间线</translation>
     </message>
 </context>
 <context>
@@ -17414,6 +17545,13 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::watch::TimelinePreview</name>
+    <message>
+        <source>Hide the timeline</source>
+        <translation>隐藏时间线</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::watch::WatchPlace</name>
     <message>
         <source>Alerts and silences</source>
@@ -17442,14 +17580,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>New alert rule</source>
         <translation>新建告警规则</translation>
-    </message>
-    <message>
-        <source>1 payment stuck</source>
-        <translation>1 笔支付滞留</translation>
-    </message>
-    <message>
-        <source>%1 payments stuck</source>
-        <translation>%1 笔支付滞留</translation>
     </message>
     <message>
         <source>1 payment</source>
@@ -17562,6 +17692,22 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Every forced outcome agrees with its decision. The cases only need to be closed.</source>
         <translation>每个强制结果都与其决定一致，只需结案即可。</translation>
+    </message>
+    <message>
+        <source>Show or hide the timeline in Watch</source>
+        <translation>在“监控”中显示或隐藏时间线</translation>
+    </message>
+    <message>
+        <source>Space in the list of payments</source>
+        <translation>在支付列表中按空格键</translation>
+    </message>
+    <message>
+        <source>1 payment waiting</source>
+        <translation>1 笔支付等待中</translation>
+    </message>
+    <message>
+        <source>%1 payments waiting</source>
+        <translation>%1 笔支付等待中</translation>
     </message>
 </context>
 <context>

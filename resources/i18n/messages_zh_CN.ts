@@ -8,6 +8,18 @@
         <translation>外部账户不可用</translation>
     </message>
     <message>
+        <source>see its report</source>
+        <translation>请查看其报告</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
         <source>--from must name a RabbitMQ queue, such as amqp://app@host?queue=requests</source>
         <translation>--from 必须指定 RabbitMQ 队列，例如 amqp://app@host?queue=requests</translation>
     </message>
@@ -592,6 +604,10 @@
         <translation>节点被挂起</translation>
     </message>
     <message>
+        <source>a node has failed three times in quick succession</source>
+        <translation>某个节点在短时间内连续故障三次</translation>
+    </message>
+    <message>
         <source>a bank cannot use its external accounts</source>
         <translation>银行无法使用其外部账户</translation>
     </message>
@@ -712,6 +728,10 @@
         <translation>查看已中止支付的原因</translation>
     </message>
     <message>
+        <source>find out why the node keeps failing</source>
+        <translation>查明该节点反复故障的原因</translation>
+    </message>
+    <message>
         <source>start the primary's host, or restore etcd, or take over</source>
         <translation>启动主网关所在的主机、恢复 etcd 或执行接管</translation>
     </message>
@@ -726,6 +746,10 @@
     <message>
         <source>node %1 is no longer down</source>
         <translation>节点 %1 已不再宕机</translation>
+    </message>
+    <message>
+        <source>node %1 is no longer flapping</source>
+        <translation>节点 %1 不再反复故障</translation>
     </message>
     <message>
         <source>node %1 is reachable again</source>
@@ -808,10 +832,6 @@
         <translation>%1（支付：%2 笔）</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
         <source>%1 free</source>
         <translation>可用 %1</translation>
     </message>
@@ -842,6 +862,10 @@
     <message>
         <source>%1 has %2; below %3, new payments will be rejected</source>
         <translation>%1%2；低于 %3 时将拒绝新支付</translation>
+    </message>
+    <message>
+        <source>node %1 is flapping: it keeps failing and returning</source>
+        <translation>节点 %1 反复故障：不断宕机又恢复</translation>
     </message>
     <message>
         <source>no payments finished within %1</source>
@@ -4766,10 +4790,6 @@
     <message>
         <source>forced ROLLBACK</source>
         <translation>强制 ROLLBACK</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>无</translation>
     </message>
     <message>
         <source>active</source>
@@ -10960,6 +10980,14 @@
         <translation>规则“%1”按对象分别告警；`indoubtctl alerts` 可显示各告警的名称</translation>
     </message>
     <message>
+        <source>no request waits for approval</source>
+        <translation>没有等待审批的请求</translation>
+    </message>
+    <message>
+        <source>%1 asks for approval to force %2 of payment %3 (requests waiting: %4)</source>
+        <translation>%1 请求批准对支付 %3 强制执行 %2（等待中的请求：%4）</translation>
+    </message>
+    <message>
         <source>no instalment is overdue</source>
         <translation>没有逾期的分期还款</translation>
     </message>
@@ -14420,6 +14448,10 @@
         <translation>第 %1 次尝试</translation>
     </message>
     <message>
+        <source>incident began</source>
+        <translation>事故开始</translation>
+    </message>
+    <message>
         <source>similar payment</source>
         <translation>相似支付</translation>
     </message>
@@ -14784,8 +14816,8 @@
         <translation>未作更改</translation>
     </message>
     <message>
-        <source>in doubt longer than two seconds</source>
-        <translation>存疑超过两秒</translation>
+        <source>blocked, or open for more than two seconds</source>
+        <translation>被阻塞，或超过两秒仍未完成</translation>
     </message>
     <message>
         <source>an operator forced an outcome</source>
@@ -15808,12 +15840,68 @@
         <translation>未补偿即清除</translation>
     </message>
     <message>
+        <source>no vote</source>
+        <translation>未投票</translation>
+    </message>
+    <message>
+        <source>arrival unknown</source>
+        <translation>是否送达未知</translation>
+    </message>
+    <message>
+        <source>not arrived</source>
+        <translation>尚未送达</translation>
+    </message>
+    <message>
+        <source>received</source>
+        <translation>已送达</translation>
+    </message>
+    <message>
         <source>older events are folded into the state here</source>
         <translation>更早的事件已归入此处的状态</translation>
     </message>
     <message>
         <source>the daemon crashed or was killed</source>
         <translation>守护进程崩溃或被强制终止</translation>
+    </message>
+    <message>
+        <source>%1 slow or silent</source>
+        <translation>%1 缓慢或无响应</translation>
+    </message>
+    <message>
+        <source>daemon stopped</source>
+        <translation>守护进程已停止</translation>
+    </message>
+    <message>
+        <source>daemon failed</source>
+        <translation>守护进程故障</translation>
+    </message>
+    <message>
+        <source>link between %1 and %2 cut</source>
+        <translation>%1 与 %2 之间的链路中断</translation>
+    </message>
+    <message>
+        <source>accounts of %1 unavailable</source>
+        <translation>%1 的账户不可用</translation>
+    </message>
+    <message>
+        <source>%1 flapping</source>
+        <translation>%1 反复故障</translation>
+    </message>
+    <message>
+        <source>injected fault</source>
+        <translation>注入的故障</translation>
+    </message>
+    <message>
+        <source>%1 stuck</source>
+        <translation>%1 笔滞留</translation>
+    </message>
+    <message>
+        <source>%1 rejected</source>
+        <translation>%1 笔被拒绝</translation>
+    </message>
+    <message>
+        <source>%1 committed late</source>
+        <translation>%1 笔延迟提交</translation>
     </message>
     <message>
         <source>the daemon was started</source>

@@ -13,6 +13,7 @@
 #include "feed/text/wording.h"
 #include "shell/dialogs/postings_dialog.h"
 #include "shell/dialogs/store_dialog.h"
+#include "ui/widgets/dialog_frame.h"
 #include "view/fold/accounts/external.h"
 
 namespace indoubt::console::shell {
@@ -78,7 +79,10 @@ void ClusterCommands::addNode(const view::NodeRow& row) {
     };
     const auto add = [&](const char* word, const QString& text, theme::Glyph glyph, NodeAction action, const QString& done, std::function<QString()> whyNot) {
         m_context.commands->add(m_nodeCommands, {QStringLiteral("node.%1.%2").arg(QLatin1String(word), id), text.arg(id), title, {}, glyph,
-                                       [this, node, action, done, id] { actOnNode(node, action, done.arg(id)); },
+                                       [this, node, action, done, id, state] {
+                                           if (action == NodeAction::restart && isProduction() && state() != view::NodeState::down) return confirmRestart(node, done.arg(id));
+                                           actOnNode(node, action, done.arg(id));
+                                       },
                                        [this, whyNot, state] {
                                            const QString gone = past();
                                            if (gone.isEmpty() && state() == view::NodeState::unreachable) return tr("its host is unreachable");
@@ -89,7 +93,7 @@ void ClusterCommands::addNode(const view::NodeRow& row) {
     const auto sandbox = [this] { return m_context.session->faultsAllowed() ? QString() : tr("not available in production"); };
     add("crash", tr("Crash %1"), theme::Glyph::Crash, NodeAction::crash, tr("%1 crashed. Writes that were not on disk are lost."),
         [=, this] { return !sandbox().isEmpty() ? sandbox() : state() == NodeState::down ? tr("the node is down") : QString(); });
-    add("restart", tr("Restart %1"), theme::Glyph::Restart, NodeAction::restart, tr("%1 restarted and recovered from its log."), [=] { return state() == NodeState::up ? tr("the node is running") : QString(); });
+    add("restart", tr("Restart %1"), theme::Glyph::Restart, NodeAction::restart, tr("%1 restarted and recovered from its log."), [=, this] { return state() == NodeState::up && !isProduction() ? tr("the node is running") : QString(); });
     add("pause", tr("Suspend %1"), theme::Glyph::Suspended, NodeAction::pause, tr("%1 is suspended."),
         [=, this] { return !sandbox().isEmpty() ? sandbox() : state() != NodeState::up ? tr("the node is not running") : QString(); });
     add("resume", tr("Resume %1"), theme::Glyph::Play, NodeAction::resume, tr("%1 resumed."), [=] { return state() != NodeState::suspended ? tr("the node is not suspended") : QString(); });
@@ -103,6 +107,22 @@ void ClusterCommands::addNode(const view::NodeRow& row) {
     if (m_hasHosts)
         add("kill-host", tr("Kill the host of %1"), theme::Glyph::Crash, NodeAction::kill_host,
             tr("The host of %1 was killed. Its nodes return when indoubtd is started there again."), sandbox);
+}
+
+bool ClusterCommands::isProduction() const { return m_context.session->environment() == theme::Environment::Production; }
+
+void ClusterCommands::confirmRestart(base::NodeId node, const QString& done) {
+    const QString id = qs(node.name());
+    auto* dialog = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(), tr("Restart %1").arg(id), qobject_cast<QWidget*>(parent()));
+    dialog->setObjectName(QStringLiteral("confirmRestart"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->addWords(widgets::Markup::of(QStringLiteral("%1"), tr("%1 is running. A restart aborts or delays its payments in progress.").arg(id)));
+    dialog->setActButton(tr("Restart %1").arg(id), true);
+    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, node, done] {
+        actOnNode(node, NodeAction::restart, done);
+        dialog->accept();
+    });
+    dialog->open();
 }
 
 void ClusterCommands::actOnNode(base::NodeId node, NodeAction action, const QString& done) {

@@ -19,6 +19,8 @@ class ClusterCommands : public QObject {
   private:
     void follow();
     void addNode(const view::NodeRow& row);
+    bool isProduction() const;
+    void confirmRestart(base::NodeId node, const QString& done);
     void actOnNode(base::NodeId node, client::NodeAction action, const QString& done);
     void order(const base::Xid& xid, client::Action action, const QString& reason);
     void confirmAbort(const base::Xid& xid);

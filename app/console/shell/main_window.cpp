@@ -80,8 +80,7 @@ void MainWindow::build(const NewPaymentDialog::Accounts& lastPaid) {
     // The restart waits until the dialog has returned, because it deletes the dialog.
     connect(new SandboxRestart(*m_parts, *m_cluster, this), &SandboxRestart::confirmed, this,
             [this](const std::string& protocol) { QTimer::singleShot(0, this, [this, protocol] { restartSandbox(protocol); }); });
-    auto* alerts = workspace.watchPlace();
-    new ReportCommands(context(), workspace.timeLink(), [alerts] { return alerts->alerted(); }, [alerts](const view::Cause& cause) { return alerts->acknowledged(cause); }, this);
+    new ReportCommands(context(), workspace.timeLink(), this);
 
     auto* clusters = new ClusterSwitcher(context(), *m_cluster, this);
     connect(clusters, &ClusterSwitcher::chosen, this, [this](const Options& options) {

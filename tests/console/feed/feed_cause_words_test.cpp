@@ -192,11 +192,11 @@ class FeedCauseWordsTest : public QObject {
         s.all_yes(s.xid(1), s.payment("INV-1"));
         s.wait_ns(3 * second);
         const view::View view = tests::fold(s.log);
-        QCOMPARE(console::feed::stuckText(view, view.causes(s.now), s.now), QStringLiteral("in doubt > 2 s"));
+        QCOMPARE(view.counters(s.now).stuck, 1U);
         s.decide_commit(s.xid(1));
         const view::View later = tests::fold(s.log);
         QCOMPARE(console::feed::heldUp(later.causes(s.now)), std::size_t(0));
-        QCOMPARE(console::feed::stuckText(later, later.causes(s.now), s.now), QStringLiteral("in doubt > 2 s, 1 finishing"));
+        QCOMPARE(later.counters(s.now).stuck, 1U);
     }
 
     void title_and_sentence_of_each_kind_agree() {

@@ -110,7 +110,7 @@ class ShellMenusTest : public QObject {
         QVERIFY(page->toPlainText().startsWith("Repair a store") && page->verticalScrollBar()->value() > 0);
         page->setSource(QUrl("own-cluster.md"));
         QVERIFY(!page->document()
-                     ->resource(QTextDocument::ImageResource, QUrl("../../screenshots/story-3-in-doubt.png"))
+                     ->resource(QTextDocument::ImageResource, QUrl("../../screenshots/watch-incident-light.png"))
                      .value<QImage>()
                      .isNull());
         QVERIFY(m_console->type("manual.search", "zzzyx"));

@@ -234,32 +234,9 @@ class ShellReportTest : public QObject {
         QCOMPARE(asked.size(), 1);
     }
 
-    // An operator who has acknowledged an earlier incident wants to report on the new one.
-    void an_acknowledged_incident_is_not_proposed() {
-        tests::ConsoleUnderTest console(false);
-        QVERIFY(console.untilLive());
-        auto* commands = console.window().findChild<console::shell::ReportCommands*>();
-        QVERIFY(commands);
-        const auto sinceOf = [&](const char* node) {
-            for (const auto& cause : console.feed().newest().causes(console.feed().liveHlc()))
-                if (cause.node == base::NodeId::of(node)) return cause.since_hlc;
-            return std::int64_t{0};
-        };
-        const auto begins = [&] { return commands->proposedSpan().from_hlc + 10'000'000'000; };
-        QVERIFY(console.client().node(base::NodeId::of("B"), client::NodeAction::pause, "test").ok());
-        QTRY_VERIFY(sinceOf("B") != 0);
-        QCOMPARE(begins(), sinceOf("B"));
-        emit console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"))->acknowledged();
-        QVERIFY(console.client().node(base::NodeId::of("C"), client::NodeAction::pause, "test").ok());
-        QTRY_VERIFY(sinceOf("C") != 0);
-        QCOMPARE(console.feed().newest().causes(console.feed().liveHlc()).front().node, base::NodeId::of("B"));
-        QCOMPARE(begins(), sinceOf("C"));
-    }
-
     void consecutive_failures_are_one_incident() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        const std::int64_t begun = console.feed().liveHlc();
         for (const char* node : {"B", "C"})
             for (const auto action : {client::NodeAction::crash, client::NodeAction::restart})
                 QVERIFY(console.client().node(base::NodeId::of(node), action, "test").ok());
@@ -269,9 +246,12 @@ class ShellReportTest : public QObject {
                    marks.back().kind == console::feed::TimeBarMark::Kind::Restart;
         };
         QTRY_VERIFY_WITH_TIMEOUT(seen(), 20'000);
-        const auto span = console.window().findChild<console::shell::ReportCommands*>()->proposedSpan();
-        QVERIFY2(span.from_hlc < begun, "the first of them is left out");
-        QVERIFY(span.until_hlc >= console.feed().marks().back().hlc);
+        QVERIFY(console.press(QStringLiteral("timebar.report")));
+        const ReportWindow* window = made(console);
+        QVERIFY(window);
+        const QString text = textOf(*window->report());
+        QVERIFY2(text.contains(QStringLiteral("Banque du Lac is down")) && text.contains(QStringLiteral("Kestrel Pay is down")),
+                 qPrintable(text));
     }
 
     void a_past_incident_is_chosen_from_a_list() {

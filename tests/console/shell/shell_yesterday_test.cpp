@@ -168,11 +168,12 @@ class ShellYesterdayTest : public QObject {
         panel.showPayment(stuck);
         const auto* counts = panel.findChild<console::widgets::ElidedLabel*>(QStringLiteral("timelineCounts"));
         QVERIFY(counts);
-        QTRY_VERIFY2(counts->text().endsWith(QStringLiteral("; only log records before the last cluster start")),
+        QTRY_VERIFY2(counts->text().endsWith(QStringLiteral("inferred from log records, and earlier crashes and faults are not shown")),
                      qPrintable(counts->text()));
         // The cluster knows which nodes were down then, but this panel does not draw it.
         panel.showPayment(over);
-        QTRY_VERIFY2(counts->text().endsWith(QStringLiteral(", from node logs (no messages, crashes or faults)")),
+        QTRY_VERIFY2(counts->text().startsWith(QStringLiteral("9 events")), qPrintable(counts->text()));
+        QTRY_VERIFY2(counts->text().endsWith(QStringLiteral("inferred from log records, and earlier crashes and faults are not shown")),
                      qPrintable(counts->text()));
         parts.feed.detach();
     }

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "console/support/protocol_case.h"
 
+#include <algorithm>
+
 #include "base/check.h"
 #include "verify/simulation/scenario.h"
+#include "verify/simulation/seed.h"
 
 namespace indoubt::tests {
 
@@ -17,6 +20,15 @@ ProtocolCase protocol_case(const std::string& scenario, std::int64_t moment_ms) 
         if (event.kind == events::EventKind::submit) begun = event.hlc;
     for (const auto& event : result->trace) (event.hlc < begun + moment_ms * 1'000'000 ? made.until : made.later).push_back(event);
     return made;
+}
+
+std::vector<events::Event> random_run(const std::string& protocol, std::uint64_t seed) {
+    simulation::SeedOptions options;
+    options.protocol = protocol;
+    options.keep_trace = true;
+    std::vector<events::Event> trace = simulation::run_seed(seed, options).trace;
+    std::ranges::stable_sort(trace, {}, events::position);
+    return trace;
 }
 
 }  // namespace indoubt::tests

@@ -18,4 +18,7 @@ struct ProtocolCase {
 // Throws nothing; an unreadable scenario aborts the test. `moment_ms` as in the scenario's steps.
 ProtocolCase protocol_case(const std::string& scenario, std::int64_t moment_ms);
 
+// The whole trace of a simulated run with random delays, losses, refusals and crashes, in causal order.
+std::vector<events::Event> random_run(const std::string& protocol, std::uint64_t seed);
+
 }  // namespace indoubt::tests

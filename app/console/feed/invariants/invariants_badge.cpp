@@ -37,6 +37,13 @@ void InvariantsBadge::setOfNow(bool ofNow) {
     emit refreshed();
 }
 
+void InvariantsBadge::setBesideDamage(bool damage) {
+    if (m_besideDamage == damage) return;
+    m_besideDamage = damage;
+    tell();
+    emit refreshed();
+}
+
 void InvariantsBadge::tell() {
     const auto dated = [this](const QString& words) { return m_ofNow ? tr("Now: %1").arg(words) : words; };
     const Verdict& verdict = m_invariants->verdict();

@@ -12,7 +12,8 @@ class InvariantsBadge : public widgets::Chip {
   public:
     InvariantsBadge(const Context& context, Invariants* invariants, QWidget* parent = nullptr);
     bool isBroken() const { return m_invariants->verdict().broken(); }
-    bool known() const { return m_invariants->verdict().known(); }  // else there is nothing to show
+    bool known() const { return m_invariants->verdict().known() && (isBroken() || !m_besideDamage); }  // else there is nothing to show
+    void setBesideDamage(bool damage);  // A forced outcome violates no invariant, but "No violations" would read as if all were well.
     void setShort(bool isShort);  // omits the number of further violations
     void setOfNow(bool ofNow);    // beside what is past: says that it tells of now
     void openSheet();  // the list, also where one is broken
@@ -29,7 +30,7 @@ class InvariantsBadge : public widgets::Chip {
     void press();
     Context m_context;
     Invariants* m_invariants;
-    bool m_short = false, m_ofNow = false;
+    bool m_short = false, m_ofNow = false, m_besideDamage = false;
 };
 
 // Summarises a verdict without violations: "No violations (7 checks apply, 3 of them partly traced)".

@@ -11,8 +11,6 @@ namespace indoubt::console::feed {
 namespace {
 
 std::shared_ptr<const LockWaits::Known> look(const view::View& view, std::int64_t now) {
-    QElapsedTimer timer;
-    timer.start();
     auto known = std::make_shared<LockWaits::Known>();
     known->atHlc = now;
     known->queues = view::lock_queues(view, now);
@@ -21,7 +19,6 @@ std::shared_ptr<const LockWaits::Known> look(const view::View& view, std::int64_
         if (queue.head())
             for (const auto& waiter : queue.waiters) known->heads.emplace(waiter.xid, queue.head()->xid);
     }
-    known->tookMs = timer.elapsed();
     return known;
 }
 
@@ -33,22 +30,20 @@ void LockWaits::refresh() {
     if (const std::int64_t moment = m_context.feed->pastHlc(); moment != m_moment) {
         m_moment = moment;
         m_scan.request_stop();
-        m_looking = false;
-        m_pauseMs = 0;
+        m_poller.restart();
     }
-    if (m_looking || (m_since.isValid() && m_since.elapsed() < m_pauseMs)) return;
-    m_looking = true;
+    m_poller.poll();
+}
+
+void LockWaits::compute() {
     using KnownPtr = std::shared_ptr<const Known>;
     auto work = [view = m_context.feed->view(), now = m_context.feed->nowHlc()](const std::stop_token&, const auto& tell) {
         tell(look(view, now));
     };
-    m_scan = m_context.executor->scan<KnownPtr>(this, std::move(work), [this](const KnownPtr& known) {
-        m_looking = false;
-        m_since.start();
-        m_pauseMs = std::max<qint64>(900, known->tookMs * 20);  // at most a twentieth of a core
+    m_scan = m_context.executor->scan<KnownPtr>(this, std::move(work), m_poller.call([this](const KnownPtr& known) {
         m_known = known;
         emit changed();
-    });
+    }));
 }
 
 QString LockWaits::behind(const view::Transaction& payment) {

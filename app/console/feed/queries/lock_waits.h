@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The lock waits at the point in time shown, for lists. A worker computes them, less often the longer that takes. GUI thread.
 #pragma once
-#include <QElapsedTimer>
 #include <QObject>
 #include <memory>
 #include <stop_token>
 #include <unordered_map>
 #include <vector>
 
+#include "feed/session/poller.h"
 #include "feed/stream/place.h"
 #include "view/queries/lock_waits.h"
 
@@ -21,7 +21,6 @@ class LockWaits : public QObject {
         std::unordered_map<base::Xid, base::Xid, base::IdHash> heads;  // the lock holder for each waiter
         std::size_t waiters = 0;                                       // in all queues
         std::int64_t atHlc = 0;
-        qint64 tookMs = 0;
     };
     explicit LockWaits(const Context& context, QObject* parent = nullptr);
     ~LockWaits() override { m_scan.request_stop(); }
@@ -37,13 +36,13 @@ class LockWaits : public QObject {
     void changed();
 
   private:
+    void compute();
+
     Context m_context;
     std::shared_ptr<const Known> m_known = std::make_shared<const Known>();
     std::stop_source m_scan;
-    QElapsedTimer m_since;
-    qint64 m_pauseMs = 0;
+    Poller m_poller{900, [this] { compute(); }};
     std::int64_t m_moment = 0;
-    bool m_looking = false;
 };
 
 }  // namespace indoubt::console::feed

@@ -19,45 +19,19 @@ namespace {
 constexpr int page_rows_min = 100, page_rows_max = 1000;
 constexpr int rows_read_ahead = 30;
 constexpr int rows_resident = 1000;  // on either side of the visible ones
-constexpr int refresh_rest_min_ms = 100, slow_rest_min_ms = 800, refresh_rest_factor = 4, failed_rest_ms = 2000;
-
-// Measures `work` on its worker: the time for which the GUI thread was busy says nothing about the load on the service.
-template <class Work>
-auto timedWork(const std::shared_ptr<int>& tookMs, const Work& work) {
-    return [tookMs, work](client::OperatorClient* client) {
-        QElapsedTimer clock;
-        clock.start();
-        auto answer = work(client);
-        *tookMs = static_cast<int>(clock.elapsed());
-        return answer;
-    };
-}
-
-int restAfter(int tookMs, bool slowly) { return std::max(slowly ? slow_rest_min_ms : refresh_rest_min_ms, refresh_rest_factor * tookMs); }
 
 }  // namespace
 
-std::stop_token PaymentPages::Lane::begin() {
-    busy = true;
-    since.start();
-    stop = {};
-    return stop.get_token();
-}
-
 void PaymentPages::Lane::cancel() {
     stop.request_stop();
-    rest.stop();
-    busy = due = failed = false;
+    poller.restart();
+    due = false;
     bound = {};
     notice.clear();
 }
 
 PaymentPages::PaymentPages(const Context& context, QObject* parent, view::Scope scope)
-    : QObject(parent), m_context(context), m_scope(scope) {
-    for (Lane* lane : {&m_reading, &m_counting}) {
-        lane->rest.setSingleShot(true);
-        connect(&lane->rest, &QTimer::timeout, this, &PaymentPages::next);
-    }
+    : QObject(parent), m_context(context), m_scope(scope), m_reading([this] { next(); }), m_counting([this] { next(); }) {
     connect(context.feed, &Feed::advanced, this, [this](const FeedDelta& delta) { onFeed(delta.restarted); });
     connect(context.feed, &Feed::timeChanged, this, [this] { onFeed(false); });
     connect(context.feed, &Feed::connectionChanged, this, &PaymentPages::refresh);
@@ -114,6 +88,10 @@ void PaymentPages::show(int first, int last) {
     next();
 }
 
+void PaymentPages::refreshSlowly() {
+    for (Lane* lane : {&m_reading, &m_counting}) lane->poller.setPauseLeast(800);
+}
+
 void PaymentPages::setCounting(bool counting) {
     m_counts = counting;
     next();
@@ -127,8 +105,9 @@ void PaymentPages::setActive(bool active) {
 void PaymentPages::setHeld(bool held) {
     if (std::exchange(m_held, held) == held || held || (!m_waiting && m_pending == 0)) return;
     m_pending = 0;
-    if (std::exchange(m_reading.busy, false)) {  // its row numbers are about to change
+    if (m_reading.poller.busy()) {  // its row numbers are about to change
         m_reading.stop.request_stop();
+        m_reading.poller.restart();
         m_reading.due = true;
     }
     if (auto waiting = std::exchange(m_waiting, std::nullopt)) take(std::move(*waiting), true);
@@ -158,7 +137,8 @@ int PaymentPages::rowOf(const base::Xid& xid) const {
 bool PaymentPages::settled() const { return m_answered && !counting() && firstUnread() < 0; }
 
 QString PaymentPages::notice() const {
-    const bool ofCount = !m_reading.failed && (m_counting.failed || m_reading.notice.isEmpty());
+    if (stale() && !m_reading.poller.failed()) return tr("The list is out of date. %1").arg(tr("The cluster is slow to answer."));
+    const bool ofCount = !m_reading.poller.failed() && (m_counting.poller.failed() || m_reading.notice.isEmpty());
     return ofCount ? m_counting.notice : m_reading.notice;
 }
 
@@ -179,6 +159,7 @@ void PaymentPages::onSecond() {
     const bool ages = m_ages || (!plain && !m_context.feed->view().open_transactions().empty());
     if (ages || m_lateRefreshes > 0 || !notice().isEmpty()) refresh();
     m_lateRefreshes = std::max(0, m_lateRefreshes - 1);
+    if (stale()) emit changed();
 }
 
 void PaymentPages::refresh() {
@@ -188,14 +169,22 @@ void PaymentPages::refresh() {
 
 void PaymentPages::next() {
     if (!m_asked) return;
-    const bool resting = m_reading.rest.isActive();
-    if (!m_reading.busy && !(resting && m_reading.failed)) {
-        if (m_reading.due && m_active && !resting && m_answered)
-            read(std::min(m_first, size()), true);
-        else if (const int row = firstUnread(); row >= 0)
-            read(row, false);
+    Poller& reading = m_reading.poller;
+    const bool refreshes = m_reading.due && m_active && m_answered, pausing = reading.pausing();
+    if (reading.busy() || (pausing && reading.failed())) {
+        if (refreshes || !reading.busy()) reading.request();
+    } else if (refreshes && !pausing) {
+        read(std::min(m_first, size()), true);
+    } else if (const int row = firstUnread(); row >= 0) {  // Rows that the user has scrolled to are read without a pause.
+        read(row, false);
+    } else if (refreshes) {
+        reading.request();
     }
-    if (m_counts && m_counting.due && !m_counting.busy && !m_counting.rest.isActive() && (m_active || !m_counted)) count();
+    if (!m_counts || !m_counting.due || (!m_active && m_counted)) return;
+    if (m_counting.poller.busy() || m_counting.poller.pausing())
+        m_counting.poller.request();
+    else
+        count();
 }
 
 // The first row that is visible, or soon will be, and has no payment. -1: there is none.
@@ -231,65 +220,58 @@ void PaymentPages::read(int row, bool refreshing) {
     const std::string from = start > 0 ? m_rows[static_cast<std::size_t>(start - 1)].next : std::string();
     const int wanted = m_last + rows_read_ahead + 1 - start;
     if (refreshing || !m_answered) m_reading.due = false;
-    const auto stop = m_reading.begin();
+    const auto stop = (m_reading.stop = {}).get_token();
     const PaymentSource asked = source();
-    const auto tookMs = std::make_shared<int>(0);
-    asked.run(*m_context.executor, this,
-              timedWork(tookMs, [=](client::OperatorClient* client) { return readRange(asked, client, from, wanted, stop); }),
-              [this, asked, tookMs, stop, start, refreshing](const base::Result<Range>& answer) {
-                  if (stop.stop_requested()) return;
-                  if (answer) {
-                      m_fromService = !asked.local();
-                      Range range = *answer;
-                      range.start = start;
-                      succeed(m_reading, asked, range.bound);
-                      m_reading.rest.start(restAfter(*tookMs, m_slow));
-                      take(std::move(range), refreshing);
-                  } else if (answer.error().code == base::ErrorCode::unimplemented && !m_answered && !asked.local()) {
-                      m_unsupported = true;
-                      m_reading.busy = false;
-                  } else {
-                      fail(m_reading, answer.error());
-                      if (!m_answered) setRows({}, true);  // they belong to another query
-                  }
-                  next();
-                  emit changed();
-              });
+    const auto done = [this, asked, start, refreshing](const base::Result<Range>& answer) {
+        if (answer) {
+            m_fromService = !asked.local();
+            Range range = *answer;
+            range.start = start;
+            succeed(m_reading, asked, range.bound);
+            take(std::move(range), refreshing);
+        } else if (answer.error().code == base::ErrorCode::unimplemented && !m_answered && !asked.local()) {
+            m_unsupported = true;
+            m_reading.poller.restart();
+        } else {
+            fail(m_reading, answer.error());
+            if (!m_answered) setRows({}, true);  // they belong to another query
+        }
+        next();
+        emit changed();
+    };
+    const auto work = [=](client::OperatorClient* client) { return readRange(asked, client, from, wanted, stop); };
+    asked.run(*m_context.executor, this, work, m_reading.poller.call(done));
 }
 
 void PaymentPages::count() {
     m_counting.due = false;
-    const auto stop = m_counting.begin();
+    const auto stop = (m_counting.stop = {}).get_token();
     const PaymentSource asked = source();
-    const auto tookMs = std::make_shared<int>(0);
-    asked.run(*m_context.executor, this, timedWork(tookMs, [=](client::OperatorClient* client) { return asked.page(client, {}, 0, stop); }),
-              [this, asked, tookMs, stop](const base::Result<client::TransactionList>& answer) {
-                  if (stop.stop_requested()) return;
-                  if (answer) {
-                      m_total = answer->matched;
-                      m_counted = true;
-                      if (!m_totalShown || !m_waiting) m_totalShown = m_total;
-                      succeed(m_counting, asked, answer->complete_until);
-                      m_counting.rest.start(restAfter(*tookMs, m_slow));
-                  } else {
-                      fail(m_counting, answer.error());
-                  }
-                  emit changed();
-              });
+    const auto done = [this, asked](const base::Result<client::TransactionList>& answer) {
+        if (answer) {
+            m_total = answer->matched;
+            m_counted = true;
+            if (!m_totalShown || !m_waiting) m_totalShown = m_total;
+            succeed(m_counting, asked, answer->complete_until);
+        } else {
+            fail(m_counting, answer.error());
+        }
+        next();
+        emit changed();
+    };
+    const auto work = [=](client::OperatorClient* client) { return asked.page(client, {}, 0, stop); };
+    asked.run(*m_context.executor, this, work, m_counting.poller.call(done));
 }
 
 void PaymentPages::succeed(Lane& lane, const PaymentSource& asked, const view::CompleteUntil& bound) {
-    lane.busy = lane.failed = false;
     lane.bound = bound;
     lane.notice = asked.incompleteText(bound);
 }
 
 void PaymentPages::fail(Lane& lane, const base::Error& error) {
-    lane.busy = false;
-    lane.failed = lane.due = true;
+    lane.due = true;
     const QString why = m_context.feed->outOfTouch() ? tr("The cluster is not responding.") : errorText(error);
     lane.notice = m_answered ? tr("The list is out of date. %1").arg(why) : why;
-    lane.rest.start(std::max(failed_rest_ms, refresh_rest_factor * static_cast<int>(lane.since.elapsed())));
 }
 
 void PaymentPages::take(Range range, bool refreshing) {

@@ -2,9 +2,7 @@
 // The answer to one payment query, read page by page from a PaymentSource and kept current while the feed advances. Only the visible rows
 // are read again, and only the rows near them hold their payments; the others keep their XIDs. GUI thread.
 #pragma once
-#include <QElapsedTimer>
 #include <QObject>
-#include <QTimer>
 #include <cstdint>
 #include <optional>
 #include <stop_token>
@@ -13,6 +11,7 @@
 #include <vector>
 
 #include "feed/queries/payment_source.h"
+#include "feed/session/poller.h"
 #include "feed/stream/place.h"
 #include "view/filter/payment_query.h"
 #include "view/queries/complete_until.h"
@@ -27,11 +26,11 @@ class PaymentPages : public QObject {
 
     // Starts a query, and cancels the calls of the previous one. Its rows stay until the first page has arrived (see answered()).
     void ask(const QString& filter, view::PaymentOrder order = {});
-    void clear();                            // no query and no rows
-    void show(int first, int last);          // the visible rows; further pages are read when `last` nears size()
-    void setCounting(bool counting);         // false: the total is not requested
-    void refreshSlowly() { m_slow = true; }  // about once a second, for a query that runs in the background
-    void setActive(bool active);             // false: the list is hidden, and is not refreshed
+    void clear();                     // no query and no rows
+    void show(int first, int last);   // the visible rows; further pages are read when `last` nears size()
+    void setCounting(bool counting);  // false: the total is not requested
+    void refreshSlowly();             // about once a second, for a query that runs in the background
+    void setActive(bool active);      // false: the list is hidden, and is not refreshed
     // While held, rows keep their places and are updated in place; new ones are counted in pending() until the release.
     void setHeld(bool held);
     int pending() const { return m_pending; }
@@ -53,7 +52,8 @@ class PaymentPages : public QObject {
     bool exact() const { return m_answered && notice().isEmpty(); }
     // A sentence if the answer is incomplete or the last call failed; the rows are then the last ones received.
     QString notice() const;
-    bool failed() const { return m_reading.failed || m_counting.failed; }
+    bool failed() const { return m_reading.poller.failed() || m_counting.poller.failed(); }
+    bool stale() const { return m_answered && m_reading.poller.stale(); }  // the rows are not current
 
   signals:
     void rowsChanged(bool first);  // `first`: they are the first rows of a query, and unrelated to the previous ones
@@ -70,17 +70,16 @@ class PaymentPages : public QObject {
         std::vector<Row> rows;
         view::CompleteUntil bound;
     };
-    // One call at a time. After an answer it rests in proportion to the time that the answer took.
     struct Lane {
+        explicit Lane(std::function<void()> next) : poller(100, std::move(next)) {}
+        Poller poller;
         std::stop_source stop;
-        QTimer rest;
-        QElapsedTimer since;
-        bool busy = false, due = false, failed = false;
+        bool due = false;
         view::CompleteUntil bound;
         QString notice;
-        std::stop_token begin();
         void cancel();
     };
+
     static base::Result<Range> readRange(const PaymentSource& source, client::OperatorClient* client, std::string from, int wanted,
                                          const std::stop_token& stop);
     PaymentSource source() const;
@@ -111,7 +110,6 @@ class PaymentPages : public QObject {
     int m_first = 0, m_last = 0, m_deepest = 0, m_pending = 0;
     int m_freshFrom = 0, m_freshTo = 0;  // the rows read since the last refresh began
     int m_lateRefreshes = 0;             // still to come, one a second
-    bool m_slow = false;
     bool m_asked = false, m_answered = false, m_counted = false, m_more = false, m_held = false, m_active = true, m_counts = true;
     bool m_ages = false;  // the answer can change with time alone
     bool m_fromService = false, m_unsupported = false;

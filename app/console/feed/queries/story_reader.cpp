@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "feed/queries/story_reader.h"
 
-#include <QElapsedTimer>
 #include <algorithm>
 #include <memory>
 #include <utility>
@@ -34,8 +33,6 @@ std::shared_ptr<const view::PaymentStory> storyInView(const view::View& view, co
 }  // namespace
 
 StoryReader::StoryReader(const Context& context, QObject* parent) : QObject(parent), m_context(context) {
-    m_rest.setSingleShot(true);
-    connect(&m_rest, &QTimer::timeout, this, &StoryReader::ask);
     connect(context.selection, &Selection::paymentChanged, this, &StoryReader::restart);
     connect(context.feed, &Feed::timeChanged, this, &StoryReader::restart);
     connect(context.feed, &Feed::advanced, this, &StoryReader::look);
@@ -49,15 +46,13 @@ bool StoryReader::hasCluster() const {
 
 void StoryReader::restart() {
     const base::Xid xid = m_context.selection->xid();
-    ++m_round;
-    m_rest.stop();
-    m_due = hasCluster();
+    const bool asks = hasCluster();
     const auto known = m_context.selection->story();
-    const bool same = m_due && known && std::ranges::count(known->rows, xid, &view::Transaction::xid) > 0;
+    const bool same = asks && known && std::ranges::count(known->rows, xid, &view::Transaction::xid) > 0;
     if (!same)
         m_context.selection->setStory(
-            !m_due && view::is_request(xid) ? storyInView(m_context.feed->view(), xid, m_context.feed->nowHlc()) : nullptr, m_due);
-    ask();
+            !asks && view::is_request(xid) ? storyInView(m_context.feed->view(), xid, m_context.feed->nowHlc()) : nullptr, asks);
+    m_poller.replace();
 }
 
 void StoryReader::look(const FeedDelta& delta) {
@@ -70,28 +65,19 @@ void StoryReader::look(const FeedDelta& delta) {
                (other && other->payment && (other->payment->amount == own->payment->amount || !other->payment->follows.empty()));
     };
     const bool scheduled = std::exchange(m_scheduledVersion, view.scheduled_version()) != view.scheduled_version();
-    m_due = m_due || delta.reset || scheduled || std::ranges::any_of(delta.changed, related);
-    ask();
+    if (delta.reset || scheduled || std::ranges::any_of(delta.changed, related)) m_poller.request();
 }
 
 void StoryReader::ask() {
-    if (!m_due || m_busy || m_rest.isActive() || !hasCluster()) return;
-    m_due = false;
-    m_busy = true;
-    QElapsedTimer since;
-    since.start();
+    if (!hasCluster()) return;
     m_context.executor->run(
         this, {}, [xid = m_context.selection->xid()](client::OperatorClient& client) { return client::story_of(client, {.xid = xid}); },
-        [this, since, round = m_round](const base::Result<view::PaymentStory>& answer) {
-            constexpr int rest_min_ms = 300, failed_rest_ms = 2000, rest_factor = 4;
-            m_busy = false;
-            if (round != m_round) return ask();
-            const bool unsupported = !answer && answer.error().code == base::ErrorCode::unimplemented;
-            const bool again = answer ? !answer->complete_until.exact() : !unsupported;
-            m_due = m_due || again;
-            m_rest.start(std::max(again ? failed_rest_ms : rest_min_ms, rest_factor * static_cast<int>(since.elapsed())));
+        m_poller.call([this](const base::Result<view::PaymentStory>& answer) {
+            const bool incomplete = answer ? !answer->complete_until.exact() : answer.error().code != base::ErrorCode::unimplemented;
+            m_poller.setPauseLeast(incomplete ? retryMs : pauseMs);
+            if (incomplete) m_poller.request();
             take(answer);
-        });
+        }));
 }
 
 void StoryReader::take(const base::Result<view::PaymentStory>& answer) {

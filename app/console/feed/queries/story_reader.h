@@ -2,9 +2,9 @@
 // Keeps Selection::story() current. It asks the cluster when another payment is selected, and when a related one changes. GUI thread.
 #pragma once
 #include <QObject>
-#include <QTimer>
 #include <cstdint>
 
+#include "feed/session/poller.h"
 #include "feed/stream/place.h"
 
 namespace indoubt::console::feed {
@@ -22,9 +22,9 @@ class StoryReader : public QObject {
     bool hasCluster() const;
 
     Context m_context;
-    QTimer m_rest;
-    std::uint64_t m_scheduledVersion = 0, m_round = 0;
-    bool m_busy = false, m_due = false;
+    static constexpr qint64 pauseMs = 300, retryMs = 2000;
+    Poller m_poller{pauseMs, [this] { ask(); }};
+    std::uint64_t m_scheduledVersion = 0;
 };
 
 // The selected attempt from the view, or the selected request from the story. Null: there is none, or it is not known yet.

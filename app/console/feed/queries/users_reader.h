@@ -2,6 +2,7 @@
 // Reads permissions and limits from the cluster into the session every few seconds, so that the available buttons follow changes made while
 // the console is open. GUI thread.
 #pragma once
+#include "feed/session/poller.h"
 #include "feed/stream/place.h"
 
 namespace indoubt::console::feed {
@@ -10,12 +11,13 @@ class UsersReader : public QObject {
     Q_OBJECT
   public:
     explicit UsersReader(const Context& context, QObject* parent = nullptr);
-    void read();  // does nothing while a query is in progress
+    void read();  // at once
 
   private:
+    void ask();
+
     Context m_context;
-    int m_secondsSince = 0;
-    bool m_underWay = false;
+    Poller m_poller{Poller::pauseMostMs, [this] { ask(); }};
 };
 
 }  // namespace indoubt::console::feed

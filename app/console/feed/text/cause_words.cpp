@@ -225,16 +225,7 @@ static std::unordered_set<base::Xid, base::IdHash> paymentsIn(const std::vector<
 
 std::size_t heldUp(const std::vector<view::Cause>& causes) { return paymentsIn(causes).size(); }
 
-QString stuckText(const view::View& view, const std::vector<view::Cause>& causes, std::int64_t nowHlc) {
-    const auto held = paymentsIn(causes);
-    std::size_t getOn = 0;
-    for (const auto& xid : view.open_transactions())
-        if (!held.contains(xid) && view.find(xid)->stuck(nowHlc)) ++getOn;
-    if (getOn == 0) return Causes::tr("in doubt > 2 s");
-    return getOn == 1 ? Causes::tr("in doubt > 2 s, 1 finishing") : Causes::tr("in doubt > 2 s, %1 finishing").arg(countText(getOn));
-}
-
-QString countedText(const std::vector<view::Cause>& causes) {
+QString countedText(const std::vector<view::Cause>& causes, std::size_t stuck) {
     const auto lasting = std::count_if(causes.begin(), causes.end(), [](const view::Cause& cause) { return !cause.over(); });
     if (lasting == 0) return Causes::tr("resolved", "all causes that are listed");
     const QString number = counted(static_cast<std::uint64_t>(lasting), Causes::tr("1 cause"), Causes::tr("%1 causes"));
@@ -243,7 +234,7 @@ QString countedText(const std::vector<view::Cause>& causes) {
     std::vector<view::Cause> blocking;
     for (const view::Cause& cause : causes)
         if (cause.kind != view::Cause::Kind::heuristic && cause.kind != view::Cause::Kind::damage) blocking.push_back(cause);
-    const std::size_t stuck = heldUp(blocking), forced = heldUp(causes) - stuck;
+    const std::size_t forced = heldUp(causes) - heldUp(blocking);
     if (stuck > 0 && forced > 0) return Causes::tr("%1 stuck, %2 to review").arg(countText(stuck), countText(forced));
     if (stuck + forced == 0) return number;
     return Causes::tr("%1, %2", "payments in all, causes")

@@ -41,9 +41,7 @@ QString keyOf(const view::Cause& cause);  // its id
 std::size_t heldUp(const std::vector<view::Cause>& causes);
 // "95 payments in all, 2 causes": causes that last. What is over counts no more, though it is still listed. Of a single one its card says
 // how many wait.
-QString countedText(const std::vector<view::Cause>& causes);
-// "in doubt > 2 s, 15 get on": beside the causes it counts those, too, that have been answered and are about to end. They wait for nobody.
-QString stuckText(const view::View& view, const std::vector<view::Cause>& causes, std::int64_t nowHlc);
+QString countedText(const std::vector<view::Cause>& causes, std::size_t stuck);
 CauseWords wordsOf(const view::View& view, const view::Cause& cause, std::int64_t nowHlc, const Session& session);
 // Without what can be done for each of its payments, which takes a look at all of them: no detail, and no steps to rely on.
 CauseWords headOf(const view::View& view, const view::Cause& cause, std::int64_t nowHlc, const Session& session);

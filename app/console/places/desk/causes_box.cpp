@@ -126,6 +126,7 @@ void CausesBox::showNothing(std::int64_t now) {
         const bool was = lost && view.last_hlc() != 0;
         return m_nothing->setText(notKnown, was ? tr("As of %1 nothing was stuck.").arg(at) : QString(), theme::Glyph::Undetermined);
     }
+    if (view.counters(now).stuck > 0) return m_nothing->setText(tr("No common cause."), {}, theme::Glyph::Undetermined);
     m_nothing->setText(past ? tr("Nothing was stuck.") : tr("Nothing is stuck."),
                        oldest > 0 ? tr("Oldest in doubt: %1.").arg(feed::ageText(oldest))
                        : past     ? tr("Nothing was in doubt.")

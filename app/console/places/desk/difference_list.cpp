@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/desk/difference_list.h"
 
-#include <QElapsedTimer>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -24,7 +23,6 @@ namespace indoubt::console::desk {
 namespace {
 
 constexpr std::size_t difference_rows_max = 1000;
-constexpr qint64 difference_poll_ms = 3000, difference_poll_ms_max = 30'000;
 
 }  // namespace
 
@@ -87,8 +85,7 @@ DifferenceList::DifferenceList(const feed::Context& context, QWidget* parent)
     connect(context.session, &feed::Session::preferencesChanged, this, &DifferenceList::showRows);
     connect(context.feed, &feed::Feed::advanced, this, [this](const feed::FeedDelta& delta) {
         if (!delta.restarted) return;
-        ++m_request;
-        m_nextLoad = {};
+        m_poller.restart();
         m_problem = tr("Loading...");
         m_open.clear();
         showRows();
@@ -97,25 +94,19 @@ DifferenceList::DifferenceList(const feed::Context& context, QWidget* parent)
 
 void DifferenceList::refresh() {
     showSelected();
-    if (m_nextLoad.hasExpired() && m_context.executor->hasClient()) load();
+    if (m_context.executor->hasClient()) m_poller.poll();
 }
 
 void DifferenceList::load() {
-    m_nextLoad = QDeadlineTimer(QDeadlineTimer::Forever);
-    QElapsedTimer timer;
-    timer.start();
     m_context.executor->run(
         this, {}, [](client::OperatorClient& client) { return client.statement_calls().differences({}); },
-        [this, timer, request = ++m_request](const base::Result<statements::DifferenceList>& list) {
-            if (request != m_request) return;
-            m_nextLoad.setRemainingTime(
-                std::clamp(10 * timer.elapsed(), difference_poll_ms, difference_poll_ms_max));  // A busy service is asked less often.
+        m_poller.call([this](const base::Result<statements::DifferenceList>& list) {
             const QString cause = list ? feed::localized(list->incomplete) : feed::errorText(list.error());
             m_problem = cause.isEmpty() ? cause : tr("The list may be incomplete: %1").arg(cause);
             if (!list || list->rows == m_open) return showSelected();
             m_open = list->rows;
             showRows();
-        });
+        }));
 }
 
 void DifferenceList::showRows() {
@@ -213,6 +204,7 @@ void DifferenceList::confirm(bool wholeStatement) {
         };
         m_context.executor->run(this, tr("resolve differences"), resolve, [this](const base::Result<>& done) {
             m_context.navigator->say(done ? tr("The resolution was recorded.") : feed::errorText(done.error()), !done);
+            m_poller.restart();
             load();
         });
         dialog->accept();

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The open differences between statements and accounts. It always shows the current ones, even while the console shows the past.
 #pragma once
-#include <QDeadlineTimer>
 #include <vector>
 
+#include "feed/session/poller.h"
 #include "feed/stream/place.h"
 #include "payments/statements/statement.h"
 #include "places/desk/work_list.h"
@@ -39,8 +39,7 @@ class DifferenceList : public WorkList {
     QPushButton *m_payment, *m_resolveAll, *m_resolve;
     std::vector<statements::DifferenceRow> m_open;
     QString m_problem;  // why the list may be incomplete or out of date
-    QDeadlineTimer m_nextLoad;
-    quint64 m_request = 0;  // replies to earlier requests are ignored
+    feed::Poller m_poller{3000, [this] { load(); }};
 };
 
 }  // namespace indoubt::console::desk

@@ -92,7 +92,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     addQueue(Queue::Review, theme::Glyph::Pause, tr("held for review"));
     addQueue(Queue::Reminders, theme::Glyph::Clock, tr("reminders due"));
     for (const Queue queue : seldom) m_rows[int(queue)]->hide();
-    addQueue(Queue::Stuck, theme::Glyph::InDoubt, tr("in doubt > 2 s"));
+    addQueue(Queue::Stuck, theme::Glyph::InDoubt, tr("stuck in all"));
     addQueue(Queue::Undelivered, theme::Glyph::Committing, tr("decided, not delivered"));
     addQueue(Queue::Waiting, theme::Glyph::Lock, tr("waiting for a lock"));
     addQueue(Queue::Heuristic, theme::Glyph::Heuristic, tr("heuristic outcome"));
@@ -177,7 +177,6 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     });
     connect(m_model, &QueueModel::refreshed, this, [this] {
         for (auto it = m_rows.begin(); it != m_rows.end(); ++it) it.value()->setCount(m_model->count(Queue(it.key())), m_model->exact(Queue(it.key())));
-        m_rows[int(Queue::Stuck)]->setText(feed::stuckText(m_context.feed->view(), m_context.feed->causes(), m_context.feed->nowHlc()));
         for (const Queue queue : seldom) m_rows[int(queue)]->setVisible(shows(queue));
         arrange();
         showWhose();
@@ -383,7 +382,7 @@ void QueuesPane::showCauses() {
     m_head->setTitle(looksFor ? tr("Results") : tr("Stuck"));
     m_head->setRemark(m_context.feed->actable() ? remark : tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)));
     const auto& causes = m_causes->causes();
-    m_head->setRight(looksFor || causes.empty() ? QString() : feed::countedText(causes));
+    m_head->setRight(looksFor || causes.empty() ? QString() : feed::countedText(causes, m_context.feed->view().counters(m_context.feed->nowHlc()).stuck));
 }
 
 void QueuesPane::chooseFound() {
@@ -637,7 +636,7 @@ QString QueuesPane::whyEmpty() const {
     }
     // Other queues may still have open cases.
     const auto damage = static_cast<std::uint64_t>(m_model->count(Queue::Damage)), forced = static_cast<std::uint64_t>(m_model->count(Queue::Heuristic));
-    QString words = tr("No payment has been in doubt for more than 2 s.");
+    QString words = tr("No payment is stuck.");
     if (damage) words += u' ' + feed::counted(damage, tr("1 has heuristic damage."), tr("%1 have heuristic damage."));
     if (forced) words += u' ' + feed::counted(forced, tr("1 has a forced outcome to review."), tr("%1 have a forced outcome to review."));
     return words;

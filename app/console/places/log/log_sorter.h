@@ -2,18 +2,20 @@
 // Sorts the Log by the column whose header was clicked, on a worker thread, and again as new events arrive. A sorted list does not follow.
 #pragma once
 #include <QElapsedTimer>
+#include <algorithm>
 #include <stop_token>
 
+#include "feed/session/poller.h"
 #include "places/log/log_history.h"
 
 namespace indoubt::console::log {
 
-// Limits repeated work to about a tenth of the time, which matters for millions of events.
+// Limits repeated work to about a tenth of the time, which matters for millions of events, but never pauses for long.
 class DutyCycle {
   public:
     void start() { m_since.start(); }
     void finish() { m_tookMs = m_since.elapsed(); }
-    bool due() const { return !m_since.isValid() || m_since.elapsed() > 10 * m_tookMs; }
+    bool due() const { return !m_since.isValid() || m_since.elapsed() > m_tookMs + std::min(9 * m_tookMs, feed::Poller::pauseMostMs); }
 
   private:
     QElapsedTimer m_since;

@@ -101,10 +101,10 @@ void OlderEvents::next() {
     question.until_hlc = m_before;
     m_context.executor->run(
         this, {},
-        [question, watched = m_context.session->watched()](client::OperatorClient& client) {
+        [question, watched = m_context.session->watched(), now = m_context.feed->nowHlc()](client::OperatorClient& client) {
             client::EventQuestion asked = question;
             asked.watched = watched.get();
-            return look(client, asked);
+            return look(client, asked, now);
         },
         [this, number = m_question](const base::Result<Stretch>& stretch) {
             if (number == m_question) take(stretch);
@@ -114,7 +114,8 @@ void OlderEvents::next() {
 
 // Runs on a worker. The time range also includes the state of its payments shortly afterwards, and the filter is applied to that, as in an
 // export.
-base::Result<OlderEvents::Stretch> OlderEvents::look(client::OperatorClient& client, const client::EventQuestion& question) {
+base::Result<OlderEvents::Stretch> OlderEvents::look(client::OperatorClient& client, const client::EventQuestion& question,
+                                                     std::int64_t nowHlc) {
     auto moment = client.moment(question.until_hlc - 1, range_events);
     if (!moment) return moment.error();
     const view::History history(moment->state, moment->events);
@@ -122,6 +123,7 @@ base::Result<OlderEvents::Stretch> OlderEvents::look(client::OperatorClient& cli
     view::FilterContext context;
     context.view = &history.now();
     context.now_hlc = history.now().last_hlc();
+    context.present_hlc = nowHlc;
     context.zone = question.zone;
     context.actor = question.actor;
     context.watched = question.watched;

@@ -51,7 +51,7 @@ class OlderEvents : public QObject {
         bool first = false;
         Text missing;
     };
-    static base::Result<Stretch> look(client::OperatorClient& client, const client::EventQuestion& question);
+    static base::Result<Stretch> look(client::OperatorClient& client, const client::EventQuestion& question, std::int64_t nowHlc);
     std::int64_t memoryHlc() const;
     void askAll();
     void next();

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "client/api/operator_client.h"
+#include "feed/session/poller.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_bar.h"
@@ -197,7 +198,7 @@ feed::CsvTable AccountsModel::asTable() const {
 void AccountsModel::take(const AccountScan& scan) {
     m_scanning = false;
     m_since.start();
-    m_pauseMs = std::max<qint64>(900, scan.tookMs * 20);  // at most a twentieth of a core
+    m_pauseMs = std::clamp<qint64>(scan.tookMs * 20, 900, feed::Poller::pauseMostMs);
     m_sums = scan.sums;
     m_matching = scan.matching;
     // What was half applied when the console began to watch cannot be told from a loss: it is the zero line. What was forced against a decision can.

@@ -139,7 +139,8 @@ void paintMessages(QPainter& p, const DiagramFrame& f, const Tokens& t) {
     }
     for (const PlacedMessage& placed : f.layout.messages) {
         const SceneMessage& m = f.scene.messages[static_cast<std::size_t>(placed.index)];
-        if (!m.lost) theme::drawMessage(p, t, m.kind, placed.from, placed.to, m.repeat);
+        if (m.inferred) theme::drawInferredMessage(p, t, m.kind, placed.from, placed.to);
+        if (!m.lost && !m.inferred) theme::drawMessage(p, t, m.kind, placed.from, placed.to, m.repeat);
     }
     // Lost ones above the rest: they are short, and what one looks for.
     for (const PlacedMessage& placed : f.layout.messages) {

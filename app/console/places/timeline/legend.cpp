@@ -22,18 +22,39 @@ class LegendSample : public QWidget {
     Q_DECLARE_TR_FUNCTIONS(Timeline)
 
   public:
-    enum class Kind { Message, Retry, Lost, Forced, Lazy, Lock, InDoubt, Blocked, Heuristic, Damage, Crash, Suspended, Action, Fold };
+    enum class Kind {
+        Message,
+        Inferred,
+        Missing,
+        Cast,
+        Retry,
+        Lost,
+        Forced,
+        Lazy,
+        Lock,
+        InDoubt,
+        Blocked,
+        Heuristic,
+        Damage,
+        Crash,
+        Suspended,
+        Action,
+        Fold
+    };
 
     LegendSample(Kind kind, QWidget* parent) : QWidget(parent), m_kind(kind) { setFixedSize(64, 30); }
 
     static std::vector<std::pair<Kind, QString>> entries() {
         return {{Kind::Message, tr("Message")},
+                {Kind::Inferred, tr("Message that log records prove; its times are unknown")},
                 {Kind::Retry, tr("Retry; ×3 means sent three times")},
                 {Kind::Lost, tr("Lost message")},
                 {Kind::Forced, tr("Forced write, from its start until it is on disk")},
                 {Kind::Lazy, tr("Lazy write (not forced)")},
                 {Kind::Lock, tr("Lock held")},
                 {Kind::Fold, tr("Fold: a long wait, not to scale")},
+                {Kind::Missing, tr("Vote that was cast, and has not arrived")},
+                {Kind::Cast, tr("Vote whose arrival is unknown")},
                 {Kind::InDoubt, tr("In doubt: voted YES, awaiting the decision")},
                 {Kind::Blocked, tr("Blocked: no reachable node knows the decision")},
                 {Kind::Heuristic, tr("Heuristic outcome")},
@@ -52,6 +73,12 @@ class LegendSample : public QWidget {
             case Kind::Message:
             case Kind::Retry:
                 return theme::drawMessage(p, t, theme::MessageKind::Prepare, {left, 6}, {right, 24}, m_kind == Kind::Retry);
+            case Kind::Inferred:
+                return theme::drawInferredMessage(p, t, theme::MessageKind::Prepare, {left, 6}, {right, 24});
+            case Kind::Missing:
+            case Kind::Cast:
+                return theme::paintGlyph(p, m_kind == Kind::Cast ? theme::Glyph::VoteYesCast : theme::Glyph::VoteYesMissing,
+                                         QRectF(middle - 8, y - 8, 16, 16), t);
             case Kind::Lost:
                 return theme::drawLostMessage(p, t, theme::MessageKind::Prepare, {left + 12, 3}, {right + 24, 57}, 57);
             case Kind::Forced:
@@ -99,7 +126,7 @@ void showLegend(QWidget* button) {
     grid->setContentsMargins(8, 8, 16, 8);
     grid->setHorizontalSpacing(8);
     grid->setVerticalSpacing(2);
-    constexpr int rows = 7;
+    constexpr int rows = 9;
     int index = 0;
     for (const auto& [kind, text] : LegendSample::entries()) {
         const int row = index % rows, column = index / rows * 2;

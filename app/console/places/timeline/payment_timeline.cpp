@@ -68,6 +68,7 @@ void PaymentTimeline::rebuild() {
         std::vector<events::Event> events = view::timeline_events(rows, m_xid);
         view::add_outage_marks(events, m_xid, feed.span().marks);
         view::TimelineOptions options;
+        options.cluster = &feed.view();
         for (const view::NodeRow& node : feed.view().nodes()) options.titles.emplace_back(node.node, node.title);
         if (feed.isPast()) {
             if (!events.empty() && feed.stepping()) whole = buildScene(view::make_timeline(m_xid, events, options), m_context.session);

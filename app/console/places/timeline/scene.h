@@ -35,6 +35,7 @@ struct SceneMessage {
     QString text;  // "COMMIT #2", "asks T"
     bool repeat = false;
     bool lost = false;
+    bool inferred = false;         // log records prove it, and its ends are those records
     int held = -1, released = -1;  // a fault held it back at the recipient
     bool crossed = false;          // arrives before it was sent, by the clocks
     bool folded = false;           // a retry: the folded axis draws only the first message of its series

@@ -69,28 +69,30 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
         out.role = feed::localized(base::term(view::word(lane.role)));
         if (!lane.amount.currency.empty())
             out.amount = qs(base::decimal_text(lane.amount.minor, lane.amount.currency.minor_digits(), true));
-        switch (lane.vote) {
-            case events::Vote::yes:
-                out.sign = Glyph::VoteYes;
-                out.word = Words::tr("YES");
-                break;
-            case events::Vote::no:
-                out.sign = Glyph::VoteNo;
-                out.word = Words::tr("NO");
-                break;
-            case events::Vote::read_only:
-                out.sign = Glyph::VoteReadOnly;
-                out.word = Words::tr("READ");
-                break;
-            case events::Vote::none:
-                out.sign = Glyph::VotePending;
-                break;
-        }
+        out.sign = feed::voteGlyph(lane.vote, lane.vote_stage);
+        if (lane.vote != events::Vote::none)
+            out.word = lane.vote == events::Vote::yes ? Words::tr("YES") : lane.vote == events::Vote::no ? Words::tr("NO") : Words::tr("READ");
     }
     if (std::abs(lane.skew_ns) >= 1'000'000)
         out.behind = lane.skew_ns < 0 ? Words::tr("clock %1 behind").arg(feed::ageText(-lane.skew_ns))
                                       : Words::tr("clock %1 ahead").arg(feed::ageText(lane.skew_ns));
     return out;
+}
+
+void addInferred(const view::TimelineModel& model, Scene& scene) {
+    for (const view::InferredMessage& message : model.inferred) {
+        SceneMessage& out = scene.messages.emplace_back();
+        out.send = message.after;
+        out.arrive = message.before;
+        out.from = message.from;
+        out.to = message.to;
+        out.kind = strokeOf(message.kind);
+        out.inferred = true;
+        out.text = out.seriesText = QStringLiteral("(%1)").arg(qs(events::word(message.kind)));
+        AxisEvent& arrival = scene.events[static_cast<std::size_t>(message.before)];
+        arrival.causes.push_back(message.after);
+        arrival.step = true;
+    }
 }
 
 void addSpans(const view::TimelineModel& model, Scene& scene) {
@@ -299,6 +301,7 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
             scene->messages.push_back(out);
         }
     }
+    addInferred(model, *scene);
     scene->stretches = longWaits(model, retries);
     addSpans(model, *scene);
     addMarks(model, *scene);

@@ -22,10 +22,13 @@
 #include "places/timeline/state_span.h"
 #include "payments/types/type.h"
 #include "payments/types/words.h"
+#include "ui/widgets/aimed.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/typed_text.h"
+#include "view/fold/outcomes/damage.h"
+#include "view/queries/followed_payment.h"
 
 namespace indoubt::console::timeline {
 namespace {
@@ -113,6 +116,15 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     m_customer = widgets::quietButton(tr("Customer message"), this);
     m_customer->setObjectName(QStringLiteral("timelineCustomer"));
     connect(m_customer, &QPushButton::clicked, this, &TimelinePane::tellCustomer);
+    m_follow = widgets::quietButton({}, this);
+    m_follow->setObjectName(QStringLiteral("timelineFollow"));
+    m_follow->setCheckable(true);
+    m_follow->setToolTip(tr("Follow the payment that has been open longest, or else the newest"));
+    connect(m_follow, &QPushButton::clicked, this, [this](bool on) {
+        if (on) selection().clear();
+        setPinned(!on && !m_panel->xid().empty());
+    });
+    m_panel->head()->addLeft(m_follow);
     m_panel->head()->addRight(m_customer);
     m_panel->head()->addRight(m_pin);
     m_panel->head()->addRight(tear);
@@ -134,13 +146,20 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
 
     connect(m_panel->payment(), &PaymentTimeline::changed, this, &TimelinePane::refreshHead);
     connect(m_panel, &TimelinePanel::eventShown, this, &TimelinePane::showEvent);
-    connect(context.selection, &feed::Selection::paymentChanged, this, [this] {
-        if (!m_pinned) showPayment(selection().xid());
+    connect(context.selection, &feed::Selection::paymentChanged, this, &TimelinePane::showChosen);
+    // Once a second is as fast as anybody can read, and a payment is not replaced while its buttons are in use.
+    const auto follow = [this] {
+        const bool inUse = widgets::isHandOn(m_head) || widgets::isHandOn(m_panel->head()) || QApplication::activeModalWidget() || QApplication::activePopupWidget();
+        if (follows() && isVisible() && !inUse) showChosen();
+    };
+    connect(context.feed, &feed::Feed::secondPassed, this, follow);
+    connect(context.feed, &feed::Feed::advanced, this, [this, follow] {
+        if (!m_panel->payment()->transaction()) follow();
     });
     connect(context.feed, &feed::Feed::timeChanged, this, &TimelinePane::showCustomer);
     connect(context.feed, &feed::Feed::connectionChanged, this, &TimelinePane::showCustomer);
     registerCommands();
-    showPayment(selection().xid());
+    showChosen();
     refreshHead();
 }
 
@@ -177,7 +196,8 @@ void TimelinePane::registerCommands() {
                                       std::pair("card-release", tr("Release this authorisation")),
                                       std::pair("refund", tr("Refund this payment")), std::pair("return", tr("Return this payment"))})
         add((std::string("continue.") + name).c_str(), words, {},
-            [this, type = name] { m_followUps->goOn(m_pinned ? m_panel->xid() : selection().xid(), type); });
+            [this, type = name] { m_followUps->goOn(m_pinned ? m_panel->xid() : selection().xid(), type); },
+            [this] { return follows() ? tr("No payment is selected.") : QString(); });
     add("pin", tr("Pin or unpin this payment in the timeline"), {}, [this] { setPinned(!m_pinned); });
 }
 
@@ -294,7 +314,7 @@ bool TimelinePane::eventFilter(QObject* watched, QEvent* event) {
 void TimelinePane::activate() {
     m_panel->setActive(true);
     m_invariants->setActive(true);
-    if (!m_pinned) showPayment(selection().xid());
+    showChosen();
     m_panel->canvas()->setFocus();
 }
 
@@ -317,7 +337,18 @@ void TimelinePane::setPinned(bool pinned) {
     m_pin->setChecked(pinned);
     m_pin->setAccessibleName(pinned ? tr("Unpin this payment") : tr("Pin this payment"));
     m_panel->setFollowsSelection(!pinned);
-    if (!pinned) showPayment(selection().xid());
+    showChosen();
+    refreshHead();
+}
+
+void TimelinePane::showChosen() {
+    m_follow->setChecked(follows());
+    m_follow->setText(follows() ? tr("Following") : tr("Follow"));
+    if (m_pinned) return;
+    const view::TransactionPtr followed = follows() && isVisible() ? view::followed_payment(feed().view()) : nullptr;
+    const bool same = !followed && m_panel->xid() == selection().xid();
+    showPayment(followed ? followed->xid : selection().xid());
+    if (same) refreshHead();
 }
 
 // The Desk's words: whoever finds a payment that is over by Ctrl+K comes here, with the same person on the phone.
@@ -327,7 +358,7 @@ QString TimelinePane::customerWords() const {
 }
 
 QString TimelinePane::whyNoWords() const {
-    if ((m_pinned ? m_panel->xid() : selection().xid()).empty()) return tr("No payment is selected.");
+    if (m_panel->xid().empty() && selection().xid().empty()) return tr("No payment is selected.");
     return feed().isPast() ? tr("History is read-only") : feed().notKnown();
 }
 
@@ -348,7 +379,8 @@ void TimelinePane::showCustomer() {
 void TimelinePane::refreshHead() {
     const view::TransactionPtr tx = m_panel->payment()->transaction();
     m_columns->setHidden(m_panel->xid().empty());
-    m_followUps->setPayment(tx);
+    m_badge->setBesideDamage(tx && view::damage_known(*tx));
+    m_followUps->setPayment(follows() ? nullptr : tx);  // Money moves only for a payment that the user has chosen.
     showCustomer();
     const view::TimelineModel& model = *m_panel->payment()->model();
     if (!tx) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Timeline place: one payment, large. Head, diagram, events in causal order, detail and bytes; all in step with the shared
-// selection, unless pinned.
+// selection, unless pinned. Without a selection, it follows the cluster (view/queries/followed_payment.h).
 #pragma once
 #include "feed/stream/place.h"
 #include "places/timeline/timeline_panel.h"
@@ -43,6 +43,8 @@ class TimelinePane : public feed::Place {
 
   private:
     void registerCommands();
+    bool follows() const { return !m_pinned && selection().xid().empty(); }
+    void showChosen();
     void refreshHead();
     QString customerWords() const;  // empty: nobody can say
     QString whyNoWords() const;
@@ -65,7 +67,7 @@ class TimelinePane : public feed::Place {
     view::Filter m_filter;
     log::EventInspector* m_inspector = nullptr;
     QSplitter *m_rows, *m_columns = nullptr, *m_details = nullptr;
-    QPushButton *m_pin, *m_customer;
+    QPushButton *m_pin, *m_customer, *m_follow;
     bool m_pinned = false;
 };
 

@@ -33,6 +33,7 @@
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/segmented_control.h"
 #include "ui/widgets/typed_text.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::timeline {
 
@@ -118,7 +119,7 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
     setObjectName(QStringLiteral("timelinePanel"));
     m_canvas = new TimelineCanvas(this);
     new LaneRoom(this, m_canvas, style == PanelStyle::Embedded ? least_for_evidence : least_for_events);
-    m_canvas->setCompact(style == PanelStyle::Embedded);
+    m_canvas->setCompact(style != PanelStyle::Large);
     m_canvas->setSingleKeys(context.session->singleKeys());
     m_events = new EventsModel(context.session, this);
     m_head = new widgets::PaneHead(tr("Timeline"), this);
@@ -185,11 +186,13 @@ TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWi
         connect(context.feed, &feed::Feed::timeChanged, replay, show);
         connect(m_payment, &PaymentTimeline::changed, replay, show);
         show();
-    } else {
+    } else if (style == PanelStyle::Embedded) {
         connect(button(tr("Zoom"), tr("Zoom in on the selected event")), &QPushButton::clicked, m_canvas, [this] { m_canvas->zoomBy(1.5); });
         connect(button(tr("Fit"), tr("Zoom to fit")), &QPushButton::clicked, m_canvas, &TimelineCanvas::fit);
     }
     auto* save = button(tr("Export"), tr("Export the timeline"));
+    if (style == PanelStyle::Preview)
+        for (QWidget* control : std::initializer_list<QWidget*>{save, m_axis}) control->hide();
     connect(save, &QPushButton::clicked, this, [this, save] {
         QMenu menu(this);
         menu.addAction(tr("Save as SVG, PNG, PDF or CSV..."), this, &TimelinePanel::exportDialog);
@@ -249,7 +252,7 @@ void TimelinePanel::setFollowsSelection(bool follows) {
 void TimelinePanel::refresh() {
     const view::TimelineModel& model = *m_payment->model();
     m_canvas->setEmptyText(m_payment->notYet() ? tr("This payment had not started at this point in time. Step forward, or press End to "
-                                                    "return to live.") : tr("Select a payment to see its messages, votes, forced writes and locks."));
+                                                    "return to live.") : view::is_request(m_payment->xid()) ? tr("This payment has not been started, so it has no messages or votes.") : tr("The messages, votes, forced writes and locks of a payment appear here."));
     m_canvas->setScene(m_payment->scene(), QString::fromStdString(m_payment->xid().empty() ? std::string() : m_payment->xid().text()));
     m_canvas->setNow(model.end_hlc);
     m_events->setModel(m_payment->model());
@@ -263,10 +266,13 @@ QString TimelinePanel::countsText() const {
     const view::TimelineModel& model = *m_payment->model();
     if (model.events.empty()) return {};
     QString text = model.events.size() == 1 ? tr("1 event") : tr("%1 events").arg(feed::countText(model.events.size()));
-    if (m_style == PanelStyle::Embedded) return tr("%1, %2").arg(text, feed::ageText(model.age_ns));
+    const QString inferred = model.inferred.empty() ? QString() : tr("%1; faint arrows are inferred from log records").arg(text);
+    if (m_style != PanelStyle::Large) return inferred.isEmpty() ? tr("%1, %2").arg(text, feed::ageText(model.age_ns)) : inferred;
     // What happened to this payment before the cluster's last start is read from the nodes' logs, and these hold only records.
     const auto& lives = m_context.feed->rows().node_rows();
     const bool before = !lives.empty() && m_context.feed->rows().row(lives.front()).hlc > model.begin_hlc;
+    if (before && !inferred.isEmpty()) return tr("%1, and earlier crashes and faults are not shown").arg(inferred);
+    if (!inferred.isEmpty()) return inferred;
     if (before && model.untraced) return tr("%1, from node logs (no messages, crashes or faults)").arg(text);
     if (before) return tr("%1; only log records before the last cluster start").arg(text);
     text += model.untraced == 0 ? tr(", all traced") : feed::counted(static_cast<std::uint64_t>(model.untraced), tr(", 1 message not traced"), tr(", %1 messages not traced"));
@@ -371,9 +377,9 @@ void TimelinePanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     const bool room = width() >= 1320;  // Otherwise the key hints would clip the event count.
     for (QWidget* hint : std::as_const(m_hints)) hint->setVisible(room);
-    m_legend->setVisible(width() >= (m_style == PanelStyle::Large ? 660 : 560));
+    m_legend->setVisible(m_style == PanelStyle::Preview || width() >= (m_style == PanelStyle::Large ? 660 : 560));
     // In a narrow panel, the title and the legend take precedence over the event count.
-    m_counts->setVisible(width() >= (m_style == PanelStyle::Large ? 740 : 700));
+    m_counts->setVisible(width() >= (m_style == PanelStyle::Large ? 740 : m_style == PanelStyle::Embedded ? 700 : 480));
 }
 
 }  // namespace indoubt::console::timeline

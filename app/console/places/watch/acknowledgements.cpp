@@ -7,25 +7,23 @@
 namespace indoubt::console::watch {
 
 Acknowledgements::Acknowledgements(const feed::Context& context, QWidget* parent) : QObject(parent), m_context(context) {
-    connect(context.feed, &feed::Feed::secondPassed, this, &Acknowledgements::refresh);
+    connect(context.feed, &feed::Feed::secondPassed, this, [this] { m_poller.poll(); });
     connect(context.session, &feed::Session::clusterChanged, this, [this] {
-        ++m_version;
+        m_poller.restart();
         m_list = {};
     });
 }
 
 void Acknowledgements::refresh() {
-    if (m_loading || !m_context.executor->hasClient() || !m_context.feed->connected()) return;
+    if (!m_context.executor->hasClient() || !m_context.feed->connected()) return;
     if (m_context.feed->newestCauses().empty()) return m_list.acknowledgements.clear();
-    m_loading = true;
     m_context.executor->run(
         this, {}, [](client::OperatorClient& c) { return c.rules().list(); },
-        [this, version = m_version](const base::Result<client::RuleList>& answer) {
-            m_loading = false;
-            if (!answer.ok() || version != m_version || answer->acknowledgements == m_list.acknowledgements) return;
+        m_poller.call([this](const base::Result<client::RuleList>& answer) {
+            if (!answer.ok() || answer->acknowledgements == m_list.acknowledgements) return;
             m_list = *answer;
             emit changed();
-        });
+        }));
 }
 
 void Acknowledgements::add(const view::Cause& cause) {
@@ -37,7 +35,7 @@ void Acknowledgements::add(const view::Cause& cause) {
         [place = cause.place(), by](client::OperatorClient& c) { return c.rules().acknowledge(place, by); },
         [this, cause](const base::Result<rules::Acknowledgement>& answer) {
             m_pending.erase(cause.place());
-            ++m_version;
+            m_poller.restart();  // A list that was requested before this change lacks it.
             if (answer.ok()) {
                 m_list.acknowledgements.push_back(*answer);
             } else if (answer.error().code == base::ErrorCode::unimplemented || answer.error().code == base::ErrorCode::permission_denied) {

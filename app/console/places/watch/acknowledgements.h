@@ -5,6 +5,7 @@
 #include <set>
 
 #include "client/api/rule_calls.h"
+#include "feed/session/poller.h"
 #include "feed/stream/place.h"
 #include "places/watch/acknowledged.h"
 
@@ -28,8 +29,7 @@ class Acknowledgements : public QObject {
     client::RuleList m_list;
     Acknowledged m_local;
     std::set<std::string> m_pending;  // causes whose request is in progress
-    std::uint64_t m_version = 0;      // A list that was requested before a change is discarded.
-    bool m_loading = false;
+    feed::Poller m_poller{500, [this] { refresh(); }};
 };
 
 }  // namespace indoubt::console::watch

@@ -74,7 +74,8 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
     auto* rest = new widgets::Surface(this);
     rest->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     outer->addWidget(rest, 1);
-    m_stuck = addCounter(theme::Glyph::InDoubt, tr("in doubt > 2 s"), QStringLiteral("is:stuck"));
+    m_stuck = addCounter(theme::Glyph::InDoubt, tr("stuck in all"), QStringLiteral("is:stuck"));
+    m_stuck->setToolTip(tr("A payment is stuck if it is blocked, or has been open for more than 2 seconds."));
     m_undelivered = addCounter(theme::Glyph::Committing, tr("decided, not delivered"), QStringLiteral("is:unheard"));
     m_pastDue = addCounter(theme::Glyph::Clock, tr("overdue"), QStringLiteral("is:overdue"));
     m_waiting = addCounter(theme::Glyph::Lock, tr("waiting for a lock"), QStringLiteral("is:waiting"));
@@ -125,7 +126,6 @@ void CausesPane::refresh() {
     m_alerts->setAlerts(alerts);
     const auto isForced = [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::heuristic || cause.kind == view::Cause::Kind::damage; };
     m_head->setTitle(!causes.empty() && counters.stuck == 0 && std::ranges::all_of(causes, isForced) ? tr("To review") : tr("Stuck"));
-    m_stuck->setText(feed::stuckText(view, causes, now));
     showCards(causes, now);
     if (causes.empty()) showNothing(now);
     arrange();
@@ -260,8 +260,7 @@ void CausesPane::showCards(const std::vector<view::Cause>& causes, std::int64_t 
     const bool aimed = widgets::isHandOn(m_body) && !m_entries.empty();
     if (!causes.empty()) widgets::restFocus(m_empty);
     m_empty->setVisible(causes.empty() && !aimed);
-    const bool then = !m_context.feed->actable();  // its date needs the room
-    m_head->setRight(causes.empty() && then ? QString() : causes.empty() ? tr("stuck after %1 ms").arg(feed::countText(base::limits::stuck_after_ms)) : feed::countedText(causes));
+    m_head->setRight(causes.empty() ? QString() : feed::countedText(causes, view.counters(now).stuck));
     std::map<QString, Entry> kept;
     for (const auto& cause : causes) {
         const auto words = feed::wordsOf(view, cause, now, *m_context.session);
@@ -372,6 +371,7 @@ void CausesPane::showNothing(std::int64_t now) {
         m_empty->setText(notKnown, was ? tr("No payments were stuck as of %1.").arg(feed::timeText(now, m_context.session->zone(), feed::Precision::Seconds)) : QString(), theme::Glyph::Undetermined);
         return;
     }
+    if (view.counters(now).stuck > 0) return m_empty->setText(tr("No common cause."), words, theme::Glyph::Undetermined);
     m_empty->setText(past ? tr("No payments were stuck.") : tr("No stuck payments."), words, theme::Glyph::Check);
 }
 

@@ -71,6 +71,16 @@ static void paintHalfCut(QPainter& painter, const theme::Tokens& tokens, const Q
     }
 }
 
+// A message that has not arrived ends halfway, and a lost one at a bar.
+static void paintMessage(QPainter& painter, const theme::Tokens& tokens, const MapNode& node, const QPointF& hub, const QPointF& end) {
+    const QPointF from = node.inbound ? hub : end, whole = (node.inbound ? end : hub) - from;
+    const bool arrived = node.message == MapNode::Message::Received, lost = node.message == MapNode::Message::Lost;
+    const QPointF on = whole / std::hypot(whole.x(), whole.y()), across(-on.y(), on.x()), to = from + (arrived ? whole - on * 2 : whole * 0.7);
+    painter.setPen(QPen(lost ? tokens.blocked : arrived ? tokens.active : tokens.inDoubt, 2));
+    painter.drawLine(from, to);
+    for (const int side : {-1, 1}) painter.drawLine(to, lost ? to + across * 5 * side : to - on * 6 + across * 4 * side);
+}
+
 ClusterMap::ClusterMap(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("clusterMap"));
     setAccessibleName(tr("Cluster map"));
@@ -183,6 +193,12 @@ void ClusterMap::paintLink(QPainter& painter, const theme::Tokens& tokens, const
     const QPointF a(from.center().x(), from.bottom()), b(to.center().x(), to.top());
     if (half) paintHalfCut(painter, tokens, a, b, node.cut == MapNode::Cut::NotHeard);
     else painter.drawLine(a, b);
+    if (node.message != MapNode::Message::None) {
+        paintMessage(painter, tokens, node, a, b);
+        const bool room = painter.fontMetrics().horizontalAdvance(node.link) + 4 <= 0.64 * width() / static_cast<qreal>(m_nodes.size() - m_managers);
+        if (room) theme::drawCutOut(painter, tokens, a + (b - a) * 0.62, node.link, theme::font(theme::TextRole::Axis), tokens.text);
+        return;
+    }
     // Words need more room than a number: they stand where the links are further apart.
     const bool words = painter.fontMetrics().horizontalAdvance(node.link) > 30;
     const qsizetype links = m_nodes.size() - m_managers;
@@ -221,7 +237,13 @@ void ClusterMap::paintNode(QPainter& painter, const theme::Tokens& tokens, const
         painter.drawText(QRectF(nameLeft, top, nameWidth, lineHeight), Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, line);
         top += lineHeight;
     }
-    if (box.height() <= stacked_height) return;
+    const bool small = box.height() <= stacked_height;
+    if (node.sign != theme::Glyph::None) {
+        const QRectF sign(box.right() - 19, small ? box.top() - 7 : box.top() + 28, 16, 16);
+        if (small) painter.fillRect(sign, tokens.surface);
+        theme::paintGlyph(painter, node.sign, sign, tokens);
+    }
+    if (small) return;
     painter.setFont(theme::font(theme::TextRole::Axis));
     painter.setPen(down || node.troubled ? tokens.text : tokens.muted);
     const int width = static_cast<int>(box.width()) - 12;

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "base/ids.h"
+#include "ui/theme/glyphs.h"
 #include "ui/theme/tokens.h"
 #include "view/fold/rows.h"
 
@@ -27,6 +28,10 @@ struct MapNode {
     QString disk, problem;     // for the tooltip: the free space, and the failure that stopped the node
     bool troubled = false;      // it is up, but a cause names it
     bool accountsFail = false;  // it is up, but cannot use its external accounts
+    theme::Glyph sign = theme::Glyph::None;  // while one payment is shown: its vote or its decision
+    // And that payment's last message on the link, which `link` names.
+    enum class Message { None, Received, UnderWay, Lost } message = Message::None;
+    bool inbound = false;  // the message goes to this node
 };
 
 // "T → B cut": what T sends does not reach B; "T - B cut": neither way.

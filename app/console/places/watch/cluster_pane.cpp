@@ -16,6 +16,7 @@
 #include "feed/session/steady.h"
 #include "feed/text/wording.h"
 #include "places/watch/fault_menu.h"
+#include "places/watch/map_payment.h"
 #include "ui/theme/metrics.h"
 #include "places/watch/cluster_map.h"
 #include "ui/widgets/pane_head.h"
@@ -91,21 +92,16 @@ void fillNodeMenu(QMenu* menu, const feed::Context& context, base::NodeId node) 
 ClusterPane::ClusterPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("clusterPane"));
     m_head = new widgets::PaneHead(tr("Cluster"), this);
-    m_head->setRight(tr("messages/s, median fsync"));
+    m_head->setToolTip(tr("Links show messages per second. Nodes show the time until their vote arrives, and their median fsync."));
     m_map = new ClusterMap(this);
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(m_head);
     outer->addWidget(m_map, 1);
     m_invariants = new feed::ClusterInvariants(context, this);
     m_badge = new feed::InvariantsBadge(context, m_invariants, this);
-    auto* foot = new QHBoxLayout;
-    foot->setContentsMargins(12, 0, 12, 6);
-    foot->addStretch();
-    foot->addWidget(m_badge);
-    foot->addStretch();
-    outer->addLayout(foot);
+    m_badge->setShort(true);
+    m_head->addRight(m_badge);
     connect(m_badge, &feed::InvariantsBadge::refreshed, this, [this] {
-        fitBadge();
         m_badge->setVisible(m_badge->known());
         tellBroken();
     });
@@ -160,14 +156,9 @@ void ClusterPane::ask() {
     });
 }
 
-void ClusterPane::fitBadge() {
-    m_badge->setShort(false);
-    m_badge->setShort(m_badge->sizeHint().width() > width() - 24);
-}
-
-void ClusterPane::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
-    fitBadge();
+void ClusterPane::showPayment(std::shared_ptr<const view::TimelineModel> payment) {
+    m_payment = std::move(payment);
+    refresh();
 }
 
 void ClusterPane::refresh() {
@@ -176,7 +167,8 @@ void ClusterPane::refresh() {
     const std::int64_t now = m_context.feed->nowHlc();
     const auto zone = m_context.session->zone();
     const bool past = m_context.feed->isPast(), lost = !past && m_context.feed->outOfTouch(), partly = m_context.feed->partly();
-    m_head->setRight(past || lost ? tr("as of %1, median fsync").arg(feed::timeText(now, zone, feed::Precision::Seconds)) : tr("messages/s, median fsync"));
+    m_head->setRemark(past || lost ? tr("as of %1").arg(feed::timeText(now, zone, feed::Precision::Seconds)) : QString());
+    m_badge->setBesideDamage(view.counters(now).damage > 0);
     m_badge->setOfNow(past);  // it judges what has come to rest since this console connected
     const auto rows = feed::nodesShown(*m_context.feed);
     const auto managers = std::count_if(rows.begin(), rows.end(), [](const view::NodeRow& row) { return row.coordinator; });
@@ -249,6 +241,7 @@ void ClusterPane::refresh() {
             node.problem = feed::localized(facts.problem);
         }
         showCuts(node, view.cuts(), leader);
+        if (m_payment) showPaymentAt(node, *m_payment);
         nodes << node;
     }
     m_map->setNodes(nodes);

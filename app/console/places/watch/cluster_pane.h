@@ -10,6 +10,10 @@
 
 class QMenu;
 
+namespace indoubt::view {
+struct TimelineModel;
+}
+
 namespace indoubt::console::feed {
 class ClusterInvariants;
 class InvariantsBadge;
@@ -27,13 +31,10 @@ class ClusterPane : public QWidget {
   public:
     explicit ClusterPane(const feed::Context& context, QWidget* parent = nullptr);
     void refresh();
+    void showPayment(std::shared_ptr<const view::TimelineModel> payment);  // its votes and messages replace the figures; null: none
     ClusterMap* map() const { return m_map; }
 
-  protected:
-    void resizeEvent(QResizeEvent* event) override;
-
   private:
-    void fitBadge();
     void ask();
     void tellBroken();
     struct Counted {
@@ -43,6 +44,7 @@ class ClusterPane : public QWidget {
     feed::Context m_context;
     widgets::PaneHead* m_head;
     ClusterMap* m_map;
+    std::shared_ptr<const view::TimelineModel> m_payment;
     feed::ClusterInvariants* m_invariants;
     feed::InvariantsBadge* m_badge;
     std::string m_toldBroken;   // said once

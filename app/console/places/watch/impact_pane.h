@@ -13,8 +13,11 @@ class ImpactRows;
 class ImpactPane : public QWidget {
     Q_OBJECT
   public:
-    ImpactPane(const feed::Context& context, QWidget* parent);
-    void setRoomy(bool roomy);  // Without room, it stays hidden.
+    ImpactPane(const feed::Context& context, const QWidget* place, QWidget* parent);  // It reads only while `place` is visible.
+    // The stuck payments, and the failures of the current incident. Empty: there are none.
+    QString sentence(bool withFailures = true) const;
+    QString lastTotals() const;  // a sentence on the incident that has just ended; empty if it affected no payment
+    void setRoomy(bool roomy);   // Without room, it stays hidden.
 
   signals:
     void lastIncidentRead(const QString& sentence, std::int64_t untilHlc);  // The sentence is empty unless the incident has ended.
@@ -23,7 +26,11 @@ class ImpactPane : public QWidget {
     void refresh();
     void showReading();
 
+    const summary::Incident* lastIncident(std::int64_t endedWithinNs) const;
+    summary::Figure stuckNow() const;
+
     feed::Context m_context;
+    const QWidget* m_place;
     IncidentReader m_reader;
     widgets::PaneHead* m_head;
     ImpactRows* m_rows;

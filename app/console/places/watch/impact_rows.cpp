@@ -13,13 +13,12 @@ namespace indoubt::console::watch {
 ImpactRows::ImpactRows(const feed::Context& context, const char* name, QWidget* parent) : QWidget(parent), m_context(context) {
     struct Kind {
         theme::Glyph glyph;
-        const char *name, *place, *filter;
+        const char *name, *filter;
     };
-    // Only the Desk lists rejected payments, because they have no transaction.
-    constexpr std::array<Kind, 4> kinds{{{theme::Glyph::Blocked, "stuck", "watch", "is:open"},
-                                         {theme::Glyph::Aborted, "aborted", "watch", "state:aborted"},
-                                         {theme::Glyph::Lost, "rejected", "desk", "state:rejected"},
-                                         {theme::Glyph::Clock, "delayed", "watch", "state:committed age>2s"}}};
+    constexpr std::array<Kind, 4> kinds{{{theme::Glyph::Blocked, "stuck", "is:stuck"},
+                                         {theme::Glyph::Aborted, "aborted", "state:aborted"},
+                                         {theme::Glyph::Lost, "rejected", "state:rejected"},
+                                         {theme::Glyph::Clock, "delayed", "state:committed age>2s"}}};
     setObjectName(QLatin1String(name));
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto* column = theme::tight<QVBoxLayout>(this);
@@ -31,14 +30,15 @@ ImpactRows::ImpactRows(const feed::Context& context, const char* name, QWidget* 
         connect(row, &QAbstractButton::clicked, this, [this, kind = kinds.at(i)] {
             const QString times = feed::timeRangeText(m_span.from_hlc, m_span.until_hlc + 1'000'000'000, m_context.feed->liveHlc(),
                                                       m_context.session->zone());
-            m_context.navigator->openFiltered(QLatin1String(kind.place), QStringLiteral("%1 at:%2").arg(QLatin1String(kind.filter), times));
+            const QString filter = QLatin1String(kind.filter);
+            const bool isStuck = filter == QLatin1String("is:stuck");  // They may have begun before the incident.
+            m_context.navigator->openFiltered(QStringLiteral("watch"), isStuck ? filter : QStringLiteral("%1 at:%2").arg(filter, times));
         });
     }
 }
 
-void ImpactRows::setFigures(const report::Figures& figures) {
+void ImpactRows::setImpact(const summary::Impact& impact, const report::Figures& figures) {
     m_span = figures.span;
-    const summary::Impact& impact = figures.range.impact;
     const std::array<std::pair<QString, const summary::Figure*>, 4> shown{{{tr("%1 stuck"), &impact.stuck},
                                                                            {tr("%1 aborted", "payments"), &impact.aborted},
                                                                            {tr("%1 rejected"), &impact.rejected},

@@ -17,7 +17,7 @@ class ImpactRows : public QWidget {
     Q_OBJECT
   public:
     ImpactRows(const feed::Context& context, const char* name, QWidget* parent);
-    void setFigures(const report::Figures& figures);
+    void setImpact(const summary::Impact& impact, const report::Figures& figures);  // `figures` has its range and completeness
 
   private:
     feed::Context m_context;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <ranges>
 
 #include "feed/text/wording.h"
 
@@ -10,20 +11,40 @@ namespace indoubt::console::watch {
 
 namespace {
 
+bool isFinal(const report::Figures& figures, summary::Span span) {
+    return span.from_hlc == figures.span.from_hlc && span.until_hlc == figures.span.until_hlc && figures.range.impact.stuck.count == 0 &&
+           figures.range.complete_until.exact();
+}
+
+// Each incident takes a query, so one reading adds only a few.
+void readOthers(client::OperatorClient& client, IncidentReader::Reading& reading, std::int64_t nowHlc) {
+    constexpr std::size_t incidents_most = 100;
+    int queries = 5;
+    for (const summary::Incident& incident : reading.incidents | std::views::take(incidents_most)) {
+        const summary::Span span = summary::span_of(incident, nowHlc);
+        const auto known = reading.others.find(incident.from_hlc);
+        if (incident.from_hlc == reading.incidents[reading.chosen].from_hlc) {
+            reading.others[incident.from_hlc] = reading.figures;
+        } else if ((known == reading.others.end() || !isFinal(known->second, span)) && queries-- > 0) {
+            if (auto range = client.summarise({span}, {})) reading.others[incident.from_hlc] = {span, std::move(*range)};
+        }
+    }
+}
+
 base::Result<IncidentReader::Reading> readIncidents(client::OperatorClient& client, std::int64_t chosenHlc, std::int64_t nowHlc,
-                                                    const report::Figures& before) {
+                                                    const IncidentReader::Reading& before, IncidentReader::Figures figures) {
     const auto listed = client.summarise({{0, std::numeric_limits<std::int64_t>::max()}, true}, {});
     if (!listed) return listed.error();
     IncidentReader::Reading reading{{listed->incidents.rbegin(), listed->incidents.rend()}};
     if (reading.incidents.empty()) return reading;
     const auto chosen = std::ranges::find(reading.incidents, chosenHlc, &summary::Incident::from_hlc);
     if (chosen != reading.incidents.end()) reading.chosen = static_cast<std::size_t>(chosen - reading.incidents.begin());
-    const summary::Span span = report::span_of(reading.incidents[reading.chosen], nowHlc);
-    const bool settled = span.from_hlc == before.span.from_hlc && span.until_hlc == before.span.until_hlc &&
-                         before.range.impact.stuck.count == 0 && before.range.complete_until.exact();
-    auto range = settled ? before.range : client.summarise({span}, {});
+    const summary::Span span = summary::span_of(reading.incidents[reading.chosen], nowHlc);
+    auto range = isFinal(before.figures, span) ? before.figures.range : client.summarise({span}, {});
     if (!range) return range.error();
     reading.figures = {span, std::move(*range)};
+    reading.others = before.others;
+    if (figures == IncidentReader::Figures::OfAll) readOthers(client, reading, nowHlc);
     return reading;
 }
 
@@ -31,26 +52,19 @@ base::Result<IncidentReader::Reading> readIncidents(client::OperatorClient& clie
 
 void IncidentReader::choose(std::int64_t fromHlc) {
     if (std::exchange(m_chosenHlc, fromHlc) == fromHlc) return;
-    m_intervalMs = 0;
+    m_poller.restart();
     read();
 }
 
-void IncidentReader::read() {
-    if (m_asking || !m_context.executor->hasClient() || !m_context.feed->connected()) return;
-    if (m_intervalMs != 0 && !m_sinceAsked.hasExpired(m_intervalMs)) return;
-    m_asking = true;
-    m_sinceAsked.start();
-    const auto call = [chosen = m_chosenHlc, now = m_context.feed->liveHlc(), before = m_reading ? m_reading->figures : report::Figures()](
-                          client::OperatorClient& client) { return readIncidents(client, chosen, now, before); };
-    m_context.executor->run(this, {}, call, [this, chosen = m_chosenHlc](const base::Result<Reading>& reading) {
-        m_asking = false;
-        // A long incident is expensive to sum up, so the service gets four times as long to rest.
-        m_intervalMs = chosen == m_chosenHlc ? std::max<qint64>(1500, 5 * m_sinceAsked.elapsed()) : 0;
-        if (m_intervalMs == 0) return read();
+void IncidentReader::ask() {
+    if (!m_context.executor->hasClient() || !m_context.feed->connected()) return;
+    const auto query = [chosen = m_chosenHlc, now = m_context.feed->liveHlc(), before = m_reading.value_or(Reading()), figures = m_figures](
+                           client::OperatorClient& client) { return readIncidents(client, chosen, now, before, figures); };
+    m_context.executor->run(this, {}, query, m_poller.call([this](const base::Result<Reading>& reading) {
         m_problem = reading ? QString() : feed::errorText(reading.error());
         if (reading) m_reading = *reading;
         emit changed();
-    });
+    }));
 }
 
 }  // namespace indoubt::console::watch

@@ -20,14 +20,17 @@
 
 namespace indoubt::console::watch {
 
-IncidentsPage::IncidentsPage(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context), m_reader(context, this) {
+IncidentsPage::IncidentsPage(const feed::Context& context, QWidget* parent)
+    : QWidget(parent), m_context(context), m_reader(context, IncidentReader::Figures::OfAll, this) {
     setObjectName(QStringLiteral("incidentsPage"));
-    auto* row = theme::tight<QHBoxLayout>(this);
-    m_list =
-        addTable(row, "incidentsTable", tr("Incidents"),
-                 {{"start", tr("start", "the time at which an incident began"), -1}, {"duration", tr("duration"), 100, Qt::AlignRight}});
-    m_list.view->parentWidget()->setFixedWidth(250);
-    row->addWidget(new widgets::Rule(Qt::Vertical, false, this));
+    auto* row = theme::tight<QVBoxLayout>(this);
+    m_list = addTable(row, "incidentsTable", tr("Incidents"),
+                      {{"start", tr("start", "the time at which an incident began"), 150},
+                       {"duration", tr("duration"), 100, Qt::AlignRight},
+                       {"impact", tr("impact"), -1},
+                       {"incident", tr("incident"), 240}});
+    m_list.view->parentWidget()->setFixedHeight(theme::grid::paneHead + theme::grid::tableHead + 4 * theme::grid::row);
+    row->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
     row->addWidget(m_detail = makeDetail(), 1);
     m_empty = new widgets::EmptyState(this);
     m_empty->setObjectName(QStringLiteral("incidents.empty"));
@@ -79,7 +82,7 @@ QWidget* IncidentsPage::makeDetail() {
     m_chart->addSeries({tr("aborted"), plots::SeriesInk::Aborted, false, false});
     m_chart->addSeries({tr("rejected"), plots::SeriesInk::Rejected, true, false});
     m_chart->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);  // Else the window would scroll to give it its preferred height.
-    m_chart->setMinimumHeight(150);
+    m_chart->setMinimumHeight(120);
     column->addWidget(m_chart, 1);
     auto* bottom = new QHBoxLayout;
     m_actions = addTable(bottom, "incidentActions", tr("Actions"),
@@ -112,18 +115,28 @@ void IncidentsPage::showReading() {
     QList<widgets::CellRow> rows;
     for (const summary::Incident& one : reading->incidents) {
         const bool lasts = one.until_hlc == 0;
-        rows << widgets::CellRow{{{moment(one.from_hlc)}, {lasts ? tr("ongoing") : feed::ageText(one.until_hlc - one.from_hlc)}},
+        QString impact = QStringLiteral("…");
+        if (const auto known = reading->others.find(one.from_hlc); known != reading->others.end()) {
+            const bool exact = known->second.range.complete_until.exact();
+            impact = feed::localized(summary::impact_text(known->second.range.impact, exact));
+            if (impact.isEmpty()) impact = exact ? tr("no payment affected") : tr("unknown");
+        }
+        rows << widgets::CellRow{{{moment(one.from_hlc)},
+                                  {lasts ? tr("ongoing") : feed::ageText(one.until_hlc - one.from_hlc)},
+                                  {impact},
+                                  {feed::localized(summary::title_of(one))}},
                                  lasts ? widgets::RowTint::Blocked : widgets::RowTint::None,
                                  QString::number(one.from_hlc)};
     }
     m_list.rows->setRows(rows);
+    m_list.head->setRemark(m_reader.stale() ? tr("out of date") : QString());
     if (!any) return m_empty->setText(tr("No incidents."), tr("Outages, slow nodes and injected faults appear here."), theme::Glyph::Check);
     if (!m_list.view->currentIndex().isValid()) m_list.view->selectRow(static_cast<int>(reading->chosen));
     const summary::Incident& incident = reading->incidents.at(reading->chosen);
     const QString start = moment(incident.from_hlc), causes = feed::localized(report::causes_text(incident));
     m_head->setRemark(incident.until_hlc == 0 ? tr("since %1").arg(start) : tr("%1 to %2").arg(start, moment(incident.until_hlc)));
     m_causes->setText(causes.left(1).toUpper() + causes.mid(1));
-    m_impact->setFigures(reading->figures);
+    m_impact->setImpact(reading->figures.range.impact, reading->figures);
     showChart(reading->figures);
     QList<plots::Marker> bounds{{static_cast<double>(incident.from_hlc) / 1e6, plots::MarkerKind::Fault, {}}};
     if (incident.until_hlc != 0) bounds.push_back({static_cast<double>(incident.until_hlc) / 1e6, plots::MarkerKind::Restart, {}});

@@ -6,6 +6,7 @@
 #include "feed/text/wording.h"
 #include "payments/types/type.h"
 #include "payments/types/words.h"
+#include "places/watch/votes_cell.h"
 
 namespace indoubt::console::watch {
 
@@ -16,13 +17,7 @@ namespace {
 
 using Cell = PaymentCell;
 
-QString votesText(const Cell& cell) {
-    QStringList votes;
-    for (const auto& b : cell.payment.branches)
-        votes << QStringLiteral("%1 %2").arg(qs(b.node.name()),
-                                             b.vote == events::Vote::none ? PaymentsModel::tr("none") : qs(events::word(b.vote)));
-    return votes.join(QStringLiteral(", "));
-}
+QString votesText(const Cell& cell) { return votesInWords(cell.context.feed->view(), cell.payment, QStringLiteral("; ")); }
 
 QString dueText(const Cell& cell) {
     const std::int64_t due = cell.payment.next_due_ns();
@@ -67,7 +62,9 @@ PaymentsModel::Columns PaymentsModel::describe() {
         return cell.payment.begun_hlc ? feed::timeText(cell.payment.begun_hlc, cell.context.session->zone()) : QString();
     };
     const auto state = [](const Cell& cell) { return feed::stateWord(cell.payment); };
-    const auto age = [](const Cell& cell) { return cell.payment.begun_hlc ? feed::ageText(cell.payment.age_ns(cell.now)) : QString(); };
+    const auto age = [](const Cell& cell) {
+        return cell.payment.begun_hlc && !cell.payment.stored ? feed::ageText(cell.payment.age_ns(cell.now)) : QString();
+    };
     const auto reference = [](const Cell& cell) { return feed::referenceText(cell.payment); };
     const auto parties = [](const Cell& cell) {  // the payments of a chain share their reference
         const auto& payment = cell.payment.payment;
@@ -76,7 +73,7 @@ PaymentsModel::Columns PaymentsModel::describe() {
     };
     const auto last = [](const Cell& cell) {
         return cell.byCause ? feed::adviceWord(cell.context.feed->view(), cell.payment, cell.context.session->actor())
-                            : feed::localized(cell.payment.last_event);
+                            : feed::localized(cell.payment.stored ? cell.payment.reason : cell.payment.last_event);
     };
     const auto amount = ordered([](const P& p, const Cell&) { return feed::amountText(p.amount.minor, p.amount.currency); });
     const auto held = ordered([](const P& p, const Cell& cell) {
@@ -95,17 +92,17 @@ PaymentsModel::Columns PaymentsModel::describe() {
     const auto creditor =
         ordered([](const P& p, const Cell& cell) { return feed::accountText(p.creditor.account, *cell.context.session); });
     const auto remark = ordered([](const P& p, const Cell&) { return feed::localized(p.remark); });
-    const auto xid = [](const Cell& cell) { return qs(cell.payment.xid.short_text()); };
+    const auto xid = [](const Cell& cell) { return cell.payment.stored ? QString() : qs(cell.payment.xid.short_text()); };
     const auto protocol = [](const Cell& cell) { return qs(cell.payment.protocol.name); };
     const auto claimed = [](const Cell& cell) { return qs(cell.payment.claimed_by); };
     return Columns{{{"started", tr("started"), 104, left, Tone::MonoMuted}, time},
                    {{"state", tr("state"), 108}, state},
+                   {{"votes", tr("votes"), 0}, votesText},  // as wide as there are participants
                    {{"age", tr("duration"), 100, right}, age},
                    {{"reference", tr("reference"), 132, left, Tone::Reference}, reference},
                    {{"xid", tr("XID"), 92, left, Tone::MonoMuted}, xid},
                    {{"parties", tr("debtor → creditor"), -1}, parties},
                    {{"amount", tr("amount"), 124, right}, amount},
-                   {{"votes", tr("votes"), 0}, votesText},  // as wide as there are participants
                    {{"held", tr("on hold"), 112, right}, held},
                    {{"due", tr("due"), 64, right, Tone::Muted}, dueText},
                    {{"waiting", tr("waiting"), 60, right, Tone::Muted}, waiting},

@@ -15,9 +15,9 @@ feed::CsvTable paymentsTable(const feed::Context& context, const QString& filter
                              const std::vector<base::Xid>& first) {
     std::unordered_map<base::Xid, std::size_t, base::IdHash> ranks;
     for (const auto& xid : first) ranks.emplace(xid, ranks.size());
-    const auto rows = [source = feed::PaymentSource(context, filter, order), look = feed::csvLook(context), ranks](
-                          client::OperatorClient* client, const std::stop_token& stop,
-                          const feed::CsvTable::Add& add) -> base::Result<QString> {
+    const auto rows = [source = feed::PaymentSource(context, filter, order, false, view::Scope::payments), look = feed::csvLook(context),
+                       ranks](client::OperatorClient* client, const std::stop_token& stop,
+                              const feed::CsvTable::Add& add) -> base::Result<QString> {
         std::vector<view::TransactionPtr> held;
         const auto write = [&](const std::vector<view::TransactionPtr>& payments) {
             if (ranks.empty())

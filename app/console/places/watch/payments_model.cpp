@@ -12,6 +12,7 @@
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/watch/payments_columns.h"
+#include "places/watch/votes_cell.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/roles.h"
 #include "view/fold/causes/why.h"
@@ -63,10 +64,8 @@ std::vector<base::Xid> byUrgency(const view::View& view, const std::vector<base:
 }  // namespace
 
 PaymentsModel::PaymentsModel(const feed::Context& context, QObject* parent)
-    : ColumnsModel(parent), m_context(context), m_pages(new feed::PaymentPages(context, this)), m_waits(new feed::LockWaits(context, this)) {
+    : ColumnsModel(parent), m_context(context), m_pages(new feed::PaymentPages(context, this, scope)), m_waits(new feed::LockWaits(context, this)) {
     m_columns = describe();
-    m_scanLater.setSingleShot(true);
-    connect(&m_scanLater, &QTimer::timeout, this, &PaymentsModel::findStuck);
     connect(context.feed, &feed::Feed::advanced, this, &PaymentsModel::onAdvanced);
     connect(context.feed, &feed::Feed::secondPassed, this, [this] { onAdvanced({}); });
     connect(m_waits, &feed::LockWaits::changed, this, &PaymentsModel::repaint);
@@ -86,8 +85,8 @@ PaymentsModel::~PaymentsModel() { m_scan.request_stop(); }
 
 view::SortField PaymentsModel::sortField(int column) {
     using F = view::SortField;
-    constexpr std::array before{F::begun, F::state, F::age, F::best_reference, F::xid,    F::parties,   F::amount,
-                                F::votes, F::held,  F::due, F::waiting,        F::behind, F::last_event};
+    constexpr std::array before{F::begun, F::state, F::votes, F::age, F::best_reference, F::xid, F::parties,
+                                F::amount, F::held,  F::due, F::waiting,        F::behind, F::last_event};
     constexpr std::array after{F::debtor_account, F::creditor_account, F::remark, F::protocol, F::claimed};
     static_assert(before.size() == EndToEnd && after.size() == ColumnCount - DebtorAccount);
     if (column < EndToEnd) return before.at(static_cast<std::size_t>(column));
@@ -97,7 +96,7 @@ view::SortField PaymentsModel::sortField(int column) {
 
 void PaymentsModel::setFilter(const QString& filter) {
     m_filter = filter;
-    m_order = matchesOnlyStuck(feed::compilePaymentFilter(filter, m_context).filter) ? Order::ByCause : Order::NewestFirst;
+    m_order = matchesOnlyStuck(feed::compilePaymentFilter(filter, m_context, scope).filter) ? Order::ByCause : Order::NewestFirst;
     ask();
 }
 
@@ -110,8 +109,8 @@ void PaymentsModel::setSort(widgets::ChosenSort sort) {
 
 void PaymentsModel::ask() {
     m_scan.request_stop();
-    m_scanLater.stop();
-    m_groupsAnswered = m_scanning = false;
+    m_scans.restart();
+    m_groupsAnswered = false;
     m_stuckPending = 0;
     m_pastHlc = m_context.feed->pastHlc();
     if (!grouped()) return m_pages->ask(m_filter, sortOrder());
@@ -139,7 +138,6 @@ QStringList PaymentsModel::participants() const {
 }
 
 void PaymentsModel::onAdvanced(const feed::FeedDelta& delta) {
-    constexpr qint64 scan_rest_min_ms = 100, scan_rest_factor = 4;
     if (participantsOf(m_context.feed->view()) != m_participants) {
         resetRows(m_rows);
         emit rebuilt();
@@ -147,7 +145,7 @@ void PaymentsModel::onAdvanced(const feed::FeedDelta& delta) {
     repaint();
     if (!grouped()) return;
     if (delta.restarted || m_pastHlc != m_context.feed->pastHlc()) ask();
-    else if (!m_scanLater.isActive()) m_scanLater.start(static_cast<int>(std::max(scan_rest_min_ms, scan_rest_factor * m_scanMs)));
+    else m_scans.request();
 }
 
 void PaymentsModel::resetRows(std::vector<Row> rows) {
@@ -197,23 +195,18 @@ bool PaymentsModel::editRows() {
 }
 
 void PaymentsModel::findStuck() {
-    if (std::exchange(m_scanning, true)) return m_scanLater.start();
     using Xids = std::vector<base::Xid>;
-    auto look = [view = m_context.feed->view(), matches = feed::compilePaymentFilter(m_filter, m_context).matches,
+    auto look = [view = m_context.feed->view(), matches = feed::compilePaymentFilter(m_filter, m_context, scope).matches,
                  now = m_context.feed->nowHlc()](const std::stop_token& stop, const auto& tell) {
         Xids found;
         for (std::size_t i = 0; i < view.size() && !stop.stop_requested(); ++i)
             if (matches(view, view.at(i), now)) found.push_back(view.at(i).xid);
         tell(std::move(found));
     };
-    QElapsedTimer since;
-    since.start();
-    m_scan = m_context.executor->scan<Xids>(this, std::move(look), [this, since](Xids found) {
-        m_scanning = false;
+    m_scan = m_context.executor->scan<Xids>(this, std::move(look), m_scans.call([this](Xids found) {
         m_stuck = std::move(found);
         takeStuck();
-        m_scanMs = since.elapsed();
-    });
+    }));
 }
 
 void PaymentsModel::takeStuck() {
@@ -330,6 +323,7 @@ QVariant PaymentsModel::headerData(int section, Qt::Orientation orientation, int
     const QString title = m_columns[section].title;
     if (role == Qt::TextAlignmentRole) return alignment(section);
     if (role == Qt::AccessibleTextRole && section == Votes) return title;
+    if (role == Qt::ToolTipRole && section == Votes) return tr("Each bank's vote, then the decision, then the banks that have acknowledged it. Point at a cell to read it.");
     if (role == Qt::ToolTipRole && (section == Amount || section == OnHold)) return tr("Sorts by currency, then by amount");
     if (role != Qt::DisplayRole) return {};
     const QString arrow = widgets::sortArrow(m_sort, section);
@@ -369,23 +363,21 @@ QVariant PaymentsModel::cell(const view::Transaction& t, int column, int role) c
         case Qt::TextAlignmentRole: return alignment(column);
         case widgets::CopyRole: return QStringList{qs(t.xid.text())};
         case Qt::ToolTipRole:
-            if (column == XidColumn) return qs(t.xid.text());
+            if (column == Votes) return votesInWords(feed.view(), t, QStringLiteral("\n"));
+            if (column == XidColumn && !t.stored) return qs(t.xid.text());
             if (column == LastEvent && !t.reason.empty()) return feed::localized(view::why_aborted(t));
             if (column == Parties && t.payment) return QStringLiteral("%1 → %2").arg(feed::accountText(t.payment->debtor.account, *m_context.session), feed::accountText(t.payment->creditor.account, *m_context.session));
             return {};
         case widgets::ToneRole: return int(column == Due && isSoon(t, feed.nowHlc()) ? Tone::Reference : m_columns[column].tone);
-        case widgets::StateRole: return column == State ? QVariant(int(feed::stateOf(t))) : QVariant();
+        case widgets::StateRole: return column == State && !t.stored ? QVariant(int(feed::stateOf(t))) : QVariant();
+        case widgets::GlyphRole: return column == State && t.stored ? QVariant(int(feed::statusGlyph(t))) : QVariant();
+        case widgets::RowTintRole: return t.stored && t.stored->outage ? QVariant(int(widgets::RowTint::Blocked)) : QVariant();
         case widgets::AmountRole:
             if (!t.payment) return {};
             if (column == Amount) return QVariant::fromValue(feed::amountOf(t.payment->amount));
             if (column == OnHold && t.held_minor() != 0) return QVariant::fromValue(feed::amountOf({t.held_minor(), t.payment->amount.currency}));
             return {};
-        case widgets::VotesRole: {
-            if (column != Votes) return {};
-            widgets::Votes votes;
-            for (const auto& node : m_participants) votes << feed::voteGlyph(t, node);
-            return QVariant::fromValue(votes);
-        }
+        case widgets::VotesRole: return column == Votes ? QVariant::fromValue(voteSigns(feed.view(), t, m_participants)) : QVariant();
         default: return {};
     }
 }

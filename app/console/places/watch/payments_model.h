@@ -2,8 +2,6 @@
 // The live list of payments: the rows of a feed::PaymentPages, or, for stuck payments, those of the feed's view under one heading per cause
 // and most urgent first. While `setHeld(true)`, rows keep their places and new ones are counted in pending(). GUI thread.
 #pragma once
-#include <QElapsedTimer>
-#include <QTimer>
 #include <cstdint>
 #include <optional>
 #include <stop_token>
@@ -14,6 +12,7 @@
 #include "events/references.h"
 #include "feed/queries/lock_waits.h"
 #include "feed/queries/payment_pages.h"
+#include "feed/session/poller.h"
 #include "ui/theme/glyphs.h"
 #include "ui/widgets/column.h"
 #include "ui/widgets/column_sort.h"
@@ -27,13 +26,14 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
   public:
     // payments_columns.cpp describes each. A person's choice is kept by its name there, so a new one may stand anywhere.
     enum Column {
-        Started, State, Age, Reference, XidColumn, Parties, Amount, Votes, OnHold, Due, Waiting, Behind, LastEvent,
+        Started, State, Votes, Age, Reference, XidColumn, Parties, Amount, OnHold, Due, Waiting, Behind, LastEvent,
         // Those only who ask for them see.
         EndToEnd,  // and the references behind it
         DebtorAccount = EndToEnd + int(events::reference_kinds.size()) - 1, CreditorAccount, Remark, Protocol, Claimed, ColumnCount
     };
     static Columns describe();                     // in this order
     static view::SortField sortField(int column);
+    static constexpr view::Scope scope = view::Scope::payments;  // what customers experience, rejected requests included
     enum class Order { NewestFirst, ByCause };
 
     PaymentsModel(const feed::Context& context, QObject* parent = nullptr);
@@ -60,6 +60,7 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
     std::optional<std::uint64_t> total() const;    // all matches; absent until they are counted
     quint64 matching() const { return total().value_or(static_cast<std::uint64_t>(m_pages->size())); }  // a lower bound without a total
     QString notice() const { return m_pages->notice(); }  // why the answer is incomplete or out of date; empty: it is exact
+    bool stale() const { return m_pages->stale(); }
     QStringList participants() const;              // letters of the votes column
     base::Xid xidAt(int row) const;                // empty: a head, or out of range
     view::TransactionPtr transactionAt(int row) const;  // null: likewise, or far from the visible rows
@@ -119,11 +120,10 @@ class PaymentsModel : public widgets::ColumnsModel<widgets::TextColumn<PaymentCe
     std::vector<Group> m_groups;               // as shown
     std::unordered_set<std::string> m_closed;  // heads folded by hand
     std::stop_source m_scan;
-    QTimer m_scanLater;
-    qint64 m_scanMs = 0;
+    feed::Poller m_scans{100, [this] { findStuck(); }};
     std::int64_t m_pastHlc = 0;
     int m_stuckPending = 0;
-    bool m_groupsAnswered = false, m_scanning = false;
+    bool m_groupsAnswered = false;
 };
 
 }  // namespace indoubt::console::watch

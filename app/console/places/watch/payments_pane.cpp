@@ -22,6 +22,7 @@
 #include "feed/text/cause_words.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/watch/votes_cell.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/list_page.h"
 #include "view/fold/causes/obstacles.h"
@@ -33,6 +34,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/rest_focus.h"
 #include "ui/widgets/typed_text.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::watch {
 
@@ -67,7 +69,7 @@ PaymentsPane::PaymentsPane(const feed::Context& context, QWidget* parent) : QWid
     connect(m_begun, &feed::PaymentsBegun::changed, this, &PaymentsPane::showCounts);
     connect(context.feed, &feed::Feed::spanChanged, this, &PaymentsPane::showCounts);
     makeHead();
-    m_language = feed::paymentFilterLanguage(m_context);
+    m_language = feed::paymentFilterLanguage(m_context, M::scope);
     makeTable();
     auto* list = new widgets::ListPage({"paymentsTable", tr("Payments"), "paymentsFilter", tr("Filter payments"), QStringLiteral("state: age: node: ref: party: amount:"), m_language.get(), "noPayments"}, m_table, this);
     m_field = list->field();
@@ -87,7 +89,7 @@ PaymentsPane::PaymentsPane(const feed::Context& context, QWidget* parent) : QWid
     m_noticeLater.setSingleShot(true);
     m_noticeLater.setInterval(600);
     connect(&m_noticeLater, &QTimer::timeout, m_notice, &QWidget::show);
-    m_hint = new feed::FilterHint(context, feed::Counted::Payments, this);
+    m_hint = new feed::FilterHint(context, feed::Counted::WholePayments, this);
     connect(m_hint, &feed::FilterHint::changed, this, &PaymentsPane::showEmpty);
     connectTable();
     context.commands->add(this, {QStringLiteral("payments.export"), tr("Export payments"), tr("all matching payments, as CSV"),
@@ -99,6 +101,10 @@ PaymentsPane::PaymentsPane(const feed::Context& context, QWidget* parent) : QWid
 
 void PaymentsPane::makeHead() {
     m_head = new widgets::PaneHead(tr("Payments"), this);
+    m_missingVotes = new widgets::Chip({}, theme::Glyph::VoteYesMissing, this);
+    m_missingVotes->setObjectName(QStringLiteral("missingVotes"));
+    m_missingVotes->hide();
+    m_head->addLeft(m_missingVotes);
     m_pay = widgets::secondaryButton(tr("New payment"), this, true);
     m_pay->setObjectName(QStringLiteral("watch.pay"));
     m_head->addRight(m_pay);
@@ -194,7 +200,7 @@ void PaymentsPane::connectTable() {
     });
     connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
         if (m_model->isGroup(index.row())) m_model->toggleGroup(index.row());
-        else if (const auto xid = m_model->xidAt(index.row()); !xid.empty()) m_context.navigator->openPayment(QStringLiteral("timeline"), xid);
+        else if (const auto xid = m_model->xidAt(index.row()); !xid.empty()) m_context.navigator->openPayment(view::is_request(xid) ? QStringLiteral("desk") : QStringLiteral("timeline"), xid);
     });
     connect(m_table, &QAbstractItemView::clicked, this, [this](const QModelIndex& index) {
         if (m_model->isGroup(index.row())) m_model->toggleGroup(index.row());
@@ -219,6 +225,7 @@ void PaymentsPane::connectTable() {
         connect(m_context.feed, signal, this, [this] {
             showRemark();
             showCounts();
+            showMissingVotes();
         });
 }
 
@@ -239,7 +246,7 @@ void PaymentsPane::applyFilter(const QString& text) {
     if (std::exchange(m_filter, text.trimmed()) != text.trimmed()) m_listed.clear();
     if (m_filter.isEmpty()) widgets::restFocus(m_clear);
     m_clear->setVisible(!m_filter.isEmpty());
-    if (!feed::compilePaymentFilter(m_filter, m_context).ok) return;  // the field itself points at the character
+    if (!feed::compilePaymentFilter(m_filter, m_context, M::scope).ok) return;  // the field itself points at the character
     const M::Order before = m_model->order();
     m_table->scrollToTop();
     m_model->setFilter(m_filter);
@@ -255,10 +262,10 @@ void PaymentsPane::showRemark() {
     const auto& sort = m_model->sort();
     const bool money = sort && (sort->column == M::Amount || sort->column == M::OnHold);
     const QString order = money ? tr("by currency, then %1").arg(m_model->columns()[sort->column].title) : sort ? (sort->column == M::Age ? tr("by duration") : tr("by %1").arg(m_model->columns()[sort->column].title)) : stuck ? tr("most urgent first, by cause") : tr("newest first");
-    m_head->setRight(stuck && !sort ? tr("by due time, then (1 + waiting) × age × amount") : QString());
     const bool still = m_model->held() && m_model->pending() > 0;
     if (!m_context.feed->actable()) m_head->setRemark(tr("as of %1, %2").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds), order));
-    else if (still) m_head->setRemark(tr("%1, paused while in use").arg(order));
+    else if (m_model->stale()) m_head->setRemark(tr("out of date, %1").arg(order));
+    else if (still) m_head->setRemark(tr("paused while in use"));
     else m_head->setRemark(stuck ? order : tr("live, %1").arg(order));
 }
 
@@ -276,8 +283,8 @@ void PaymentsPane::arrange() {
     m_table->placeColumn(M::Due, stuck ? 0 : M::Due);
     m_table->setColumnHidden(M::Started, stuck);
     // Names before what is nearly always 0 or empty.
-    m_table->setGivingWay(stuck ? QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Votes, M::Age, M::LastEvent}
-                                : QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Due, M::Votes, M::LastEvent, M::Started});
+    m_table->setGivingWay(stuck ? QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Age, M::LastEvent}
+                                : QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Due, M::LastEvent, M::Started, M::Age});
     m_table->fitAnew();
     letters();
     showColumns();
@@ -300,17 +307,25 @@ void PaymentsPane::resizeEvent(QResizeEvent* event) {
     lookOn();
 }
 
-int PaymentsPane::votesWidth() const { return std::max(3, static_cast<int>(m_model->participants().size())) * widgets::VotesDelegate::pitch + 22; }
+void PaymentsPane::showMissingVotes() {
+    const QString text = isVisible() && m_context.feed->notKnownThen().isEmpty() ? missingVotesText(m_context.feed->view(), m_context.feed->nowHlc()) : QString();
+    if (text != m_missingVotes->text()) m_missingVotes->setText(text);
+    m_missingVotes->setVisible(!text.isEmpty());
+}
 
 void PaymentsPane::letters() {
     const auto names = m_model->participants();
     m_table->setLettersColumn(M::Votes, names);
-    if (const int votes = votesWidth(); m_table->columnWidth(M::Votes) != votes) m_table->setColumnWidth(M::Votes, votes);
+    if (const int votes = widgets::VotesDelegate::widthFor(static_cast<int>(names.size())); m_table->columnWidth(M::Votes) != votes) m_table->setColumnWidth(M::Votes, votes);
 }
 
 // The last row may be millions of rows away, so End reverses a list that has not been read completely.
 bool PaymentsPane::eventFilter(QObject* watched, QEvent* event) {
     const auto* key = event->type() == QEvent::KeyPress ? dynamic_cast<QKeyEvent*>(event) : nullptr;
+    if (key != nullptr && key->key() == Qt::Key_Space && key->modifiers() == Qt::NoModifier) {
+        if (!key->isAutoRepeat()) emit timelineToggled();
+        return true;
+    }
     if (key == nullptr || key->key() != Qt::Key_End || !m_model->hasMore()) return QWidget::eventFilter(watched, event);
     if (key->isAutoRepeat()) return true;
     const widgets::ColumnSort sort = m_model->sort().value_or(widgets::ColumnSort{M::Started, true});
@@ -384,7 +399,7 @@ QString PaymentsPane::cellFilter(const QModelIndex& index) const {
     const auto t = m_model->transactionAt(index.row());
     if (!t) return {};
     switch (index.column()) {
-        case M::State: return QStringLiteral("state:") + feed::qs(view::word(t->state));
+        case M::State: return QStringLiteral("state:") + feed::qs(view::state_word(*t));
         case M::Reference: return t->payment && !events::best_reference(*t->payment).empty() ? feed::filterTerm("ref", events::best_reference(*t->payment)) : QStringLiteral("xid:") + feed::qs(t->xid.text());
         case M::XidColumn: return QStringLiteral("xid:") + feed::qs(t->xid.text());
         case M::Parties: return t->payment && !t->payment->debtor.name.empty() ? feed::filterTerm("party", t->payment->debtor.name) : QString();
@@ -400,6 +415,7 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
     QMenu menu(this);
     const auto xid = index.isValid() ? m_model->xidAt(index.row()) : base::Xid{};
     if (!xid.empty()) {
+        menu.addAction(widgets::buttonText(tr("Show or hide the timeline here")) + QStringLiteral("\tSpace"), this, &PaymentsPane::timelineToggled);
         for (const auto& [place, label] : {std::pair{"timeline", tr("Open in the Timeline")}, {"desk", tr("Open on the Desk")}, {"log", tr("Open in the Log")}})
             menu.addAction(label, this, [this, xid, place = QString::fromLatin1(place)] { m_context.navigator->openPayment(place, xid); });
         menu.addSeparator();

@@ -33,6 +33,7 @@ class PaymentsPane : public QWidget {
 
   signals:
     void tearOffRequested();
+    void timelineToggled();
 
   protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -55,7 +56,7 @@ class PaymentsPane : public QWidget {
     void arrange();
     void showColumns();
     void letters();
-    int votesWidth() const;
+    void showMissingVotes();
     void followSelection(bool scroll);
     void showMenu(const QModelIndex& index, QPoint pos);
     void sortBy(int column);
@@ -75,6 +76,7 @@ class PaymentsPane : public QWidget {
     widgets::FilterField* m_field;
     widgets::DataTable* m_table;
     widgets::TextLabel *m_count, *m_countWords, *m_notice;
+    widgets::Chip* m_missingVotes;
     feed::FilterHint* m_hint;
     QTimer m_noticeLater;
     widgets::EmptyState* m_empty;

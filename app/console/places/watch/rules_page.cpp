@@ -118,17 +118,12 @@ void RulesPage::makeTable() {
     connect(m_table, &widgets::DataTable::rowActivated, this, &RulesPage::edit);
 }
 
-void RulesPage::refresh() {
-    m_again = m_asks;
-    if (m_asks) return;
-    m_asks = true;
+void RulesPage::refresh() { m_poller.request(); }
+
+void RulesPage::ask() {
     m_context.executor->run(
         this, {}, [](client::OperatorClient& c) { return c.rules().list(); },
-        [this](const base::Result<client::RuleList>& answer) {
-            m_asks = false;
-            take(answer);
-            if (m_again) refresh();
-        });
+        m_poller.call([this](const base::Result<client::RuleList>& answer) { take(answer); }));
 }
 
 void RulesPage::take(const base::Result<client::RuleList>& answer) {

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "client/api/rule_calls.h"
+#include "feed/session/poller.h"
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
 
@@ -37,6 +38,7 @@ class RulesPage : public QWidget {
     QWidget* makeList();
     void makeTable();
     void take(const base::Result<client::RuleList>& answer);
+    void ask();
     void showList();
     void showActions();
     const client::RuleState* chosen() const;
@@ -47,7 +49,7 @@ class RulesPage : public QWidget {
     std::optional<client::RuleList> m_list;  // nothing: not known yet
     QString m_problem;                       // why the list is missing or out of date
     std::string m_chosen;
-    bool m_asks = false, m_again = false;
+    feed::Poller m_poller{100, [this] { ask(); }};
     QStackedWidget* m_stack;
     int m_beforeAlerts = 0;  // the list or the editor
     widgets::PaneHead* m_head;

@@ -109,18 +109,17 @@ void SubscriptionsPage::showButtons() {
 
 QList<QWidget*> SubscriptionsPage::regions() const { return {m_table}; }
 
-void SubscriptionsPage::refresh() {
-    if (m_requesting) return;
-    m_requesting = true;
+void SubscriptionsPage::refresh() { m_poller.request(); }
+
+void SubscriptionsPage::ask() {
     m_context.executor->run(
         this, {}, [](client::OperatorClient& client) { return client.feed().subscriptions(); },
-        [this](const base::Result<std::vector<outbox::Subscription>>& list) {
-            m_requesting = false;
+        m_poller.call([this](const base::Result<std::vector<outbox::Subscription>>& list) {
             m_problem = list ? QString() : feed::errorText(list.error());
             if (list) m_list = *list;
             showList();
             emit refreshed();
-        });
+        }));
 }
 
 void SubscriptionsPage::showList() {

@@ -5,6 +5,7 @@
 #include <map>
 #include <vector>
 
+#include "feed/session/poller.h"
 #include "feed/stream/place.h"
 #include "messaging/outbox/subscription.h"
 #include "ui/widgets/fwd.h"
@@ -25,6 +26,7 @@ class SubscriptionsPage : public QWidget {
     void refreshed();
 
   private:
+    void ask();
     void addButtons();
     void showButtons();
     void showList();
@@ -36,7 +38,7 @@ class SubscriptionsPage : public QWidget {
     std::vector<outbox::Subscription> m_list;
     std::map<outbox::SubscriptionAction, QPushButton*> m_buttons;
     QString m_problem;
-    bool m_requesting = false;
+    feed::Poller m_poller{100, [this] { ask(); }};
 };
 
 // Opens the page if this cause is the alert of a subscription, which has no payments to list. Returns whether it did.

@@ -17,6 +17,7 @@
 #include "places/imports/file_run.h"
 #include "places/watch/impact_pane.h"
 #include "places/watch/incidents_page.h"
+#include "places/watch/timeline_preview.h"
 #include "ui/theme/metrics.h"
 #include "view/fold/causes/rejections.h"
 #include "places/watch/acknowledgements.h"
@@ -82,6 +83,13 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
 
     connect(m_causes, &CausesPane::neededHeightChanged, this, &WatchPlace::fitCauses);
     connect(m_causes, &CausesPane::filterWanted, m_payments, &PaymentsPane::setFilter);
+    connect(m_payments, &PaymentsPane::timelineToggled, this, &WatchPlace::toggleTimeline);
+    const auto toggle = [this] {
+        this->context().navigator->open(id());
+        openPage(Payments);
+        toggleTimeline();
+    };
+    context.commands->add(this, {QStringLiteral("watch.timeline"), tr("Show or hide the timeline in Watch"), tr("Space in the list of payments"), {}, theme::Glyph::Timeline, toggle, {}});
     connect(m_payments, &PaymentsPane::tearOffRequested, this, [this] { this->context().navigator->run(QStringLiteral("window.tearoff")); });
     connect(context.feed, &feed::Feed::secondPassed, this, &WatchPlace::showAlert);
     connect(context.feed, &feed::Feed::counted, this, &WatchPlace::showAlert);
@@ -108,7 +116,7 @@ QWidget* WatchPlace::makeOverview() {
     auto* page = new QWidget(this);
     m_trouble = new QWidget(page);
     m_causes = new CausesPane(context(), m_trouble);
-    m_impact = new ImpactPane(context(), m_trouble);
+    m_impact = new ImpactPane(context(), this, m_trouble);
     connect(m_impact, &ImpactPane::lastIncidentRead, m_causes, &CausesPane::setLastIncident);
     auto* troubleRow = theme::tight<QHBoxLayout>(m_trouble);
     auto* troubleColumn = new QVBoxLayout;
@@ -264,10 +272,14 @@ void WatchPlace::showAlert() {
     if (words.key != m_alerted) m_alert->leaveButtons();
     m_alerted = words.key;
     m_causes->setAlerted(m_alerted);
+    const auto showWithImpact = [this](const QString& calm) {
+        const QString impact = m_impact->sentence(), all = feed::withSentenceSpacing((impact + u' ' + calm).trimmed());
+        m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(all) : all, impact.isEmpty() ? theme::Glyph::Check : theme::Glyph::Blocked);
+    };
     // It says so until it goes, and there is nothing to press.
     if (alerted->over()) {
         const QString summary = QStringList{words.sentence, words.best, words.remark}.join(u' ');
-        return m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(summary) : summary);
+        return showWithImpact(summary);
     }
     const auto onlyAwaitsClosing = [&view](const view::Cause& cause) {
         if (cause.over()) return true;
@@ -277,29 +289,35 @@ void WatchPlace::showAlert() {
                });
     };
     if (std::ranges::all_of(open, onlyAwaitsClosing))
-        return m_alert->setCalm(tr("Every forced outcome agrees with its decision. The cases only need to be closed."));
+        return showWithImpact(tr("Every forced outcome agrees with its decision. The cases only need to be closed."));
     const auto count = alerted->payments.size();
-    const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment stuck"), tr("%1 payments stuck"));
+    const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment waiting"), tr("%1 payments waiting"));
     using Kind = view::Cause::Kind;
     // Amounts and due times would not fit. The cause's card shows them.
     const bool forced = alerted->kind == Kind::damage || alerted->kind == Kind::heuristic;
     QString told = forced && count > 0 ? feed::counted(count, tr("1 payment"), tr("%1 payments")) : wait;
     if (alerted->kind == view::Cause::Kind::rule || (count == 0 && !alerted->said.empty())) told = words.best;
-    told = feed::ended(told);
+    // What customers experience comes first, unless money is wrong.
+    const QString impact = forced ? QString() : m_impact->sentence();
+    const bool repeatsImpact = !impact.isEmpty() && alerted->kind != Kind::rule && alerted->said.empty();
+    told = repeatsImpact ? QString() : feed::ended(told);
     // The bar cuts off what has no room: what goes on harming people comes first.
     if (count > 0 && view::turns_payments_away(view, *alerted)) told = tr("New payments are rejected.") + u' ' + told;
     for (const view::NodeFacts& node : feed().hostedNodes())
         if (alerted->kind == Kind::node_down && node.node == alerted->node && !node.problem.empty())
             told += u' ' + tr("Reason: %1.").arg(feed::localized(node.problem));
     // The Stuck pane names the others.
+    open.erase(std::remove_if(open.begin() + 1, open.end(), [](const view::Cause& cause) { return cause.over(); }), open.end());
     const auto rules = static_cast<std::uint64_t>(std::count_if(open.begin() + 1, open.end(), [](const auto& cause) { return cause.kind == Kind::rule; }));
     const std::uint64_t causes = open.size() - 1 - rules;
     QStringList others;
     if (causes > 0) others << feed::counted(causes, tr("1 other cause"), tr("%1 other causes"));
     if (rules > 0) others << feed::counted(rules, tr("1 alert"), tr("%1 alerts"));
     if (!others.isEmpty()) told += u' ' + tr("Also: %1.").arg(feed::listed(others));
-    told = feed::withSentenceSpacing(told);
-    const QString strong = feed().outOfTouch() ? tr("As of %1: %2").arg(time(now), words.sentence) : feed().isPast() ? tr("Now: %1").arg(words.sentence) : words.sentence;
+    if (!impact.isEmpty()) told = words.sentence + u' ' + told;
+    told = feed::withSentenceSpacing(told.simplified());
+    const QString lead = impact.isEmpty() ? words.sentence : impact;
+    const QString strong = feed().outOfTouch() ? tr("As of %1: %2").arg(time(now), lead) : feed().isPast() ? tr("Now: %1").arg(lead) : lead;
     const QString raised = feed::beginText(view.begin_of(*alerted), time(alerted->since_hlc));
     m_alert->setText(strong, told, tr("since %1").arg(raised), words.glyph == theme::Glyph::Crash ? theme::Glyph::Blocked : words.glyph);
 }
@@ -317,6 +335,8 @@ void WatchPlace::showCalm(int quiet) {
     if (feed().newest().last_hlc() == 0 || feed().outOfTouch()) return m_alert->setCalm({});
     QString words = quiet == 0 ? tr("No alerts.") : quiet == 1 ? tr("No new alerts. 1 acknowledged alert is still active.") : tr("No new alerts. %1 acknowledged alerts are still active.").arg(quiet);
     if (const QStringList names = m_acknowledgements->names(); !names.isEmpty()) words = feed::withSentenceSpacing(words + u' ' + tr("Acknowledged by %1.").arg(feed::listed(names)));
+    const QString totals = m_impact->lastTotals();
+    words = feed::withSentenceSpacing(QStringList{m_impact->sentence(totals.isEmpty()), words, totals}.join(u' ').trimmed());
     if (feed().isPast()) {
         words = tr("Now: %1").arg(words);
         const std::int64_t then = feed().nowHlc();
@@ -325,23 +345,40 @@ void WatchPlace::showCalm(int quiet) {
         if (causes.size() == 1) words += u' ' + tr("At %1: %2.").arg(at, feed::headOf(feed().view(), causes.front(), then, *context().session).title);
         else if (!causes.empty()) words += u' ' + tr("At %1: %2, and %3 more.").arg(at, feed::headOf(feed().view(), causes.front(), then, *context().session).title).arg(causes.size() - 1);
     }
-    m_alert->setCalm(words);
+    m_alert->setCalm(words, m_impact->sentence().isEmpty() ? theme::Glyph::Check : theme::Glyph::Blocked);  // A tick would say that all is well.
 }
 
 // At the design's width everything has its own; below, charts and map share the loss.
 void WatchPlace::resizeEvent(QResizeEvent* event) {
     Place::resizeEvent(event);
-    const int width = event->size().width();
+    arrangeOverview();
+}
+
+void WatchPlace::toggleTimeline() {
+    const bool shown = m_preview && !m_preview->isHidden();
+    if (!m_preview) {
+        m_preview = new TimelinePreview(context(), m_top);
+        auto* row = qobject_cast<QHBoxLayout*>(m_top->layout());
+        row->insertWidget(row->indexOf(m_flow), m_preview, 3);
+        connect(m_preview, &TimelinePreview::paymentChanged, m_cluster, &ClusterPane::showPayment);
+        connect(m_preview, &TimelinePreview::closeRequested, this, &WatchPlace::toggleTimeline);
+    }
+    if (shown && m_preview->isAncestorOf(focusWidget())) m_payments->table()->setFocus();
+    m_preview->setVisible(!shown);
+    arrangeOverview();
+}
+
+void WatchPlace::arrangeOverview() {
+    const int width = this->width();
+    const bool preview = m_preview && !m_preview->isHidden();
     m_cluster->setFixedWidth(width >= 1360 ? map_width : map_width_small);
     const bool charts = width >= charts_from;
-    m_flow->setVisible(charts);
+    m_flow->setVisible(charts && !preview);
     m_causes->setFixedWidth(!charts ? std::max(causes_width_small, width - map_width_small - 2) : width >= 1200 ? causes_width : causes_width_small);
     const bool column = width >= column_from;
     QWidget* holder = column ? m_overview : m_top;
-    if (m_trouble->parentWidget() != holder) {
-        qobject_cast<QHBoxLayout*>(holder->layout())->insertWidget(0, m_trouble);
-        m_trouble->show();
-    }
+    if (m_trouble->parentWidget() != holder) qobject_cast<QHBoxLayout*>(holder->layout())->insertWidget(0, m_trouble);
+    m_trouble->setVisible(column || !preview);
     m_impact->setRoomy(column);
     fitCauses();
     if (!m_split->property("movedByHand").toBool()) {
@@ -356,7 +393,8 @@ void WatchPlace::resizeEvent(QResizeEvent* event) {
 void WatchPlace::fitCauses() {
     constexpr int max_percent = 55;
     const int withCauses = std::max(top_least_with_causes, std::min(m_causes->neededHeight(), height() * max_percent / 100));
-    m_top->setMinimumHeight(m_trouble->parentWidget() == m_top ? withCauses : top_least);
+    const int forTimeline = m_preview && !m_preview->isHidden() ? m_preview->minimumSizeHint().height() : 0;
+    m_top->setMinimumHeight(std::max(forTimeline, m_trouble->parentWidget() == m_top ? withCauses : top_least));
 }
 
 void WatchPlace::activate() {
@@ -389,7 +427,7 @@ QList<QWidget*> WatchPlace::regions() const {
     if (page() == Incidents) return QList<QWidget*>{m_pages} + m_incidents->regions();
     if (page() == Rules || page() == Alerts) return QList<QWidget*>{m_pages} + m_rules->regions();
     if (page() == Subscriptions) return QList<QWidget*>{m_pages} + m_subscriptions->regions();
-    return {m_causes, m_flow, m_cluster->map(), m_payments->table()};
+    return {m_causes, m_preview && !m_preview->isHidden() ? m_preview->canvas() : m_flow, m_cluster->map(), m_payments->table()};
 }
 
 }  // namespace indoubt::console::watch

@@ -25,6 +25,7 @@ class IncidentsPage;
 class PaymentsPane;
 class RulesPage;
 class SubscriptionsPage;
+class TimelinePreview;
 
 class WatchPlace : public feed::Place {
     Q_OBJECT
@@ -55,6 +56,8 @@ class WatchPlace : public feed::Place {
     std::vector<view::Cause>::iterator shownFirst(std::vector<view::Cause>& open) const;
     void showPages();
     void fitCauses();
+    void arrangeOverview();
+    void toggleTimeline();
     QWidget* makeOverview();
     void addRules();
     void addDayCommand();
@@ -71,6 +74,7 @@ class WatchPlace : public feed::Place {
     QSplitter* m_split;
     IncidentsPage* m_incidents = nullptr;
     FlowPane* m_flow;
+    TimelinePreview* m_preview = nullptr;  // created when it is first shown
     ClusterPane* m_cluster;
     PaymentsPane* m_payments;
     RulesPage* m_rules;

@@ -19,8 +19,7 @@ using feed::qs;
 
 namespace {
 
-// the second value is the retry interval after a log could not be queried
-constexpr int releasesEverySeconds = 3, releasesAgainSeconds = 60;
+constexpr int releasesAgainSeconds = 60;                                            // the retry interval after a log could not be queried
 constexpr std::int64_t releasesBack = std::int64_t{7} * 24 * 3600 * 1'000'000'000;  // at the first start
 constexpr std::size_t releasesMost = 5000;
 // a node with a release in its log may become reachable this much later
@@ -44,17 +43,16 @@ bool namesPerson(const QString& remark, const QString& person) {
                                 standsIn(remark, first.left(1).toUpper() + first.mid(1), QRegularExpression::NoPatternOption));
 }
 
-HandedTo::HandedTo(const feed::Context& context, QObject* parent)
-    : QObject(parent), m_context(context), m_secondsSince(releasesEverySeconds) {
+HandedTo::HandedTo(const feed::Context& context, QObject* parent) : QObject(parent), m_context(context) {
     connect(context.feed, &feed::Feed::secondPassed, this, [this] {
         m_secondsToAll = std::max(0, m_secondsToAll - 1);
-        if (++m_secondsSince >= releasesEverySeconds) ask();
+        m_poller.poll();
     });
 }
 
 void HandedTo::ask() {
     const auto& feed = *m_context.feed;
-    if (m_underWay || !feed.connected() || feed.reading() || !feed.newest().shape() || !m_context.executor->hasClient()) return;
+    if (!feed.connected() || feed.reading() || !feed.newest().shape() || !m_context.executor->hasClient()) return;
     const std::string me = m_context.session->actor();
     if (const QString key = personKey(QStringLiteral("handed"), feed.newest().shape()->tag(), me); key != m_key) {
         m_key = key;
@@ -68,12 +66,9 @@ void HandedTo::ask() {
     const bool all = m_secondsToAll == 0;
     question.from_hlc = all ? m_from : m_newFrom;
     question.limit = releasesMost;
-    m_underWay = true;
-    m_secondsSince = 0;
     m_context.executor->run(
         this, {}, [question](client::OperatorClient& client) { return client.orders(question); },
-        [this, all, key = m_key, asked = feed.liveHlc()](const base::Result<client::OrderList>& answer) {
-            m_underWay = false;
+        m_poller.call([this, all, key = m_key, asked = feed.liveHlc()](const base::Result<client::OrderList>& answer) {
             if (!answer.ok() || key != m_key) return;
             m_newFrom = std::max(m_newFrom, asked - releasesLate);
             if (answer->complete_until.exact()) {
@@ -83,7 +78,7 @@ void HandedTo::ask() {
                 m_secondsToAll = releasesAgainSeconds;
             }
             take(*answer);
-        });
+        }));
 }
 
 void HandedTo::take(const client::OrderList& answer) {

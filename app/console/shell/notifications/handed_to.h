@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "feed/session/poller.h"
 #include "shell/notifications/notifications.h"
 
 namespace indoubt::console::shell {
@@ -32,9 +33,8 @@ class HandedTo : public QObject {
     std::int64_t m_from = 0;                                  // every log has answered for the time before this
     std::int64_t m_newFrom = 0;                               // the same, for the reachable logs only
     std::set<std::pair<base::NodeId, std::uint64_t>> m_seen;  // notified since then, by log and record
-    int m_secondsSince = 0;
     int m_secondsToAll = 0;  // until everything since m_from is queried again, in case an unreachable log is back
-    bool m_underWay = false;
+    feed::Poller m_poller{2500, [this] { ask(); }};
 };
 
 }  // namespace indoubt::console::shell

@@ -91,7 +91,6 @@ void TakenOver::look(const std::vector<view::TransactionPtr>& claimed) {
         for (const QString& one : kept)
             if (const auto xid = base::Xid::parse(one.toStdString()); xid.ok()) m_mine.insert(*xid);
     }
-    if (m_asking) return;
     std::set<base::Xid> mine;
     const auto take = [&](const view::TransactionPtr& payment) {
         if (payment && payment->claimed_by == me && mine.size() < remembered_most) mine.insert(payment->xid);
@@ -100,15 +99,21 @@ void TakenOver::look(const std::vector<view::TransactionPtr>& claimed) {
     for (const auto& cause : m_context.feed->newestCauses())  // payments that the protocol has finished but that still need an operator
         if (cause.kind == view::Cause::Kind::damage || cause.kind == view::Cause::Kind::heuristic)
             for (const auto& xid : cause.payments) take(now.find(xid));
-    m_asking = true;
+    m_inView = std::move(mine);
+    m_poller.poll();
+}
+
+void TakenOver::ask() {
     m_context.executor->run(
-        this, {}, [me, mine, before = m_mine](client::OperatorClient& client) { return readClaims(client, me, mine, before); },
-        [this, key = m_key](const base::Result<Claims>& claims) {
-            m_asking = false;
+        this, {},
+        [me = m_context.session->actor(), mine = m_inView, before = m_mine](client::OperatorClient& client) {
+            return readClaims(client, me, mine, before);
+        },
+        m_poller.call([this, key = m_key](const base::Result<Claims>& claims) {
             if (!claims || key != m_key || claims->mine == m_mine) return;
             remember(claims->mine);
             tell(claims->taken);
-        });
+        }));
 }
 
 void TakenOver::remember(std::set<base::Xid> mine) {

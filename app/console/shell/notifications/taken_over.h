@@ -5,6 +5,7 @@
 #include <QObject>
 #include <set>
 
+#include "feed/session/poller.h"
 #include "shell/notifications/notifications.h"
 
 namespace indoubt::console::shell {
@@ -22,13 +23,15 @@ class TakenOver : public QObject {
 
   private:
     void look(const std::vector<view::TransactionPtr>& claimed);  // the claimed payments that are open
+    void ask();
     void remember(std::set<base::Xid> mine);
     void tell(const std::vector<view::TransactionPtr>& taken);
 
     feed::Context m_context;
-    QString m_key;               // the settings key for this user's claims on this cluster
-    std::set<base::Xid> m_mine;  // as of the last check
-    bool m_asking = false;
+    QString m_key;                 // the settings key for this user's claims on this cluster
+    std::set<base::Xid> m_mine;    // as of the last check
+    std::set<base::Xid> m_inView;  // those of them that the view has now
+    feed::Poller m_poller{100, [this] { ask(); }};
 };
 
 }  // namespace indoubt::console::shell

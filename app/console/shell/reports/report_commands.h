@@ -15,23 +15,17 @@ class TimeBarLink;
 class ReportCommands : public QObject {
     Q_OBJECT
   public:
-    // `alerted` returns the key of the cause in the alert bar, if there is one. `acknowledged` says whether an operator has acknowledged a
-    // cause.
-    ReportCommands(const feed::Context& context, TimeBarLink* bar, std::function<QString()> alerted,
-                   std::function<bool(const view::Cause&)> acknowledged, QWidget* window);
-    // The incident of the alert that is shown or, at a past point in time, of the first cause then. Otherwise it is the most recent
-    // incident, or the last 15 minutes if there is none.
-    report::Span proposedSpan() const;
+    ReportCommands(const feed::Context& context, TimeBarLink* bar, QWidget* window);
 
   private:
     ReportWindow* show();
     void ofPayment(const base::Xid& xid);
+    // The last incident that had begun at the time shown. Without one, it is the last 15 minutes.
+    void ofShownIncident(bool offersOthers);
     void ofPastIncident(std::int64_t fromHlc, std::int64_t untilHlc);
     void ofSpan(ReportOf of, report::Span span);
     feed::Context m_context;
     TimeBarLink* m_bar;
-    std::function<QString()> m_alerted;
-    std::function<bool(const view::Cause&)> m_acknowledged;
     QWidget* m_window;
     QPointer<ReportWindow> m_report;
     ReportOf m_of = ReportOf::Incident;

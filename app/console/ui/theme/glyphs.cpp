@@ -170,20 +170,39 @@ void paintState(QPainter& p, Glyph glyph, const Tokens& t) {
     }
 }
 
+// A solid frame: the coordinator has the vote. A broken one: it lacks it. None: that is unknown.
+void missingSquare(QPainter& p, const Tokens& t) {
+    p.fillRect(QRectF(1, 1, 14, 14), t.inDoubtTint);
+    line(p, pathFrom("M1 5V1H5M11 1H15V5M15 11V15H11M5 15H1V11"), t.inDoubt, 2);
+}
+
 void paintVote(QPainter& p, Glyph glyph, const Tokens& t) {
     const Shapes& s = shapes();
+    const bool missing = glyph == Glyph::VoteYesMissing || glyph == Glyph::VoteNoMissing || glyph == Glyph::VoteReadOnlyMissing;
+    if (missing) missingSquare(p, t);
+    if (glyph == Glyph::VoteYes || glyph == Glyph::VoteReadOnly) voteSquare(p, t.active, t.activeTint);
+    if (glyph == Glyph::VoteNo) voteSquare(p, t.aborted, {});
     switch (glyph) {
         case Glyph::VoteYes:
-            voteSquare(p, t.active, t.activeTint);
-            line(p, s.tick, t.active, 1.8);
+        case Glyph::VoteYesCast:
+        case Glyph::VoteYesMissing:
+            line(p, s.tick, missing ? t.inDoubt : t.active, 1.8);
             return;
         case Glyph::VoteNo:
-            voteSquare(p, t.aborted, {});
-            line(p, pathFrom("M5.2 5.2L10.8 10.8M10.8 5.2L5.2 10.8"), t.aborted, 1.8);
+        case Glyph::VoteNoCast:
+        case Glyph::VoteNoMissing:
+            line(p, pathFrom("M5.2 5.2L10.8 10.8M10.8 5.2L5.2 10.8"), missing ? t.inDoubt : t.aborted, 1.8);
             return;
         case Glyph::VoteReadOnly:
-            voteSquare(p, t.active, t.activeTint);
-            line(p, s.letterR, t.active, 1.6);
+        case Glyph::VoteReadOnlyCast:
+        case Glyph::VoteReadOnlyMissing:
+            line(p, s.letterR, missing ? t.inDoubt : t.active, 1.6);
+            return;
+        case Glyph::VoteUnknown:
+            line(p, pathFrom("M5.2 5.6C5.2 2.4 10.8 2.4 10.8 5.6C10.8 7.6 8 7.6 8 10M8 12.8V13"), t.text, 1.7);
+            return;
+        case Glyph::VoteNotCast:
+            line(p, pathFrom("M4.5 8H11.5"), t.muted, 1.5);
             return;
         case Glyph::VotePending: {
             QPen pen(t.muted, 1.2);

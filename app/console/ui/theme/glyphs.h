@@ -17,7 +17,8 @@ enum class Glyph {
     // states
     Active, Preparing, InDoubt, Blocked, Committing, Committed, Aborting, Aborted, Heuristic, Damage,
     // votes
-    VoteYes, VoteNo, VoteReadOnly, VotePending, VoteNotEnrolled,
+    VoteYes, VoteNo, VoteReadOnly, VoteYesCast, VoteNoCast, VoteReadOnlyCast, VoteYesMissing, VoteNoMissing, VoteReadOnlyMissing,
+    VoteUnknown, VoteNotCast, VotePending, VoteNotEnrolled,
     // marks
     Durable, Syncing, LazyWrite, Crash, Restart, Suspended, HeldBack, Lock, Lost, Undetermined, FaultTag,
     Check, Bell, Clock, Send, Receive, Partition, Person, Dot,

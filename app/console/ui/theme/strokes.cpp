@@ -98,6 +98,18 @@ void drawMessage(QPainter& painter, const Tokens& t, MessageKind kind, QPointF f
     painter.restore();
 }
 
+void drawInferredMessage(QPainter& painter, const Tokens& tokens, MessageKind kind, QPointF from, QPointF to) {
+    painter.save();
+    painter.setOpacity(0.45);
+    drawMessage(painter, tokens, kind, from, to, false);
+    painter.setOpacity(1);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(tokens.muted, 1));
+    painter.setBrush(tokens.surface);
+    painter.drawEllipse(from, 2.5, 2.5);
+    painter.restore();
+}
+
 QPointF lostEnd(QPointF from, QPointF to, qreal firstGapEndY) {
     const qreal rise = to.y() - from.y();
     // Within one lane (a node to itself) there is no gap: a third of the way.

@@ -17,6 +17,8 @@ enum class MessageKind { Prepare, VoteYes, VoteReadOnly, VoteNo, Commit, Abort, 
 
 // A delivered (or still travelling) message, sender to receiver; the head touches `to`. A repeat is dashed, whatever its kind.
 void drawMessage(QPainter& painter, const Tokens& tokens, MessageKind kind, QPointF from, QPointF to, bool repeat);
+// One that log records prove: faint, with a ring where it begins.
+void drawInferredMessage(QPainter& painter, const Tokens& tokens, MessageKind kind, QPointF from, QPointF to);
 // A lost one: ends a third into the first gap between lanes with a T-bar. `firstGapEndY` is the y of the next lane on its way.
 void drawLostMessage(QPainter& painter, const Tokens& tokens, MessageKind kind, QPointF from, QPointF to, qreal firstGapEndY);
 // Where a lost message's T-bar stands (for hit tests and tags).

@@ -5,6 +5,7 @@
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>
 #include <QComboBox>
+#include <QDialog>
 #include <QFocusFrame>
 #include <QLabel>
 #include <QLineEdit>
@@ -14,6 +15,7 @@
 #include <QStyleFactory>
 #include <QStyleOption>
 
+#include "ui/theme/dialog_fit.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/metrics.h"
@@ -77,6 +79,7 @@ IndoubtStyle::IndoubtStyle() : QProxyStyle(QStyleFactory::create(QStringLiteral(
 
 void IndoubtStyle::polish(QWidget* widget) {
     QProxyStyle::polish(widget);
+    if (auto* dialog = qobject_cast<QDialog*>(widget)) keepOnScreen(dialog);
     if (qobject_cast<QAbstractButton*>(widget) != nullptr || qobject_cast<QComboBox*>(widget) != nullptr ||
         qobject_cast<QAbstractSpinBox*>(widget) != nullptr)
         widget->setAttribute(Qt::WA_Hover);

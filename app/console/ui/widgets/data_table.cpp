@@ -70,6 +70,8 @@ void TableHead::paintSection(QPainter* painter, const QRect& rect, int section) 
             painter->drawText(QRect(x, cell.top(), 14, cell.height()), Qt::AlignCenter | Qt::TextDontClip, letter);
             x += VotesDelegate::pitch;
         }
+        painter->setFont(usual);
+        painter->drawText(QRect(x + VotesDelegate::decisionRoom, cell.top(), VotesDelegate::acksRoom + grid::cellPad, cell.height()), Qt::AlignLeft | Qt::AlignVCenter, QStringLiteral("ACK"));
         return;
     }
     if (model() == nullptr) return;

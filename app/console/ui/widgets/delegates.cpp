@@ -238,14 +238,26 @@ void VotesDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyle
         RowDelegate::paintCell(painter, cell, option, index, tokens);
         return;
     }
+    const auto shown = value.value<Votes>();
     int x = cell.left();
-    for (const theme::Glyph vote : value.value<Votes>()) {
+    for (const theme::Glyph vote : shown.votes) {
         // A vote that does not fit is not cut in half: the sixteen-node cluster widens the column.
-        if (x + 14 > cell.right() + grid::cellPad) break;
+        if (x + 14 > cell.right() + grid::cellPad) return;
         theme::stampGlyph(painter, vote, QRect(x, cell.center().y() - 6, 14, 14), tokens);
         x += pitch;
     }
+    if (shown.decision == theme::Glyph::None) return;
+    theme::stampGlyph(painter, shown.decision, QRect(x + 3, cell.center().y() - 6, 14, 14), tokens);
+    const QRect acks(x + decisionRoom, cell.top(), cell.right() + grid::cellPad - x - decisionRoom, cell.height());
+    painter.setFont(theme::font(theme::TextRole::Axis));
+    painter.setPen(tokens.muted);
+    const bool letters = std::ranges::all_of(shown.acknowledged, [](const QString& name) { return name.size() == 1; });
+    const QString names = shown.acknowledged.join(letters ? QString() : QStringLiteral(" "));
+    const bool fits = painter.fontMetrics().horizontalAdvance(names) <= acks.width();
+    painter.drawText(acks, Qt::AlignLeft | Qt::AlignVCenter, fits ? names : QStringLiteral("×%1").arg(shown.acknowledged.size()));
 }
+
+int VotesDelegate::widthFor(int participants) { return participants * pitch + decisionRoom + acksRoom + 2 * grid::cellPad; }
 
 void PlateDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyleOptionViewItem& option, const QModelIndex& index,
                               const theme::Tokens& tokens) const {

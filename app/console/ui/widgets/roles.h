@@ -4,6 +4,7 @@
 #pragma once
 #include <QList>
 #include <QMetaType>
+#include <QStringList>
 #include <Qt>
 
 #include "ui/theme/glyphs.h"
@@ -29,8 +30,12 @@ enum CellRole : int {
 enum class Tone { Text, Muted, Reference, Strong, Mono, MonoMuted, Small, SmallMuted };
 enum class RowTint { None, Marked, Blocked, Sum };  // Marked: selection fill without the edge; Sum: panel fill, 500
 
-using Votes = QList<theme::Glyph>;  // one per participant column, in lane order
+struct Votes {
+    QList<theme::Glyph> votes;  // one per participant column, in lane order
+    theme::Glyph decision = theme::Glyph::None;
+    QStringList acknowledged = {};  // the letters of those participants
+};
 
 }  // namespace indoubt::console::widgets
 
-Q_DECLARE_METATYPE(QList<indoubt::console::theme::Glyph>)
+Q_DECLARE_METATYPE(indoubt::console::widgets::Votes)

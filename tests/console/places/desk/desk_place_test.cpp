@@ -447,7 +447,7 @@ class DeskPlaceTest : public QObject {
         place.show();
         place.activate();
         QVERIFY(part<widgets::EmptyState>(place, "deskNothingStuck")->isVisible());
-        QCOMPARE(words(place, "deskQueueEmpty"), QStringLiteral("No payment has been in doubt for more than 2 s."));
+        QCOMPARE(words(place, "deskQueueEmpty"), QStringLiteral("No payment is stuck."));
         place.setFilter(QStringLiteral("amount:9999EUR"));
         QTRY_VERIFY2(words(place, "deskQueueEmpty").startsWith(QStringLiteral("No results.")), qPrintable(words(place, "deskQueueEmpty")));
         place.setFilter(QStringLiteral("ref:INV-2041"));

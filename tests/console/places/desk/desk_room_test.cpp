@@ -119,7 +119,8 @@ class DeskRoomTest : public QObject {
             QTRY_VERIFY((part = desk.place.findChild<QWidget*>(QStringLiteral("deskCause.") + feed::keyOf(cause))));
             QTRY_COMPARE(part->visibleRegion().boundingRect(), part->rect());
         }
-        QCOMPARE(feed::countedText(all.feed->causes()), QStringLiteral("1 stuck, 3 to review"));
+        QCOMPARE(feed::countedText(all.feed->causes(), all.feed->view().counters(all.feed->nowHlc()).stuck),
+                 QStringLiteral("1 stuck, 3 to review"));
         QTRY_VERIFY2(spoiltTexts(desk.place).isEmpty(), qPrintable(spoiltTexts(desk.place).join(u'\n')));
     }
 

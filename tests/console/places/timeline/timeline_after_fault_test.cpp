@@ -130,7 +130,7 @@ class TimelineAfterFaultTest : public QObject {
         QVERIFY(legend && legend->isVisible());
         QStringList entries;
         for (const QLabel* label : legend->findChildren<QLabel*>()) entries << label->text();
-        QCOMPARE(entries.size(), 14);
+        QCOMPARE(entries.size(), 17);
         QVERIFY(entries.contains(QStringLiteral("Fold: a long wait, not to scale")));
         tests::shoot(*legend, QStringLiteral("timeline-legend"));
         legend->close();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The alert bar names the affected nodes, stays acknowledged while the cause lasts, and says that it refers to the present while the past
 // is shown.
+#include <QRegularExpression>
 #include <QSettings>
 #include <QtTest>
 
@@ -44,7 +45,7 @@ class WatchAlertsTest : public QObject {
         show(all, made);
         Open watch(all);
         QTRY_VERIFY(!watch.alert->isCalm());
-        QVERIFY2(watch.alert->text().startsWith(QStringLiteral("A decision has not reached B (")), qPrintable(watch.alert->text()));
+        QVERIFY2(watch.alert->text().contains(QStringLiteral(" EUR). A decision has not reached B (")), qPrintable(watch.alert->text()));
         emit watch.alert->acknowledged();
         QVERIFY(watch.alert->isCalm());
         for (int i = 0; i < 3; ++i) {
@@ -108,16 +109,17 @@ class WatchAlertsTest : public QObject {
         made.passMs(5000);
         show(all, made);
         watch.place.activate();
-        QTRY_VERIFY2(watch.alert->text().startsWith(QStringLiteral("A decision has not reached B (")), qPrintable(watch.alert->text()));
+        QTRY_VERIFY2(watch.alert->text().contains(QStringLiteral(" EUR). A decision has not reached B (")),
+                     qPrintable(watch.alert->text()));
     }
 
     // At the end of a long line it would be cut off.
-    void rejection_of_new_payments_is_mentioned_before_the_waiting_count() {
+    void the_impact_comes_before_the_cause_and_the_rejection_of_new_payments() {
         auto made = undetermined();
         Surroundings all;
         show(all, *made);
         Open watch(all);
-        QTRY_VERIFY2(watch.alert->text().contains(QStringLiteral(" s). New payments are rejected. 1 payment stuck")),
+        QTRY_VERIFY2(watch.alert->text().contains(QRegularExpression(R"(^1 stuck .* T is down .* New payments are rejected)")),
                      qPrintable(watch.alert->text()));
     }
 

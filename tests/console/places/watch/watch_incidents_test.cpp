@@ -87,6 +87,11 @@ class WatchIncidentsTest : public QObject {
                     QVERIFY(!console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::decided).ok());
                 QTRY_COMPARE_WITH_TIMEOUT(impact(console, "impact.stuck"), "1 stuck: 120.00 EUR", patience_ms);
                 QTRY_COMPARE_WITH_TIMEOUT(impact(console, "impact.rejected"), "3 rejected: 360.00 EUR", patience_ms);
+                const auto waited = [&] {  // A report lists only the payments that have waited for long.
+                    const view::View& view = console.feed().newest();
+                    return view.find(*view.open_transactions().begin())->long_in_doubt(console.feed().liveHlc());
+                };
+                QTRY_VERIFY(waited());
                 const auto* list = console.find<console::widgets::DataTable>("paymentsTable");
                 QVERIFY2(list->viewport()->height() >= 10 * list->rowHeight(0), qPrintable(QString::number(list->viewport()->height())));
                 QVERIFY(console.find<QWidget>("flowPane")->width() > 500);

@@ -34,7 +34,7 @@ class WatchPaymentsModelTest : public QObject {
         QCOMPARE(cell(0, PaymentsModel::Reference), QStringLiteral("W-2"));
         QCOMPARE(cell(0, PaymentsModel::Amount), QStringLiteral("10.00 EUR"));
         QCOMPARE(m_model->participants(), (QStringList{QStringLiteral("A"), QStringLiteral("B"), QStringLiteral("C")}));
-        const auto votes = m_model->data(m_model->index(0, PaymentsModel::Votes), console::widgets::VotesRole).value<console::widgets::Votes>();
+        const auto votes = m_model->data(m_model->index(0, PaymentsModel::Votes), console::widgets::VotesRole).value<console::widgets::Votes>().votes;
         QCOMPARE(votes.size(), 3);
         QCOMPARE(votes[0], console::theme::Glyph::VoteYes);
     }

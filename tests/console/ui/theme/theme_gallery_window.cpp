@@ -36,7 +36,7 @@ struct Line {
     PaymentState state;
     const char *reference, *xid, *parties;
     widgets::Amount amount, held;
-    widgets::Votes votes;
+    QList<Glyph> votes;
     const char* last;
 };
 
@@ -159,7 +159,7 @@ class Payments : public QAbstractTableModel {
         if (role == widgets::StateRole && index.column() == 1) return int(line.state);
         if (role == widgets::AmountRole && index.column() == 5) return QVariant::fromValue(line.amount);
         if (role == widgets::AmountRole && index.column() == 7) return QVariant::fromValue(line.held);
-        if (role == widgets::VotesRole && index.column() == 6) return QVariant::fromValue(line.votes);
+        if (role == widgets::VotesRole && index.column() == 6) return QVariant::fromValue(widgets::Votes{line.votes});
         if (role == widgets::ToneRole) {
             if (index.column() == 2) return int(widgets::Tone::Reference);
             if (index.column() == 3) return int(widgets::Tone::MonoMuted);
