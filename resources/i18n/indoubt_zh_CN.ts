@@ -2472,7 +2472,7 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
     <message>
         <source>Vote missing from %1</source>
-        <translation>缺少 %1 的投票</translation>
+        <translation>缺少投票：%1</translation>
     </message>
 </context>
 <context>
@@ -16580,16 +16580,16 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>事故</translation>
     </message>
     <message>
-        <source>no payment affected</source>
-        <translation>没有支付受影响</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
     <message>
         <source>out of date</source>
         <translation>已过时</translation>
+    </message>
+    <message>
+        <source>none stuck, failed or over 2 s</source>
+        <translation>没有滞留、失败或超过 2 秒的支付</translation>
     </message>
 </context>
 <context>
@@ -17008,12 +17008,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>已过时，%1</translation>
     </message>
     <message>
-        <source>paused while in use</source>
-        <translation>操作期间暂停更新</translation>
-    </message>
-    <message>
         <source>Show or hide the timeline here</source>
         <translation>在此显示或隐藏时间线</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>已暂停</translation>
     </message>
 </context>
 <context>

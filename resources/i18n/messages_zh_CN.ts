@@ -12,8 +12,8 @@
         <translation>请查看其报告</translation>
     </message>
     <message>
-        <source>none</source>
-        <translation>无</translation>
+        <source>none stuck, failed or over 2 s</source>
+        <translation>没有滞留、失败或超过 2 秒的支付</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -864,8 +864,8 @@
         <translation>%1%2；低于 %3 时将拒绝新支付</translation>
     </message>
     <message>
-        <source>node %1 is flapping: it keeps failing and returning</source>
-        <translation>节点 %1 反复故障：不断宕机又恢复</translation>
+        <source>node %1 is flapping</source>
+        <translation>节点 %1 反复故障</translation>
     </message>
     <message>
         <source>no payments finished within %1</source>
@@ -4790,6 +4790,10 @@
     <message>
         <source>forced ROLLBACK</source>
         <translation>强制 ROLLBACK</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
     </message>
     <message>
         <source>active</source>

@@ -366,6 +366,7 @@ def a_flapping_coordinator_notifies(site):
     transfers = []
     with payments(site, transfers):
         flap(site, "T", lambda: site.webhook.of("flapping.T") and site.webhook.of("failing-commits.cluster"))
+        equal(len(site.json("status", codes=(1,))["incidents"]), 1)
     first = site.webhook.of("failing-commits.cluster")[0]
     assert first["impact"]["rejected"]["payments"] >= 10, first
     matches(r"on [^:]*: [^;]*\d+ rejected \([\d,.]+ EUR\)[^;]*; \d+ of \d+ payments failed", first["text"])

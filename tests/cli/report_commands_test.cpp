@@ -108,7 +108,7 @@ class ReportCommandsTest : public QObject {
         QCOMPARE(daemon.ctl({"fault", "add", "crash after force COMMIT at T"}).code, 0);
         QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-7"}).code, 1);
         QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "=called", "--as", "ben"}).code, 0);
-        QTRY_VERIFY_WITH_TIMEOUT(daemon.ctl({"tx", "list", "--filter", "is:stuck"}).out.contains("INV-7"), 15'000);
+        QTRY_VERIFY_WITH_TIMEOUT(daemon.ctl({"tx", "list", "--filter", "is:stuck age>2s"}).out.contains("INV-7"), 15'000);
         QVERIFY(daemon.ctl({"submit", "--first", "--reference", "NOBODY"}).code != 0);
         // A pause is reported after at least three seconds without a commit.
         QTRY_VERIFY_WITH_TIMEOUT(QDateTime::currentSecsSinceEpoch() > before + 5, 15'000);
@@ -157,7 +157,7 @@ class ReportCommandsTest : public QObject {
         QVERIFY2(incidents.size() == 1, listed.text());
         const QJsonObject outage = report.json().value("causes").toArray().at(0).toObject();
         QCOMPARE(incidents.at(0).toObject().value("until"), outage.value("until"));
-        QVERIFY2(daemon.ctl({"report", "list"}).out.contains("Coordinator T is down"), listed.text());
+        QVERIFY2(daemon.ctl({"report", "list"}).out.contains("T down"), listed.text());
 
         const Answer wrong = daemon.ctl({"report", "incident", "--since", "2020-01-02", "--until", "2020-01-01"});
         QVERIFY2(wrong.code == 2 && wrong.err.contains("--since must be earlier than --until"), wrong.text());

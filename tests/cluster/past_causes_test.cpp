@@ -5,6 +5,7 @@
 
 #include <chrono>
 
+#include "base/limits.h"
 #include "cluster/left_log.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -77,7 +78,8 @@ class PastCausesTest : public QObject {
             const auto view = sink.view();
             const auto causes = view.causes(wall_now());
             const auto wanted = [&](const Cause& cause) { return cause.kind == kind && !cause.payments.empty(); };
-            return view.counters(wall_now() - a_while).stuck > 0 && std::any_of(causes.begin(), causes.end(), wanted);
+            return view.oldest_in_doubt_ns(wall_now() - a_while) > base::limits::stuck_after_ms * 1'000'000 &&
+                   std::any_of(causes.begin(), causes.end(), wanted);
         };
         if (!QTest::qWaitFor(holds_it, tests::wait_limit_ms)) return {};
         const std::int64_t at = wall_now();

@@ -66,7 +66,7 @@ void tell_left(Context& context, const EventOptions& options, const char* which,
 void tell_older(Context& context, client::OperatorClient& client) {
     const auto span = client.history_span();
     if (span && span->delivered_from_hlc != 0 && span->first_hlc != 0 && span->first_hlc < span->delivered_from_hlc)
-        context.message("Events before " + local_time(span->delivered_from_hlc) + " were not searched. Use --since TIME to start "
+        context.message("Events before " + local_time(span->delivered_from_hlc) + " may be missing. Use --since TIME to start "
                                                                                          "earlier, or --csv to export all events.");
 }
 

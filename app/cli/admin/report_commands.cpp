@@ -152,7 +152,7 @@ Text impact_cell(const std::vector<summary::RangeSummary>& impacts, std::size_t 
     if (row >= impacts.size()) return msg("see its report");
     const bool exact = impacts[row].complete_until.exact();
     const Text text = summary::impact_text(impacts[row].impact, exact);
-    return !text.empty() ? text : exact ? msg("none") : msg("unknown");
+    return !text.empty() ? text : exact ? msg("none stuck, failed or over 2 s") : msg("unknown");
 }
 
 void print_incidents(const summary::RangeSummary& found, const std::vector<summary::RangeSummary>& impacts) {

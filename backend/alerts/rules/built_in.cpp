@@ -16,7 +16,7 @@ std::span<const BuiltInRule> built_in_rules() {
         {"node-down", critical, 5s, outage, translatable("a node is down")},
         {"node-unreachable", critical, 10s, outage, translatable("a node is unreachable")},
         {"node-suspended", warning, 10s, outage, translatable("a node is suspended")},
-        {checks::flapping, critical, 0s, outage, translatable("a node has failed three times in quick succession")},
+        {checks::flapping, critical, 0s, interrupts, translatable("a node has failed three times in quick succession")},
         {"external-accounts", critical, 5s, outage, translatable("a bank cannot use its external accounts")},
         {"cut-link", warning, 5s, outage, translatable("payments wait for a link that is cut")},
         {"no-answer", warning, 5s, interrupts, translatable("a node is slow or does not respond")},

@@ -26,7 +26,7 @@ Findings Flapping::update(const Findings& causes, base::Clock::Time now, std::in
             if (is_away && run.outages++ == 0) run.since_ns = now_ns;
         }
         if (run.outages >= summary::flapping_outages)
-            found.push_back({checks::flapping, node, msg("node %1 is flapping: it keeps failing and returning", node), run.since_ns});
+            found.push_back({checks::flapping, node, msg("node %1 is flapping", node), run.since_ns});
     }
     return found;
 }

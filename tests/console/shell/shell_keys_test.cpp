@@ -289,7 +289,8 @@ class ShellKeysTest : public QObject {
         QVERIFY(console.untilLive());
         QVERIFY(console.client().add_fault("hold COMMIT from T to B always", "test").ok());
         const auto paid = console.client().submit(tests::story_payment("KEYS-9"), std::nullopt, client::Wait::decided);
-        QVERIFY(paid.ok() && console.until(paid->xid, [&](const view::Transaction& t) { return t.stuck(console.feed().liveHlc()); }));
+        QVERIFY(paid.ok() &&
+                console.until(paid->xid, [&](const view::Transaction& t) { return t.long_in_doubt(console.feed().liveHlc()); }));
         console.go(2);
         QPointer<QPushButton> heal;
         QTRY_VERIFY(heal = console.find<QPushButton>(QStringLiteral("deskStep.fault.clear")));

@@ -58,13 +58,13 @@ class ShellLanguageTest : public QObject {
         console.go(1);
         const auto pane = [&] { return console.find<console::watch::CausesPane>(QStringLiteral("causesPane")); };
         QTRY_VERIFY_WITH_TIMEOUT(pane() && pane()->causes() == 1, 15000);
-        QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().find(stuck->xid)->stuck(console.feed().liveHlc()), 15000);
+        QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().find(stuck->xid)->long_in_doubt(console.feed().liveHlc()), 15000);
         QVERIFY(console.client().node(base::NodeId::of("T"), client::NodeAction::restart, "test").ok());
         const auto says = [&](const QString& words) {
             const auto labels = pane() ? pane()->findChildren<QLabel*>() : QList<QLabel*>();
             return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) { return label->isVisible() && label->text().contains(words); });
         };
-        QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Last incident, ")) && says(QStringLiteral("Coordinator T is down")), 30000);
+        QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral("Last incident, ")) && says(QStringLiteral("T down")), 30000);
 
         console.window().speak(Language::Chinese);
         const auto english = qScopeGuard([&] { console.window().speak(Language::English); });

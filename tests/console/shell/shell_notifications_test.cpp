@@ -353,10 +353,10 @@ class ShellNotificationsTest : public QObject {
         tests::add_facts(release);
         cluster->release(release);
         QVERIFY(tests::passSeconds(fed.context(), 10));
-        QCOMPARE(notified.size(), 1);
+        QTRY_COMPARE(notified.size(), 1);
         QCOMPARE(whole(), 1);
         QVERIFY(tests::passSeconds(fed.context(), 60));
-        QCOMPARE(whole(), 2);
+        QTRY_COMPARE(whole(), 2);
         QCOMPARE(notified.size(), 1);
     }
 

@@ -67,7 +67,7 @@ class ShellReportTest : public QObject {
         const auto reply = console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::none);
         if (!reply) return {};
         const bool seen = console.until(
-            reply->xid, [&](const view::Transaction& t) { return t.stuck(console.feed().liveHlc()); }, 20'000);
+            reply->xid, [&](const view::Transaction& t) { return t.long_in_doubt(console.feed().liveHlc()); }, 20'000);
         return seen ? reply->xid : base::Xid{};
     }
     static QString textOf(const report::Report& report) { return QString::fromStdString(report::plain_text(report)); }
@@ -288,8 +288,8 @@ class ShellReportTest : public QObject {
         const auto busy = std::make_shared<Busy>();
         console.context().executor->setClient(busy);
         console.context().navigator->run(QStringLiteral("report.incident"));
-        auto* window = console.find<ReportWindow>(QStringLiteral("reportWindow"));
-        QVERIFY(window);
+        ReportWindow* window = nullptr;
+        QTRY_VERIFY((window = console.find<ReportWindow>(QStringLiteral("reportWindow"))) != nullptr);
         QTRY_VERIFY(window->findChild<QPushButton*>(QStringLiteral("reportStop"))->isVisible());
         QVERIFY(!window->report() && !console.find<QPushButton>(QStringLiteral("reportPdf"))->isEnabled());
         QVERIFY(console.press(QStringLiteral("reportStop")));

@@ -37,7 +37,7 @@ class ShellTypingTest : public QObject {
         const auto paid = m_console->client().submit(tests::story_payment("INV-7"), std::nullopt, client::Wait::decided);
         QVERIFY(paid.ok());
         m_xid = paid->xid;
-        QTRY_VERIFY_WITH_TIMEOUT(payment() && payment()->stuck(m_console->feed().liveHlc()), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(payment() && payment()->long_in_doubt(m_console->feed().liveHlc()), 20'000);
         m_console->context().selection->selectPayment(m_xid);
     }
     void cleanupTestCase() { m_console.reset(); }

@@ -154,7 +154,7 @@ def a_branch_forced_against_the_decision_shows_up(daemon):
         daemon.ctl("fault", "add", "crash", crash, "force", "COMMIT", "at", "T")
         eventually(lambda: daemon.json("settle", "fund", "A", "70.00", "--key", crash, codes=(1, 2)) and daemon.client.nodes()["T"].state != "up",
                    retrying=[TRANSIENT, '"outcome": null'])
-        xid = eventually(lambda: daemon.json("tx", "list", "--filter", "is:stuck")["transactions"])[0]["xid"]
+        xid = eventually(lambda: daemon.json("tx", "list", "--filter", "is:stuck age>2s")["transactions"])[0]["xid"]
         daemon.ctl("tx", "resolve", xid, forced, "--branch", "A", "--reason", "test")
         daemon.ctl("node", "restart", "T")
         eventually(lambda: matches(xid, daemon.ctl("--json", "tx", "list", "--filter", "is:damaged")))

@@ -154,7 +154,7 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     };
     connect(context.feed, &feed::Feed::secondPassed, this, follow);
     connect(context.feed, &feed::Feed::advanced, this, [this, follow] {
-        if (!m_panel->payment()->transaction()) follow();
+        if (m_panel->xid().empty()) follow();
     });
     connect(context.feed, &feed::Feed::timeChanged, this, &TimelinePane::showCustomer);
     connect(context.feed, &feed::Feed::connectionChanged, this, &TimelinePane::showCustomer);

@@ -186,7 +186,7 @@ void AlertsPage::askSilence() {
     for (const client::RuleState& state : m_list.rules) offer(state.rule.name);
     for (const rules::BuiltInRule& rule : rules::built_in_rules()) {
         offer(rule.name());
-        if (rule.effect != rules::Effect::outage) continue;  // Planned work causes these.
+        if (rule.effect != rules::Effect::outage && rule.word != rules::checks::flapping) continue;  // Planned work causes these.
         for (const view::NodeRow& row : m_context.feed->newest().nodes()) offer(rule.name() + "." + row.node.name());
     }
     offer(events::schedule_alert_rule);

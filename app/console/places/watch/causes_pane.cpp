@@ -152,6 +152,7 @@ void CausesPane::arrange() {
         needed = std::max(m_neededHeight, fixed + entriesInOrder().front()->card->heightForWidth(width()) + rows);
         arrangeEntries(room);
     }
+    m_empty->layout()->activate();
     m_body->layout()->activate();
     const int wanted = bodyHeight(width());
     if (m_entries.empty() && !m_alerts->isHidden()) needed = std::max(m_neededHeight, fixed + wanted);

@@ -73,17 +73,19 @@ QWidget* IncidentsPage::makeDetail() {
     m_causes = widgets::wrappedLabel("incident.causes", theme::TextRole::Strong, widgets::Ink::Text, detail);
     m_causes->setAlignment(Qt::AlignTop);
     m_causes->setContentsMargins(12, 10, 12, 8);
-    top->addWidget(m_causes, 1);
+    auto* story = new QVBoxLayout;
+    story->addWidget(m_causes);
+    top->addLayout(story, 1);
     top->addWidget(m_impact = new ImpactRows(m_context, "incident.impact", detail), 0, Qt::AlignTop);
     m_impact->setFixedWidth(340);
-    column->addLayout(top);
+    column->addLayout(top, 1);
     m_chart = new plots::TimeSeriesPlot(tr("Payments per second"), detail);
     m_chart->addSeries({tr("committed"), plots::SeriesInk::Committed, true, false});
     m_chart->addSeries({tr("aborted"), plots::SeriesInk::Aborted, false, false});
     m_chart->addSeries({tr("rejected"), plots::SeriesInk::Rejected, true, false});
     m_chart->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);  // Else the window would scroll to give it its preferred height.
-    m_chart->setMinimumHeight(120);
-    column->addWidget(m_chart, 1);
+    m_chart->setMinimumHeight(150);
+    story->addWidget(m_chart, 1);
     auto* bottom = new QHBoxLayout;
     m_actions = addTable(bottom, "incidentActions", tr("Actions"),
                          {{"time", tr("time"), 80}, {"user", tr("user"), 130}, {"action", tr("action"), -1}});
@@ -119,7 +121,7 @@ void IncidentsPage::showReading() {
         if (const auto known = reading->others.find(one.from_hlc); known != reading->others.end()) {
             const bool exact = known->second.range.complete_until.exact();
             impact = feed::localized(summary::impact_text(known->second.range.impact, exact));
-            if (impact.isEmpty()) impact = exact ? tr("no payment affected") : tr("unknown");
+            if (impact.isEmpty()) impact = exact ? tr("none stuck, failed or over 2 s") : tr("unknown");
         }
         rows << widgets::CellRow{{{moment(one.from_hlc)},
                                   {lasts ? tr("ongoing") : feed::ageText(one.until_hlc - one.from_hlc)},

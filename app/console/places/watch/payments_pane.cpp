@@ -265,7 +265,7 @@ void PaymentsPane::showRemark() {
     const bool still = m_model->held() && m_model->pending() > 0;
     if (!m_context.feed->actable()) m_head->setRemark(tr("as of %1, %2").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds), order));
     else if (m_model->stale()) m_head->setRemark(tr("out of date, %1").arg(order));
-    else if (still) m_head->setRemark(tr("paused while in use"));
+    else if (still) m_head->setRemark(tr("paused"));
     else m_head->setRemark(stuck ? order : tr("live, %1").arg(order));
 }
 

@@ -19,6 +19,7 @@ using feed::qs;
 
 namespace {
 
+constexpr int releasesEverySeconds = 3;
 constexpr int releasesAgainSeconds = 60;                                            // the retry interval after a log could not be queried
 constexpr std::int64_t releasesBack = std::int64_t{7} * 24 * 3600 * 1'000'000'000;  // at the first start
 constexpr std::size_t releasesMost = 5000;
@@ -46,7 +47,7 @@ bool namesPerson(const QString& remark, const QString& person) {
 HandedTo::HandedTo(const feed::Context& context, QObject* parent) : QObject(parent), m_context(context) {
     connect(context.feed, &feed::Feed::secondPassed, this, [this] {
         m_secondsToAll = std::max(0, m_secondsToAll - 1);
-        m_poller.poll();
+        if (--m_secondsToNewest <= 0) m_poller.request();
     });
 }
 
@@ -66,6 +67,7 @@ void HandedTo::ask() {
     const bool all = m_secondsToAll == 0;
     question.from_hlc = all ? m_from : m_newFrom;
     question.limit = releasesMost;
+    m_secondsToNewest = releasesEverySeconds;
     m_context.executor->run(
         this, {}, [question](client::OperatorClient& client) { return client.orders(question); },
         m_poller.call([this, all, key = m_key, asked = feed.liveHlc()](const base::Result<client::OrderList>& answer) {

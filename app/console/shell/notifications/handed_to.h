@@ -34,7 +34,8 @@ class HandedTo : public QObject {
     std::int64_t m_newFrom = 0;                               // the same, for the reachable logs only
     std::set<std::pair<base::NodeId, std::uint64_t>> m_seen;  // notified since then, by log and record
     int m_secondsToAll = 0;  // until everything since m_from is queried again, in case an unreachable log is back
-    feed::Poller m_poller{2500, [this] { ask(); }};
+    int m_secondsToNewest = 0;
+    feed::Poller m_poller{0, [this] { ask(); }};
 };
 
 }  // namespace indoubt::console::shell

@@ -253,8 +253,8 @@ void VotesDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyle
     painter.setPen(tokens.muted);
     const bool letters = std::ranges::all_of(shown.acknowledged, [](const QString& name) { return name.size() == 1; });
     const QString names = shown.acknowledged.join(letters ? QString() : QStringLiteral(" "));
-    const bool fits = painter.fontMetrics().horizontalAdvance(names) <= acks.width();
-    painter.drawText(acks, Qt::AlignLeft | Qt::AlignVCenter, fits ? names : QStringLiteral("×%1").arg(shown.acknowledged.size()));
+    const bool fits = theme::tabularWidth(theme::font(theme::TextRole::Axis), names) <= acks.width();
+    theme::drawTabular(painter, acks, Qt::AlignLeft | Qt::AlignVCenter, fits ? names : QStringLiteral("×%1").arg(shown.acknowledged.size()));
 }
 
 int VotesDelegate::widthFor(int participants) { return participants * pitch + decisionRoom + acksRoom + 2 * grid::cellPad; }

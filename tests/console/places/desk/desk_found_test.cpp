@@ -37,7 +37,9 @@ class DeskFoundTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(m_parts->feed.view().size(), std::size_t{shown}, 30'000);
     }
     void tell() {
-        m_cluster->fold(m_script.log);
+        auto ofPayments = m_script.log;  // The cluster has started already, and another start would undo its payments.
+        std::erase_if(ofPayments, [](const events::Event& event) { return event.xid.empty(); });
+        m_cluster->fold(ofPayments);
         m_parts->feed.inject(std::exchange(m_script.log, {}));
     }
     std::vector<base::Xid> leaveInDoubt(std::uint64_t first, std::uint64_t count) {

@@ -125,7 +125,8 @@ class DeskStoryTest : public QObject {
         QVERIFY(m_console->client().add_fault("crash before force COMMIT at T", "test").ok());
         const base::Xid second = m_console->client().submit(tests::story_payment("INV-2"), std::nullopt, client::Wait::none).value().xid;
         QTRY_VERIFY(m_console->find<QAbstractButton>("rail.desk")->accessibleDescription().contains('1'));
-        QTRY_VERIFY(m_console->feed().view().find(second) && m_console->feed().view().find(second)->stuck(m_console->feed().nowHlc()));
+        QTRY_VERIFY(m_console->feed().view().find(second) &&
+                    m_console->feed().view().find(second)->long_in_doubt(m_console->feed().nowHlc()));
         m_console->context().navigator->open("desk");
         QCOMPARE(selection.xid(), second);
     }
@@ -138,7 +139,7 @@ class DeskStoryTest : public QObject {
         QTRY_COMPARE(m_console->text("caseReference"), QString("HELD"));
         m_console->context().navigator->open("watch");
         const base::Xid xid = stuck("crash before force COMMIT at T");
-        QTRY_VERIFY(m_console->feed().view().find(xid)->stuck(m_console->feed().nowHlc()));
+        QTRY_VERIFY(m_console->feed().view().find(xid)->long_in_doubt(m_console->feed().nowHlc()));
         m_console->context().navigator->open("watch");
         m_console->context().navigator->openPayment("desk", xid);
         QTRY_VERIFY(m_console->rows("queueTable").join(u'|').contains("INV-1"));

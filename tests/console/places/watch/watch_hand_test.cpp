@@ -106,7 +106,7 @@ class WatchHandTest : public QObject {
         QVERIFY(more && more->isVisible());
         QCOMPARE(model->rowCount(), 1);
         QCOMPARE(model->xidAt(0), s.xid(1));
-        QCOMPARE(head->remark(), QStringLiteral("paused while in use"));
+        QCOMPARE(head->remark(), QStringLiteral("paused"));
         QTest::mouseClick(more, Qt::LeftButton);
         QTRY_COMPARE(model->rowCount(), 3);
         QCOMPARE(model->xidAt(0), s.xid(3));
