@@ -88,7 +88,8 @@ class PaxosLiveTest : public QObject {
             }
             QVERIFY(checked > 10);
         }
-        QVERIFY(live.client().add_fault("crash after receive YES at T", "Ana").ok());
+        // A crash on receiving YES could be triggered by a late vote for an earlier payment.
+        QVERIFY(live.client().add_fault("crash after send PREPARE 3 of 3 at T", "Ana").ok());
         (void)live.client().submit(tests::story_payment("INV-2", 1000, 10), std::nullopt, Wait::decided);
         QTRY_COMPARE_WITH_TIMEOUT(live.posted(mara), before - 2000, patience_ms);
         live.stop();
