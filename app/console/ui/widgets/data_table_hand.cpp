@@ -56,7 +56,7 @@ void DataTable::showWaiting() {
         return;
     }
     if (!m_new) {
-        m_new = secondaryButton({}, viewport(), true);
+        m_new = secondaryButton({}, this, true);
         m_new->setObjectName(QStringLiteral("newRows"));
         m_new->setFocusPolicy(Qt::NoFocus);
         m_new->setCursor(Qt::ArrowCursor);
@@ -69,7 +69,8 @@ void DataTable::showWaiting() {
     m_new->setText(tr("%1 new").arg(theme::groupedNumber(m_waiting)));
     m_new->resize(m_new->sizeHint());
     constexpr int margin = 8;
-    m_new->move(viewport()->width() - m_new->width() - margin, viewport()->height() - m_new->height() - margin);
+    // In the header, the button covers no amount.
+    m_new->move(viewport()->geometry().right() - m_new->width() - margin, std::max(0, (viewport()->y() - m_new->height()) / 2));
     m_new->show();
     m_new->raise();
 }
