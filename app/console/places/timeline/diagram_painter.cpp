@@ -18,9 +18,8 @@ void paintRuler(QPainter& p, const DiagramFrame& f, const Tokens& t) {
     const Projection& pr = f.projection;
     p.setFont(theme::font(TextRole::Axis));
     const double shift = pr.origin - pr.window.offset;
-    const QFontMetricsF metrics(p.font());
     double last = pr.visibleFrom + 4;
-    const double tailWidth = f.scene.tail.isEmpty() ? 0 : theme::tabularWidth(metrics, f.scene.tail) + 16;
+    const double tailWidth = f.scene.tail.isEmpty() ? 0 : theme::tabularWidth(p.font(), f.scene.tail) + 16;
     // What has not happened yet keeps its room while one steps, and no time.
     const double to = f.scene.room.empty() ? pr.visibleTo : std::clamp(pr.xEnd(), std::min(pr.visibleFrom + tailWidth, pr.visibleTo), pr.visibleTo);
     for (const Tick& tick : pr.axis->ticks(pr.window.scale, pr.visibleFrom - shift, to - shift)) {
@@ -28,7 +27,7 @@ void paintRuler(QPainter& p, const DiagramFrame& f, const Tokens& t) {
         if (x < pr.visibleFrom + 4 || x > to) continue;
         p.fillRect(QRectF(x, f.geometry.ruler + 2, 2, f.geometry.size.height() - f.geometry.ruler - 4), t.divider);
         if (tick.text.isEmpty()) continue;
-        const double half = theme::tabularWidth(metrics, tick.text) / 2;
+        const double half = theme::tabularWidth(p.font(), tick.text) / 2;
         if (x - half < last || x + half > to - 2 - tailWidth) continue;
         last = x + half + 8;
         p.setPen(t.muted);
@@ -224,7 +223,7 @@ void paintBarWords(QPainter& p, const DiagramFrame& f, const Tokens& t) {
         if (span.kind != SceneSpan::Kind::Heuristic) continue;
         const QRectF seen = spanBox(span, f.projection, f.geometry).intersected(f.geometry.plot());
         const double y = f.geometry.laneY(span.lane);
-        const double w = theme::tabularWidth(QFontMetricsF(p.font()), span.text) + 8;
+        const double w = theme::tabularWidth(p.font(), span.text) + 8;
         if (seen.width() < w + 30 || y - 8 < f.geometry.ruler || y + 8 > f.geometry.size.height()) continue;
         const QRectF ground(seen.left() + 24, y - 8, w, 16);
         p.fillRect(ground, t.heuristic);
@@ -278,17 +277,17 @@ void paintRegions(QPainter& p, const DiagramFrame& f, const Tokens& t, const Sto
         p.setFont(theme::font(TextRole::AxisStrong));
         p.setPen(t.text);
         // At the right edge the second word moves in rather than being cut.
-        const double toX = std::min(x1 + 8, f.geometry.size.width() - theme::tabularWidth(QFontMetricsF(p.font()), region.toText) - 12);
+        const double toX = std::min(x1 + 8, f.geometry.size.width() - theme::tabularWidth(p.font(), region.toText) - 12);
         // No line goes through a word.
         const auto said = [&](double x, const QString& words) {
-            const double wide = theme::tabularWidth(QFontMetricsF(p.font()), words);
+            const double wide = theme::tabularWidth(p.font(), words);
             p.fillRect(QRectF(x - 3, top + 3, wide + 6, 16), t.surface);
             theme::drawTabular(p, QRectF(x, top + 2, wide + 4, 18), Qt::AlignLeft | Qt::AlignVCenter, words);
         };
         // Too narrow for its word: the word stands before the region instead.
-        const bool narrow = theme::tabularWidth(QFontMetricsF(p.font()), region.fromText) + 16 > std::min(x1, toX) - x0;
+        const bool narrow = theme::tabularWidth(p.font(), region.fromText) + 16 > std::min(x1, toX) - x0;
         if (narrow)
-            said(std::min(x0, toX - 4) - 8 - theme::tabularWidth(QFontMetricsF(p.font()), region.fromText), region.fromText);
+            said(std::min(x0, toX - 4) - 8 - theme::tabularWidth(p.font(), region.fromText), region.fromText);
         else
             said(x0 + 8, region.fromText);
         said(toX, region.toText);
@@ -299,7 +298,7 @@ void paintRegions(QPainter& p, const DiagramFrame& f, const Tokens& t, const Sto
 void paintLaneHead(QPainter& p, const SceneLane& lane, double y, double right, const Tokens& t, bool clocks) {
     constexpr double left = 34, gap = 6;
     const double below = y + 18;
-    const auto width = [](TextRole role, const QString& text) { return theme::tabularWidth(QFontMetricsF(theme::font(role)), text); };
+    const auto width = [](TextRole role, const QString& text) { return theme::tabularWidth(theme::font(role), text); };
     const auto put = [&](TextRole role, const QColor& ink, double x, double middle, const QString& text) {
         p.setFont(theme::font(role));
         p.setPen(ink);

@@ -54,7 +54,7 @@ class Occupied {
 };
 
 struct Fonts {
-    QFontMetricsF axis{theme::font(TextRole::Axis)}, strong{theme::font(TextRole::AxisStrong)};
+    QFont axis{theme::font(TextRole::Axis)}, strong{theme::font(TextRole::AxisStrong)};
 };
 
 class Placer {
@@ -76,7 +76,7 @@ class Placer {
         foldMarks();
         // When the lanes scroll, a label at the upper or lower edge is left out instead of cut.
         std::erase_if(out.texts, [&](const PlacedText& text) {
-            const double middle = text.box.center().y(), half = fonts.axis.ascent() / 2;
+            const double middle = text.box.center().y(), half = QFontMetricsF(fonts.axis).ascent() / 2;
             return middle - half < g.ruler || middle + half > g.size.height();
         });
         return std::move(out);
@@ -194,8 +194,8 @@ class Placer {
         return true;
     }
 
-    QSizeF sizeOf(const QFontMetricsF& metrics, const QString& text, double pad) const {
-        return {std::ceil(theme::tabularWidth(metrics, text)) + pad, std::ceil(metrics.height())};
+    QSizeF sizeOf(const QFont& font, const QString& text, double pad) const {
+        return {std::ceil(theme::tabularWidth(font, text)) + pad, std::ceil(QFontMetricsF(font).height())};
     }
 
     void folds() {
@@ -319,12 +319,12 @@ class Placer {
     }
 
     // A word on a band or rail: as near to the middle of its visible part as a place without a message through it.
-    bool alongSpan(const SceneSpan& span, PlacedText::Style style, const QFontMetricsF& metrics, const std::vector<QString>& words,
+    bool alongSpan(const SceneSpan& span, PlacedText::Style style, const QFont& font, const std::vector<QString>& words,
                    double pad, double centreY, int mostLines) {
         const QRectF box = spanBox(span, p, g);
         const double left = std::max(box.left() + 6, p.visibleFrom + 4), right = std::min(box.right() - 6, p.visibleTo - 6);
         for (const QString& word : words) {
-            const QSizeF size = sizeOf(metrics, word, pad);
+            const QSizeF size = sizeOf(font, word, pad);
             if (word.isEmpty() || right - left < size.width()) continue;
             const double y = g.laneY(span.lane) + centreY - size.height() / 2, middle = (left + right) / 2;
             int best = 100;

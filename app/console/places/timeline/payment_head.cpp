@@ -24,7 +24,7 @@ QFont partiesFont() {
     return font;
 }
 
-double wide(TextRole role, const QString& text) { return theme::tabularWidth(QFontMetricsF(theme::font(role)), text); }
+double wide(TextRole role, const QString& text) { return theme::tabularWidth(theme::font(role), text); }
 
 }  // namespace
 
@@ -236,12 +236,11 @@ void PaymentHead::paintEvent(QPaintEvent*) {
     const auto put = [&](const QFont& font, const QColor& ink, const QString& text, double y, double h, double until) {
         p.setFont(font);
         p.setPen(ink);
-        const QFontMetricsF metrics(font);
         const double room = until - x;
         if (room < 8) return;
-        const QString shown = theme::tabularWidth(metrics, text) > room ? metrics.elidedText(text, Qt::ElideRight, room - 6) : text;
+        const QString shown = theme::tabularWidth(font, text) > room ? QFontMetricsF(font).elidedText(text, Qt::ElideRight, room - 6) : text;
         theme::drawTabular(p, QRectF(x, y, room + 2, h), Qt::AlignLeft | Qt::AlignVCenter, shown);
-        x += theme::tabularWidth(metrics, shown);
+        x += theme::tabularWidth(font, shown);
     };
     put(theme::font(TextRole::Title), t.text, m_text.reference, 8, 26, stop);
     x += 14;

@@ -366,7 +366,7 @@ void TimelineCanvas::paintEvent(QPaintEvent*) {
             const qint64 step = std::max<qint64>(1, niceStepNs(1e6 / std::max(1e-9, m_window.scale)));
             const QString text = tickText(ns, step);
             painter.setFont(theme::font(theme::TextRole::AxisStrong));
-            const double w = theme::tabularWidth(QFontMetricsF(painter.font()), text) + 10;
+            const double w = theme::tabularWidth(painter.font(), text) + 10;
             QRectF box(m_pointer.x() - w / 2, 3, w, frame.geometry.ruler - 4);
             // A tick's label it stands over goes as a whole: the half of it would read as another time.
             const Projection& pr = frame.projection;

@@ -147,9 +147,9 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     connect(m_panel->payment(), &PaymentTimeline::changed, this, &TimelinePane::refreshHead);
     connect(m_panel, &TimelinePanel::eventShown, this, &TimelinePane::showEvent);
     connect(context.selection, &feed::Selection::paymentChanged, this, &TimelinePane::showChosen);
-    // Once a second is as fast as anybody can read, and a payment is not replaced while its buttons are in use.
+    // Once a second is as fast as anybody can read, and a payment is not replaced while the user points at it.
     const auto follow = [this] {
-        const bool inUse = widgets::isHandOn(m_head) || widgets::isHandOn(m_panel->head()) || QApplication::activeModalWidget() || QApplication::activePopupWidget();
+        const bool inUse = widgets::isHandOn(this) || QApplication::activeModalWidget() || QApplication::activePopupWidget();
         if (follows() && isVisible() && !inUse) showChosen();
     };
     connect(context.feed, &feed::Feed::secondPassed, this, follow);
@@ -312,9 +312,9 @@ bool TimelinePane::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void TimelinePane::activate() {
+    showChosen();
     m_panel->setActive(true);
     m_invariants->setActive(true);
-    showChosen();
     m_panel->canvas()->setFocus();
 }
 

@@ -12,6 +12,7 @@
 #include <array>
 #include <cmath>
 #include <memory>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -73,6 +74,19 @@ constexpr RoleType roleTypes[] = {
     {TextRole::MonoStrong, 12, QFont::DemiBold, true},
 };
 static_assert(std::size(roleTypes) == static_cast<std::size_t>(TextRole::MonoStrong) + 1);
+
+QFont fontOf(const RoleType& type) {
+    QFont f;
+    f.setFamilies(type.mono ? families().mono : families().sans);
+    f.setPixelSize(type.px);
+    f.setWeight(type.weight);
+    f.setHintingPreference(QFont::PreferNoHinting);
+    // Grey antialiasing on every screen: coloured fringes would be colours that no token knows.
+    f.setStyleStrategy(static_cast<QFont::StyleStrategy>(QFont::PreferAntialias | QFont::NoSubpixelAntialias));
+    if (type.mono) f.setFixedPitch(true);
+    if (type.spacing > 0) f.setLetterSpacing(QFont::AbsoluteSpacing, type.spacing);
+    return f;
+}
 
 // Words as they were shaped once: a list repaints the same ones many times a second, and shaping is most of what a text costs.
 struct Shaped {
@@ -184,17 +198,11 @@ CopyableText::CopyableText() { ++copyable_texts; }
 CopyableText::~CopyableText() { --copyable_texts; }
 
 QFont font(TextRole role) {
-    const RoleType& type = *std::ranges::find(roleTypes, role, &RoleType::role);
-    QFont f;
-    f.setFamilies(type.mono ? families().mono : families().sans);
-    f.setPixelSize(type.px);
-    f.setWeight(type.weight);
-    f.setHintingPreference(QFont::PreferNoHinting);
-    // Grey antialiasing on every screen: coloured fringes would be colours that no token knows.
-    f.setStyleStrategy(static_cast<QFont::StyleStrategy>(QFont::PreferAntialias | QFont::NoSubpixelAntialias));
-    if (type.mono) f.setFixedPitch(true);
-    if (type.spacing > 0) f.setLetterSpacing(QFont::AbsoluteSpacing, type.spacing);
-    return copyable_texts > 0 ? copyable(f) : f;
+    // Copies share their font engine, which a new font would have to look up first.
+    thread_local std::array<std::optional<QFont>, std::size(roleTypes)> made;
+    std::optional<QFont>& f = made.at(static_cast<std::size_t>(role));
+    if (!f) f = fontOf(*std::ranges::find(roleTypes, role, &RoleType::role));
+    return copyable_texts > 0 ? copyable(*f) : *f;
 }
 
 qreal tabularWidth(const QFont& font, const QString& text) { return widthOf(cellsOf(font), text); }

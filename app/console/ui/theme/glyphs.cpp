@@ -392,10 +392,10 @@ void paintPlate(QPainter& painter, const QRectF& box, const QString& name, const
     QFont f = font(TextRole::AxisStrong);
     f.setPixelSize(std::max(6, static_cast<int>(std::lround(box.height() * (id.size() > 2 ? 8.0 : 11.0) / 16))));
     f.setWeight(QFont::Bold);
-    while (f.pixelSize() > 6 && QFontMetricsF(f).horizontalAdvance(id) > box.width() - 1) f.setPixelSize(f.pixelSize() - 1);
+    while (f.pixelSize() > 6 && tabularWidth(f, id) > box.width() - 1) f.setPixelSize(f.pixelSize() - 1);
     painter.setFont(f);
     painter.setPen(tokens.surface);
-    painter.drawText(box, Qt::AlignCenter, id);
+    drawTabular(painter, box, Qt::AlignCenter, id);
     painter.restore();
 }
 

@@ -81,7 +81,7 @@ void lockHead(QPainter& p, const Tokens& t, qreal x, qreal y) {
 void drawCutOut(QPainter& painter, const Tokens& t, QPointF centre, const QString& text, const QFont& f, const QColor& ink) {
     const Saved saved(painter);
     const QFontMetricsF metrics(f);
-    const qreal w = tabularWidth(metrics, text) + 8;
+    const qreal w = tabularWidth(f, text) + 8;
     const QRectF box(centre.x() - w / 2, centre.y() - metrics.height() / 2, w, metrics.height());
     painter.fillRect(box, t.surface);
     painter.setFont(f);
@@ -236,7 +236,7 @@ static QString faultWord() { return QCoreApplication::translate("Diagram", "FAUL
 QSizeF faultTagSize(const QString& text) {
     const qreal tag = QFontMetricsF(font(TextRole::AxisStrong)).horizontalAdvance(faultWord()) + 8;
     if (text.isEmpty()) return {tag, 18};
-    return {tag + tabularWidth(QFontMetricsF(font(TextRole::Axis)), text) + 13, 18};
+    return {tag + tabularWidth(font(TextRole::Axis), text) + 13, 18};
 }
 
 QRectF drawFaultTag(QPainter& painter, const Tokens& t, QPointF at, const QString& text) {

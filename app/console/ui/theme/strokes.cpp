@@ -99,11 +99,18 @@ void drawMessage(QPainter& painter, const Tokens& t, MessageKind kind, QPointF f
 }
 
 void drawInferredMessage(QPainter& painter, const Tokens& tokens, MessageKind kind, QPointF from, QPointF to) {
+    const Stroke s = strokeOf(kind, false, tokens);
+    const QPointF d = unit(from, to), n(-d.y(), d.x());
     painter.save();
-    painter.setOpacity(0.45);
-    drawMessage(painter, tokens, kind, from, to, false);
-    painter.setOpacity(1);
     painter.setRenderHint(QPainter::Antialiasing);
+    painter.setOpacity(0.65);
+    // Qt fills wider lines on other threads and waits for them, which takes long on a busy machine.
+    painter.setPen(penOf(s.colour, 1, s.dash));
+    const QPointF side = s.twin ? n * 1.7 : QPointF();
+    painter.drawLine(from + side, to + side);
+    if (s.twin) painter.drawLine(from - side, to - side);
+    drawHead(painter, s, to, d);
+    painter.setOpacity(1);
     painter.setPen(QPen(tokens.muted, 1));
     painter.setBrush(tokens.surface);
     painter.drawEllipse(from, 2.5, 2.5);

@@ -46,7 +46,7 @@ QSize Chip::sizeHint() const {
     const QFontMetricsF metrics(theme::font(strongText() ? TextRole::SmallStrong : TextRole::Small));
     qreal w = theme::tabularWidth(metrics, text()) + 16;
     if (m_glyph != theme::Glyph::None) w += 20;
-    if (!m_tail.isEmpty()) w += theme::tabularWidth(QFontMetricsF(theme::font(TextRole::Small)), m_tail) + 5;
+    if (!m_tail.isEmpty()) w += theme::tabularWidth(theme::font(TextRole::Small), m_tail) + 5;
     return {static_cast<int>(std::ceil(w)), m_pressable || isCheckable() ? grid::minimumTarget : grid::chip};
 }
 
@@ -78,7 +78,7 @@ void Chip::paintEvent(QPaintEvent*) {
     p.setPen(isEnabled() ? t.text : t.onDisabled);
     theme::drawTabular(p, QRectF(x, box.top(), box.width() - x, box.height()), Qt::AlignVCenter | Qt::AlignLeft, text());
     if (m_tail.isEmpty()) return;
-    x += theme::tabularWidth(QFontMetricsF(p.font()), text()) + 5;
+    x += theme::tabularWidth(p.font(), text()) + 5;
     p.setFont(theme::font(TextRole::Small));
     theme::drawTabular(p, QRectF(x, box.top(), box.width() - x, box.height()), Qt::AlignVCenter | Qt::AlignLeft, m_tail);
 }

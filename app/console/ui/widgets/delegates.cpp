@@ -195,10 +195,9 @@ void StateDelegate::paintCell(QPainter& painter, const QRect& cell, const QStyle
     painter.setFont(toneFont(Tone::Text));
     painter.setPen(tokens.text);
     const QRect box = cell.adjusted(22, 0, 0, 0);
-    const QFontMetricsF metrics(painter.font());
     const QString word = shown.isEmpty() ? theme::stateWord(value) : shown;
-    if (const qreal missing = metrics.horizontalAdvance(word) - box.width(); missing > 0) needRoom(index, missing);
-    theme::drawTabular(painter, box, Qt::AlignLeft | Qt::AlignVCenter, metrics.elidedText(word, Qt::ElideRight, box.width() + 1));
+    if (const qreal missing = theme::tabularWidth(painter.font(), word) - box.width(); missing > 0) needRoom(index, missing);
+    theme::drawTabular(painter, box, Qt::AlignLeft | Qt::AlignVCenter, theme::elidedTabular(painter.font(), word, box.width() + 1));
 }
 
 AmountDelegate::AmountDelegate(QObject* parent, bool currency, bool zeroAsDigit, bool sign)

@@ -88,7 +88,7 @@ void ElidedLabel::setElide(Qt::TextElideMode mode) {
 
 QSize ElidedLabel::sizeHint() const {
     const QFontMetricsF metrics(theme::font(m_role));
-    return {static_cast<int>(std::ceil(theme::tabularWidth(metrics, m_text))) + 1, static_cast<int>(std::ceil(metrics.height()))};
+    return {static_cast<int>(std::ceil(theme::tabularWidth(theme::font(m_role), m_text))) + 1, static_cast<int>(std::ceil(metrics.height()))};
 }
 
 QSize ElidedLabel::minimumSizeHint() const {
@@ -101,12 +101,12 @@ void ElidedLabel::paintEvent(QPaintEvent*) {
     p.setFont(theme::font(m_role));
     const theme::Tokens& t = theme::tokensOf(this);
     p.setPen(isEnabled() ? inkOf(m_ink, t) : t.onDisabled);
+    const qreal needed = theme::tabularWidth(p.font(), m_text);
+    if (needed <= width() + 0.5) return theme::drawTabular(p, rect(), static_cast<int>(m_alignment), m_text);
     const QFontMetricsF metrics(p.font());
     // Digits in cells are a little wider than the metrics know, hence the reserve.
-    const qreal extra = theme::tabularWidth(metrics, m_text) - metrics.horizontalAdvance(m_text);
-    const QString shown =
-        theme::tabularWidth(metrics, m_text) <= width() + 0.5 ? m_text : metrics.elidedText(m_text, m_mode, width() - std::max(0.0, extra));
-    theme::drawTabular(p, rect(), static_cast<int>(m_alignment), shown);
+    const qreal extra = needed - metrics.horizontalAdvance(m_text);
+    theme::drawTabular(p, rect(), static_cast<int>(m_alignment), metrics.elidedText(m_text, m_mode, width() - std::max(0.0, extra)));
 }
 
 bool ElidedLabel::event(QEvent* event) {

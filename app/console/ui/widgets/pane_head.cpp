@@ -70,7 +70,7 @@ void PaneHead::measure() {
     const int title = QFontMetrics(theme::font(TextRole::Caps)).horizontalAdvance(m_title.toUpper());
     const int remark = m_remark.isEmpty()
                            ? remark_end
-                           : remark_gap + static_cast<int>(theme::tabularWidth(QFontMetricsF(theme::font(TextRole::Small)), m_remark)) + 1 + remark_end;
+                           : remark_gap + static_cast<int>(theme::tabularWidth(theme::font(TextRole::Small), m_remark)) + 1 + remark_end;
     m_lead->changeSize(grid::pad + title + remark, 0, m_remark.isEmpty() ? QSizePolicy::Fixed : QSizePolicy::Maximum);  // a remark gives way, the title does not
     m_layout->invalidate();
     update();

@@ -46,7 +46,7 @@ void SegmentedControl::setLabel(int index, const QString& text) {
 }
 
 QSize SegmentedControl::tabSizeHint(int index) const {
-    return {static_cast<int>(std::ceil(theme::tabularWidth(QFontMetricsF(segmentFont(true)), label(index)))) + 21, theme::grid::buttonCompact};
+    return {static_cast<int>(std::ceil(theme::tabularWidth(segmentFont(true), label(index)))) + 21, theme::grid::buttonCompact};
 }
 
 QSize SegmentedControl::sizeHint() const {

@@ -411,15 +411,15 @@ void TimeBar::paintEvent(QPaintEvent*) {
         theme::paintGlyph(p, m_noContact ? theme::Glyph::Undetermined : theme::Glyph::Dot, QRectF(x - 2, height() / 2.0 - 8, 16, 16), t);
         p.setFont(theme::font(TextRole::Strong));
         p.setPen(t.text);
-        p.drawText(QRect(x + 16, 0, m_strip->x() - x - 16, height()), Qt::AlignVCenter | Qt::AlignLeft, m_noContact ? tr("Disconnected") : tr("Live"));
+        theme::drawTabular(p, QRect(x + 16, 0, m_strip->x() - x - 16, height()), Qt::AlignVCenter | Qt::AlignLeft, m_noContact ? tr("Disconnected") : tr("Live"));
     } else {
         theme::drawPastStrip(p, t, QRectF(x, (height() - 24) / 2, m_strip->x() - x - 8, 24), pastWord());
     }
     const int timeX = width() - timeRoom() + 14;
     p.setFont(theme::font(TextRole::MonoStrong));
     p.setPen(t.text);
-    p.drawText(QRect(timeX, 0, width() - timeX, height()), Qt::AlignVCenter | Qt::AlignLeft, m_time);
-    const int after = timeX + QFontMetrics(p.font()).horizontalAdvance(m_time) + 8;
+    theme::drawTabular(p, QRect(timeX, 0, width() - timeX, height()), Qt::AlignVCenter | Qt::AlignLeft, m_time);
+    const int after = timeX + qRound(theme::tabularWidth(p.font(), m_time)) + 8;
     p.setFont(theme::font(TextRole::Small));
     p.setPen(t.muted);
     QString zone = m_zone;  // beside a time with its day a narrow window has room for "+01:00" alone, or for none
@@ -430,7 +430,7 @@ void TimeBar::paintEvent(QPaintEvent*) {
     p.setPen(m_lagStrong ? t.text : t.muted);
     const qreal zoneEnd = after + theme::tabularWidth(theme::font(TextRole::Small), m_zone) + 10;
     const QRectF room(zoneEnd, 0, width() - grid::pad - zoneEnd, height());
-    theme::drawTabular(p, room, Qt::AlignVCenter | Qt::AlignRight, QFontMetricsF(p.font()).elidedText(m_lag, Qt::ElideRight, room.width()));
+    theme::drawTabular(p, room, Qt::AlignVCenter | Qt::AlignRight, theme::elidedTabular(p.font(), m_lag, room.width()));
 }
 
 }  // namespace indoubt::console::widgets

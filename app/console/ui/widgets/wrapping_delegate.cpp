@@ -21,6 +21,11 @@ int wrapFlags(const QFontMetrics& metrics, const QString& text, int width) {
     return fits ? Qt::TextWordWrap : Qt::TextWrapAnywhere;
 }
 
+// Most cells hold one line, which is much quicker to measure and draw.
+bool fitsOneLine(const QString& text, int width) {
+    return !text.contains(u'\n') && theme::tabularWidth(theme::font(theme::TextRole::Body), text) <= width;
+}
+
 }  // namespace
 
 WrappingDelegate::WrappingDelegate(QTableView* table, const QList<int>& columns) : RowDelegate(table), m_table(table), m_columns(columns) {
@@ -33,7 +38,7 @@ int WrappingDelegate::rowHeight(int row) const {
     for (const int column : m_columns) {
         const QString text = m_table->model()->index(row, column).data().toString();
         const int width = m_table->columnWidth(column) - 2 * theme::grid::cellPad;
-        if (width <= 0) continue;
+        if (width <= 0 || fitsOneLine(text, width)) continue;
         height =
             std::max(height, metrics.boundingRect(QRect(0, 0, width, QWIDGETSIZE_MAX), wrapFlags(metrics, text, width), text).height());
     }
@@ -52,6 +57,7 @@ void WrappingDelegate::paintCell(QPainter& painter, const QRect& cell, const QSt
     const bool muted = index.data(ToneRole).toInt() == static_cast<int>(Tone::Muted);
     painter.setFont(theme::font(theme::TextRole::Body));
     painter.setPen(muted ? tokens.muted : tokens.text);
+    if (fitsOneLine(text, cell.width())) return theme::drawTabular(painter, cell, Qt::AlignLeft | Qt::AlignVCenter, text);
     painter.drawText(cell, wrapFlags(painter.fontMetrics(), text, cell.width()) | Qt::AlignVCenter, text);
 }
 
