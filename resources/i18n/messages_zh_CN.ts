@@ -756,8 +756,8 @@
         <translation>节点 %1 已恢复可达</translation>
     </message>
     <message>
-        <source>resolved for %1: %2</source>
-        <translation>%1 已恢复：%2</translation>
+        <source>resolved for %1 (was: %2)</source>
+        <translation>%1 已恢复（此前：%2）</translation>
     </message>
     <message>
         <source>notify: %1</source>
@@ -828,8 +828,8 @@
         <translation>%1 到 %2 的链路中断：%3</translation>
     </message>
     <message>
-        <source>%1 (payments: %2)</source>
-        <translation>%1（支付：%2 笔）</translation>
+        <source>%1 (stuck payments: %2)</source>
+        <translation>%1（滞留支付：%2 笔）</translation>
     </message>
     <message>
         <source>%1 free</source>
@@ -1560,8 +1560,8 @@
         <translation>检查服务或数据库</translation>
     </message>
     <message>
-        <source>check the load on %1</source>
-        <translation>检查 %1 的负载</translation>
+        <source>check %1 and the network</source>
+        <translation>检查 %1 和网络</translation>
     </message>
     <message>
         <source>query %1 again</source>
@@ -17082,6 +17082,18 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>resolved for %1: %2</source>
+        <translation type="vanished">%1 已恢复：%2</translation>
+    </message>
+    <message>
+        <source>%1 (payments: %2)</source>
+        <translation type="vanished">%1（支付：%2 笔）</translation>
+    </message>
+    <message>
+        <source>check the load on %1</source>
+        <translation type="vanished">检查 %1 的负载</translation>
     </message>
     <message>
         <source>compare with the coordinator's decision, then forget</source>

@@ -27,7 +27,7 @@ Text resolved_text(const BuiltInName& alert) {
     if (rule == view::word(Kind::node_down)) return msg("node %1 is no longer down", alert.subject);
     if (rule == checks::flapping) return msg("node %1 is no longer flapping", alert.subject);
     if (rule == view::word(Kind::node_unreachable)) return msg("node %1 is reachable again", alert.subject);
-    return msg("resolved for %1: %2", alert.subject, base::term(alert.rule->problem));
+    return msg("resolved for %1 (was: %2)", alert.subject, base::term(alert.rule->problem));
 }
 
 }  // namespace

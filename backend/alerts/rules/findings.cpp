@@ -92,7 +92,7 @@ void add_host(Findings& found, const view::HostFacts& host, const std::vector<vi
 
 Text with_impact(const view::View& view, const view::Cause& cause) {
     const Text text = view::text_at_the_door(view, cause);
-    return cause.payments.empty() ? text : msg("%1 (payments: %2)", text, cause.payments.size());
+    return cause.payments.empty() ? text : msg("%1 (stuck payments: %2)", text, cause.payments.size());
 }
 
 std::string size_text(std::uint64_t bytes) {

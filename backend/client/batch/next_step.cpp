@@ -38,7 +38,7 @@ Text step_for_kind(const view::View& view, const view::Cause& cause, const Prosp
         case CauseKind::external_accounts:
             return msg("check the service or database");
         case CauseKind::no_answer:
-            return cause.late ? msg("check the load on %1", node) : msg("query %1 again", node);
+            return cause.late ? msg("check %1 and the network", node) : msg("query %1 again", node);
         case CauseKind::held_message:
             return msg("release the message");
         case CauseKind::cut_link:

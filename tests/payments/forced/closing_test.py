@@ -77,6 +77,7 @@ def a_kept_commit_is_paid_everywhere(bank):
         equal([row["xid"] for row in bank("payment", "list", "--filter", "state:paid")["payments"]], [xid])
         matches("State:? +closed as paid", bank.ctl("report", "payment", "kept"))
         matches(r"paid +1 +120.00 EUR", bank.ctl("report", "day"))
+        assert "ongoing" not in bank.ctl("report", "day")
         check_filters_of_the_day(bank)
         equal(bank.pay("kept", 120)["xid"], xid)
         matches("different payment", bank.pay("kept", 121, codes=(2,))["error"]["message"])
