@@ -36,16 +36,18 @@ constexpr std::string_view reserved = "/reserved";
 
 void check_follow_ups(const Trace& trace, const CheckContext&, Finding& finding) {
     std::map<std::string, const Story*> paid;  // by idempotency key: each is paid once
+    std::map<std::string, const Story*> maybe_paid;
     bool forced = false;
     for (const Story& story : trace.stories()) {
         if (!story.payment) continue;
         const auto was = was_paid(trace, story);
         forced = forced || !was;
         if (was == true) paid[story.payment->idempotency_key] = &story;
+        if (was != false) maybe_paid[story.payment->idempotency_key] = &story;
     }
     std::map<std::string, std::int64_t> taken;
-    // A refund that was returned does not count. A capture, which is paid from reserved money, still counts.
-    for (const auto& [key, story] : paid) {
+    // A refund that was returned, or may have been, does not count. A capture, which is paid from reserved money, still counts.
+    for (const auto& [key, story] : maybe_paid) {
         const auto refund = story->payment->type == "return" ? paid.find(story->payment->follows) : paid.end();
         if (refund == paid.end()) continue;
         const events::Payment& undone = *refund->second->payment;
@@ -71,7 +73,7 @@ void check_follow_ups(const Trace& trace, const CheckContext&, Finding& finding)
         const events::Amount whole = before->second->payment->amount;
         std::int64_t& sum = taken[payment.follows];
         sum += takes_of_it(payment, whole.currency);
-        if (sum > whole.minor && (forced || !trace.whole()) && payment.type == "refund")
+        if (sum > whole.minor && !trace.whole() && (payment.type == "refund" || payment.type == "return"))
             finding.untraced();  // the return of an earlier refund may be missing here
         else if (sum > whole.minor)
             finding.broken(story->events.front(), msg("the follow-ups of %1 total %2, but its amount was %3", payment.follows,
