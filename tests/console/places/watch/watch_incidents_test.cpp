@@ -102,7 +102,7 @@ class WatchIncidentsTest : public QObject {
             QTRY_COMPARE_WITH_TIMEOUT(impact(console, "incident.impact.aborted"), "1 aborted: 120.00 EUR", patience_ms);
             QCOMPARE(impact(console, "incident.impact.rejected"), "3 rejected: 360.00 EUR");
             QVERIFY2(console.text("incident.causes").contains("Coordinator T is down"), qPrintable(console.text("incident.causes")));
-            QVERIFY(console.row("incidentPayments", "STUCK").contains("aborted"));
+            QTRY_VERIFY(console.row("incidentPayments", "STUCK").contains("aborted"));  // It is "aborting" until the banks have ended it.
             QTRY_VERIFY_WITH_TIMEOUT(console.row("incidentActions", "restart node T").contains("Mara"), patience_ms);
             QVERIFY(tests::cutTexts(console.window()).isEmpty());
             if (!restarted) console.shoot("incident");
