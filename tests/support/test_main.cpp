@@ -23,6 +23,16 @@ using Application = QApplication;
 using Application = QCoreApplication;
 #endif
 
+#ifdef INDOUBT_THREAD_SANITIZER
+#include <linux/sched.h>
+// QProcess starts a child that shares the parent's memory, which corrupts ThreadSanitizer's state. This gives the child a copy.
+extern "C" int __interceptor_clone(int (*)(void*), void*, int, void*, int*, void*, int*);
+extern "C" int unshared_clone(int (*run)(void*), void* stack, int flags, void* argument, int* parent, void* tls, int* child) asm("clone");
+int unshared_clone(int (*run)(void*), void* stack, int flags, void* argument, int* parent, void* tls, int* child) {
+    return __interceptor_clone(run, stack, flags & ~(CLONE_VM | CLONE_VFORK), argument, parent, tls, child);
+}
+#endif
+
 int main(int argc, char** argv) {
     std::string only;
     std::vector<char*> rest{argv[0]};
