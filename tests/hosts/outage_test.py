@@ -206,7 +206,8 @@ def a_removed_user_stays_removed(cluster):
     cluster.wait_until_healthy()
     for gateway in cluster.gateways:
         eventually(lambda: matches("UNAUTHENTICATED", pay_as_ana(via=gateway.name)), retrying=UNAVAILABLE)
-        assert "Ana" not in str(cluster.retry("user", "list", via=gateway.name).json["people"])
+        # The list of the former primary follows a moment after the hand-over.
+        eventually(lambda: "Ana" not in str(cluster.retry("user", "list", via=gateway.name).json["people"]))
     equal(cluster.retry("tx", "list").json["transactions"], [])
 
 
