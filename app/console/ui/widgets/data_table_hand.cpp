@@ -67,7 +67,7 @@ void DataTable::showWaiting() {
         });
     }
     m_new->setText(tr("%1 new").arg(theme::groupedNumber(m_waiting)));
-    m_new->resize(m_new->sizeHint());
+    m_new->resize(m_new->sizeHint().expandedTo({108, 0}));  // wide enough to hide the whole title of an amount column
     constexpr int margin = 8;
     // In the header, the button covers no amount.
     m_new->move(viewport()->geometry().right() - m_new->width() - margin, std::max(0, (viewport()->y() - m_new->height()) / 2));
