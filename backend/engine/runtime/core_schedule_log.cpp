@@ -113,6 +113,7 @@ std::uint64_t Core::keep_scheduled(std::shared_ptr<events::Record> record, std::
 }
 
 // The group has committed a record, and each replica logs it. The write is lazy, because the group's log keeps the record until then.
+// A replica that answers a client forces it first: after a restart, the service knows the schedule only from these records.
 void Core::agreed(const commit::Told& agreement, std::uint64_t token, Outputs& outputs) {
     if (agreement.index <= m_scheduled.applied()) return;  // delivered again after a restart
     auto record = std::make_shared<events::Record>(*agreement.entry.record);
@@ -128,15 +129,14 @@ void Core::agreed(const commit::Told& agreement, std::uint64_t token, Outputs& o
         offer_local(token, outputs);
         return begin_scheduled(token, outputs);
     }
-    keep_scheduled(std::move(record), token, outputs);
-    for (auto ask = m_scheduled_asks.begin(); ask != m_scheduled_asks.end();) {
-        if (ask->record->kind != agreement.entry.record->kind || ask->record->idempotency_key != agreement.entry.record->idempotency_key) {
-            ++ask;
-            continue;
-        }
-        outputs.push_back({std::move(ask->answer), 0, ask->token});
-        ask = m_scheduled_asks.erase(ask);
-    }
+    const auto is_answered = [&](const ScheduledAsk& ask) {
+        return ask.record->kind == agreement.entry.record->kind && ask.record->idempotency_key == agreement.entry.record->idempotency_key;
+    };
+    record->forced = std::ranges::any_of(m_scheduled_asks, is_answered);
+    const std::uint64_t lsn = keep_scheduled(std::move(record), token, outputs);
+    for (ScheduledAsk& ask : m_scheduled_asks)
+        if (is_answered(ask)) answer_when_durable(lsn, std::move(ask.answer), ask.token, outputs);
+    std::erase_if(m_scheduled_asks, is_answered);
     begin_scheduled(token, outputs);
 }
 

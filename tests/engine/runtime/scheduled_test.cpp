@@ -205,6 +205,29 @@ class ScheduledTest : public QObject {
         QCOMPARE(cluster.posted("A", "DE1"), mara - a_payment);
     }
 
+    void an_acknowledged_change_is_in_the_nodes_own_log_data() {
+        QTest::addColumn<QString>("protocol");
+        for (const char* protocol : {"2pc-pa", "raft-2pc"}) QTest::newRow(protocol) << protocol;
+    }
+    // After a restart, the service lists the schedule from these records, also before a replicated coordinator has elected a leader.
+    void an_acknowledged_change_is_in_the_nodes_own_log() {
+        QFETCH(QString, protocol);
+        HandCluster cluster(protocol.toStdString());
+        cluster.open_story_accounts();
+        tests::HandNode& coordinator = cluster.node("T");
+        const auto logged_at_the_answer = [&](RecordKind kind) {
+            const std::size_t answered = cluster.answers.size();
+            while (cluster.answers.size() == answered && cluster.sync(coordinator)) continue;
+            return cluster.answers.size() > answered && std::ranges::any_of(coordinator.log.durable, [&](const auto& event) {
+                       return event->record()->kind == kind && event->record()->forced;
+                   });
+        };
+        cluster.submit(dated(cluster, "RENT", 1));
+        QVERIFY(logged_at_the_answer(RecordKind::scheduled));
+        coordinator.driver->handle(runtime::WithdrawParked{++cluster.requests, "RENT", std::make_shared<events::OperatorNote>()});
+        QVERIFY(logged_at_the_answer(RecordKind::scheduled_over));
+    }
+
     void a_withdrawal_weeks_ahead_is_still_known_on_the_payments_day() {
         constexpr std::int64_t a_day_ns = 86'400'000'000'000;
         const events::Day may = *events::day_of("2027-05-01");
