@@ -65,6 +65,13 @@ def restore(cluster, fixture):
         assert reply.exit_code == 0, reply
 
 
+def nodes_with(cluster, key):
+    """The nodes that have logged the scheduled payment, alone or in a copied batch."""
+    def keys(record):
+        return [record.idempotency_key, *(entry.record.idempotency_key for entry in record.agreement.entries)]
+    return [name for name, log in read_logs(cluster).items() if any(key in keys(one.record) for one in log)]
+
+
 def check(programs, fixture):
     with Cluster(programs, init_options=IDENTITY) as cluster:
         def text(*command):
@@ -79,7 +86,8 @@ def check(programs, fixture):
         fixture.compare_feed(text, opened)
 
         assert cluster.retry(*payment("held", 600)).json["held"]
-        # Release 8fe5d3c8 kept "distant" at one coordinator. Now the other two have it as well.
+        # Release 8fe5d3c8 kept "distant" at one coordinator, which copies it to the other two after an election.
+        eventually(lambda: equal(len(nodes_with(cluster, "distant")), 3))
         keeper = next(name for name, log in read_logs(cluster).items() if any(one.record.idempotency_key == "distant" for one in log))
         cluster.retry("node", "stop", keeper, retrying=NODE_RESTARTING)
         for key in "distant", "held":

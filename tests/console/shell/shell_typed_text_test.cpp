@@ -251,9 +251,9 @@ class ShellTypedTextTest : public QObject {
         const auto look = [&](const QString& name, const QString& wanted) {
             QWidget* dialog = nullptr;
             QTRY_VERIFY2((dialog = console.find<QWidget>(name)) != nullptr, qPrintable(name));
+            QTRY_VERIFY2(readable(*dialog).contains(wanted), qPrintable(name + u'\n' + readable(*dialog)));
             const QStringList wrong = wrongIn(*dialog, name);
             QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
-            QVERIFY2(wanted.isEmpty() || readable(*dialog).contains(wanted), qPrintable(name + u'\n' + readable(*dialog)));
             tests::keepPicture(dialog->grab().toImage(), QStringLiteral("typed-") + name);
             dialog->close();
             QTRY_VERIFY(console.find<QWidget>(name) == nullptr);
@@ -263,18 +263,21 @@ class ShellTypedTextTest : public QObject {
         console.context().navigator->run(QStringLiteral("payment.new"));
         look(QStringLiteral("newPayment"), {});
         // The menu of forced outcomes runs its own event loop.
-        QTimer::singleShot(500, this, [&console] {
+        QTimer chooser;
+        connect(&chooser, &QTimer::timeout, this, [&] {
             if (auto* menu = console.find<QMenu>(QStringLiteral("forceMenu"))) {
+                chooser.stop();
                 menu->actions().constFirst()->trigger();
                 menu->close();
             }
         });
+        chooser.start(50);
         QVERIFY(console.press(QStringLiteral("forceLink")));
         look(QStringLiteral("forceDialog"), heading);
 
         console.context().navigator->run(QStringLiteral("money.parked"));
         QTRY_VERIFY(console.find<QTableView>(QStringLiteral("parkedTable")) && console.rows(QStringLiteral("parkedTable")).size() == 2);
-        QVERIFY2(readable(console.window()).contains(payerShown), qPrintable(readable(console.window())));
+        QTRY_VERIFY2(readable(console.window()).contains(payerShown), qPrintable(readable(console.window())));
         const QStringList scheduled = wrongIn(console.window(), QStringLiteral("parked payments"));
         QVERIFY2(scheduled.isEmpty(), qPrintable(scheduled.join(u'\n')));
         console.find<QTableView>(QStringLiteral("parkedTable"))
@@ -291,9 +294,9 @@ class ShellTypedTextTest : public QObject {
                       .toUtf8());
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
         QTRY_VERIFY_WITH_TIMEOUT(console.find<QAbstractButton>(QStringLiteral("file.pay")) != nullptr, 30000);
+        QTRY_VERIFY2(readable(console.window()).contains(heading), qPrintable(readable(console.window())));
         const QStringList wrong = wrongIn(console.window(), QStringLiteral("payment file"));
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
-        QVERIFY2(readable(console.window()).contains(heading), qPrintable(readable(console.window())));
         tests::keepPicture(console.window().grab().toImage(), QStringLiteral("typed-file"));
         QVERIFY(console.press(QStringLiteral("file.close")));
     }
@@ -347,7 +350,7 @@ class ShellTypedTextTest : public QObject {
     void theExportsOf(tests::ConsoleUnderTest& console, const base::Xid& paid) {
         console.context().navigator->openPayment(QStringLiteral("timeline"), paid);
         QTRY_COMPARE(console.window().places()->current(), QStringLiteral("timeline"));
-        QTest::qWait(500);
+        QTRY_VERIFY(readable(console.window()).contains(heading + QStringLiteral(" W-1")));
         console.context().navigator->run(QStringLiteral("copy.ticket"));
         QVERIFY2(QGuiApplication::clipboard()->text().contains(heading) && QGuiApplication::clipboard()->text().contains(payerShown),
                  qPrintable(QGuiApplication::clipboard()->text()));
