@@ -24,6 +24,7 @@ REASONS = {
     "": "other tests that the options did not select",
 }
 SKIP_MESSAGE = re.compile(r"^(?:SKIP +: \S+\(.*?\) |skipped: )(.*)", re.MULTILINE)
+QT_FAILURE = re.compile(r"^(?:FAIL!|QFATAL).*?^ +Loc: [^\n]*", re.MULTILINE | re.DOTALL)
 
 
 def read_labels(build: str) -> dict[str, list[str]]:
@@ -55,6 +56,14 @@ def print_left_out(labels: dict[str, list[str]], excluded: list[str], ran: set[s
             print(f"Left out: {counts[label]} {REASONS[label]}")
 
 
+def print_cause(output: str) -> None:
+    """Repeats the first failed check of a Qt test, or the end of any other output, because viewers often show only the end of a log."""
+    failure = QT_FAILURE.search(output)
+    lines = (failure.group() if failure else output).strip().splitlines()
+    for line in lines[:11] + lines[11:][-1:] if failure else lines[-12:]:
+        print(f"    {line[:300]}")
+
+
 def main(build: str, left_out: str, strict: str) -> int:
     report = Path(build, "tests.xml")
     if not report.exists():
@@ -77,6 +86,7 @@ def main(build: str, left_out: str, strict: str) -> int:
         else:
             failed += 1
             print(f"Failed: {case.get('name')}")
+            print_cause(case.findtext("system-out", ""))
     if failed:
         rotation = f"INDOUBT_ROTATION={os.environ['INDOUBT_ROTATION']} " if "INDOUBT_ROTATION" in os.environ else ""
         print(f"To repeat one test: {rotation}ctest --test-dir {build} --output-on-failure -R NAME")
