@@ -5,7 +5,8 @@
 # The next three options also install those. No system service is started or enabled.
 #   --all            Also run the tests with real servers, the long simulations and the source checks.
 #   --gate           Run what CI runs: the short tests, the source checks, the core, one slice of all other tests, and the engine's
-#                    short tests under the sanitizers. The slice and the seeds change with every tenth commit. ROTATION repeats an earlier run.
+#                    short tests under the sanitizers. The slice and the seeds change with every tenth commit. With the same
+#                    commit checked out, ROTATION repeats an earlier run.
 #   --folder=FOLDER  Run all tests of a source folder, such as backend/storage, including the very long ones.
 #   --strict         Fail if a test is skipped or the compiler warns about a file that this run compiles, as CI does.
 set -euo pipefail
@@ -40,7 +41,8 @@ case $mode in
     ;;
   folder)
     folder=${folder%/}
-    [[ $folder =~ ^(backend|app)(/[a-z_]+)*$ && -d $root/$folder ]] || fail "name a folder below backend or app, as in --folder=backend/storage"
+    [[ $folder =~ ^((backend|app)(/[a-z_]+)*|packaging|resources/docs)$ && -d $root/$folder ]] ||
+      fail "name packaging, resources/docs or a folder below backend or app, as in --folder=backend/storage"
     left_out=bench
     ctest_options+=(--label-regex "$(labels_of_folder "$folder")")
     ;;

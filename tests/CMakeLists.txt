@@ -36,6 +36,9 @@ indoubt_tests(simulation
 indoubt_tests(checks FOLDERS verify/checks LINK checks simulation INLINES_FROM ${hot} checks simulation)
 indoubt_tests(project FOLDERS architecture packaging net/security LINK checks view security)
 indoubt_tests(bench FOLDERS bench LINK sql transport rpc PkgConfig::LIBPQ PkgConfig::HTTPLIB fmt::fmt)
+if(INDOUBT_CONSOLE)
+  indoubt_require_all_classes()
+endif()
 
 # Programs that the scripts start.
 add_executable(simulated_daemon model/simulated/main.cpp model/simulated/simulated_cluster.cpp)

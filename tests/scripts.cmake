@@ -131,7 +131,7 @@ indoubt_script(lessons.html_export_test lessons/html_export_test.py $<TARGET_FIL
 
 # Comparisons with independent models.
 set(model model/service_model_test.py ${bin})
-set(one_sequence SHORTER --no-coverage --sequences 1)
+set(one_sequence SHORTER --no-coverage --sequences 1 --new-seed)
 indoubt_script(model.service_model_test ${model} --coverage --seed 26 --steps 170)
 indoubt_script(model.service_model_long_test ${model} --coverage --seed 100 --sequences 20 --steps 400 ${one_sequence} --steps 150 LABELS nightly)
 indoubt_script(model.controls_model_test ${model} --controls --coverage --seed 3 --steps 65)

@@ -43,15 +43,21 @@ indoubt_label(core
 # `test.sh --folder` runs the tests in the matching folder of tests/, and these.
 indoubt_label(backend/engine "(simulation|golden|external_accounts|queued|series)\\..*" "cluster\\.(kill|power).*")
 indoubt_label(backend/storage "(formats|compatibility)\\..*" "cluster\\.(backup|kill|power|lost).*")
+indoubt_label(backend/storage/backup ".*\\.backup(_test)?")
+indoubt_label(backend/client "(cli|growth|mapping|series|statements|workbook)\\..*")
 indoubt_label(backend/service "(model|forced)\\..*")
 indoubt_label(backend/cluster/distributed "(hosts|growth)\\..*" ".*\\.(hosts|gateways)(\\..*)?")
 indoubt_label(backend/messaging/subscriptions "subscriptions\\..*")
+indoubt_label(backend/net/etcd "hosts\\..*")
+indoubt_label(backend/net/hosts "hosts\\..*")
 indoubt_label(backend/net/http "(http|caller_context)\\..*")
 indoubt_label(backend/net/transport "(cluster|hosts)\\..*")
 indoubt_label(backend/rpcs "(access|api)\\..*")
 indoubt_label(app/arguments "cli\\..*")
 indoubt_label(app/daemon "cli\\..*")
 indoubt_label(app/console "xa_window\\..*")
+indoubt_label(packaging "(packaging|sources)\\..*")
+indoubt_label(resources/docs "docs\\..*")
 
 # The gate runs the short tests of the first area under AddressSanitizer, and sanitize.sh runs all three.
 set(engine "(base|events|wire|commit|ledger|runtime|view|storage|read_model)\\..*_test")

@@ -91,7 +91,7 @@ run_tests() {
   step "Tests ($at_once at a time)"
   rm -f "$build/tests.xml"
   ctest --test-dir "$build" --parallel "$at_once" --label-exclude "^($left_out)\$" --output-on-failure --no-tests=error --no-label-summary \
-    --output-junit "$build/tests.xml" "$@" || status=$?
+    --output-junit "$build/tests.xml" --test-output-truncation middle "$@" || status=$?
   step "Summary"
   /usr/bin/python3 "$root/packaging/lib/test_summary.py" "$build" "$left_out" "$strict" || status=$?
   return "$status"

@@ -59,8 +59,8 @@ def print_left_out(labels: dict[str, list[str]], excluded: list[str], ran: set[s
 def print_cause(output: str) -> None:
     """Repeats the first failed check of a Qt test, or the end of any other output, because viewers often show only the end of a log."""
     failure = QT_FAILURE.search(output)
-    lines = (failure.group() if failure else output).strip().splitlines()
-    for line in lines[:11] + lines[11:][-1:] if failure else lines[-12:]:
+    lines = failure.group().splitlines()[:12] if failure else output.strip().splitlines()[-12:]
+    for line in lines:
         print(f"    {line[:300]}")
 
 
@@ -85,7 +85,7 @@ def main(build: str, left_out: str, strict: str) -> int:
             print(f"Skipped: {case.get('name')}: {'; '.join(reasons)}")
         else:
             failed += 1
-            print(f"Failed: {case.get('name')}")
+            print(f"Failed: {case.get('name')} (after {seconds[case.get('name', '')]:.0f} s)")
             print_cause(case.findtext("system-out", ""))
     if failed:
         rotation = f"INDOUBT_ROTATION={os.environ['INDOUBT_ROTATION']} " if "INDOUBT_ROTATION" in os.environ else ""

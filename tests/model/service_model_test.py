@@ -18,7 +18,7 @@ from controls.steps import ControlSequence
 from sequence import Sequence
 from service import Failure, Service
 from simulated_service import SimulatedService
-from support.cases import argument_parser
+from support.cases import NEW_SEED, argument_parser
 from support.requirements import require_modules
 
 # Each kind of step, with the outcomes that a run must have seen. The other outcomes are checked too, whenever they occur.
@@ -107,6 +107,7 @@ def main():
         "--features", nargs="*", choices=coverage.FEATURES, default=coverage.FEATURES, help="with --controls, leave out the other features"
     )
     parser.add_argument("--seed", type=int, default=1, help="seed of the first sequence")
+    parser.add_argument("--new-seed", dest="seed", action="store_const", const=NEW_SEED, help="use the gate's rotation, or a random seed")
     parser.add_argument("--sequences", type=int, default=1, help="number of sequences, with consecutive seeds")
     parser.add_argument("--steps", type=int, default=170, help="steps of each sequence")
     parser.add_argument("--patience", type=float, default=60, help="seconds that the service may take to reach the expected state")

@@ -123,12 +123,12 @@ class TestScriptTest(MiniatureTest):
         (self.root / "plain.code").write_text("1")
         result = self.bash("packaging/test.sh")
         self.assertEqual(result.returncode, 1)
-        self.assertRegex(result.stdout, r"Failed: plain\n    skipped: no server\n.*\n0 passed, 1 failed, 0 skipped\n$")
+        self.assertRegex(result.stdout, r"Failed: plain \(after \d+ s\)\n    skipped: no server\n.*\n0 passed, 1 failed, 0 skipped\n$")
         self.assertRegex(result.stdout, r"Time for each label.*\n( +\d+ s .*\n)+The slowest tests:\n +\d+ s  plain\n")
 
     def test_the_summary_repeats_the_failed_check_of_a_qt_test(self):
         (self.root / "test.sh").write_text('printf "PASS : a\\nFAIL!  : b\\n   Loc: [b.cpp(7)]\\n"\nseq 50\nexit 1\n')
-        self.assertIn("Failed: plain\n    FAIL!  : b\n       Loc: [b.cpp(7)]\nTo repeat", self.bash("packaging/test.sh").stdout)
+        self.assertIn(" s)\n    FAIL!  : b\n       Loc: [b.cpp(7)]\nTo repeat", self.bash("packaging/test.sh").stdout)
 
     def ran_in(self, *options):
         (self.root / "ran").write_text("")

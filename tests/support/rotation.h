@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The gate (packaging/test.sh --gate) runs very long tests in a shorter form, and gives them other seeds in each rotation.
+// The gate (packaging/test.sh --gate) runs very long tests in a shorter form. Those that use seeds() get new seeds in each rotation.
 #pragma once
 #include <QtGlobal>
 #include <cstdint>

@@ -26,6 +26,11 @@ class DeterminismTest : public QObject {
         for (std::uint64_t seed = 1; seed <= 200; ++seed) hashes.insert(run_seed(seed).trace_hash);
         QCOMPARE(hashes.size(), std::size_t{200});
     }
+    // A regression seed: the return of a refund is forced, and a further return follows it.
+    void a_seed_that_once_failed_keeps_every_invariant() {
+        const SeedReport report = run_seed(1'064'607, {});
+        QVERIFY2(report.good(), report.failure().c_str());
+    }
     void a_transcript_is_the_trace_in_words() {
         SeedOptions options;
         options.keep_trace = true;

@@ -13,11 +13,6 @@ class SeedsFirstHalfTest : public QObject {
     // Guarantee: The total per currency changes only when an account is opened with a balance, or while heuristic damage is
     // uncompensated.
     void random_lives_keep_every_invariant() { m_batch.run(); }
-    // The return of a refund is forced, and a further return follows it.
-    void a_regression_seed_keeps_every_invariant() {
-        const auto report = indoubt::simulation::run_seed(1'064'607, {});
-        QVERIFY2(report.good(), report.failure().c_str());
-    }
     void every_fault_kind_crash_point_and_invariant_was_hit() { m_batch.verify_everything_was_hit(); }
 };
 INDOUBT_TEST(SeedsFirstHalfTest);
