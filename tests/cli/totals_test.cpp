@@ -92,7 +92,7 @@ class TotalsTest : public QObject {
         QVERIFY2(noted.code == 0, qPrintable(noted.out.right(300) + noted.err));
         QTRY_COMPARE_WITH_TIMEOUT(list({"--filter", "is:mine"}).json().value("matched").toInt(), 1400, 30'000);
         const auto audited = [&] { return m_daemon->ctl({"audit", "--csv"}).out.count(",checked,"); };
-        QVERIFY2(QTest::qWaitFor([&] { return audited() == 1400; }, 30'000), QByteArray::number(audited()));
+        QVERIFY2(QTest::qWaitFor([&] { return audited() == 1400; }, indoubt::tests::wait_limit_ms), QByteArray::number(audited()));
         const Answer report = m_daemon->ctl({"report", "shift"});
         QVERIFY2(report.out.contains(QRegularExpression("committed +1,400 +280.00 EUR")), report.text());
         QVERIFY2(report.out.contains("note, for 1400 payments"), report.text());

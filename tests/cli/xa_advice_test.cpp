@@ -47,7 +47,7 @@ class XaAdviceTest : public QObject {
                 QTest::qWait(200);
                 return false;
             },
-            30'000));
+            tests::wait_limit_ms));
         return found;
     }
     tests::Answer resolve(const QString& id, const char* resolution) {

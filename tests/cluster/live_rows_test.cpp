@@ -37,7 +37,7 @@ class LiveRowsTest : public QObject {
     }
     static Rows rows_now(tests::LiveCluster& live) {
         Rows rows;
-        (void)QTest::qWaitFor([&] { return !(rows = settled_rows(live)).empty(); }, 20'000);
+        (void)QTest::qWaitFor([&] { return !(rows = settled_rows(live)).empty(); }, tests::wait_limit_ms);
         return rows;
     }
 

@@ -66,7 +66,7 @@ class XaHostTest : public QObject {
                     xid = all->transactions.front()->xid;
                 return !xid.empty();
             },
-            30'000));
+            tests::wait_limit_ms));
         return xid;
     }
     base::Xid prepared_at_both(const std::string& transaction) {

@@ -23,7 +23,7 @@ def pay(source, key, **expected):
 
 def cancel_scheduled(source):
     eventually(lambda: source.json("submit", "--demo", "--key", "rent", "--execution-date", str(date.today() + timedelta(days=5))), retrying=TRANSIENT)
-    eventually(lambda: source.json("scheduled", "cancel", "rent", "--reason", "Mara paid in cash"), retrying=[UNAVAILABLE, "no scheduled payment"])
+    eventually(lambda: source.json("scheduled", "cancel", "rent", "--reason", "Mara paid in cash"), retrying=UNAVAILABLE)
 
 
 def every_type(source):

@@ -27,8 +27,11 @@ class Attempts {
 
 }  // namespace indoubt::tests
 
-// QTRY_VERIFY, QTRY_VERIFY2 and QTRY_COMPARE expand to these. Unlike Qt's own, they never give up before the limit above, and they do not
-// evaluate a condition again after it has been true.
+// Unlike Qt's own macros, these never give up before the limit above, and they do not evaluate a condition again after it has been true.
+// The forms without a limit are replaced too, because the type of Qt's default limit depends on its version.
+#undef QTRY_VERIFY
+#undef QTRY_VERIFY2
+#undef QTRY_COMPARE
 #undef QTRY_VERIFY_WITH_TIMEOUT
 #undef QTRY_VERIFY2_WITH_TIMEOUT
 #undef QTRY_COMPARE_WITH_TIMEOUT
@@ -46,3 +49,6 @@ class Attempts {
     INDOUBT_WAIT(condition, limit_ms, if (!QTest::qVerify(false, #condition, (message), __FILE__, __LINE__)) return )
 // NOLINTNEXTLINE(readability-container-size-empty): a comparison with an empty value prints the actual one.
 #define QTRY_COMPARE_WITH_TIMEOUT(actual, expected, limit_ms) INDOUBT_WAIT((actual) == (expected), limit_ms, QCOMPARE(actual, expected))
+#define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, 0)
+#define QTRY_VERIFY2(condition, message) QTRY_VERIFY2_WITH_TIMEOUT(condition, message, 0)
+#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, 0)

@@ -240,7 +240,7 @@ class ServersTest : public QObject {
         const std::string background =
             "SELECT count(*) FROM performance_schema.metadata_locks JOIN performance_schema.threads ON thread_id = owner_thread_id"
             " WHERE lock_status = 'PENDING' AND object_name = 'account' AND type = 'BACKGROUND'";
-        const bool queued = QTest::qWaitFor([&] { return observer.value(background) != "0"; }, 30'000);
+        const bool queued = QTest::qWaitFor([&] { return observer.value(background) != "0"; }, tests::wait_limit_ms);
         const Held held = must(at->held(branch));
         VERIFY_END(at->settle(branch, Resolution::rollback), End::done);
         QVERIFY(queued);

@@ -8,6 +8,7 @@
 
 #include "places/xa/fact_list.h"
 #include "places/xa/transactions_model.h"
+#include "support/waiting.h"
 #include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/segmented_control.h"
 #include "xa/databases/attached.h"
@@ -34,7 +35,7 @@ struct XaUser {
     }
     bool enabled(const char* name) const { return visible(name) && visible(name)->isEnabled(); }
     bool press(const char* name) const {
-        if (!QTest::qWaitFor([&] { return enabled(name); }, 30'000)) return false;
+        if (!QTest::qWaitFor([&] { return enabled(name); }, wait_limit_ms)) return false;
         QTest::mouseClick(visible(name), Qt::LeftButton);
         return true;
     }
@@ -55,14 +56,14 @@ struct XaUser {
     int rows() const { return window->findChild<QTableView*>("xa.table")->model()->rowCount(); }
     bool filter(const QString& filter, int expected) const {
         type("xa.filter", filter);
-        return QTest::qWaitFor([&] { return rows() == expected && (expected == 0 || enabled("xa.resolveAll")); }, 30'000);
+        return QTest::qWaitFor([&] { return rows() == expected && (expected == 0 || enabled("xa.resolveAll")); }, wait_limit_ms);
     }
 
     // In the resolve dialog.
     enum Choice { AsAdvised, Commit, RollBack };
     void choose(Choice choice) const { visible<console::widgets::SegmentedControl>("resolve.resolution")->setCurrentIndex(choice); }
     bool summaryIs(const QString& expected) const {
-        if (QTest::qWaitFor([&] { return text("resolve.summary").section('\n', 0, 0) == expected; }, 30'000)) return true;
+        if (QTest::qWaitFor([&] { return text("resolve.summary").section('\n', 0, 0) == expected; }, wait_limit_ms)) return true;
         qWarning() << text("resolve.summary") << column(3, "resolve.table").mid(0, 8);
         return false;
     }

@@ -271,7 +271,7 @@ class FeedInvariantsTest : public QObject {
             sent += events.size();
             feed.inject(std::move(events));
             QSignalSpy judged(&all, &feed::Invariants::changed);
-            return QTest::qWaitFor([&] { return feed.totalEvents() + feed.foldedAway() >= sent; }, tests::wait_limit_ms) && (emit feed.secondPassed(), judged.wait(10000));
+            return QTest::qWaitFor([&] { return feed.totalEvents() + feed.foldedAway() >= sent; }, tests::wait_limit_ms) && (emit feed.secondPassed(), judged.wait(tests::wait_limit_ms));
         };
         while (feed.foldedAway() == 0 && paid < 100) QVERIFY(second(2));
         QVERIFY(feed.foldedAway() > 0);
@@ -305,7 +305,7 @@ class FeedInvariantsTest : public QObject {
             emit feed.secondPassed();
             most = std::max(most, threadCpuNs() - before);
             QSignalSpy done(&all, &feed::Invariants::changed);
-            QVERIFY(done.wait(10000));
+            QVERIFY(done.wait(tests::wait_limit_ms));
         }
         QVERIFY(all.verdict().payments > 0);
         QVERIFY2(most < 2'000'000, qPrintable(QString("%1 us on the GUI thread").arg(most / 1000)));

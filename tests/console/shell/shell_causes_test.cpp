@@ -54,7 +54,7 @@ bool three_causes(tests::ConsoleUnderTest& console) {
         for (const auto& cause : console.feed().newestCauses()) sizes.insert(cause.payments.size());
         return sizes == std::multiset<std::size_t>{2, 3, 4};
     };
-    return pay("B", 3) && pay("C", 4) && QTest::qWaitFor(all_there, 30'000);
+    return pay("B", 3) && pay("C", 4) && QTest::qWaitFor(all_there, tests::wait_limit_ms);
 }
 
 QString reported_text(tests::ConsoleUnderTest& console) {

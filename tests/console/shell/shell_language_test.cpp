@@ -79,7 +79,7 @@ class ShellLanguageTest : public QObject {
         QVERIFY(console.client().add_fault("drop COMMIT from T to B always", "test").ok());
         const auto undelivered = [&](const char* reference, std::size_t all) {
             return console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::decided).ok() &&
-                   QTest::qWaitFor([&] { return console.feed().newestCauses().size() == 1 && console.feed().newestCauses().front().payments.size() == all; }, 15000);
+                   QTest::qWaitFor([&] { return console.feed().newestCauses().size() == 1 && console.feed().newestCauses().front().payments.size() == all; }, tests::wait_limit_ms);
         };
         QVERIFY(undelivered("MANY-1", 1) && undelivered("MANY-2", 2));
         emit console.context().navigator->causeRequested(console::feed::keyOf(console.feed().newestCauses().front()));

@@ -31,7 +31,7 @@ class ShellLeaveTest : public QObject {
             if (reply) payments.push_back(reply->xid);
         }
         const auto reported = [&] { return console.feed().newest().counters(console.feed().liveHlc()).not_delivered == count; };
-        return QTest::qWaitFor(reported, 30'000) ? payments : std::vector<base::Xid>();
+        return QTest::qWaitFor(reported, tests::wait_limit_ms) ? payments : std::vector<base::Xid>();
     }
 
   private slots:

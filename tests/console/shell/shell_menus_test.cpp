@@ -26,7 +26,7 @@ using namespace indoubt;
 
 namespace {
 
-constexpr int patienceMs = 30'000;  // for an answer of the cluster or of another thread
+constexpr int patienceMs = tests::wait_limit_ms;  // for an answer of the cluster or of another thread
 
 class EndlessJob : public console::feed::JobDialog {
   public:

@@ -32,7 +32,7 @@ class ShellNavigationTest : public QObject {
                         xid = one;
                 return !xid.empty();
             },
-            10000);
+            tests::wait_limit_ms);
         return there ? xid : base::Xid{};
     }
 

@@ -89,7 +89,7 @@ class ShellPaymentTest : public QObject {
         for (const auto& last : {shell::NewPaymentDialog::Accounts{}, shell::NewPaymentDialog::Accounts{one, one}}) {
             shell::NewPaymentDialog dialog(m_fed.context(), {}, nullptr, last);
             const auto field = [&](const char* name) { return dialog.findChild<QLineEdit*>(QLatin1String(name)); };
-            QCOMPARE(QTest::qWaitFor([&] { return !field("newPayment.fee")->text().isEmpty(); }, proposed ? tests::wait_limit_ms : 500), proposed);
+            QCOMPARE(QTest::qWaitFor([&] { return !field("newPayment.fee")->text().isEmpty(); }, proposed ? tests::wait_limit_ms : tests::wait_limit_ms), proposed);
             if (!proposed) continue;
             field("newPayment.amount")->setText(QStringLiteral("50"));
             field("newPayment.reference")->setText(QStringLiteral("LESSON-1"));

@@ -74,7 +74,7 @@ class ShellPicturesTest : public QObject {
         const QString name = QStringLiteral("%1-%2").arg(place, dark ? QStringLiteral("dark") : QStringLiteral("light"));
         const QString size = QStringLiteral("%1x%2").arg(window.width()).arg(window.height());
         // Panes load their content in the background. A part that stays empty is reported below.
-        (void)QTest::qWaitFor([&] { return emptyParts(window, picture(window, 1), place, window.width()).isEmpty(); }, 10000);
+        (void)QTest::qWaitFor([&] { return emptyParts(window, picture(window, 1), place, window.width()).isEmpty(); }, tests::wait_limit_ms);
         QStringList wrong;
         for (const auto& cut : tests::cutTexts(window)) wrong << QStringLiteral("%1 at %2: %3").arg(place, size, cut);
         const auto once = picture(window, 1), twice = picture(window, 2);

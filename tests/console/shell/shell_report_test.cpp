@@ -57,8 +57,9 @@ class ShellReportTest : public QObject {
     }
     static ReportWindow* made(tests::ConsoleUnderTest& console) {
         ReportWindow* window = nullptr;
-        const bool there = QTest::qWaitFor(
-            [&] { return (window = console.find<ReportWindow>(QStringLiteral("reportWindow"))) && window->report(); }, 20'000);
+        const bool there =
+            QTest::qWaitFor([&] { return (window = console.find<ReportWindow>(QStringLiteral("reportWindow"))) && window->report(); },
+                            tests::wait_limit_ms);
         return there ? window : nullptr;
     }
     // T crashes with a decision that no other node knows.

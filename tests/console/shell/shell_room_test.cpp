@@ -286,7 +286,7 @@ class ShellRoomTest : public QObject {
                     return found.isEmpty();
                 };
                 QCoreApplication::processEvents();
-                (void)QTest::qWaitFor(fits, 5000);
+                (void)QTest::qWaitFor(fits, tests::wait_limit_ms);
                 wrong << found;
             };
             look("storyEvents", 20);

@@ -45,14 +45,14 @@ inline bool chooseFromMenu(ConsoleUnderTest& console, Qt::Key letter, const QStr
 }
 
 inline bool appears(ConsoleUnderTest& console, const QString& name) {
-    return QTest::qWaitFor([&] { return console.find<QWidget>(name) != nullptr; }, 30'000);
+    return QTest::qWaitFor([&] { return console.find<QWidget>(name) != nullptr; }, wait_limit_ms);
 }
 
 // Presses the action button of the dialog in front.
 inline bool confirm(ConsoleUnderTest& console, const QString& dialog) {
     if (!appears(console, dialog)) return false;
     auto* button = console.find<QWidget>(dialog)->findChild<QAbstractButton*>("dialog.act", Qt::FindDirectChildrenOnly);
-    if (!QTest::qWaitFor([button] { return button->isEnabled(); }, 30'000)) return false;
+    if (!QTest::qWaitFor([button] { return button->isEnabled(); }, wait_limit_ms)) return false;
     QTest::mouseClick(button, Qt::LeftButton);
     return true;
 }

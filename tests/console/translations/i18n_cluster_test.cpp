@@ -32,7 +32,7 @@ class I18nClusterTest : public QObject {
             if (entry != list->orders.end()) found = *entry;
             return found.has_value();
         };
-        return QTest::qWaitFor(look, 30'000) ? found : std::nullopt;
+        return QTest::qWaitFor(look, tests::wait_limit_ms) ? found : std::nullopt;
     }
 
   private slots:

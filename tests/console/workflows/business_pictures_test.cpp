@@ -93,7 +93,8 @@ class BusinessPicturesTest : public QObject {
             field->selectAll();
             QTest::keyClicks(field, QLatin1String(amount));
             QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
-            const bool closed = QTest::qWaitFor([&] { return !console.find<QDialog>(QStringLiteral("followDialog")); }, 10'000);
+            const bool closed =
+                QTest::qWaitFor([&] { return !console.find<QDialog>(QStringLiteral("followDialog")); }, tests::wait_limit_ms);
             if (!closed)
                 for (const auto* label : dialog->findChildren<QLabel*>()) qWarning("%s", qPrintable(label->text()));
             return closed;

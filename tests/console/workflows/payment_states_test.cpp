@@ -163,7 +163,7 @@ class PaymentStatesTest : public QObject {
         for (int row = 0; row < queue.rowCount(); ++row) {
             selection.selectPayment(queue.xidAt(row));
             const auto read = [&] { return selection.story() && selection.story()->payment->xid == selection.xid(); };
-            if (!QTest::qWaitFor(read, 2000)) return {"no story"};
+            if (!QTest::qWaitFor(read, tests::wait_limit_ms)) return {"no story"};
             const view::Transaction& payment = *selection.story()->payment;
             const std::string state(view::word(view::status_of(payment, selection.story()->now_hlc)));
             seen << QString::fromStdString(payment.payment->idempotency_key + " " + state);

@@ -41,7 +41,7 @@ struct Seat {
         return people.ok() &&
                QTest::qWaitFor(
                    [&] { return parts.session.people() == *people && parts.feed.newest().account_count() >= 5 && !parts.feed.reading(); },
-                   15'000);
+                   tests::wait_limit_ms);
     }
     bool sees(const base::Xid& xid, const std::function<bool(const view::Transaction&)>& wanted) {
         return QTest::qWaitFor(

@@ -43,7 +43,7 @@ QStringList historyOf(tests::LiveCluster& cluster, const base::Xid& xid) {
             }
             return rows.size() >= 2;
         },
-        5000);
+        tests::wait_limit_ms);
     return rows;
 }
 

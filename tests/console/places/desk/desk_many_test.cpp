@@ -44,7 +44,7 @@ class DeskManyTest : public QObject {
                                 });
             if (!QTest::qWaitFor([&] { return decided == count; }, 60'000)) return false;
         }
-        return QTest::qWaitFor([&] { return stuck(fed) == static_cast<std::size_t>(count); }, 30'000);
+        return QTest::qWaitFor([&] { return stuck(fed) == static_cast<std::size_t>(count); }, tests::wait_limit_ms);
     }
     static std::size_t stuck(tests::FedCluster& fed) {
         std::set<base::Xid> all;

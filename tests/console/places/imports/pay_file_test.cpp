@@ -214,7 +214,7 @@ class PayFileTest : public QObject {
         const auto refused = [&](const QList<QUrl>& urls) {
             return tests::dropOn(console.window(), urls) &&
                    QTest::qWaitFor([&] { return message() && message()->accessibleName().contains(QStringLiteral("Cannot import")); },
-                                   8000) &&
+                                   tests::wait_limit_ms) &&
                    !payButton(console);
         };
         QVERIFY(refused({QUrl::fromLocalFile(files.write(QStringLiteral("photo.png"), QByteArray("\x89PNG\r\n\x1a\n\0\0\0\rIHDR", 16)))}));

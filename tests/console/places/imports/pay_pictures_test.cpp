@@ -30,7 +30,8 @@ class PayPicturesTest : public QObject {
                                          .arg(size.height());
                 for (const auto& cut : tests::cutTexts(window)) wrong << shot + QStringLiteral(": ") + cut;
                 for (auto* table : window.places()->currentPlace()->findChildren<QTableView*>())
-                    if (table->isVisible() && !QTest::qWaitFor([&] { return !table->horizontalScrollBar()->isVisible(); }, 2000))
+                    if (table->isVisible() &&
+                        !QTest::qWaitFor([&] { return !table->horizontalScrollBar()->isVisible(); }, tests::wait_limit_ms))
                         wrong << shot + QStringLiteral(": %1 scrolls sideways").arg(table->objectName());
                 if (kept && size.width() == 1440) tests::keepPicture(window.grab().toImage(), shot);
             }

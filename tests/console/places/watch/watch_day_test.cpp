@@ -24,12 +24,15 @@ class WatchDayTest : public QObject {
     static Chart* openChart(tests::ConsoleUnderTest& console, const char* name) {
         console.context().navigator->run(QStringLiteral("report.day"));
         Chart* chart = nullptr;
-        return QTest::qWaitFor([&] { return (chart = console.find<Chart>(QLatin1String(name))) != nullptr; }, 30000) ? chart : nullptr;
+        return QTest::qWaitFor([&] { return (chart = console.find<Chart>(QLatin1String(name))) != nullptr; }, tests::wait_limit_ms)
+                   ? chart
+                   : nullptr;
     }
     static bool lists(tests::ConsoleUnderTest& console, const char* term, std::uint64_t payments) {
         const auto* pane = console.window().findChild<console::watch::PaymentsPane*>();
         return QTest::qWaitFor(
-            [&] { return pane->isVisible() && pane->filter().contains(QLatin1String(term)) && pane->model()->total() == payments; }, 30000);
+            [&] { return pane->isVisible() && pane->filter().contains(QLatin1String(term)) && pane->model()->total() == payments; },
+            tests::wait_limit_ms);
     }
 
   private slots:

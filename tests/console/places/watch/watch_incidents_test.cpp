@@ -18,7 +18,7 @@ using namespace indoubt;
 class WatchIncidentsTest : public QObject {
     Q_OBJECT
 
-    static constexpr int patience_ms = 30'000;
+    static constexpr int patience_ms = tests::wait_limit_ms;
     static bool chooseFault(tests::ConsoleUnderTest& console, const QString& text) {
         QMenu menu;
         console::watch::addFaultEntries(menu, console.context(), base::NodeId::of("B"), base::NodeId::of("T"));

@@ -21,7 +21,7 @@ class WatchSaveTest : public QObject {
     QString save(const QString& filter) {
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
         console::feed::saveCsv(m_parts->context, &m_window, m_path, console::watch::paymentsTable(m_parts->context, filter));
-        return said.wait(15000) ? said.front().front().toString() : QStringLiteral("nothing was said");
+        return said.wait(tests::wait_limit_ms) ? said.front().front().toString() : QStringLiteral("nothing was said");
     }
     QStringList lines() const {
         QFile file(m_path);
@@ -83,7 +83,7 @@ class WatchSaveTest : public QObject {
         QVERIFY(dialog);
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
         emit dialog->chosen(m_path);
-        QVERIFY(said.wait(15000));
+        QVERIFY(said.wait(tests::wait_limit_ms));
         const QStringList rows = lines();
         QCOMPARE(rows.size(), 341);
         for (int row = 0; row < 40; ++row)
