@@ -229,7 +229,7 @@ class Ledger:
         self._check_accounts(legs, currency)
         for leg in legs:
             account = self.accounts[leg.account]
-            if leg.guaranteed:
+            if leg.guaranteed or account.state == "closing":
                 continue
             if account.state == "frozen" or (account.state == "no payments out" and leg.amount < 0):
                 raise Rejected("frozen")
@@ -244,7 +244,9 @@ class Ledger:
             account = self.accounts[leg.account]
             if account.currency != currency:
                 raise Rejected("wrong currency")
-            if account.state in barred:
+            amounts = [each.amount for each in legs if each.account == leg.account]
+            takes_all = account.state == "closing" and max(amounts) < 0 and sum(amounts) == -account.balance
+            if account.state in barred and not takes_all:
                 raise Rejected("closed")
 
     def _check_funds(self, legs):
@@ -351,6 +353,9 @@ class Ledger:
     def _repeat(self, request, earlier):
         if earlier.state == "cancelled":
             raise Rejected("key of a cancelled payment")
+        if earlier.state == "committed" and request.day is not None and request.day > self.today:
+            later = self._first_payment(request)  # Its accounts are checked before its key.
+            self._check_accounts(later.legs, later.currency, barred=("closed",))
         if (request if request.of else self._first_payment(request).request) != earlier.request:
             raise Rejected("key of another payment", None if request.of else 2)
         return Verdict("duplicate", payment=earlier)

@@ -159,7 +159,7 @@ class TestScriptTest(MiniatureTest):
     def test_a_folder_has_the_tests_inside_it_and_around_it(self):
         self.assertEqual(self.ran_in("--folder=backend/storage/"), ["nightly", "outside", "plain"])
         self.assertEqual(self.ran_in("--folder=backend/storage/log"), ["nightly", "plain"])
-        self.assertIn("name a folder", self.bash("packaging/test.sh", "--folder=backend/storag").stderr)
+        self.assertIn("a folder below backend or app", self.bash("packaging/test.sh", "--folder=backend/storag").stderr)
 
 
 if __name__ == "__main__":
