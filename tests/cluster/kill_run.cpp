@@ -63,11 +63,11 @@ std::string run_kills(KillRun& run) {
             if (auto trouble = daemon.start(); !trouble.empty()) return where + trouble;
             auto client = daemon.connect();
             const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds((run.protocol == "raft-2pc" ? elects_ms : 0) + prng.between(20, 250));
-            // Where the machine is busy, the first promise may come later than that; without one there is nothing to keep.
+            // On a slow machine, a round lasts until enough payments are acknowledged for the check to mean something.
             const auto at_last = until + std::chrono::seconds(10);
-            std::atomic<bool> promised{false};
-            Load load{"R" + std::to_string(round), 24, [&](int) { return std::chrono::steady_clock::now() < (promised ? until : at_last); },
-                      [&](const std::string&, events::Outcome outcome) { promised = promised || outcome == events::Outcome::commit; }};
+            std::atomic<int> committed{0};
+            Load load{"R" + std::to_string(round), 24, [&](int) { return std::chrono::steady_clock::now() < (committed > 10 ? until : at_last); },
+                      [&](const std::string&, events::Outcome outcome) { committed += outcome == events::Outcome::commit ? 1 : 0; }};
             run_load(*client, load, prng, promises, [&] { daemon.kill(); });
         }
         Daemon daemon(path, run);

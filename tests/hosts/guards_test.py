@@ -355,6 +355,7 @@ def a_certificate_expires_while_its_host_runs(cluster):
         host.start()
         eventually(lambda: matches("expired", cluster.primary().client.hosts()["h3"].problem))
         eventually(lambda: matches("expired", host.daemon.output()))
+        eventually(lambda: matches(r"node T: .*node C .*expired", cluster.hosts["h1"].daemon.output()))  # Each link checks for itself.
         assert cluster.ctl("submit", "--demo").exit_code != 0
     verify(cluster, [pay(cluster.primary().client, "after-expiry")])
 

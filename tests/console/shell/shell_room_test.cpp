@@ -66,7 +66,9 @@ QStringList shortenedTexts(QWidget& window) {
     for (const auto& one : tests::paintedTexts(window)) {
         const QPoint at = one.ink.center().toPoint();
         const QWidget* by = isShortened(one.text) && one.seen.contains(at) ? window.childAt(at) : nullptr;
-        if (const auto* head = qobject_cast<const console::widgets::PaneHead*>(by); head && head->sizeHint().width() <= head->width())
+        const auto* head = qobject_cast<const console::widgets::PaneHead*>(by);
+        // A remark may end with an ellipsis itself.
+        if (head && !head->remark().endsWith(one.text) && head->sizeHint().width() <= head->width())
             found << QStringLiteral("'%1' beside '%2' has room").arg(head->remark(), head->title());
         if (by && by->objectName() == QLatin1String("clusterMap")) found << QStringLiteral("in the cluster's map, '%1'").arg(one.text);
         if (by && qobject_cast<const QHeaderView*>(by->parentWidget())) found << QStringLiteral("a head of a table, '%1'").arg(one.text);

@@ -84,8 +84,10 @@ class WatchThenTest : public QObject {
         {
             WatchOfThen live(cluster);
             QVERIFY(payMany(cluster.client(), 1, paidThen));
+            // The count can be ahead of the events, and a chart omits the current second.
+            const std::int64_t complete = (QDateTime::currentMSecsSinceEpoch() + 1100) * 1'000'000;
             QTRY_COMPARE_WITH_TIMEOUT(live.count(), all, 15'000);
-            QTest::qWait(1100);  // a chart omits the current second
+            QTRY_VERIFY(live.parts.feed.liveHlc() > complete);
             at = live.parts.feed.liveHlc();
             QTest::qWait(10);
             live.parts.feed.scrubToTime(at);
