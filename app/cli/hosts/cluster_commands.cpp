@@ -92,7 +92,7 @@ void renew_cluster(Context& context, const std::string& directory, int days) {
     if (!context.take(expires_ns)) return;
     if (context.json) return context.print({{"expires_at", view::utc_text(*expires_ns)}, {"hosts", host_folders_json(*cluster)}});
     say("Renewed {}, valid until {}.\n", counted(cluster->hosts.size(), "certificate"), security::validity_text(*expires_ns));
-    say("Copy host.pem from each host's folder to that host. Use rsync, which replaces the file atomically.\n"
+    say("Copy host.pem from each host's folder to that host.\n"
         "indoubtd and etcd load it without a restart.\n");
 }
 

@@ -16,11 +16,11 @@
 #include "net/security/host_port.h"
 #include "net/transport/channel_options.h"
 #include "net/transport/service_channel.h"
+#include "net/transport/tls_file_copies.h"
 
 namespace indoubt::transport {
 namespace {
 
-constexpr unsigned reload_seconds = 1;
 constexpr int connect_timeout_ms = 5000;
 
 struct Keepalive {
@@ -42,8 +42,8 @@ void filter_tls_log() {
 
 auto watch_files(const ServiceTls& files) {
     filter_tls_log();
-    return std::make_shared<grpc::experimental::FileWatcherCertificateProvider>(files.key_file, files.certificate_file, files.ca_file,
-                                                                                reload_seconds);
+    return std::make_shared<grpc::experimental::FileWatcherCertificateProvider>(
+        followed_copy(files.key_file), followed_copy(files.certificate_file), followed_copy(files.ca_file), tls_reload_seconds);
 }
 
 ServiceTls separate_files(const security::TlsFiles& files) { return {files.ca_file, files.identity_file, files.identity_file}; }

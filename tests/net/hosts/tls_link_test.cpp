@@ -163,6 +163,20 @@ class TlsLinkTest : public QObject {
         QVERIFY(eventually([&] { return a.reaches(b) && a.link_problem().isEmpty(); }));
     }
 
+    // `cp` and `scp` empty a file before they write it.
+    void an_empty_certificate_file_only_delays_new_links() {
+        const ClusterFolder folder;
+        Peer b(folder.on("h2"), node_b), a(folder.on("h1"), node_a);
+        for (const char* host : {"h1", "h2"}) std::filesystem::resize_file(folder.on(host).host_tls().identity_file, 0);
+        const std::string show = "s_client -alpn h2 -connect " + b.address();
+        a.dial(b.address());
+        QVERIFY(eventually(
+            [&] { return !a.link_problem().isEmpty() && folder.openssl(show.c_str()).find("BEGIN CERT") == std::string::npos; }));
+        QCOMPARE(b.messages, 0);
+        folder.renew();
+        QVERIFY(eventually([&] { return a.reaches(b) && a.link_problem().isEmpty(); }));
+    }
+
     void a_second_ca_is_trusted_once_it_is_in_the_file() {
         const ClusterFolder folder, other;
         const auto host = folder.on("h1");
