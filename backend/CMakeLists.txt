@@ -16,6 +16,7 @@ indoubt_library(engine/runtime RUN_FAST ARROWS commit ledger ports events base L
 indoubt_library(net/security  COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto PRIVATE_LIBRARIES OpenSSL::SSL)
 indoubt_library(net/hosts     PART_OF security ARROWS commit security base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json fmt::fmt)
 indoubt_library(net/transport ARROWS wire rpc ports security LIBRARIES Threads::Threads absl::synchronization)
+indoubt_library(net/http      COMPILE_SOON ARROWS transport rpc security base PRIVATE_LIBRARIES PkgConfig::HTTPLIB OpenSSL::SSL nlohmann_json::nlohmann_json)
 indoubt_library(net/etcd      COMPILE_SOON ARROWS commit ports security PRIVATE_LIBRARIES transport etcd_messages fmt::fmt)
 
 indoubt_library(payments/types ARROWS events base)
@@ -38,7 +39,7 @@ indoubt_library(payments/camt     ARROWS statements files view)
 
 indoubt_library(alerts/rules    ARROWS summary view hosts wire events base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(alerts/channels COMPILE_SOON ARROWS rules security events base
-                PRIVATE_LIBRARIES CURL::libcurl PkgConfig::SYSTEMD PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
+                PRIVATE_LIBRARIES CURL::libcurl PkgConfig::SYSTEMD nlohmann_json::nlohmann_json)
 
 # Prepared transactions in the users' own database servers.
 indoubt_library(xa/databases COMPILE_SOON ARROWS security base
@@ -65,14 +66,11 @@ indoubt_library(rpcs COMPILE_SOON ARROWS events base)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
 indoubt_library(service LAYERS hub host history accounts access payments actions settlement feed alerts convert grpc COLD accounts actions settlement alerts grpc
-                ARROWS rpcs outbox subscriptions clearing risk statements types rules channels summary advice view wire rpc transport runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
+                ARROWS rpcs outbox subscriptions clearing risk statements types rules channels summary advice view wire rpc transport http runtime storage read_model backup security LIBRARIES gRPC::grpc++_reflection
                 PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(cluster LAYERS config node repair history control xa COLD config repair history xa
                 ARROWS hosts factory recovery databases service transport storage runtime)
 indoubt_library(cluster/distributed LAYERS messages host gateway ARROWS cluster hosts etcd)
-
-# The operator API as JSON over HTTP. Only the daemon links it.
-indoubt_library(net/http COMPILE_SOON ARROWS transport rpc security base PRIVATE_LIBRARIES PkgConfig::HTTPLIB OpenSSL::SSL nlohmann_json::nlohmann_json)
 
 # What the console and the command line share.
 indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS rpcs outbox types risk statements rules summary view wire events base PRIVATE_LIBRARIES hosts rpc security transport

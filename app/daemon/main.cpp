@@ -9,11 +9,12 @@
 #include <CLI/CLI.hpp>
 #include <cstdlib>
 #include <iostream>
-#include <spdlog/sinks/stdout_sinks.h>
+#include <spdlog/sinks/base_sink.h>
 #include <spdlog/spdlog.h>
 
 #include "accounts/factory/factory.h"
 #include "arguments/decimal_integers.h"
+#include "base/diagnostics.h"
 #include "base/shown_text.h"
 #include "base/text.h"
 #include "base/version.h"
@@ -26,6 +27,15 @@
 #include "net/http/connect.h"
 
 namespace {
+
+class DiagnosticSink final : public spdlog::sinks::base_sink<std::mutex> {
+    void sink_it_(const spdlog::details::log_msg& message) override {
+        spdlog::memory_buf_t line;
+        formatter_->format(message, line);
+        indoubt::base::write_diagnostic({line.data(), line.size()});
+    }
+    void flush_() override {}
+};
 
 std::string default_directory() {
     if (const char* data = std::getenv("XDG_DATA_HOME"); data && *data == '/') return std::string(data) + "/indoubt/daemon";
@@ -144,7 +154,7 @@ int main(int argc, char** argv) {
         return 2;
     }
 
-    auto logger = std::make_shared<spdlog::logger>("indoubtd", std::make_shared<spdlog::sinks::stderr_sink_mt>());
+    auto logger = std::make_shared<spdlog::logger>("indoubtd", std::make_shared<DiagnosticSink>());
     logger->set_level(spdlog::level::from_str(log_level));
     logger->set_pattern("%Y-%m-%dT%H:%M:%S.%e%z %l %v");
     const auto refuse = [&](const Text& why) {

@@ -16,6 +16,7 @@ constexpr std::pair<ReasonCode, std::string_view> reason_names[] = {
     {ReasonCode::approved_not_carried_out, "APPROVED_NOT_CARRIED_OUT"},
     {ReasonCode::forced_outcome_pending, "FORCED_OUTCOME_PENDING"},
     {ReasonCode::key_spent, "KEY_SPENT"},
+    {ReasonCode::recovery_pending, "RECOVERY_PENDING"},
     {ReasonCode::no_primary, "NO_PRIMARY"},
     {ReasonCode::primary_lost, "PRIMARY_LOST"},
     {ReasonCode::data_too_new, "DATA_TOO_NEW"},

@@ -23,6 +23,7 @@ enum class ReasonCode : unsigned char {
     // An outcome was forced under the idempotency key.
     forced_outcome_pending,  // an operator has yet to close the case
     key_spent,               // the case was closed without paying, and the key cannot pay again
+    recovery_pending,        // something that the call needs is unproved after a loss or a restore
     // A standby gateway cannot forward a call.
     no_primary,    // the call was not forwarded, so it had no effect
     primary_lost,  // the primary did not respond, so the call may have taken effect

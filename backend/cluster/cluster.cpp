@@ -6,6 +6,7 @@
 #include "base/time_zone.h"
 #include "base/utf8.h"
 #include "cluster/config/copies.h"
+#include "cluster/config/known_clusters.h"
 #include "cluster/payment_host.h"
 #include "cluster/plan.h"
 #include "cluster/xa/xa_host.h"
@@ -50,6 +51,7 @@ base::Result<std::unique_ptr<Cluster>> Cluster::start(ClusterOptions options) {
     if (auto local = check_runs_in_one_process(options); !local) return local.error();
     if (auto data = check_no_backup(options.data_directory); !data) return data.error();
     if (auto data = check_no_host(options.data_directory); !data) return data.error();
+    if (auto data = check_no_known_cluster_is_missing(options.data_directory); !data) return data.error();
     auto directory = DataDirectory::lock(options.data_directory);
     if (!directory) return directory.error();
     // A move may have finished just before the lock was taken. An interrupted one has left a marker that must not take effect later.

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "cluster/config/copies.h"
+#include "cluster/config/known_clusters.h"
 #include "cluster/config/memory.h"
 #include "view/queries/demo_accounts.h"
 
@@ -42,11 +43,16 @@ base::Result<> PaymentHost::start() {
     for (const auto node : m_options.accept_loss) m_audit.write(msg("start node %1 although records are lost", node.name()), m_options.accept_note, node);
     if (auto done = open_first_accounts(); !done) return done;
     start_routing();
-    if (auto done = serve(); !done) return done;
     m_repairer = std::make_unique<LogRepairer>(m_members, m_log);
+    m_repairer->wake();
+    settings().expect(operators::time_zone_setting, m_options.time_zone, m_options.time_zone_given);
+    settings().expect(operators::environment_setting, m_options.environment, m_options.environment_given);
+    if (auto done = serve(); !done) return done;
     m_journal.flush();
     m_directory.remove_obsolete_files(m_facts.shape);
     if (auto done = store_configuration(); !done) return done;
+    if (auto noted = remember_cluster(m_directory.path(), m_facts.shape); !noted)
+        m_log(Remark::trouble, "an empty data directory will not be noticed: " + noted.error().message.english());
     warn_of_settings();
     m_tidied = std::async(std::launch::async, give_memory_back);  // nobody waits for it
     return base::Ok{};

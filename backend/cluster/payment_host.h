@@ -21,7 +21,9 @@ class PaymentHost final : public RoutingHost {
     void keep_trace(const base::Xid& xid) override { m_node_control.keep_trace(xid); }
     base::Result<operators::NodeFacts> control(base::NodeId node, operators::NodeAction action, const events::OperatorNote& note,
                                                std::optional<base::Incarnation> seen) override {
-        return journalled(m_node_control.control(node, action, note, !m_facts.faults_allowed, seen));
+        auto done = m_node_control.control(node, action, note, !m_facts.faults_allowed, seen);
+        m_repairer->wake();
+        return journalled(std::move(done));
     }
     base::Result<operators::FaultFacts> add_fault(const std::string& rule, const events::OperatorNote& note) override {
         return journalled(m_fault_control.add(rule, note));
@@ -45,7 +47,7 @@ class PaymentHost final : public RoutingHost {
     LocalNetwork m_network;
     Members m_members;
     const Audit m_audit{m_members, m_log};
-    LostRecords m_lost_records{m_members, m_hub, m_log};
+    LostRecords m_lost_records{m_members, m_hub, m_clock, m_log};
     HistoryReplay m_history_replay{m_members, m_hub, m_clock, replayed_records_max(m_options)};
     FaultControl m_fault_control{m_members, m_faults, m_audit, *this};
     Opening m_opening{m_members, m_lost_records, m_options};

@@ -54,6 +54,8 @@ base::Result<> complete(ClusterOptions& options, const DataDirectory& directory)
         configure(options, overridden({.name = "Databases", .environment = "sandbox"}, options));
         return base::Ok{};
     }
+    options.time_zone_given = !options.time_zone.empty();
+    options.environment_given = !options.environment.empty();
     const auto stored = directory.configuration();
     if (!stored) return stored.error();
     const hosts::Configuration found = found_in(directory);

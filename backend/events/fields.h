@@ -447,6 +447,23 @@ constexpr void visit_fields(V& v, In<V, Parking>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, Safeguard>& x) {
+    v.word(1, "kind", x.kind, 255);  // a newer version may add kinds
+    v.name(2, "name", x.name);
+    v.fixed(3, "at_ns", x.at_ns);
+    v.word(4, "state", x.state, 2);
+    v.fixed(5, "since_ns", x.since_ns);
+    v.fixed(6, "found_ns", x.found_ns);
+    v.fixed(7, "accepted_ns", x.accepted_ns);
+    v.number(8, "incarnation", x.incarnation);
+    v.number(9, "lsn", x.lsn);
+    v.name(10, "value", x.value);
+    v.name(11, "next_value", x.next_value);
+    v.text(12, "evidence", x.evidence);
+    v.ids(13, "evidence_ids", x.evidence);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Record>& x) {
     v.kind(1, "kind", x.kind, record_kinds);
     v.flag(2, "forced", x.forced);
@@ -473,6 +490,7 @@ constexpr void visit_fields(V& v, In<V, Record>& x) {
     v.shared(23, "agreement", x.agreement);
     v.shared(24, "parking", x.parking);
     v.ids(25, "text_ids", x.text);
+    v.shared(26, "safeguard", x.safeguard);
 }
 
 template <class V>

@@ -6,7 +6,10 @@
 namespace indoubt::events {
 
 void Losses::add(const RecordPtr& lost) {
-    for (const AccountLine& line : lost->accounts) m_unopened.insert_or_assign(line.name(), line);
+    for (const AccountLine& line : lost->accounts) {
+        m_unopened.insert_or_assign(line.name(), line);
+        if (!lost->node.empty()) m_copied.emplace(line.name(), lost->node);
+    }
     if (!lost->accounts.empty()) return;
     m_records.push_back(lost);
     m_unsure = m_unsure || lost->outcome == Outcome::abort;
@@ -22,6 +25,11 @@ void Losses::add(const RecordPtr& lost) {
         Xid& newest = m_newest[entry.xid.coordinator];
         newest = std::max(newest, entry.xid);
     }
+}
+
+bool Losses::reopened(const std::string& account) {
+    m_copied.erase(account);
+    return m_unopened.erase(account) > 0;
 }
 
 bool Losses::asked(NodeId node) const {
@@ -45,9 +53,11 @@ std::vector<RecordPtr> Losses::records() const {
     std::vector<RecordPtr> list = m_records;
     std::shared_ptr<Record> lines;
     for (const auto& [name, line] : m_unopened) {
-        if (!lines || lines->accounts.size() == chunk) {
+        const NodeId node = is_copied(name) ? m_copied.at(name) : NodeId();
+        if (!lines || lines->accounts.size() == chunk || lines->node != node) {
             lines = std::make_shared<Record>();
             lines->kind = RecordKind::lost;
+            lines->node = node;
             list.push_back(lines);
         }
         lines->accounts.push_back(line);

@@ -12,7 +12,7 @@
 //
 // A LOST record with an outcome states that the logs in `enrolled` have been searched; ABORT means that they had lost records too. A LOST
 // record with `accounts` lists accounts that payments refer to, but whose opening records are lost. Their balances lack the opening
-// balance.
+// balance. If it has a `node`, their settings come from the copies in other logs.
 #pragma once
 #include <map>
 #include <set>
@@ -36,7 +36,8 @@ class Losses {
 
     // Accounts whose opening record is lost, by events::account_name. The line has the currency and, if a payment named it, the holder.
     const std::map<std::string, AccountLine>& unopened() const { return m_unopened; }
-    bool reopened(const std::string& account) { return m_unopened.erase(account) > 0; }  // its opening balance has been supplied
+    bool is_copied(const std::string& account) const { return m_copied.contains(account); }  // Its settings are known.
+    bool reopened(const std::string& account);  // Its opening balance has been supplied. False if that was not lost.
 
     std::vector<RecordPtr> records() const;  // for snapshots; replaying them restores this value
     std::uint64_t hash() const;
@@ -50,6 +51,7 @@ class Losses {
     std::vector<Span> m_own;           // this node's incarnations
     std::map<NodeId, Xid> m_newest;    // per manager
     std::map<std::string, AccountLine> m_unopened;
+    std::map<std::string, NodeId> m_copied;  // those whose record has a `node`
     std::set<NodeId> m_unread;
     bool m_unsure = false;
 };

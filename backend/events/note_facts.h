@@ -37,7 +37,15 @@ constexpr bool only_annotates(NoteKind kind) {
 }
 
 // The actions that programs treat differently from others. The numbers are those of v1::NoteFacts::ActionKind.
-enum class ActionKind : std::uint8_t { other = 0, open_accounts = 1, pay = 2, pay_file = 3, release_review = 4, reject_review = 5 };
+enum class ActionKind : std::uint8_t {
+    other = 0,
+    open_accounts = 1,
+    pay = 2,
+    pay_file = 3,
+    release_review = 4,
+    reject_review = 5,
+    accept_recovery = 6,  // The operator confirms what no log proves after a loss or a restore.
+};
 
 struct ApprovalRequest {
     OrderKind kind = OrderKind::force_rollback;  // or force_commit

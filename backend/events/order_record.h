@@ -21,7 +21,8 @@ inline bool made_by_hand(const Payment& payment) { return !payment.by.empty() &&
 
 // Opening many accounts at once writes several records. Only the last is forced, and it represents the action.
 inline bool records_action(const Record& record) {
-    if (record.kind == RecordKind::scheduled) return record.order || (record.payment && made_by_hand(*record.payment));
+    if (record.kind == RecordKind::scheduled)  // With a safeguard, it repeats a payment that was recorded when it was accepted.
+        return record.order || (record.payment && made_by_hand(*record.payment) && !record.safeguard);
     if (record.kind == RecordKind::begin)  // a stored payment was recorded when it was accepted, and starts automatically
         return record.payment && made_by_hand(*record.payment) && record.payment->execution_date.empty() &&
                !is_stored_first(*record.payment);

@@ -9,6 +9,7 @@
 
 #include "events/message.h"
 #include "events/note_facts.h"
+#include "events/safeguard.h"
 #include "events/scheduling.h"
 
 namespace indoubt::events {
@@ -31,7 +32,7 @@ enum class RecordKind : std::uint8_t {
     finished = 13,     // snapshots only: which XIDs of a coordinator are finished, and how: `low_water`, `spans`, `bytes`
     keys = 14,         // snapshots only: idempotency keys with their XIDs and what they paid: `bytes`. Or a page of them from another
                        // replica, forced: agreement->entries with end, no outcome, the key's digest as text and its seconds as term
-    counters = 15,     // snapshots only: next XID counter etc.: `low_water`
+    counters = 15,     // in snapshots: next XID counter etc.: `low_water`. Or, also in the log, only a `safeguard`
     pre_committed = 16,  // three-phase, forced: coordinator or branch; agreement->ballot = LastElected, ->attempt = LastAttempt
     pre_aborted = 17,    // three-phase termination, forced: as pre_committed
     elected = 18,        // E3PC, forced: agreement->ballot = LastElected
@@ -164,6 +165,7 @@ struct Record {
     AgreementPtr agreement;
     std::int64_t at_ns = 0;      // coordinator: when; the END's dates its key. Told by the driver, never read by a machine
     std::shared_ptr<const Parking> parking;
+    SafeguardPtr safeguard;      // counters, lost, and a scheduled payment that it holds (events/safeguards.h). Not hashed
 
     friend bool operator==(const Record& a, const Record& b);  // without at_ns
 };
@@ -171,8 +173,8 @@ std::string word(const Record& record);  // "PREPARED", "COMMIT", "ABORT", "END"
 std::uint64_t hash_value(const Record& record);
 std::size_t rough_bytes(const Record& record);  // in a message; rather too many
 
-// Lost records may include a withdrawal, so a scheduled payment of that node ends as refused and an operator decides. This record has no
-// outcome. Every other refusal, in every released version, has the outcome `abort`.
+// Lost records may include a withdrawal, so a scheduled payment of that node ends as refused, unless the node stores it again for a review.
+// This record has no outcome. Every other refusal, in every released version, has the outcome `abort`.
 std::shared_ptr<Record> end_after_loss(const Record& scheduled, const Record& lost);
 bool is_end_after_loss(const Record& over);
 

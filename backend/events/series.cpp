@@ -106,6 +106,7 @@ SeriesStep split_series_step(const Record& over) {
     next->low_water = over.low_water;  // A series keeps its place in the order of entry.
     next->proof_lsn = over.proof_lsn;
     next->at_ns = over.at_ns;
+    next->safeguard = over.safeguard;
     next->parking = std::make_shared<const Parking>(
         Parking{std::string(word(ParkingReason::dated)), over.payment->execution_date, ParkedEnd::none, {}});
     return {std::move(end), std::move(next)};

@@ -72,7 +72,7 @@ constexpr Kind about(RecordKind kind) {
         case RecordKind::order: return {"ORDER", translatable("an operator action")};
         case RecordKind::finished: return {"FINISHED", translatable("a finished transaction in a snapshot")};
         case RecordKind::keys: return {"KEYS", translatable("a finished transaction in a snapshot")};
-        case RecordKind::counters: return {"COUNTERS", translatable("a finished transaction in a snapshot")};
+        case RecordKind::counters: return {"COUNTERS", translatable("a safeguard against the loss of a log or a file")};
         case RecordKind::pre_committed: return {"PRE-COMMITTED", translatable("ready to commit")};
         case RecordKind::pre_aborted: return {"PRE-ABORTED", translatable("ready to abort")};
         case RecordKind::elected: return {"ELECTED", translatable("a branch became the backup coordinator")};
@@ -331,7 +331,7 @@ std::string word(const Record& record) {
     switch (record.kind) {
         case RecordKind::decision: return std::string(word(record.outcome));
         case RecordKind::heuristic: return record.outcome == Outcome::commit ? "HEURISTIC COMMIT" : "HEURISTIC ROLLBACK";
-        default: return std::string(word(record.kind));
+        default: return record.kind == RecordKind::counters && record.safeguard ? "SAFEGUARD" : std::string(word(record.kind));
     }
 }
 

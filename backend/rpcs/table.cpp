@@ -43,6 +43,7 @@ constexpr Policy rpc_table[] = {
     {"GetPositions", Right::look, any_gateway, safe},
 
     {"CompareStore", Right::look, primary, safe},
+    {"GetRecovery", Right::look, primary, safe},
     {"ListRules", Right::look, primary, safe},
     {"ListTypes", Right::look, primary, safe},
     {"GetFollowUps", Right::look, primary, safe},
@@ -79,6 +80,7 @@ constexpr Policy rpc_table[] = {
     {"ChangePeople", Right::administer, primary, unsafe, translatable("change people")},
     {"LoadTypes", Right::administer, primary, unsafe, translatable("load types")},
     {"LoadRiskRules", Right::administer, primary, unsafe, translatable("load risk rules")},
+    {"AcceptRecovery", Right::administer, primary, unsafe, translatable("accept recovery")},
     {"DownloadBackup", Right::administer, primary, safe, translatable("download backup")},
 };
 

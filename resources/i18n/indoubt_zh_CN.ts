@@ -11574,6 +11574,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>a cluster has at most %1 banks</source>
         <translation>一个集群最多有 %1 家银行</translation>
     </message>
+    <message>
+        <source>Review the recovery...</source>
+        <translation>复核恢复情况...</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::ConnectDialog</name>
@@ -13002,6 +13006,85 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Record the result</source>
         <translation>记录结果</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::RecoveryDialog</name>
+    <message>
+        <source>Review the recovery</source>
+        <translation>复核恢复情况</translation>
+    </message>
+    <message>
+        <source>item</source>
+        <translation>事项</translation>
+    </message>
+    <message>
+        <source>what waits</source>
+        <translation>等待的内容</translation>
+    </message>
+    <message>
+        <source>payments</source>
+        <translation>支付笔数</translation>
+    </message>
+    <message>
+        <source>total</source>
+        <translation>合计</translation>
+    </message>
+    <message>
+        <source>due</source>
+        <translation>到期日</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>What is unproved</source>
+        <translation>未经证实的事项</translation>
+    </message>
+    <message>
+        <source>Scheduled payments that wait</source>
+        <translation>等待中的预约支付</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Reading the open items...</source>
+        <translation>正在读取待复核事项...</translation>
+    </message>
+    <message>
+        <source>Nothing waits for a review.</source>
+        <translation>没有等待复核的事项。</translation>
+    </message>
+    <message>
+        <source>No log proves these items. What depends on one waits until you accept it.</source>
+        <translation>没有日志能证实这些事项。在您接受某一事项之前，依赖它的操作将一直等待。</translation>
+    </message>
+    <message>
+        <source>Evidence: %1.</source>
+        <translation>依据：%1。</translation>
+    </message>
+    <message>
+        <source>Before you accept it: %1.</source>
+        <translation>接受之前：%1。</translation>
+    </message>
+    <message>
+        <source>Accept the selected item</source>
+        <translation>接受所选事项</translation>
+    </message>
+    <message>
+        <source>Accepting the item...</source>
+        <translation>正在接受该事项...</translation>
     </message>
 </context>
 <context>

@@ -680,6 +680,10 @@
         <translation>磁盘可用空间低于预留空间</translation>
     </message>
     <message>
+        <source>the disk has not completed a write for 5 s</source>
+        <translation>磁盘已有 5 秒未完成写入</translation>
+    </message>
+    <message>
         <source>a disk will reach its reserve soon</source>
         <translation>磁盘可用空间即将降至预留空间</translation>
     </message>
@@ -692,6 +696,10 @@
         <translation>风控规则缺少历史，支付被转为待审核</translation>
     </message>
     <message>
+        <source>something is unproved after a loss or a restore</source>
+        <translation>数据丢失或还原后有事项未经证实</translation>
+    </message>
+    <message>
         <source>a notification cannot be delivered</source>
         <translation>通知无法送达</translation>
     </message>
@@ -702,6 +710,14 @@
     <message>
         <source>free some space, or enlarge the disk</source>
         <translation>释放部分空间，或扩容磁盘</translation>
+    </message>
+    <message>
+        <source>check the disk</source>
+        <translation>检查磁盘</translation>
+    </message>
+    <message>
+        <source>open the review, or run `indoubtctl recovery show`</source>
+        <translation>打开复核窗口，或运行 `indoubtctl recovery show`</translation>
     </message>
     <message>
         <source>run `indoubtctl cluster renew`</source>
@@ -3376,6 +3392,10 @@
         <translation>%1。请更正该文件，或将其删除并重新指定集群的选项</translation>
     </message>
     <message>
+        <source>%1 has no logs, but this machine has run the production cluster "%2" there. Mount its volume, or restore a backup. To create a new cluster instead, delete %3</source>
+        <translation>%1 中没有日志，但本机曾在此运行生产集群“%2”。请挂载其存储卷或还原备份。若要改为创建新集群，请删除 %3</translation>
+    </message>
+    <message>
         <source>the database %1 belongs to a different cluster than the other databases in its directory; restore the original file</source>
         <translation>数据库 %1 与同目录下的其他数据库不属于同一个集群；请恢复原文件</translation>
     </message>
@@ -4022,6 +4042,34 @@
     <message>
         <source>the directory %1 contains a cluster of 1 coordinator node; start it with --faults 0, or choose another directory</source>
         <translation>目录 %1 中的集群只有 1 个协调者节点；请以 --faults 0 启动，或选择其他目录</translation>
+    </message>
+    <message>
+        <source>the log of node %1 changed while it was read</source>
+        <translation>节点 %1 的日志在读取期间发生了变化</translation>
+    </message>
+    <message>
+        <source>node %1 has not written its last change yet</source>
+        <translation>节点 %1 尚未写入其最近的更改</translation>
+    </message>
+    <message>
+        <source>no other node has confirmed it</source>
+        <translation>没有其他节点确认</translation>
+    </message>
+    <message>
+        <source>the log of %1 cannot be read</source>
+        <translation>无法读取 %1 的日志</translation>
+    </message>
+    <message>
+        <source>%1 has lost records too</source>
+        <translation>%1 也丢失了记录</translation>
+    </message>
+    <message>
+        <source>no other log has the last copy of them</source>
+        <translation>其他日志中都没有它们的最新副本</translation>
+    </message>
+    <message>
+        <source>they were already unproved after an earlier loss</source>
+        <translation>它们在此前的一次丢失后就未经证实</translation>
     </message>
     <message>
         <source>its records were lost; the coordinator's prove it</source>
@@ -5044,6 +5092,10 @@
         <translation>PREPARE 中没有该参与者的分录</translation>
     </message>
     <message>
+        <source>the opening balance of account %1 was lost; open the account again first</source>
+        <translation>账户 %1 的开户余额已丢失；请先重新开户</translation>
+    </message>
+    <message>
         <source>node %1 has lost its records of that period: it may have voted YES, so it cannot vote NO</source>
         <translation>节点 %1 丢失了该时段的记录：它可能已投 YES，因此不能再投 NO</translation>
     </message>
@@ -5160,6 +5212,14 @@
         <translation>%1 记录缺少支付或执行日期；数据库已损坏</translation>
     </message>
     <message>
+        <source>this payment does not wait for the review of a recovery</source>
+        <translation>这笔支付并未等待恢复复核</translation>
+    </message>
+    <message>
+        <source>another decision on this payment is being logged; try again</source>
+        <translation>这笔支付的另一项决定正在写入日志；请重试</translation>
+    </message>
+    <message>
         <source>coordinator %1 cannot change the schedule: %2</source>
         <translation>协调者 %1 无法更改计划表：%2</translation>
     </message>
@@ -5174,6 +5234,10 @@
     <message>
         <source>%1 is no longer the leader, so it is unknown whether the request was logged; retry with the same idempotency key</source>
         <translation>%1 已不再是领导者，无法确定请求是否已写入日志；请使用同一幂等键重试</translation>
+    </message>
+    <message>
+        <source>scheduled for %1, and waiting for the review of a recovery</source>
+        <translation>已预约于 %1，正在等待恢复复核</translation>
     </message>
     <message>
         <source>payment.execution_date: a standing order or a loan cannot start in the past</source>
@@ -5264,10 +5328,6 @@
         <translation>支付不能由其提交人审核</translation>
     </message>
     <message>
-        <source>another decision on this payment is being logged; try again</source>
-        <translation>这笔支付的另一项决定正在写入日志；请重试</translation>
-    </message>
-    <message>
         <source>idempotency_key: "%1" was already used for a different payment, %2; no money was moved. Use a new key, or resend the original payment unchanged</source>
         <translation>idempotency_key：“%1”已用于另一笔支付 %2，本次未发生资金变动。请使用新的幂等键，或原样重发原支付</translation>
     </message>
@@ -5294,6 +5354,10 @@
     <message>
         <source>it is in doubt about payment %1, which the other nodes have committed and forgotten, so an inquiry would return ABORT</source>
         <translation>其中支付 %1 仍然存疑，而其他节点已提交并清除该支付，询问将得到 ABORT</translation>
+    </message>
+    <message>
+        <source>it ends at record %1, but another log knows of a later change to its accounts or its schedule</source>
+        <translation>它止于记录 %1，但另一份日志表明其账户或预约此后有过更改</translation>
     </message>
     <message>
         <source>it ends in incarnation %1, but other nodes have seen incarnation %2</source>
@@ -5398,6 +5462,10 @@
     <message>
         <source>%1 never sends %2 from %3 to %4</source>
         <translation>%1 从不由 %3 向 %4 发送 %2</translation>
+    </message>
+    <message>
+        <source>%1 has lost records, and takes no payments until its freezes and limits are restored; try again, or see `indoubtctl recovery show`</source>
+        <translation>%1 丢失了记录，在其冻结和限额恢复之前不受理支付；请重试，或查看 `indoubtctl recovery show`</translation>
     </message>
     <message>
         <source>account %1 is not in %2, so %3 cannot have voted YES on this payment: force ROLLBACK there</source>
@@ -6542,6 +6610,10 @@
     <message>
         <source>a finished transaction in a snapshot</source>
         <translation>快照中已结束的事务</translation>
+    </message>
+    <message>
+        <source>a safeguard against the loss of a log or a file</source>
+        <translation>防范日志或文件丢失的保护记录</translation>
     </message>
     <message>
         <source>ready to commit</source>
@@ -7872,10 +7944,6 @@
         <translation>支付 %1 的 PREPARED 记录已损坏或缺失</translation>
     </message>
     <message>
-        <source>the log of node %1 changed while it was read</source>
-        <translation>节点 %1 的日志在读取期间发生了变化</translation>
-    </message>
-    <message>
         <source>the position names node %1, which this cluster does not have</source>
         <translation>位置中的节点 %1 不属于此集群</translation>
     </message>
@@ -8412,24 +8480,20 @@
         <translation>请求的单个标头最多 %1 字节</translation>
     </message>
     <message>
-        <source>http: cannot listen on %1; the address may be in use</source>
-        <translation>http：无法监听 %1；该地址可能已被占用</translation>
+        <source>%1: cannot listen on %2; the address may be in use</source>
+        <translation>%1：无法监听 %2；该地址可能已被占用</translation>
     </message>
     <message>
         <source>the limit of %1 HTTP connections is reached; reuse a connection</source>
         <translation>已达到 %1 个 HTTP 连接的上限；请复用连接</translation>
     </message>
     <message>
-        <source>http-tls: cannot read a private key and its certificate from %1</source>
-        <translation>http-tls：无法从 %1 读取私钥及其证书</translation>
+        <source>%1-tls: cannot read a private key and its certificate from %2</source>
+        <translation>%1-tls：无法从 %2 读取私钥及其证书</translation>
     </message>
     <message>
-        <source>http: %1</source>
-        <translation>http：%1</translation>
-    </message>
-    <message>
-        <source>http: %1 is not a loopback address, so it needs --http-tls</source>
-        <translation>http：%1 不是回环地址，因此需要 --http-tls</translation>
+        <source>%1: %2 is not a loopback address, so it needs --%1-tls</source>
+        <translation>%1：%2 不是回环地址，因此需要 --%1-tls</translation>
     </message>
     <message>
         <source>cannot create a certificate for %1: %2</source>
@@ -9924,6 +9988,10 @@
         <translation>加载风控规则</translation>
     </message>
     <message>
+        <source>accept recovery</source>
+        <translation>接受恢复结果</translation>
+    </message>
+    <message>
         <source>download backup</source>
         <translation>下载备份</translation>
     </message>
@@ -10204,10 +10272,6 @@
         <translation>节点 %1 尚未开立账户 %1/%2；请重试</translation>
     </message>
     <message>
-        <source>the opening balance of account %1 was lost; open the account again first</source>
-        <translation>账户 %1 的开户余额已丢失；请先重新开户</translation>
-    </message>
-    <message>
         <source>the days must have the form YYYY-MM-DD, and the first must not be after the last</source>
         <translation>日期格式必须为 YYYY-MM-DD，且起始日不得晚于结束日</translation>
     </message>
@@ -10246,6 +10310,10 @@
     <message>
         <source>the account %1 already exists at %2, and an IBAN must be unique</source>
         <translation>账户 %1 已存在于 %2，IBAN 不能重复</translation>
+    </message>
+    <message>
+        <source>posted_minor: the opening balance of a clearing account is 0</source>
+        <translation>posted_minor：清算账户的期初余额为 0</translation>
     </message>
     <message>
         <source>account: %1 cannot be opened: %2</source>
@@ -10772,6 +10840,126 @@
         <translation>完成：已补偿 %1 的启发式不一致</translation>
     </message>
     <message>
+        <source>%1 has lost records, and its accounts, freezes and limits may be incomplete, because %2</source>
+        <translation>%1 丢失了记录，其账户、冻结和限额可能不完整，因为%2</translation>
+    </message>
+    <message>
+        <source>new payments with %1</source>
+        <translation>涉及 %1 的新支付</translation>
+    </message>
+    <message>
+        <source>compare `indoubtctl account list` with your own records, and repeat the changes that are missing</source>
+        <translation>将 `indoubtctl account list` 与您自己的记录核对，并重做缺失的更改</translation>
+    </message>
+    <message>
+        <source>%1 has lost records, and cannot read the copies of its freezes and limits yet</source>
+        <translation>%1 丢失了记录，且尚无法读取其冻结和限额的副本</translation>
+    </message>
+    <message>
+        <source>start the nodes that are down; this item then ends by itself</source>
+        <translation>启动已宕机的节点；此事项随后会自行结束</translation>
+    </message>
+    <message>
+        <source>%1 may have lost cancellations and scheduled payments: %2</source>
+        <translation>%1 可能丢失了取消操作和预约支付：%2</translation>
+    </message>
+    <message>
+        <source>the scheduled payments that %1 still has</source>
+        <translation>%1 仍保存的预约支付</translation>
+    </message>
+    <message>
+        <source>repeat the cancellations, and submit the missing payments again</source>
+        <translation>重做取消操作，并重新提交缺失的支付</translation>
+    </message>
+    <message>
+        <source>the cluster was restored from a backup of %1, and lacks all later changes</source>
+        <translation>集群已从 %1 的备份还原，缺少此后的所有更改</translation>
+    </message>
+    <message>
+        <source>the scheduled payments of the backup</source>
+        <translation>备份中的预约支付</translation>
+    </message>
+    <message>
+        <source>repeat the cancellations, freezes and changes to users that were made since then</source>
+        <translation>重做此后进行的取消、冻结和用户更改</translation>
+    </message>
+    <message>
+        <source>external accounts may have booked this payment after the backup of %1</source>
+        <translation>外部账户可能在 %1 的备份之后已将这笔支付入账</translation>
+    </message>
+    <message>
+        <source>this payment</source>
+        <translation>这笔支付</translation>
+    </message>
+    <message>
+        <source>look for it in those accounts, and cancel it if it is there</source>
+        <translation>在这些账户中查找它，如已入账则将其取消</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>put the right file back, or repeat the changes that it lacks</source>
+        <translation>放回正确的文件，或重做它缺少的更改</translation>
+    </message>
+    <message>
+        <source>payments that the risk rules apply to</source>
+        <translation>适用风险规则的支付</translation>
+    </message>
+    <message>
+        <source>put the right file back, or load it with `indoubtctl risk load`</source>
+        <translation>放回正确的文件，或用 `indoubtctl risk load` 加载</translation>
+    </message>
+    <message>
+        <source>payments that have a type</source>
+        <translation>指定了类型的支付</translation>
+    </message>
+    <message>
+        <source>put the right file back, or load it with `indoubtctl type load`</source>
+        <translation>放回正确的文件，或用 `indoubtctl type load` 加载</translation>
+    </message>
+    <message>
+        <source>every token but the owner's</source>
+        <translation>所有者令牌以外的所有令牌</translation>
+    </message>
+    <message>
+        <source>the event feed</source>
+        <translation>事件流</translation>
+    </message>
+    <message>
+        <source>put the right file back; with this one, consumers must rebuild their books</source>
+        <translation>放回正确的文件；若使用当前文件，消费方必须重建账簿</translation>
+    </message>
+    <message>
+        <source>restart the cluster with --%1 and the right value</source>
+        <translation>使用 --%1 和正确的值重启集群</translation>
+    </message>
+    <message>
+        <source>a recovery needs a review: %1 (open items: %2)</source>
+        <translation>恢复情况需要复核：%1（待复核事项：%2 项）</translation>
+    </message>
+    <message>
+        <source>the file restored was deleted</source>
+        <translation>文件 restored 已被删除</translation>
+    </message>
+    <message>
+        <source>reason: required to accept a recovery</source>
+        <translation>reason：接受恢复结果时必须填写</translation>
+    </message>
+    <message>
+        <source>"%1" is not an open item; `indoubtctl recovery show` lists them</source>
+        <translation>“%1”不是待复核事项；`indoubtctl recovery show` 会列出这些事项</translation>
+    </message>
+    <message>
+        <source>%1; start the nodes that are down</source>
+        <translation>%1；请启动已宕机的节点</translation>
+    </message>
+    <message>
+        <source>accept recovery: %1</source>
+        <translation>接受恢复结果：%1</translation>
+    </message>
+    <message>
         <source>%1 has just claimed it; to take it over, claim it again in a moment</source>
         <translation>%1 刚刚认领了该支付；如需接管，请稍后再次认领</translation>
     </message>
@@ -11194,6 +11382,10 @@
     <message>
         <source>the metadata 'authorization' does not begin with 'Bearer '; send 'authorization: Bearer TOKEN' with the content of the cluster's token file</source>
         <translation>元数据“authorization”不以“Bearer ”开头；请发送“authorization: Bearer TOKEN”，其中 TOKEN 为集群令牌文件的内容</translation>
+    </message>
+    <message>
+        <source>only the owner token is valid now, because %1</source>
+        <translation>目前只有所有者令牌有效，因为 %1</translation>
     </message>
     <message>
         <source>the token is not valid for this cluster; it may have been revoked or rotated</source>
@@ -11646,6 +11838,26 @@
     <message>
         <source>page_token: pass the next_page_token of the previous page unchanged</source>
         <translation>page_token：请原样传入上一页的 next_page_token</translation>
+    </message>
+    <message>
+        <source>the change is in force at %1, but would not survive the loss of its log yet: %2</source>
+        <translation>更改已在 %1 生效，但若其日志丢失则尚无法保留：%2</translation>
+    </message>
+    <message>
+        <source>%1 is "%2", but was "%3" at the last start</source>
+        <translation>%1 为“%2”，而上次启动时为“%3”</translation>
+    </message>
+    <message>
+        <source>%1 is not the version that was saved last</source>
+        <translation>%1 不是最近保存的版本</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read; it must belong to the cluster's user and have mode 600</source>
+        <translation>无法读取 %1；该文件必须属于运行集群的用户，且权限为 600</translation>
+    </message>
+    <message>
+        <source>%1; see `indoubtctl recovery show`</source>
+        <translation>%1；请查看 `indoubtctl recovery show`</translation>
     </message>
     <message>
         <source>nothing was changed, because the shared settings are unavailable: %1</source>
@@ -12200,6 +12412,10 @@
         <translation>数据库 %1 正被 %2 使用；请先停止该进程，或选择其他数据目录</translation>
     </message>
     <message>
+        <source>the disk has not completed a write for %1 s</source>
+        <translation>磁盘已有 %1 秒未完成写入</translation>
+    </message>
+    <message>
         <source>%1 is damaged</source>
         <translation>%1 已损坏</translation>
     </message>
@@ -12250,6 +12466,10 @@
     <message>
         <source>cannot rename %1: %2</source>
         <translation>无法重命名 %1：%2</translation>
+    </message>
+    <message>
+        <source>its files come from a copy of the cluster that has run on its own</source>
+        <translation>其文件来自一个曾独立运行的集群副本</translation>
     </message>
     <message>
         <source>its files could not be read completely</source>
@@ -17082,6 +17302,22 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>http: cannot listen on %1; the address may be in use</source>
+        <translation type="vanished">http：无法监听 %1；该地址可能已被占用</translation>
+    </message>
+    <message>
+        <source>http-tls: cannot read a private key and its certificate from %1</source>
+        <translation type="vanished">http-tls：无法从 %1 读取私钥及其证书</translation>
+    </message>
+    <message>
+        <source>http: %1</source>
+        <translation type="vanished">http：%1</translation>
+    </message>
+    <message>
+        <source>http: %1 is not a loopback address, so it needs --http-tls</source>
+        <translation type="vanished">http：%1 不是回环地址，因此需要 --http-tls</translation>
     </message>
     <message>
         <source>resolved for %1: %2</source>

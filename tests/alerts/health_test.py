@@ -539,8 +539,8 @@ def monitoring_follows_the_conventions(site):
     subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=metrics", "-addext", "subjectAltName=IP:127.0.0.2",
                     "-keyout", identity, "-out", identity], check=True, capture_output=True)
     site.fixed_options = ()
-    for options, cause in [((), "need --metrics-tls"), (("--metrics-tls", "missing.pem"), "cannot read a private key")]:
-        matches(cause, site.execute([site.daemon_program, "--data", site.data, "--metrics", "127.0.0.2:0", *options]).messages)
+    for options, cause in [((), "needs --metrics-tls"), (("--metrics-tls", "missing.pem"), "cannot read a private key")]:
+        matches(cause, site.execute([site.daemon_program, "--data", site.data, "--metrics", "0.0.0.0:0", *options]).messages)
     site.start("--metrics", "127.0.0.2:0", "--metrics-tls", identity)
     matches("^https://", site.ready["metrics"])
 

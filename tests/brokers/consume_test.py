@@ -198,6 +198,7 @@ def restored_backup(source, server, name):
     source.data = source.directory / "restored"
     source.run("restore", source.directory / "backup", "--data", source.data)
     source.start()
+    source.run("recovery", "accept", "restore", "--reason", "nothing was cancelled")
     sender.send([body for body in sender.sent if body is not waiting])
     consumer = consume(source, sender)
     sender.verify(source.client, consumer)

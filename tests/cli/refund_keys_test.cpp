@@ -134,6 +134,7 @@ class RefundKeysTest : public QObject {
         Bank bank;
         bank.follow_zone("AAA+12");  // 26 hours behind the zone below, so the day changes at the restart
         bank.restart();
+        VERIFY_EXIT(bank.run("recovery accept time-zone --reason edited"), 0);
         const QDate due = QDateTime::currentDateTimeUtc().addSecs(14 * 3600).date();
         VERIFY_EXIT(bank.pay("--amount 9000.00 --key RENT --execution-date " + due.toString(Qt::ISODate)), 0);
         bank.follow_zone("AAA-14");

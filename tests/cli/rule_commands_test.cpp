@@ -183,7 +183,7 @@ class RuleCommandsTest : public QObject {
         QVERIFY2(plain.up(), qPrintable(plain.problem()));
         QVERIFY(plain.metrics().isEmpty());
         const Daemon anywhere({"--metrics", "0.0.0.0:0"});
-        QVERIFY2(!anywhere.up() && anywhere.problem().contains("must be a loopback address"), qPrintable(anywhere.problem()));
+        QVERIFY2(!anywhere.up() && anywhere.problem().contains("is not a loopback address"), qPrintable(anywhere.problem()));
         const Daemon daemon({"--metrics", "127.0.0.1:0"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QVERIFY(daemon.metrics().startsWith("http://127.0.0.1:"));

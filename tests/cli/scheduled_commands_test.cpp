@@ -14,11 +14,14 @@ const QString scheduled_payer = "DE37900000010000471108", scheduled_payee = "LU2
 
 QString tomorrow() { return QDateTime::currentDateTimeUtc().date().addDays(1).toString(Qt::ISODate); }
 
-void wake_up_tomorrow(Daemon& daemon) {
+void restart_in_zone(Daemon& daemon, const QString& zone) {
     daemon.kill();
-    daemon.follow_zone("EAST-24");  // POSIX: 24 hours ahead of UTC
+    daemon.follow_zone(zone);
     daemon.start();
+    daemon.ctl({"recovery", "accept", "time-zone", "--reason", "edited by hand"});
 }
+
+void wake_up_tomorrow(Daemon& daemon) { restart_in_zone(daemon, "EAST-24"); }  // POSIX: 24 hours ahead of UTC
 
 QJsonArray rows(const Daemon& daemon, const QStringList& more = {}) {
     return daemon.json(QStringList{"parked", "list"} + more).json().value("parked").toArray();
@@ -215,9 +218,7 @@ class ScheduledCommandsTest : public QObject {
 
     void one_that_finally_fails_raises_an_alert_until_it_is_acknowledged() {
         Daemon daemon;
-        daemon.stop();
-        daemon.follow_zone("WEST+24");  // The daemon's date is yesterday.
-        daemon.start();
+        restart_in_zone(daemon, "WEST+24");  // The daemon's date is yesterday.
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const QString today = QDateTime::currentDateTimeUtc().date().toString(Qt::ISODate);
         const QString too_much = QString::number(daemon.balance(scheduled_payer) / 100 + 1) + ".00";

@@ -173,7 +173,9 @@ class IdentityTest : public QObject {
         tests::remove_node_files(live.path(), "C");
         QVERIFY(live.start().ok());
         QCOMPARE(live.cluster().shape().members.size(), std::size_t{4});
-        QVERIFY(!live.client().history(tests::fees_account).ok());  // no money out of nothing
+        QTRY_VERIFY(live.client().history(tests::fees_account).ok());  // from its copy in another log
+        QVERIFY(live.client().history(tests::fees_account)->account.unopened);
+        QCOMPARE(live.posted(tests::fees_account), 0);  // no money out of nothing
     }
 
     void an_older_cluster_opens_and_its_xids_stay_as_they_were() {

@@ -252,34 +252,22 @@ class LostTest : public QObject {
         QVERIFY(!account().unopened);
     }
 
-    // The account was reopened in another currency before the coordinator could report what must be booked there.
-    void a_leg_that_can_never_be_booked_is_damage_and_is_not_retried() {
+    // The coordinator cannot report yet what must be booked there, but the copy of the account has its currency.
+    void a_lost_account_is_not_reopened_in_another_currency() {
         PatientCluster live;
         QVERIFY(live.start().ok());
-        const base::Xid xid = pay_shop(live, "ONE");
-        QVERIFY(!xid.empty());
-        live.stop();
+        QVERIFY(!pay_shop(live, "ONE").empty());
+        for (const char* node : {"A", "T"}) QVERIFY(live.client().node(NodeId::of(node), NodeAction::crash, "Ana").ok());
         tests::remove_node_files(live.path(), "A");
-        const std::string aside = live.path() + "/../aside";
-        tests::copy_node_files(live.path(), aside, "T");
-        std::filesystem::remove(live.path() + "/T.db");
-        QVERIFY(live.start().ok());
-        QCOMPARE(tests::node_status(live, "T").state, std::string("down"));
-        QVERIFY(live.client()
-                    .open_accounts(NodeId::of("A"), {{tests::mara_account, "Mara Lindholm", base::Currency::of("USD"), 248000, -1}}, "Ana")
-                    .ok());
-        tests::copy_node_files(aside, live.path(), "T");
-        const auto back = live.client().node(NodeId::of("T"), NodeAction::restart, "Ana");
-        QVERIFY2(back.ok(), back.ok() ? "" : back.error().message.c_str());
-        QVERIFY(live.until(xid, [](const view::Transaction& t) { return t.damage_open() && t.damage_minor == 12000; }));
-        QCOMPARE(live.posted(tests::mara_account), 248000);
-        client::OrderRequest order;
-        order.xid = xid;
-        order.action = client::Action::forget;
-        order.actor = "Ana";
-        order.reason = "paid by hand";
-        const auto forgotten = live.client().order(order);
-        QVERIFY2(forgotten.ok(), forgotten.ok() ? "" : forgotten.error().message.c_str());
+        QVERIFY(live.client().node(NodeId::of("A"), NodeAction::restart, "Ana").ok());
+        const auto open_in = [&](const char* currency) {
+            return live.client().open_accounts(NodeId::of("A"),
+                                               {{tests::mara_account, "Mara Lindholm", base::Currency::of(currency), 248000, -1}}, "Ana");
+        };
+        QVERIFY(!open_in("USD").ok());
+        QVERIFY(open_in("EUR").ok());
+        QVERIFY(live.client().node(NodeId::of("T"), NodeAction::restart, "Ana").ok());
+        QTRY_COMPARE(live.posted(tests::mara_account), 236000);
     }
 
     // The node that began the payments has lost them too. Another branch knows the legs and the outcome of each.

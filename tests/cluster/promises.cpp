@@ -6,6 +6,8 @@
 #include <chrono>
 #include <thread>
 
+#include "base/reason_code.h"
+
 namespace indoubt::tests {
 namespace {
 
@@ -126,6 +128,10 @@ std::string Books::check(client::OperatorClient& client, const Promises& promise
         (told == events::Outcome::none ? counts.unknown : counts.acknowledged)++;
         if (told == events::Outcome::abort) continue;
         const auto& again = answers.at(key);
+        if (!again && again.error().reason == base::ReasonCode::recovery_pending) {  // A bank refuses it as a new payment.
+            if (told != events::Outcome::commit) continue;
+            return key + " was acknowledged as committed and is not known any more: " + again.error().message;
+        }
         if (!again) return key + " again: " + again.error().message;
         if (told == events::Outcome::commit && !again->duplicate) return key + " was acknowledged as committed and is not known any more; the answer is \"" + std::string(events::word(again->outcome)) + "\": " + again->text;
         if (again->outcome != events::Outcome::commit) continue;

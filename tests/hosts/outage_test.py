@@ -214,6 +214,8 @@ def a_removed_user_stays_removed(cluster):
 def a_takeover_gives_up_the_lost_change(cluster):
     _, standby, pay_as_ana = remove_a_user_without_the_standby(cluster)
     standby.start("--take-over")
+    eventually(lambda: matches("people.json is not the version that was saved last", pay_as_ana()), retrying=UNAVAILABLE)
+    cluster.retry("recovery", "accept", "people.json", "--reason", "Ana may stay")
     eventually(lambda: matches("exit_code=0", pay_as_ana()), retrying=[TRANSIENT, STALE_VIEW])
     standby.stop()
     standby.start()

@@ -125,6 +125,8 @@ def a_backup_is_restored(cluster):
     for host in cluster.hosts.values():
         host.start()
     cluster.wait_until_healthy()
+    eventually(lambda: equal([(item["id"], item["payment_count"]) for item in cluster.ctl("recovery", "show").json.get("items", [])], [("restore", 8)]))
+    cluster.retry("recovery", "accept", "--reason", "nothing was cancelled")
     tenant.is_paid()
     verify(cluster)
 

@@ -31,10 +31,13 @@ class Bookkeeper:
     def __init__(self, received, heeds_announcements=True):
         announcements = sorted((event for event in received if "kept" in event["data"] and heeds_announcements), key=lambda event: event["time"])
         self.latest = {event["data"]["node"]: event for event in announcements}
+        self.takeover = next((event for event in reversed(announcements) if "nodes" in event["data"]), None)
         self.events = {event["id"]: event for event in sorted(received, key=place) if self.is_valid(event)}
 
     def is_valid(self, event):
         node, incarnation, lsn = place(event)
+        if self.takeover and node not in self.takeover["data"]["nodes"] and event["time"] < self.takeover["time"]:
+            return False
         if not (latest := self.latest.get(node)):
             return True
         kept = any(part["first_incarnation"] <= incarnation <= part["last_incarnation"] and lsn <= part["last_lsn"] for part in latest["data"]["kept"])
@@ -165,6 +168,47 @@ def a_restore_voids_later_events(bank):
     bank.check()
 
 
+def a_copy_that_ran_beside_the_original_takes_over(bank):
+    copy = bank.restored(bank.back_up())
+    beside = bank.launch("--hidden", data=bank.directory / copy, name="copy")
+    beside.wait_for_line("{")
+    bank.pay()
+    bank.lose_log("A")  # This announcement is later than those of the copy's first start.
+    bank.check()
+    beside.stop()
+    bank.restart(copy)
+    bank.ctl("subscription", "resume", "books")
+    eventually(bank.pay, retrying=TRANSIENT)
+    bank.check()
+
+
+def add_a_bank(bank):
+    bank.ctl("cluster", "apply", bank.data, "--bank", "D=DONAATW1:Donau Credit", "--yes")
+    bank.restart()
+    bank.ctl("account", "open", "fay", "--node", "D", "--holder", "fay", "--balance", OPENING)
+    bank.ids |= account_ids(bank.client, "names")
+
+
+def a_bank_that_was_added_after_the_backup_is_void(bank):
+    backup = bank.back_up()
+    add_a_bank(bank)
+    bank.pay("fay", "cy")
+    bank.check()
+    bank.restore(backup)
+    bank.check()
+
+
+def a_subscription_that_is_added_again_learns_of_the_takeover(bank):
+    bank.ctl("subscription", "remove", "books")
+    copy = bank.restored(bank.back_up())
+    bank.ctl("subscription", "add", "books", "--from", "start")
+    add_a_bank(bank)
+    bank.check()
+    bank.restart(copy)
+    bank.ctl("subscription", "add", "books", "--from", "start")
+    bank.check()
+
+
 def backups_can_be_restored_in_any_order(bank):
     """Each copy is backed up too, so the later backups belong to different histories."""
     backups = []
@@ -213,4 +257,5 @@ def gateways_and_backups_share_the_ids(cluster):
 if __name__ == "__main__":
     run_parts(__doc__, hosts=(running_cluster, [gateways_and_backups_share_the_ids]),
               daemon=(Bank, [account_ids_are_distinct_and_reveal_nothing, forced_branches_are_booked_once_after_a_repair, a_restore_voids_later_events,
-                             backups_can_be_restored_in_any_order, random_history]))
+                             a_copy_that_ran_beside_the_original_takes_over, a_bank_that_was_added_after_the_backup_is_void,
+                             a_subscription_that_is_added_again_learns_of_the_takeover, backups_can_be_restored_in_any_order, random_history]))

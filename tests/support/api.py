@@ -13,6 +13,7 @@ os.environ.update(GRPC_ENABLE_FORK_SUPPORT="0", GRPC_VERBOSITY="NONE")
 require("protoc", path=None)
 require_modules("grpc", "google.protobuf")
 import grpc
+from google.protobuf import symbol_database
 
 with tempfile.TemporaryDirectory() as generated:
     subprocess.run(["protoc", "-I", ROOT / "proto", f"--python_out={generated}", *ROOT.glob("proto/indoubt/v1/*.proto")], check=True)
@@ -63,12 +64,12 @@ class Client:
         self.metadata = [("authorization", f"Bearer {token}")]
 
     def call(self, name, timeout=30, **fields):
-        """Calls a unary method whose messages are defined in operator.proto."""
-        method = SERVICE.methods_by_name[name]
-        request = getattr(operator, method.input_type.name)(**fields).SerializeToString()
+        """Calls a unary method."""
+        method, message_class = SERVICE.methods_by_name[name], symbol_database.Default().GetSymbol
+        request = message_class(method.input_type.full_name)(**fields).SerializeToString()
         # gRPC's Python client advances a TLS handshake only while a call waits. Calls that fail at once would hardly ever reconnect.
         reply = self.channel.unary_unary(f"/{SERVICE.full_name}/{name}")(request, timeout, self.metadata, wait_for_ready=True)
-        reply = getattr(operator, method.output_type.name).FromString(reply)
+        reply = message_class(method.output_type.full_name).FromString(reply)
         if name == "Submit" and reply.outcome == events.OUTCOME_ABORT:
             record_call(name, events.Refusal.Name(reply.refusal), reply.text)
         return reply

@@ -38,6 +38,9 @@ class Daemon(Sandbox):
     def start(self, *options):
         """Returns what the daemon prints when it is ready."""
         self.process = self.launch(*options)
+        return self.await_ready()
+
+    def await_ready(self):
         self.ready = json.loads(self.process.wait_for_line())
         assert "address" in self.ready, f"indoubtd did not start: {self.process.output()}"
         self.owner_token = self.read_token(self.ready["token_file"])

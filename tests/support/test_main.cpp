@@ -42,7 +42,7 @@ int main(int argc, char** argv) {
     }
     // Tests see neither the tester's settings nor his clusters, and leave nothing there.
     const QTemporaryDir home;
-    for (const char* name : {"HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"}) qputenv(name, home.path().toUtf8());
+    for (const char* name : {"HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME", "XDG_STATE_HOME", "XDG_RUNTIME_DIR"}) qputenv(name, home.path().toUtf8());
     for (const char* name : {"INDOUBT_CONNECT", "INDOUBT_TOKEN_FILE", "INDOUBT_DATABASES"}) qunsetenv(name);
 #ifdef INDOUBT_GUI_TEST
     if (!qEnvironmentVariableIsSet("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");

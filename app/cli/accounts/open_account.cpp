@@ -7,13 +7,14 @@
 #include "cli/accounts/accounts.h"
 #include "cli/common/render.h"
 #include "client/api/named_account.h"
+#include "client/api/recovery_calls.h"
 
 namespace indoubt::cli {
 
 namespace {
 
 struct OpenOptions {
-    std::string account, node, currency, balance = "0", holder, bank, kind = "current", floor, ceiling, day_limit;
+    std::string account, node, currency, balance, holder, bank, kind = "current", floor, ceiling, day_limit;
     std::vector<std::string> aliases;
 };
 
@@ -51,6 +52,9 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
     auto meant = client::meant_name(client, options.account, {}, options.bank);
     if (!context.take(meant)) return;
     const auto lost = known_row(client, options, meant->number);
+    if (lost && options.balance.empty())
+        return context.fail(
+            base::failed_precondition("the opening balance of " + lost->account + " is lost; give it with --balance, also if it was 0"));
     if (lost) {
         options.node = lost->node.name();
         if (options.currency.empty()) options.currency = lost->currency.code();
@@ -61,7 +65,7 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
     if (!context.take(node)) return;
     auto currency = base::Currency::parse_any(options.currency.empty() ? "EUR" : options.currency);
     if (!context.take(currency)) return;
-    auto balance = base::typed_amount(options.balance, *currency);
+    auto balance = base::typed_amount(options.balance.empty() ? "0" : options.balance, *currency);
     if (!context.take(balance)) return;
     const base::AccountName name = lost ? base::parts_of(lost->account) : *meant;
     events::AccountLine line{name.number, options.holder, *currency, balance->minor, -1};
@@ -77,9 +81,15 @@ void open_account(Context& context, client::OperatorClient& client, OpenOptions 
                 return context.fail(base::failed_precondition(
                     "account " + line.name() + " already exists at " + row.node.name() +
                     (base::is_iban(line.account) ? "" : "; if the new account belongs to another bank, use --bank")));
-    auto opened = client.open_accounts(*node, {line}, context.actor);
+    const auto restore = [&]() -> base::Result<std::size_t> {
+        const auto restored = client::restore_opening(client, *node, line, context.actor);
+        return restored ? base::Result<std::size_t>(*restored ? 1 : 0) : restored.error();
+    };
+    auto opened = lost ? restore() : client.open_accounts(*node, {line}, context.actor);
     if (!context.take(opened)) return;
     if (*opened == 0) context.fail_expectation();
+    if (lost && !(options.floor + options.ceiling + options.day_limit + line.aliases).empty())
+        context.message("If another log had a copy of its limits and aliases, that was kept; to change them, use `account set`");
     if (context.json)
         return context.print({{"account", line.name()}, {"node", node->name()}, {"opened", *opened}, {"was_lost", lost.has_value()}});
     if (*opened == 0)
@@ -97,14 +107,15 @@ void tell_unopened(Context& context, const std::vector<view::AccountRow>& accoun
         if (row.unopened) names += (names.empty() ? "" : ", ") + row.account + " at " + row.node.name();
     if (names.empty()) return;
     context.message("These accounts have lost their opening balance, which is missing from the balances shown: " + names +
-                    ". To restore it: indoubtctl account open ACCOUNT --balance AMOUNT. Their limits and any freeze are lost too");
+                    ". Accounts that Indoubt opened itself began at 0. To restore it: indoubtctl account open ACCOUNT --balance AMOUNT");
 }
 
 void add_open_account(CLI::App& account, Context& context) {
     auto options = std::make_shared<OpenOptions>();
     auto* command = account.add_subcommand("open", "open an account, or restore a lost opening balance");
     command->add_option("account", options->account, "the account number")->required();
-    command->add_option("--balance", options->balance, "the opening balance, such as 2480.00")->type_name("DECIMAL")->capture_default_str();
+    command->add_option("--balance", options->balance, "the opening balance, such as 2480.00 (default: 0, unless it is lost)")
+        ->type_name("DECIMAL");
     command->add_option("--node,--at", options->node, "the participant that keeps the account")->type_name("NODE");
     command->add_option("--currency", options->currency, "the ISO 4217 currency code (default: EUR)");
     command->add_option("--holder", options->holder, "the name of the account holder");

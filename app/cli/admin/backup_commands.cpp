@@ -41,8 +41,9 @@ std::string size_text(const backup::Manifest& manifest) {
 void print_damaged(const backup::Manifest& manifest) {
     for (const auto& log : manifest.logs) {
         if (log.damage.empty()) continue;
-        const std::string how =
-            log.saved() ? "IS INCOMPLETE: only the first " + counted(log.last_lsn, "record") + " could be read" : "IS MISSING";
+        const std::string how = !log.lacks_end() ? "LACKS OLD RECORDS, but has all balances and keys, and can start"
+                                : log.saved()    ? "IS INCOMPLETE: only the first " + counted(log.last_lsn, "record") + " could be read"
+                                                 : "IS MISSING";
         say("{} {}; its log was damaged when the backup was made\n", log.node.name(), how);
     }
     if (!manifest.journal_damage.empty()) say("The journal of outages, faults and rejections IS MISSING: {}\n", manifest.journal_damage);
@@ -87,15 +88,17 @@ void restore_backup(Context& context, const std::string& directory, const std::s
         say("When every host is restored, start this one with: indoubtd --cluster {} --data {}\n", context.cluster_file, data);
     else
         say("Start it with: indoubtd --data {}\n", data);
+    say("Its scheduled payments, if any, wait until you have reviewed them: indoubtctl recovery show\n");
     std::error_code code;
     if (std::filesystem::exists(std::filesystem::path(directory) / rules::book_file, code))
         say("Notifications are disabled, because the original cluster may still be running. To enable them: indoubtctl channel set "
             "--enable\n");
     if (manifest->subscriptions) say("Subscriptions are paused. To resume one: indoubtctl subscription resume NAME\n");
-    for (const auto node : manifest->damaged())
-        say("{0} will stay down until you accept the data loss: indoubtctl node restart {0} --accept-loss --reason TEXT. It then recovers "
-            "what it can from the other nodes' logs.\n",
-            node.name());
+    for (const auto& log : manifest->logs)
+        if (log.lacks_end())
+            say("{0} will stay down until you accept the data loss: indoubtctl node restart {0} --accept-loss --reason TEXT. It then "
+                "recovers what it can from the other nodes' logs.\n",
+                log.node.name());
 }
 
 }  // namespace

@@ -25,7 +25,9 @@ base::Result<> check_same_cluster(const backup::Manifest& manifest, const hosts:
         for (const auto node : host.nodes) placed.insert(node.name());
     if (saved == placed) return base::Ok{};
     return base::failed_precondition(
-        fmt::format("the backup has the nodes {}, but the cluster file has {}", fmt::join(saved, ", "), fmt::join(placed, ", ")));
+        fmt::format("the backup has the nodes {}, but the cluster file has {}. Create a cluster file with the backup's nodes, using "
+                    "`indoubtctl cluster init --identity {:016x}`, and restore with that. Banks can be added again with `cluster apply`",
+                    fmt::join(saved, ", "), fmt::join(placed, ", "), manifest.identity));
 }
 
 base::Result<> seed_etcd(const hosts::ClusterFile& cluster, const std::vector<backup::LogFile>& logs) {

@@ -11,7 +11,7 @@ std::span<const BuiltInRule> built_in_rules() {
     using namespace std::chrono_literals;
     using enum Severity;
     using enum Effect;
-    static const std::array<BuiltInRule, 27> all{{
+    static const std::array<BuiltInRule, 29> all{{
         {"damage", critical, 0s, none, translatable("a forced outcome contradicts the decision")},
         {"node-down", critical, 5s, outage, translatable("a node is down")},
         {"node-unreachable", critical, 10s, outage, translatable("a node is unreachable")},
@@ -35,9 +35,11 @@ std::span<const BuiltInRule> built_in_rules() {
         {checks::certificate, warning, 0s, none, translatable("a certificate expires within 30 days")},
         {checks::mirror_lag, warning, 30s, none, translatable("the gateway lacks over 10,000 records of a host")},
         {checks::disk_full, critical, 0s, interrupts, translatable("less than the reserve is free on a disk")},
+        {checks::disk_stall, critical, 0s, interrupts, translatable("the disk has not completed a write for 5 s")},
         {checks::disk_space, warning, 10s, none, translatable("a disk will reach its reserve soon")},
         {checks::history_lag, warning, 10s, none, translatable("the payment history is over 10 s behind")},
         {checks::risk_history, warning, 0s, none, translatable("payments are held because the risk rules lack history")},
+        {checks::recovery, critical, 0s, none, translatable("something is unproved after a loss or a restore")},
         {checks::notifications, warning, 10s, none, translatable("a notification cannot be delivered")},
     }};
     return all;
@@ -90,6 +92,8 @@ Text next_step_of(std::string_view alert) {
     if (name.subject.empty() || name.rule->is_cause()) return {};
     const std::string_view rule = name.rule->word;
     if (rule == checks::disk_full || rule == checks::disk_space) return msg("free some space, or enlarge the disk");
+    if (rule == checks::disk_stall) return msg("check the disk");
+    if (rule == checks::recovery) return msg("open the review, or run `indoubtctl recovery show`");
     if (rule == checks::certificate) return msg("run `indoubtctl cluster renew`");
     if (rule == checks::clock) return msg("synchronize the clocks");
     if (rule == checks::notifications) return msg("check the channel with `indoubtctl channel test`");

@@ -16,7 +16,8 @@ namespace checks {
 inline constexpr std::string_view no_primary = "no-primary", host = "host", link = "link", etcd = "etcd", etcd_member = "etcd-member",
                                   clock = "clock", certificate = "certificate", mirror_lag = "mirror-lag", disk_full = "disk-full",
                                   disk_space = "disk-space", failing_commits = "failing-commits", history_lag = "history-lag",
-                                  notifications = "notifications", risk_history = "risk-history", flapping = "flapping";
+                                  notifications = "notifications", risk_history = "risk-history", flapping = "flapping",
+                                  disk_stall = "disk-stall", recovery = "recovery";
 }
 inline constexpr const char* whole_cluster = "cluster";  // the subject of a rule that has no other
 

@@ -130,6 +130,8 @@ Findings findings_of_hosts(const std::vector<view::HostFacts>& all, const std::v
     }
     add_etcd(found, all);
     for (const auto& host : all) add_host(found, host, nodes, now_ns);
+    static const Text stall = built_in_name("disk-stall.cluster").rule->condition();
+    if (std::ranges::count(nodes, stall, &view::NodeFacts::problem) > 0) found.push_back({checks::disk_stall, whole_cluster, stall});
     return found;
 }
 
@@ -162,7 +164,7 @@ Findings findings_of_disks(const std::vector<view::NodeFacts>& nodes) {
 
 void add_unlogged_causes(std::vector<view::Cause>& causes, const Findings& of_hosts) {
     for (const Finding& finding : of_hosts) {
-        if (finding.rule != checks::no_primary && finding.rule != checks::etcd) continue;
+        if (finding.rule != checks::no_primary && finding.rule != checks::etcd && finding.rule != checks::disk_stall) continue;
         if (std::ranges::count(causes, finding.name(), &view::Cause::rule) > 0) continue;
         view::Cause cause;
         cause.kind = view::Cause::Kind::rule;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/config/copies.h"
 
-#include <cstdlib>
-
 #include "base/text.h"
 #include "net/security/files.h"
 #include "storage/disk/directory_files.h"
@@ -64,9 +62,10 @@ std::string restored_notice(const std::filesystem::path& directory) {
     if (line.empty()) return {};
     const std::size_t space = line.find(' ');
     return "this cluster is a restored copy of \"" + (space == std::string::npos ? std::string() : line.substr(space + 1)) + "\" as of " +
-           utc(std::strtoll(line.c_str(), nullptr, 10)) +
-           "; it does not contain later payments of the original. If it permanently replaces the original, remove " +
-           (directory / storage::restored_file).string() + " to clear this warning";
+           utc(storage::restored_ns(directory)) +
+           "; it does not contain later payments of the original. If it permanently replaces the original, check `indoubtctl recovery "
+           "show` and then remove " +
+           (directory / storage::restored_file).string() + ", which also releases the backup's scheduled payments";
 }
 
 }  // namespace indoubt::cluster

@@ -66,6 +66,7 @@ struct ClusterOptions {
     std::function<std::int64_t()> wall_ns;      // tests: the computer's clock, UTC, which people set and which runs on while it sleeps; empty: its own
     base::Clock* service_clock = &base::real_clock();  // of the operator service's schedulers and deadlines; tests replace it
     ProgramLog log_line = [](Remark, const std::string&) {};
+    bool time_zone_given = false, environment_given = false;  // by the user, and not taken from the data directory; set by complete()
 };
 
 inline base::NodeId participant_id(int index) { return base::NodeId::of(std::string(1, static_cast<char>('A' + index))); }  // from 0

@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "cluster/control/opening.h"
+#include "cluster/repair/rehearsed_logs.h"
 #include "net/security/token.h"
 
 namespace indoubt::cluster {
@@ -72,6 +73,7 @@ base::Result<> Opening::open() {
     if (auto named = identify(); !named) return named;
     for (Node* node : opened())
         if (auto fits = node->opening().log_shape().fits(m_members.shape(), node->facts().database); !fits) return fits;
+    for (const auto& [node, hlc] : foreign_after(opened(), m_members)) (void)node->open(false, hlc);  // After a failure, it stays down.
     for (Node* node : opened()) m_lost_records.hear(*node);
     m_lost_records.tell_copies(opened());
     for (Node* node : opened()) m_lost_records.tell(*node, accepts_loss(*node) ? &m_options.accept_note : nullptr);
@@ -88,6 +90,8 @@ NodeControl::Checks Opening::checks(HistoryReplay& replay) {
     NodeControl::Checks checks;
     checks.refused = [&replay](Node& node) { replay.tell_refused(node); };
     checks.opened = [this](Node& node, const events::OperatorNote* accepted) -> base::Result<> {
+        if (const auto hlc = foreign_after(node, m_lost_records.witnesses(), m_members))
+            if (auto reopened = node.open(false, hlc); !reopened) return reopened;
         m_lost_records.tell(node, accepted);
         return base::Ok{};
     };

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <algorithm>
 
+#include "base/reason_code.h"
 #include "base/text.h"
 #include "cluster/control/routing_host.h"
 #include "engine/commit/machine.h"
+#include "engine/runtime/lost_branch.h"
 
 namespace indoubt::cluster {
 
@@ -95,6 +97,10 @@ base::Result<> RoutingHost::begin_or_count(Submission submission) {
                              asked_for.value_or(m_roster.shape().protocol));
         return base::unavailable(msg("the disk of node %1 is nearly full, so new payments are rejected; free some space", full.name()));
     }
+    // The bank would refuse it too, but a stored payment would keep the accounts that its outdated aliases have named.
+    for (const events::Leg& leg : asked->legs)
+        if (const Member* bank = m_roster.find(leg.node); bank && bank->safeguards().awaits_controls() && is_new())
+            return base::Error{base::ErrorCode::unavailable, runtime::awaits_controls_text(leg.node), base::ReasonCode::recovery_pending};
     auto begun = begin(std::move(submission));
     // A queued request stays with the broker, so it does not count as rejected.
     if (!begun && begun.error().code == base::ErrorCode::unavailable && !asked->queued && !is_retry) {
@@ -219,6 +225,12 @@ operators::AnswerCallback RoutingHost::notifying_schedule(runtime::AccountChange
                 if (const auto there = keeper->endpoint()) there->post(change);
         answer(done);
     };
+}
+
+base::Result<> RoutingHost::log_safeguards(base::NodeId id, std::vector<events::RecordPtr> records, operators::AnswerCallback answer) {
+    auto life = m_roster.reach(id);
+    if (!life) return life.error();
+    return (*life)->request(runtime::RepairRecords{0, std::move(records)}, notifying_schedule({id, {}}, std::move(answer)));
 }
 
 base::Result<> RoutingHost::remark(base::NodeId id, const base::Xid& xid, std::shared_ptr<const events::OperatorNote> note,

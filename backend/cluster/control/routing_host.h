@@ -7,6 +7,7 @@
 #include "cluster/control/rejections.h"
 #include "cluster/control/service_host.h"
 #include "cluster/history/log_queries.h"
+#include "cluster/repair/control_copies.h"
 
 namespace indoubt::cluster {
 
@@ -32,6 +33,13 @@ class RoutingHost : public ServiceHost {
                                const events::OperatorNote& note, operators::AnswerCallback answer) override;
     base::Result<> remark(base::NodeId node, const base::Xid& xid, std::shared_ptr<const events::OperatorNote> note,
                           operators::AnswerCallback answer) override;
+
+    std::shared_ptr<const events::Safeguards> safeguards(base::NodeId node) const override {
+        const Member* member = m_roster.find(node);
+        return member ? member->safeguards().get().table : nullptr;
+    }
+    base::Result<> log_safeguards(base::NodeId node, std::vector<events::RecordPtr> records, operators::AnswerCallback answer) override;
+    base::Result<> copy_controls(base::NodeId node, bool wait) override { return m_copier.copy(node, wait); }
 
     Past past_payment(const base::Xid& xid, bool wait) override { return m_queries.payment(xid, wait); }
     Past past_account(base::NodeId node, const std::string& account, std::size_t most, std::uint64_t below) override {
@@ -68,6 +76,7 @@ class RoutingHost : public ServiceHost {
     base::NodeId node_below_reserve(const events::Payment& payment);  // one that would have to log the payment; empty: none
 
     const LogQueries m_queries{m_roster, m_clock, m_options.index_wait_ms};
+    ControlCopier m_copier{m_roster, m_hub, m_clock};
     std::atomic<std::int64_t> m_disks_fine_until_ns = 0, m_leader_until_ns = 0;
     std::atomic<base::NodeId> m_leader{};
     std::unique_ptr<LeaderDesk> m_leaders;  // where any of several managers may lead

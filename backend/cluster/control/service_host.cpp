@@ -101,7 +101,9 @@ void ServiceHost::share_settings(operators::SettingsStore store) { m_settings.em
 base::Result<> ServiceHost::check_settings() { return m_settings ? m_settings->check() : Host::check_settings(); }
 
 base::Result<> ServiceHost::save_setting(std::string_view name, const std::string& content) {
-    return m_settings ? m_settings->save(std::string(name), content, now_ns()) : Host::save_setting(name, content);
+    return settings().save(std::string(name), content, [&] {
+        return m_settings ? m_settings->save(std::string(name), content, now_ns()) : Host::save_setting(name, content);
+    });
 }
 
 base::Result<> ServiceHost::save_progress(std::string_view name, const std::string& content) {

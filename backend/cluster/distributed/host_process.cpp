@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/distributed/host_process.h"
 
+#include <cstdlib>
+#include <thread>
+
 #include "accounts/factory/factory.h"
 #include "base/time_zone.h"
 #include "cluster/config/copies.h"
@@ -11,6 +14,7 @@
 #include "net/etcd/coordination.h"
 #include "net/etcd/decision_store.h"
 #include "net/etcd/health.h"
+#include "storage/disk/stall.h"
 
 namespace indoubt::cluster {
 namespace {
@@ -41,6 +45,7 @@ class RunningHost final : public HostProcess {
     void watch_cluster();
     void check_certificate();
     void check_etcd_members();
+    void check_disk();
     base::Result<> supervise_gateway();
     base::Result<> start_gateway();
     etcd::State etcd_state() const { return m_etcd ? m_etcd.load()->state() : etcd::State{}; }
@@ -65,6 +70,7 @@ class RunningHost final : public HostProcess {
     std::atomic<std::int64_t> m_certificate_expires_ns = 0;
     std::string m_certificate_warning;  // as last logged
     bool m_clock_was_off = false, m_clock_was_trusted = false, m_failed = false;
+    int m_stalled_checks = 0;
     std::set<base::NodeId> m_suspected;
     mutable std::mutex m_members_mutex;
     Text m_etcd_members_problem;  // m_members_mutex
@@ -75,6 +81,7 @@ class RunningHost final : public HostProcess {
                                         check_certificate();
                                         m_writes.save();
                                     }};
+    base::PeriodicTask m_disk_task{base::real_clock(), "host-disk", 1s, [this] { check_disk(); }};
     base::PeriodicTask m_etcd_task{base::real_clock(), "host-etcd", 5s, [this] { check_etcd_members(); }};
     // A host whose gateway has failed stops altogether. Otherwise its lease would keep another gateway from becoming the primary.
     base::PeriodicTask m_gateway_task{base::real_clock(), "host-gateway", 200ms, [this] {
@@ -102,6 +109,7 @@ base::Result<> RunningHost::open() {
     if (auto opened = m_nodes->open(m_entry, m_directory); !opened) return opened;
     check_certificate();
     if (auto listening = listen(); !listening) return listening;
+    if (m_file.faults > 0 || !m_file.etcd_endpoints.empty()) m_disk_task.start();  // Otherwise no other host could take over.
     {
         std::vector<std::jthread> first_probes;
         for (const auto& host : m_file.hosts)
@@ -162,6 +170,7 @@ HostStatus RunningHost::status() const {
                                 .etcd_problem = etcd_state().problem},
                       .wall_ns = system_time_ns(),
                       .primacy = m_terms.current()};
+    if (status.facts.problem.empty()) status.facts.problem = storage::disk_stall();
     m_nodes->describe(status);
     const std::lock_guard lock(m_members_mutex);
     status.facts.etcd_members_problem = m_etcd_members_problem;
@@ -257,6 +266,22 @@ void RunningHost::check_certificate() {
         warning = "this host's certificate expires within " + std::to_string((own->expires_ns - now) / hosts::day_ns + 1) +
                   " day(s); replace it with `indoubtctl cluster renew`";
     if (std::exchange(m_certificate_warning, warning) != warning && !warning.empty()) m_log(Remark::trouble, warning);
+}
+
+// A host whose disk hangs still answers, so it would stay the leader or the primary. An orderly stop would wait for the disk too. The
+// checks are counted instead of the seconds, because the whole process may have been suspended during a write.
+void RunningHost::check_disk() {
+    constexpr int stalled_checks_max = 15;
+    const Text stall = storage::disk_stall();
+    m_stalled_checks = stall.empty() ? 0 : m_stalled_checks + 1;
+    if (m_stalled_checks < stalled_checks_max) return;
+    std::thread([] {  // The program's log may be on the same disk.
+        std::this_thread::sleep_for(1s);
+        std::_Exit(EXIT_FAILURE);
+    })
+        .detach();
+    m_log(Remark::trouble, stall.english() + "; this host exits, so that the others take over");
+    std::_Exit(EXIT_FAILURE);
 }
 
 // The client uses any member that works, so it would not notice that the others have failed.

@@ -120,6 +120,16 @@ void HistoryReplay::tell_books(const Member& late) {
         if (!whole || !record || (record->kind != events::RecordKind::account && record->kind != events::RecordKind::account_set)) continue;
         delivered.push_back(replayed(*event));
     }
+    for (const auto& record : life->core().scheduled().records()) {
+        if (life->core().config().lost && record->proof_lsn == 0) continue;  // It has just been stored again, and that event follows.
+        events::Event& event = delivered.emplace_back();                     // as in a snapshot
+        event.node = late.id();
+        event.seq = delivered.size();
+        event.lsn = 1;
+        event.hlc = event.at_ns = static_cast<std::int64_t>(delivered.size());
+        event.kind = events::EventKind::append;
+        event.payload = record;
+    }
     m_past->push(std::move(delivered));
 }
 

@@ -16,6 +16,7 @@
 #include "engine/runtime/repair_records.h"
 #include "engine/runtime/paid_reader.h"
 #include "net/security/token.h"
+#include "storage/disk/directory_files.h"
 #include "storage/log/log_copy.h"
 
 namespace indoubt::cluster {
@@ -34,6 +35,7 @@ base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings, Sampler& s
     options.node = life->m_name;
     options.vfs = life->m_settings.disk;
     options.accept_loss = life->m_settings.accept_loss;
+    options.foreign_after_hlc = life->m_settings.foreign_after_hlc;
     options.paid_reader = [core = life->m_settings.core] { return runtime::read_paid(core); };
     storage::LogCallbacks callbacks;
     callbacks.synced = [life](const storage::SyncDone& done) {
@@ -70,6 +72,7 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
         return of_another_cluster(m_settings.database);
     if (auto fits = m_shape.fits(*shape, m_settings.database, m_settings.moved); !fits) return fits;
     m_settings.core.shape = std::move(shape);
+    m_settings.core.restored_ns = storage::restored_ns(std::filesystem::path(m_settings.database).parent_path());
     if (auto distinct = avoid_xids_of_original(); !distinct) return distinct;
     if (auto connected = connect_accounts(); !connected) return connected;
     // A short XID does not show its coordinator. Active coordinators therefore take turns with incarnation numbers, or their payments
@@ -104,6 +107,7 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
     m_started_hlc = m_settings.clock.host_ns();
     m_incarnation = m_driver->core().incarnation();
     m_losses = m_driver->core().losses();
+    publish_figures();
     m_whole_until = runtime::whole_until(m_opened.recovered);
     for (const auto& lost : m_losses.records())
         if (!lost->spans.empty()) m_whole_until = std::min(m_whole_until, lost->at_ns);
@@ -322,6 +326,7 @@ void Life::stand_still(base::Turn& turn) {
 }
 
 void Life::publish_figures() {
+    if (m_settings.safeguards) m_settings.safeguards->publish(m_driver->core(), m_driver->core().next_lsn() - 1);
     const auto& stats = m_driver->stats();
     m_forced.store(stats.forced_writes, std::memory_order_relaxed);
     m_messages.store(stats.messages_sent, std::memory_order_relaxed);

@@ -60,6 +60,8 @@ struct LifeSettings {
     bool attach_accounts = false;                           // if its files are a copy, they replace the original
     operators::ScreeningQueue* screening = nullptr;         // null: stored payments start without a check
     bool moved = false;                                     // as in LogShape::fits
+    std::optional<std::int64_t> foreign_after_hlc = {};     // as in storage::LogOptions
+    PublishedSafeguards* safeguards = nullptr;
 };
 
 struct LifeFigures {

@@ -6,6 +6,7 @@
 #include <optional>
 #include <variant>
 
+#include "cluster/node/published_safeguards.h"
 #include "engine/runtime/driver.h"
 #include "service/host/host.h"
 #include "storage/log/sqlite_log.h"
@@ -70,6 +71,7 @@ class Member {
     virtual std::shared_ptr<Endpoint> endpoint() const = 0;                 // null unless it is up or suspended
     virtual std::shared_ptr<const RecoveredLog> recovered_log() const = 0;  // null if it did not start
     virtual MirroredLog* mirror() const { return nullptr; }
+    virtual const PublishedSafeguards& safeguards() const = 0;
     // Reads the durable log in any state of the node.
     virtual base::Result<operators::Host::Records> read_log(std::uint64_t from_lsn, std::size_t most) = 0;
 };

@@ -54,6 +54,11 @@ std::vector<Member*> Roster::beginners() const {
 
 bool Roster::all_coordinate() const { return commit::declared_of(m_shape->protocol.name).uses_store; }
 
+events::Safeguard::State Roster::review_after_loss(base::NodeId lost) const {
+    using enum events::Safeguard::State;
+    return has_ledger(lost) ? restoring : m_shape->participates(lost) ? settled : open;
+}
+
 // The coordinator's log proves a participant's payments, and the participants' logs prove the coordinator's keys. With several managers, no
 // single one knows all decisions, so every log is needed.
 std::vector<base::NodeId> Roster::witnesses_of(base::NodeId lost) const {

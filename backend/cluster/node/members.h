@@ -27,10 +27,12 @@ class Roster {
     base::Result<Member*> known(base::NodeId id) const;                    // NOT_FOUND lists the nodes
     base::Result<std::shared_ptr<Endpoint>> reach(base::NodeId id) const;  // as known(), and as Member::reach()
 
-    bool replicated(const std::string& protocol) const;               // over several managers, any of which may lead
-    std::vector<Member*> beginners() const;                           // whose logs hold the BEGIN of a payment
-    bool all_coordinate() const;                                      // any manager can begin payments without an election, as in etcd-2pc
-    std::vector<base::NodeId> witnesses_of(base::NodeId lost) const;  // the nodes whose logs may prove its lost records
+    bool replicated(const std::string& protocol) const;  // over several managers, any of which may lead
+    std::vector<Member*> beginners() const;              // whose logs hold the BEGIN of a payment
+    bool all_coordinate() const;                         // any manager can begin payments without an election, as in etcd-2pc
+    bool has_ledger(base::NodeId node) const { return m_shape->participates(node) && !m_shape->has_external_accounts(node); }
+    events::Safeguard::State review_after_loss(base::NodeId lost) const;  // the state in which it starts
+    std::vector<base::NodeId> witnesses_of(base::NodeId lost) const;      // the nodes whose logs may prove its lost records
 
   private:
     std::vector<Member*> m_all;

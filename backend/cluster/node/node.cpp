@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/node/node.h"
 
+#include "alerts/rules/built_in.h"
 #include "base/text.h"
+#include "storage/disk/stall.h"
 #include "storage/disk/vfs_shim.h"
 
 namespace indoubt::cluster {
@@ -9,13 +11,16 @@ namespace {
 constexpr std::size_t wanted_max = 1024;  // of these, only what a crash kept from being read costs a look into the ring
 }  // namespace
 
-base::Result<> Node::open(bool accept_loss) {
+base::Result<> Node::open(bool accept_loss, std::optional<std::int64_t> foreign_after_hlc) {
     promote();
     const std::lock_guard log_lock(m_log_mutex);
+    m_opening.reset();
     m_reader.reset();
     m_foreign_log.reset();
     LifeSettings settings = m_settings;
     settings.accept_loss = accept_loss;
+    settings.foreign_after_hlc = foreign_after_hlc;
+    settings.safeguards = &m_safeguards;
     {
         std::lock_guard lock(m_mutex);
         settings.core.least_incarnation = m_last.incarnation + 1;
@@ -179,6 +184,8 @@ operators::NodeFacts Node::facts() const {
     facts.address = m_settings.remote ? m_settings.listen : "in-process";
     facts.database = m_settings.database;
     facts.problem = m_problem;
+    // Its alert cannot be logged. On several hosts, the host's own problem names the disk.
+    if (m_life && !m_settings.remote && !storage::disk_stall().empty()) facts.problem = rules::built_in_name("disk-stall.cluster").rule->condition();
     facts.disk = m_disk.measure(m_settings.database);
     const LifeFigures figures = m_life ? m_life->figures() : m_last;
     facts.incarnation = figures.incarnation;

@@ -25,7 +25,7 @@ class Node final : public Member {
     base::NodeId id() const override { return m_settings.core.self; }
 
     // From down, in two steps: its log is read, which tells whose it is; then it begins an incarnation, and does not run yet.
-    base::Result<> open(bool accept_loss = false);
+    base::Result<> open(bool accept_loss = false, std::optional<std::int64_t> foreign_after_hlc = {});
     bool is_open() const { return m_opening != nullptr; }              // between the two
     Life& opening() { return *m_opening; }
     void put_away(const base::Error& why);                             // it does not begin
@@ -43,6 +43,7 @@ class Node final : public Member {
     base::Result<std::shared_ptr<Endpoint>> reach() const override;
     std::shared_ptr<Endpoint> endpoint() const override { return life(); }
     std::shared_ptr<const RecoveredLog> recovered_log() const override { return life(); }
+    const PublishedSafeguards& safeguards() const override { return m_safeguards; }
     operators::NodeFacts facts() const override;
     LifeFigures last_figures() const;                                  // of the last life in this process; none: zeroes
     // Reads the durable log in any state of the node. It waits for open(), begin() and end().
@@ -54,6 +55,7 @@ class Node final : public Member {
     const events::ClusterShape::Member m_member;
     LifeSettings m_settings;
     Sampler m_sampler;
+    PublishedSafeguards m_safeguards;
     // Held while the log changes hands, and taken before m_mutex. m_reader takes no file locks, so no Life may have the log open beside it.
     std::mutex m_log_mutex;
     std::optional<storage::LogReader> m_reader;                        // m_log_mutex

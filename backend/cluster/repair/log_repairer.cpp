@@ -7,6 +7,8 @@
 #include <thread>
 
 #include "base/text.h"
+#include "cluster/repair/control_copies.h"
+#include "cluster/repair/log_reading.h"
 #include "engine/runtime/repair_records.h"
 #include "events/closing.h"
 
@@ -16,7 +18,6 @@ namespace {
 
 using namespace std::chrono_literals;
 constexpr auto between_idle_looks = 1000ms, between_looks = 200ms, between_syncs = 10ms;
-constexpr int settled_looks = 50;
 constexpr std::chrono::milliseconds answer_most = 60s;
 constexpr std::size_t page_records = 2000, records_per_repair = 500;
 constexpr std::int64_t index_most_ms = 5000;
@@ -28,34 +29,10 @@ std::shared_ptr<const events::OperatorNote> note_of() {
         events::OperatorNote{"indoubt", msg("its records were lost; the coordinator's prove it"), {}, msg("book again"), {}, 0});
 }
 
-// Returns the first record that is not before `hlc`. A log is ordered by time.
-std::uint64_t first_from(const Endpoint& life, std::int64_t hlc) {
-    std::uint64_t low = 1, high = life.log().stats().synced_lsn + 1;
-    while (low < high) {
-        const std::uint64_t middle = low + (high - low) / 2;
-        const auto read = life.read(middle, 1);
-        if (read && !read->empty() && read->front().hlc < hlc)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
-}
-
-// Waits briefly until the log is synced, because a lazy record may be the proof of a payment.
-bool settled(const storage::SqliteLog& log) {
-    const std::uint64_t wanted = log.stats().appended_lsn;
-    for (int looks = 0; log.stats().synced_lsn < wanted; ++looks) {
-        if (looks == settled_looks) return false;
-        std::this_thread::sleep_for(between_syncs);
-    }
-    return true;
-}
-
 // One witness may lack the legs of a payment that another has proved, or that the node had never lost.
 void drop_booked(const storage::SqliteLog& log, std::set<base::Xid>& unproved) {
     if (unproved.empty()) return;
-    settled(log);
+    await_synced(log);
     log.catch_up(index_most_ms);
     std::erase_if(unproved, [&](const base::Xid& xid) {
         const auto found = log.payment(xid);
@@ -81,7 +58,27 @@ void LogRepairer::run() {
     }
 }
 
+bool LogRepairer::restore_controls(const Member& node, Endpoint& life) {
+    const auto own = node.safeguards().get().table;
+    if (!own || own->loss_state() != events::Safeguard::State::restoring) return true;
+    events::Safeguard loss = *own->find(events::Safeguard::Kind::loss);
+    const auto copied = read_copies(m_members, node, loss, [this] { return m_task.stopping(); });
+    if (!copied) return false;
+    for (const auto& record : copy_records(node.id(), copied->accounts))
+        if (std::vector<events::RecordPtr> one{record}; !write_records(life, one)) return false;
+    ++loss.at_ns;
+    loss.state = copied->unproved.empty() || loss.accepted_ns != 0 ? events::Safeguard::State::settled : events::Safeguard::State::open;
+    loss.evidence = copied->unproved;
+    if (std::vector<events::RecordPtr> one{events::safeguard_record(loss)}; !write_records(life, one)) return false;
+    if (!copied->unproved.empty())
+        m_log(Remark::trouble,
+              "node " + node.id().name() + " may lack accounts, freezes and limits, because " + copied->unproved.english());
+    return true;
+}
+
 void LogRepairer::repair(Member& node, Endpoint& life, RepairState& state) {
+    state.has_controls = state.has_controls || restore_controls(node, life);
+    if (!state.has_controls) return;
     const std::uint64_t unbooked = life.unbooked();  // lost payments that it was asked to commit
     const auto known = m_members.witnesses_of(node.id());
     bool asked = false;
@@ -109,9 +106,10 @@ void LogRepairer::repair(Member& node, Endpoint& life, RepairState& state) {
 
 bool LogRepairer::ask(Member& witness, Member& node, Endpoint& life, RepairState& state) {
     const auto there = witness.reach();
-    if (!there || !settled((*there)->log()) || !restore_kept(node, life, state)) return false;
+    if (!there || !await_synced((*there)->log()) || !restore_kept(node, life, state)) return false;
     for (std::uint64_t added = 1; added > 0;) {  // Repeat, because a restored in-doubt branch can end only in the next pass.
-        const auto reported = read_through(**there, life, node.id(), state.unproved);
+        const auto reported =
+            read_through(**there, first_record_from(witness, life.whole_until() - apart_most_ns), life, node.id(), state.unproved);
         if (!reported) return false;
         // External accounts confirm later, or may be down. Until then every pass reports the same payments.
         if (*reported > 0 && m_members.shape().has_external_accounts(node.id())) {
@@ -136,7 +134,8 @@ bool LogRepairer::restore_kept(const Member& node, Endpoint& life, RepairState& 
         const auto there = other->reach();
         if (other == &node || !there || state.searched.contains(other->id())) continue;
         std::map<base::Xid, events::ApprovalRequest> kept;
-        for (std::uint64_t lsn = first_from(**there, life.whole_until() - apart_most_ns), read = page_records; read == page_records;) {
+        for (std::uint64_t lsn = first_record_from(*other, life.whole_until() - apart_most_ns), read = page_records;
+             read == page_records;) {
             const auto page = (*there)->read(lsn, page_records);
             if (!page || m_task.stopping()) return false;
             for (const events::Event& event : *page)
@@ -184,7 +183,7 @@ std::vector<base::NodeId> LogRepairer::others_to_ask(const Endpoint& witness, co
     return others;
 }
 
-std::optional<std::uint64_t> LogRepairer::read_through(Endpoint& witness, Endpoint& life, base::NodeId lost,
+std::optional<std::uint64_t> LogRepairer::read_through(Endpoint& witness, std::uint64_t first_lsn, Endpoint& life, base::NodeId lost,
                                                        std::set<base::Xid>& unproved) {
     witness.log().catch_up(index_most_ms);
     runtime::Proofs proofs(
@@ -201,7 +200,7 @@ std::optional<std::uint64_t> LogRepairer::read_through(Endpoint& witness, Endpoi
         });
     std::uint64_t added = 0;
     std::vector<events::RecordPtr> records;
-    for (std::uint64_t lsn = first_from(witness, life.whole_until() - apart_most_ns);;) {
+    for (std::uint64_t lsn = first_lsn;;) {
         const auto page = witness.read(lsn, page_records);
         if (!page || m_task.stopping()) return std::nullopt;
         for (const auto& event : *page) proofs.read(event, records);

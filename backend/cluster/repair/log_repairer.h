@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Recovers a node's lost records from the other nodes' logs: a participant's payments, and a coordinator's idempotency keys. It reads page
-// by page on one thread while the cluster runs. Until it has finished, the node accepts no new payments, because its ledger is incomplete.
+// Recovers a node's lost records from the other nodes' logs: a participant's controls and payments, and a coordinator's idempotency keys.
+// It reads page by page on one thread while the cluster runs. Until it has finished, the node accepts no new payments, because its ledger
+// is incomplete.
 #pragma once
 #include <map>
 #include <set>
@@ -15,6 +16,7 @@ class LogRepairer {
   public:
     LogRepairer(const Roster& members, ProgramLog log);
     void stop() { m_task.stop(); }
+    void wake() { m_task.wake(); }
 
   private:
     // The progress of the repair for one incarnation of a node.
@@ -25,8 +27,10 @@ class LogRepairer {
         std::uint64_t written = 0;
         std::set<base::Xid> unproved;
         std::set<base::NodeId> searched;  // for forced outcomes that were kept
+        bool has_controls = false;
     };
     void run();
+    bool restore_controls(const Member& node, Endpoint& life);  // False if that is not finished.
     void repair(Member& node, Endpoint& life, RepairState& state);
     // Writes all that the witness's log proves. Returns false if either node went down meanwhile.
     bool ask(Member& witness, Member& node, Endpoint& life, RepairState& state);
@@ -37,7 +41,8 @@ class LogRepairer {
     std::vector<base::NodeId> others_to_ask(const Endpoint& witness, const Member& node, const Endpoint& life,
                                             const RepairState& state) const;
     // Returns how many records were new to `life`, or nothing if the read failed or the node went down.
-    std::optional<std::uint64_t> read_through(Endpoint& witness, Endpoint& life, base::NodeId lost, std::set<base::Xid>& unproved);
+    std::optional<std::uint64_t> read_through(Endpoint& witness, std::uint64_t first_lsn, Endpoint& life, base::NodeId lost,
+                                              std::set<base::Xid>& unproved);
     std::optional<std::uint64_t> write_records(Endpoint& life, std::vector<events::RecordPtr>& records);
     // Records payments that no log proves as heuristic damage, inferred from all logs, for an operator to resolve. Returns their number.
     std::uint64_t suppose(const Member& node, Endpoint& life, RepairState& state);

@@ -10,6 +10,7 @@ namespace indoubt::cluster {
 
 void LostRecords::hear(Node& opened) {
     m_witnesses.hear(opened.id(), opened.opening().recovered());
+    m_last_hlc = std::max(m_last_hlc, opened.opening().recovered().last_hlc);
     if (const auto shape = opened.opening().log_shape().latest)
         for (const auto& member : shape->members) m_earlier_nodes.insert(member.node);
 }
@@ -20,8 +21,9 @@ Text LostRecords::what_is_missing(Node& node) const {
     const auto& log = life.recovered();
     if (log.last_lsn == 0) {
         const bool never_wrote = life.remembered() && life.last_begun() > 0;  // it ended before its first record was on disk
-        const bool added = !m_earlier_nodes.empty() && !m_earlier_nodes.contains(node.id()) && node.last_figures().log.synced_lsn == 0;
-        return never_wrote || added || !m_witnesses.lived()
+        const bool added = !m_earlier_nodes.empty() && !m_earlier_nodes.contains(node.id());
+        const bool has_run = node.last_figures().log.synced_lsn > 0;  // The witnesses know only what was before this process.
+        return !has_run && (never_wrote || added || !m_witnesses.lived())
                    ? Text()
                    : msg("its log is empty, but the other logs refer to payments, accounts or operator actions");
     }
@@ -82,6 +84,9 @@ void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
         loss.term = led + 1;  // it may have voted in the next term
     }
     loss.witnesses = m_members.witnesses_of(node.id());
+    loss.found_ns = std::max(m_clock.host_ns(), m_last_hlc + 1);
+    loss.accepted = accepted != nullptr;
+    loss.review = m_members.review_after_loss(node.id());
     auto order = std::make_shared<events::OperatorNote>();
     if (accepted)
         *order = *accepted;

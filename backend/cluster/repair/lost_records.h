@@ -19,9 +19,11 @@ namespace indoubt::cluster {
 
 class LostRecords {
   public:
-    LostRecords(const Members& members, operators::Hub& hub, ProgramLog log) : m_members(members), m_hub(hub), m_log(std::move(log)) {}
+    LostRecords(const Members& members, operators::Hub& hub, const HostClock& clock, ProgramLog log)
+        : m_members(members), m_hub(hub), m_clock(clock), m_log(std::move(log)) {}
 
     void hear(Node& opened);  // call first, for every node
+    const Witnesses& witnesses() const { return m_witnesses; }
     // Reports in the program's log which files are copies, and whether they are consistent.
     void tell_copies(const std::vector<Node*>& opened) const;
     // Passes any loss to the node's next incarnation. `accepted` is the operator action that accepted the loss, or null.
@@ -34,8 +36,10 @@ class LostRecords {
 
     const Members& m_members;
     operators::Hub& m_hub;
+    const HostClock& m_clock;
     const ProgramLog m_log;
     Witnesses m_witnesses;                   // as of the cluster's start
+    std::int64_t m_last_hlc = 0;             // of their records, because the clock may have been set back
     std::set<base::NodeId> m_earlier_nodes;  // those of its previous start
 };
 

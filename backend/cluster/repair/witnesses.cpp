@@ -42,10 +42,22 @@ void look_up(const ports::Recovered& log, std::map<base::Xid, runtime::Stands>& 
 void Witnesses::hear(base::NodeId writer, const ports::Recovered& log) {
     for (const auto& record : log.snapshot) hear(writer, *record, 0);
     for (const auto& event : log.tail) hear(writer, *event->record(), event->hlc);
+    // A bank's commit proves the votes of the other banks too, in case the coordinator's log is as old as theirs.
+    std::set<base::Xid> committed;
+    std::set<base::NodeId> proved{writer};
+    for (auto event = log.tail.rbegin(); event != log.tail.rend(); ++event) {
+        const events::Record& record = *(*event)->record();
+        if (record.coordinator) continue;
+        if (record.kind == RecordKind::decision && record.outcome == events::Outcome::commit) committed.insert(record.xid);
+        if (record.kind != RecordKind::prepared || committed.erase(record.xid) == 0) continue;
+        for (const auto& peer : record.enrolled)
+            if (peer.updater && proved.insert(peer.node).second) m_votes[peer.node].push_back({(*event)->hlc, record.xid});
+    }
 }
 
 void Witnesses::hear(base::NodeId writer, const events::Record& record, std::int64_t hlc) {
-    m_lived = m_lived || (record.kind != RecordKind::shape && record.kind != RecordKind::incarnation);
+    m_lived =
+        m_lived || (record.kind != RecordKind::shape && record.kind != RecordKind::incarnation && record.kind != RecordKind::counters);
     if (record.agreement && record.xid.empty() &&
         (record.kind == RecordKind::raft_term || record.kind == RecordKind::raft_entries || record.kind == RecordKind::raft_snapshot))
         m_term = std::max(m_term, record.agreement->ballot);
@@ -76,6 +88,8 @@ base::Xid Witnesses::newest(base::NodeId manager) const {
 
 Text Witnesses::missed(base::NodeId node, const ports::Recovered& log, base::Incarnation life) const {
     if (Text what = m_expected.lacking(node, log.last_lsn, std::max(life, runtime::last_life_in(log))); !what.empty()) return what;
+    const base::Incarnation last_life = log.tail.empty() ? std::max(life, runtime::last_life_in(log)) : log.tail.back()->incarnation;
+    if (Text what = m_expected.lacking_change(node, log.last_lsn, last_life); !what.empty()) return what;
     const auto votes = m_votes.find(node);
     if (votes == m_votes.end()) return {};
     std::map<base::Xid, runtime::Stands> payments;

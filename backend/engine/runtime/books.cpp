@@ -105,7 +105,12 @@ base::Result<> Books::hold_compensation(const Xid& xid, const std::vector<events
 
 void Books::open_again(const events::AccountLine& line) {
     events::AccountLine opened = line;
-    if (base::add_minor(opened.posted_minor, m_ledger.find(line.name())->posted_minor)) m_ledger.restore_accounts({opened});
+    const ledger::Account before = *m_ledger.find(line.name());
+    if (base::add_minor(opened.posted_minor, before.posted_minor)) m_ledger.restore_accounts({opened});
+    if (opened.bank == before.bank) return;
+    opened.bank = before.bank;  // It was assigned after the opening.
+    Granted nobody;
+    m_ledger.set(line.name(), opened, nobody);
 }
 
 const events::Leg* Books::in_other_currency(const events::Payment& payment) const {
@@ -135,9 +140,9 @@ void Books::hold_known_part(const Xid& xid, const events::PaymentPtr& branch) {
     m_ledger.restore(xid, part);
 }
 
-void Books::post(const Xid& xid, const events::PaymentPtr& legs, Granted& granted) {
+void Books::post(const Xid& xid, const events::PaymentPtr& legs, Granted& granted, events::Day day) {
     if (external()) return;
-    m_ledger.restore(xid, legs);
+    m_ledger.restore(xid, legs, day);
     m_ledger.apply(xid, granted);
 }
 

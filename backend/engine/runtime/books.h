@@ -81,8 +81,8 @@ class Books {
     void hold_again(const events::Record& prepared);
     // For a branch whose records were lost: holds the legs on known accounts. Later calls add the accounts that have become known since.
     void hold_known_part(const Xid& xid, const events::PaymentPtr& branch);
-    // Posts legs that have no hold, regardless of the balance.
-    void post(const Xid& xid, const events::PaymentPtr& legs, Granted& granted);
+    // Posts legs that have no hold, regardless of the balance. They count towards the daily limits of `day`, unless that is 0.
+    void post(const Xid& xid, const events::PaymentPtr& legs, Granted& granted, events::Day day = 0);
     // Returns the accounts and their settings as snapshot records. `posted_again` lists the PREPARED records of branches that the balances
     // already include, and that replaying their own records in the snapshot will post again.
     ports::Snapshot snapshot(std::vector<events::RecordPtr> posted_again) const;

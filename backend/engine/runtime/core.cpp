@@ -26,6 +26,7 @@ void Core::step(const CoreInput& input, std::uint64_t token, Outputs& outputs) {
         m_deferred.push_back({input, token});
         return;
     }
+    if (m_losses.any() && defers_account_change(input, token)) return;
     std::visit(base::Overloaded{
                    [&](const events::Message& message) { on_message(message, token, outputs); },
                    [&](const PaidPrepare& prepare) { on_message(prepare.message, token, outputs, &prepare.paid); },
@@ -173,10 +174,16 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         if (wonders && (of_schedule || !m_uses_store)) want_leader(token, outputs);
         return;
     }
+    release_if_resubmitted(submit, digest, token, outputs);
     if (answer_stored(submit, digest, token, outputs)) return;
     const KeyState state = look_up(submit, digest, answer);
     if (state == KeyState::answered) tell(std::move(answer));
     if (state != KeyState::unused || park(submit, digest, token, outputs)) return;
+    if (submit.scheduled && hold_of(*m_scheduled.find(digest)->scheduled) != events::Hold::none) {  // It came only to look up its key.
+        m_scheduled.set_step(digest, ScheduledPayments::Step::held);
+        m_due.forget(digest);
+        return begin_scheduled(token, outputs);
+    }
     const Screening& screening = submit.screening;
     if (screening.forced == ForcedOutcomes::booked) {
         answer.xid = screening.attempt;
@@ -301,6 +308,8 @@ void Core::start_participant(const events::Message& prepare, const ports::Paid* 
     // Before its mark is taken: what is over for the coordinator may be among what is lost here, and would never be booked again.
     if (m_losses.open()) return refuse_prepare(prepare, Refusal::lock_timeout, msg("%1 has lost records and is still restoring postings "
                                                                                    "from the other nodes' logs; try again shortly", m_config.self.name()), token, outputs);
+    if (m_losses.any() && m_safeguards.loss_state() != events::Safeguard::State::settled)
+        return refuse_prepare(prepare, Refusal::lock_timeout, awaits_controls_text(m_config.self), token, outputs);
     m_finished.low_water(prepare.xid.coordinator, prepare.xid.incarnation, prepare.low_water);
     if (m_finished.contains(prepare.xid)) return refuse_prepare(prepare, Refusal::already_finished, msg("this transaction has already finished here"), token, outputs);
     const auto protocol = commit::find_protocol(prepare.protocol.name);
@@ -308,6 +317,11 @@ void Core::start_participant(const events::Message& prepare, const ports::Paid* 
     const bool mine = prepare.payment && !prepare.payment->legs.empty() &&
                       std::all_of(prepare.payment->legs.begin(), prepare.payment->legs.end(), [&](const auto& leg) { return leg.node == m_config.self; });
     if (!mine || prepare.xid.coordinator != prepare.from) return refuse_prepare(prepare, Refusal::unknown_account, msg("PREPARE contains no leg for this participant"), token, outputs);
+    for (const events::Leg& leg : prepare.payment->legs) {  // A balance that is too low would let a credit pass the maximum.
+        if (!m_losses.any() || leg.signed_minor() <= 0 || !m_losses.unopened().contains(leg.name())) continue;
+        if (const auto line = m_books.line(leg.name()); line && line->ceiling_minor != 0 && line->kind < events::AccountKind::own)
+            return refuse_prepare(prepare, Refusal::lock_timeout, msg("the opening balance of account %1 was lost; open the account again first", leg.name()), token, outputs);
+    }
     const Key key{prepare.xid, false};
     Instance& branch = m_instances[key];
     branch.machine = (*protocol)->make_participant(context(prepare.from), prepare.xid, prepare.protocol);
@@ -445,8 +459,7 @@ void Core::on_open(const OpenAccounts& open, std::uint64_t token, Outputs& outpu
         return;
     }
     std::vector<events::AccountLine>& fresh = *unopened;
-    for (const auto& line : open.lines)
-        if (m_losses.unopened().contains(line.name())) fresh.push_back(line);
+    if (m_losses.any()) std::ranges::move(lost_openings(open), std::back_inserter(fresh));
     open_again(fresh);
     std::uint64_t last = 0;
     for (std::size_t i = 0; i < fresh.size(); i += chunk) {

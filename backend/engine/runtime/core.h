@@ -27,6 +27,7 @@
 #include "engine/runtime/keys.h"
 #include "engine/runtime/scheduled.h"
 #include "engine/runtime/vote_queue.h"
+#include "events/safeguards.h"
 
 namespace indoubt::runtime {
 
@@ -45,6 +46,7 @@ struct CoreConfig : commit::Tuning {
     // At least this one: the shell has seen lives whose INCARNATION never reached the disk, and no two lives share a number.
     Incarnation least_incarnation = 1;
     events::RecordPtr lost = nullptr;  // the log is found to miss records: this life writes it down first
+    std::int64_t restored_ns = 0;      // the time of the backup that its data directory was restored from; 0: none
     bool is_coordinator() const { return shape && shape->coordinator == self; }
     bool manages() const { return shape && shape->manages(self); }  // may host the coordinator's half
     bool participates() const { return shape && shape->participates(self); }
@@ -93,6 +95,8 @@ class Core {
     std::size_t instances() const { return m_instances.size(); }
     const commit::Machine* instance(const Xid& xid, bool coordinator) const;
     const events::Losses& losses() const { return m_losses; }
+    const events::Safeguards& safeguards() const { return m_safeguards; }
+    events::Hold hold_of(const events::Record& scheduled) const;  // why it waits for the review of a recovery
     std::uint64_t unbooked() const { return m_unbooked.size(); }  // payments that it was told to commit, and has lost
     // It has forced a record that is not on disk yet: whatever it is handed now, it says nothing before that.
     bool writes(const Xid& xid, bool coordinator) const;
@@ -215,6 +219,17 @@ class Core {
     void open_again(const std::vector<events::AccountLine>& lines);
     void on_repair_records(const RepairRecords& repair, std::uint64_t token, Outputs& outputs);
     const commit::Protocol& protocol_of(const Key& key, const events::ProtocolChoice& choice) const;
+    // ---- what waits after a loss or a restore: core_safeguards.cpp ----
+    void log_loss(std::uint64_t token, Outputs& outputs);
+    void store_again_after_loss(std::uint64_t token, Outputs& outputs);
+    void log_restore(std::uint64_t token, Outputs& outputs);
+    bool defers_account_change(const CoreInput& input, std::uint64_t token);
+    void take_safeguard(const events::RecordPtr& record, std::vector<ledger::Granted>& granted, std::uint64_t token, Outputs& outputs);
+    void restore_controls(const std::vector<events::AccountLine>& copies, std::vector<ledger::Granted>& granted, std::uint64_t token, Outputs& outputs);
+    std::vector<events::AccountLine> lost_openings(const OpenAccounts& open) const;
+    void release_if_resubmitted(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
+    base::Result<> release_accepted(const WithdrawParked& accepted, std::uint64_t token, Outputs& outputs);
+    events::SafeguardPtr hold_for_next(const events::Record& scheduled, const events::Record& over) const;
     // ---- payments that wait for their day: core_scheduled.cpp ----
     bool park(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
     void on_day(events::Day day, std::uint64_t token, Outputs& outputs);
@@ -324,6 +339,8 @@ class Core {
     struct ScheduledAsk { events::RecordPtr record; OutAnswer answer; std::uint64_t token; };
     std::vector<ScheduledAsk> m_scheduled_asks;             // who waits until the group has agreed to a record
     events::Losses m_losses;
+    events::Safeguards m_safeguards;                  // no part of the value, because no search produces any
+    std::vector<events::RecordPtr> m_ended_by_loss;   // scheduled payments that a LOST record has ended since the last INCARNATION
     std::set<Xid> m_unbooked;                         // told to commit them, and has lost them; no part of the value
     struct Deferred { CoreInput input; std::uint64_t token; };
     std::vector<Deferred> m_deferred;                 // inputs that came before the incarnation record was durable

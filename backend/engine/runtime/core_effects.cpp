@@ -400,6 +400,7 @@ void Core::chain(events::Record& record) {
 
 std::uint64_t Core::append(events::RecordPtr record, std::vector<NodeId> quorum, std::uint64_t token, std::uint64_t after, Outputs& outputs) {
     const std::uint64_t lsn = m_next_lsn++;
+    m_safeguards.add(*record, lsn);
     outputs.push_back({OutAppend{lsn, std::move(record), std::move(quorum)}, after, token});
     return lsn;
 }

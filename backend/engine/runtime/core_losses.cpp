@@ -130,9 +130,10 @@ bool Core::ends_alone(const events::Record& record) const {
     return record.kind == RecordKind::decision && !record.node.empty() && !m_config.shape->manages(record.node);
 }
 
-// Posts again the legs of a branch whose posting was lost, regardless of the current balance.
+// Posts again the legs of a branch whose posting was lost, regardless of the current balance. `low_water` is the day on
+// whose limit they count, or 0.
 void Core::book_again(const events::Record& record, std::vector<ledger::Granted>& granted) {
-    m_books.post(record.xid, record.payment, granted);
+    m_books.post(record.xid, record.payment, granted, static_cast<events::Day>(record.low_water));
     m_finished.finish(record.xid, events::Knowledge::committed);
     if (m_keeps_all_keys && !record.payment->idempotency_key.empty())
         m_keys.put(key_digest(record.payment->idempotency_key), {record.xid, record.at_ns / 1'000'000'000, {}});
@@ -224,8 +225,11 @@ bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::G
     if (const auto* leg = m_books.in_other_currency(*decision->payment))
         why = msg("account %1 was opened again in another currency than %2", leg->name(), leg->amount.currency.code());
     if (why.empty()) {
-        append(decision, {}, token, 0, outputs);
-        book_again(*decision, list);
+        auto dated = std::make_shared<events::Record>(*decision);
+        if (m_safeguards.find(events::Safeguard::Kind::loss) && events::day_of_ns(decision->at_ns) == m_today)
+            dated->low_water = static_cast<std::uint64_t>(m_today);
+        append(dated, {}, token, 0, outputs);
+        book_again(*dated, list);
         return true;
     }
     // The branch then contradicts the decision. It is recorded as heuristic damage for an operator to repair.
@@ -266,6 +270,10 @@ void Core::on_repair_records(const RepairRecords& repair, std::uint64_t token, O
     std::uint64_t done = 0;
     std::vector<ledger::Granted> list;
     for (const auto& record : repair.records) {
+        if (record->safeguard) {
+            take_safeguard(record, list, token, outputs);
+            continue;
+        }
         if (record->kind == RecordKind::decision) {
             done += settle_again(record, list, token, outputs) ? 1 : 0;
             continue;

@@ -71,11 +71,9 @@ base::Result<Core> Core::recover(CoreConfig config, const ports::Recovered& log,
     shape->kind = RecordKind::shape;
     shape->shape = core.m_config.shape;
     core.append(std::move(shape), {}, token, 0, outputs);
-    if (core.m_config.lost) {
-        core.append(core.m_config.lost, {}, token, 0, outputs);
-        core.m_losses.add(core.m_config.lost);
-        core.m_scheduled.lose(*core.m_config.lost);
-    }
+    if (core.m_config.lost) core.log_loss(token, outputs);
+    core.store_again_after_loss(token, outputs);
+    core.log_restore(token, outputs);
     auto start = std::make_shared<events::Record>();
     start->kind = RecordKind::incarnation;
     start->forced = true;
@@ -86,8 +84,12 @@ base::Result<Core> Core::recover(CoreConfig config, const ports::Recovered& log,
 
 base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) {
     const Key key{record->xid, record->coordinator};
+    m_safeguards.add(*record, lsn);
     switch (record->kind) {
-        case RecordKind::incarnation: m_incarnation = std::max(m_incarnation, record->incarnation); break;
+        case RecordKind::incarnation:
+            m_incarnation = std::max(m_incarnation, record->incarnation);
+            m_ended_by_loss.clear();
+            break;
         case RecordKind::shape: break;  // the composition root compares it with what it was asked to start
         case RecordKind::account:
             if (auto opened = m_books.open(record->accounts); !opened) return opened.error();
@@ -101,7 +103,8 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         }
         case RecordKind::lost:
             m_losses.add(record);
-            m_scheduled.lose(*record);
+            if (const auto ended = m_scheduled.lose(*record); record->safeguard)
+                m_ended_by_loss.insert(m_ended_by_loss.end(), ended.begin(), ended.end());
             if (auto opened = m_books.open(record->accounts); !opened) return opened.error();
             open_again({});  // nobody has said yet what they were opened with
             break;
@@ -239,6 +242,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
             break;
         }
         case RecordKind::counters:
+            if (record->safeguard) break;
             m_order_hash = record->low_water;
             m_scheduled.applied(record->proof_lsn);
             break;
@@ -309,6 +313,7 @@ ports::Snapshot Core::snapshot() const {
     list.push_back(std::move(counters));
 
     for (const auto& lost : m_losses.records()) list.push_back(lost);
+    for (const auto& safeguard : m_safeguards.records()) list.push_back(safeguard);
 
     std::vector<events::RecordPtr> forced;  // to COMMIT: in the balances, and their own records post them again at replay
     for (const auto& [key, instance] : m_instances)

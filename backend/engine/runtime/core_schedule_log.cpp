@@ -76,7 +76,10 @@ void Core::offer_local(std::uint64_t token, Outputs& outputs) {
     m_scheduled_tries = 0;
     wait_with_scheduled(outputs);
     auto batch = std::make_shared<events::Agreement>();
-    batch->entries = m_scheduled.local_batch([this](const base::Digest128& key) { return m_open_keys.contains(key); });
+    batch->entries = m_scheduled.local_batch([this](const base::Digest128& key) {
+        const auto* entry = m_scheduled.find(key);  // The other replicas do not know of this node's loss.
+        return m_open_keys.contains(key) || (entry->waits() && hold_of(*entry->scheduled) == events::Hold::loss);
+    });
     if (batch->entries.empty()) return;
     auto record = std::make_shared<events::Record>();
     record->kind = RecordKind::keys;

@@ -69,8 +69,10 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
             outputs.push_back({std::move(another), 0, token});
             return true;
         }
-        if (waits && known->due <= m_today) return false;  // it is due, so a resubmission may start it
+        const bool is_held = waits && hold_of(*before) != events::Hold::none;
+        if (waits && known->due <= m_today && !is_held) return false;  // it is due, so a resubmission may start it
         OutAnswer again = stored_answer(*before, submit.request);
+        if (is_held) again.text = msg("scheduled for %1, and waiting for the review of a recovery", again.parked_until);
         again.duplicate = true;
         if (!waits)
             m_scheduled_asks.push_back({before, std::move(again), token});
@@ -150,7 +152,8 @@ void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
             m_scheduled.set_step(key, Step::later);
             continue;
         }
-        if (is_unpayable(*next)) {  // on_submit() ends it, after it has looked up the key.
+        // on_submit() ends or holds these, after it has looked up the key.
+        if (is_unpayable(*next) || hold_of(*scheduled) != events::Hold::none) {
             m_scheduled.set_step(key, Step::begins);
             outputs.push_back({OutBegin{scheduled}, 0, token});
             continue;
@@ -263,8 +266,12 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
         want_leader(token, outputs);
         return turn_away(serves.error());
     }
-    if (const auto kind = withdraw.note ? withdraw.note->facts.action_kind : events::ActionKind::other;
-        kind == events::ActionKind::release_review || kind == events::ActionKind::reject_review) {
+    const auto kind = withdraw.note ? withdraw.note->facts.action_kind : events::ActionKind::other;
+    if (kind == events::ActionKind::accept_recovery) {
+        if (const auto released = release_accepted(withdraw, token, outputs); !released) turn_away(released.error());
+        return;
+    }
+    if (kind == events::ActionKind::release_review || kind == events::ActionKind::reject_review) {
         if (const auto decided = decide_review(withdraw, token, outputs); !decided) turn_away(decided.error());
         return;
     }
@@ -328,6 +335,7 @@ void Core::end_scheduled(const RecordPtr& scheduled, ParkedEnd end, events::Reco
         record->payment = events::next_in_series(*scheduled->payment);
         record->protocol = scheduled->protocol;
         record->forced = true;
+        if (record->payment) record->safeguard = hold_for_next(*scheduled, *record);
     }
     if (m_replicates_schedule && scheduled->proof_lsn == 0) {  // An attempt from before the schedule was replicated has committed.
         record->coordinator = true;

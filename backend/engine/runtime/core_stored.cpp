@@ -73,10 +73,12 @@ bool Core::answer_stored(const Submit& submit, const base::Digest128& key, std::
 // Whether the entry, which is due, was rejected at admission or has expired.
 bool Core::is_unpayable(const ScheduledPayments::Entry& entry) const {
     if (entry.stopped_by_rules()) return true;
+    const std::int64_t accepted_ns = entry.due < m_today ? m_safeguards.accepted_ns() : 0;  // Waiting for a review is no delay.
+    const Day due = accepted_ns == 0 ? entry.due : std::max(entry.due, events::day_of_ns(accepted_ns));
     if (const events::Payment& payment = *entry.scheduled->payment; !payment.queued)
-        return !events::is_instalment(payment) && entry.due + events::scheduled_late_days < m_today;
+        return !events::is_instalment(payment) && due + events::scheduled_late_days < m_today;
     const events::QueuedRequest& request = *entry.scheduled->payment->queued;
-    return !request.rejection.empty() || (request.expires_at_ns != 0 ? request.expires_at_ns <= m_now_ns : entry.due + 1 < m_today);
+    return !request.rejection.empty() || (request.expires_at_ns != 0 ? request.expires_at_ns <= m_now_ns : due + 1 < m_today);
 }
 
 // Call it only if the key is unused: an attempt from before a crash or a change of leader may have committed, or may still commit.
@@ -84,7 +86,9 @@ bool Core::end_unpayable(const base::Digest128& key, const Screening& screening,
     const auto* entry = m_scheduled.find(key);
     const bool blocked = screening.lists == BlockLists::blocked, loan_unpaid = screening.forced == ForcedOutcomes::loan_unpaid;
     if (!entry || (!blocked && !loan_unpaid && !is_unpayable(*entry)) || may_be_paid(key)) return false;
-    if (screening.forced == ForcedOutcomes::pending || screening.forced == ForcedOutcomes::unknown) {  // A bank may have booked it.
+    const bool may_be_booked = screening.forced == ForcedOutcomes::pending || screening.forced == ForcedOutcomes::unknown;
+    const bool awaits_settings = screening.lists == BlockLists::unavailable && !entry->queued() && !entry->stopped_by_rules();
+    if (may_be_booked || awaits_settings) {
         OutAnswer postponed;
         postponed.code = base::ErrorCode::unavailable;
         scheduled_answered(key, postponed, token, outputs);
@@ -170,6 +174,11 @@ base::Result<> Core::decide_review(const WithdrawParked& decision, std::uint64_t
     released->low_water = released->proof_lsn = 0;
     released->parking = std::move(parking);
     released->order = decision.note;
+    if (const events::Hold hold = hold_of(*held); hold == events::Hold::restore || hold == events::Hold::store)  // It still waits for that.
+        released->safeguard = std::make_shared<const events::Safeguard>(
+            events::Safeguard{.kind = events::Safeguard::Kind::restore,
+                              .state = events::Safeguard::State::open,
+                              .since_ns = m_safeguards.find(events::Safeguard::Kind::restore)->since_ns});
     m_scheduled.set_step(key, ScheduledPayments::Step::ends);  // until the new record replaces the entry
     write_scheduled(std::move(released), std::move(answer), token, outputs);
     begin_scheduled(token, outputs);

@@ -36,7 +36,10 @@ bool Driver::begin_due() {
         const events::ParkingReason reason = scheduled->parking->reason;
         const bool only_ends = reason == events::ParkingReason::risk || reason == events::ParkingReason::review ||
                                (submit.payment->queued && !submit.payment->queued->rejection.empty());
-        if (m_ports.screen && !only_ends)
+        // A held payment only has its key looked up. It must not start unchecked if the hold ends meanwhile.
+        const bool is_held = m_core.hold_of(*scheduled) != events::Hold::none;
+        if (is_held) submit.screening.lists = BlockLists::unavailable;
+        if (m_ports.screen && !only_ends && !is_held)
             m_ports.screen(std::move(submit));
         else if (!this->submit(std::move(submit)))
             return false;

@@ -28,6 +28,11 @@ void Expected::hear(base::NodeId writer, const events::Record& record) {
         if (node != writer && !node.empty()) m_named[node].life = std::max(m_named[node].life, life);
     };
     lived(record.xid.coordinator, record.xid.incarnation);
+    if (const auto& copy = record.safeguard; copy && copy->kind == events::Safeguard::Kind::copy && copy->lsn != 0)
+        if (const auto node = base::NodeId::parse(copy->name)) {
+            lived(*node, copy->incarnation);
+            m_named[*node].changed = std::max(m_named[*node].changed, {copy->incarnation, copy->lsn});
+        }
     if (record.kind == RecordKind::finished) lived(record.node, record.incarnation);
     for (const auto& enrolled : record.enrolled) lived(enrolled.node, enrolled.incarnation);
     const bool reported = record.kind == RecordKind::decision && !record.coordinator && record.outcome == events::Outcome::commit;
@@ -38,6 +43,13 @@ void Expected::hear(base::NodeId writer, const events::Record& record) {
 base::Incarnation Expected::life(base::NodeId node) const {
     const auto named = m_named.find(node);
     return named == m_named.end() ? 0 : named->second.life;
+}
+
+// A later incarnation either has the record, or has logged its loss.
+Text Expected::lacking_change(base::NodeId node, std::uint64_t last_lsn, base::Incarnation incarnation) const {
+    const auto found = m_named.find(node);
+    if (found == m_named.end() || found->second.changed <= std::pair(incarnation, last_lsn)) return {};
+    return msg("it ends at record %1, but another log knows of a later change to its accounts or its schedule", last_lsn);
 }
 
 Text Expected::lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnation life) const {

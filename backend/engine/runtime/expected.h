@@ -26,12 +26,15 @@ class Expected {
     base::Incarnation life(base::NodeId node) const;  // the latest that another log refers to; 0: none
     // Describes what a log lacks, given its last record and the latest incarnation that its node is known to have started.
     Text lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnation life) const;
+    // The same for a change of an account or of the schedule, given the last record of the log and its incarnation.
+    Text lacking_change(base::NodeId node, std::uint64_t last_lsn, base::Incarnation incarnation) const;
 
   private:
     struct Named {
         base::Incarnation life = 0;
         std::uint64_t lsn = 0;
         base::NodeId by;  // the node that relies on record `lsn`
+        std::pair<base::Incarnation, std::uint64_t> changed = {};
     };
     std::map<base::NodeId, Named> m_named;
 };

@@ -16,6 +16,13 @@ events::PaymentPtr lost_branch(const Core& core, const Xid& xid) {
     return payment;
 }
 
+Text awaits_controls_text(NodeId bank) {
+    return msg(
+        "%1 has lost records, and takes no payments until its freezes and limits are restored; try again, or see `indoubtctl "
+        "recovery show`",
+        bank.name());
+}
+
 base::Result<> can_book(const Core& core, const commit::Order& order, const Xid& xid) {
     if (order.kind != commit::OrderKind::force_commit && order.kind != commit::OrderKind::deliver_commit) return base::Ok{};
     const auto lost = core.losses().any() ? lost_branch(core, xid) : nullptr;

@@ -14,4 +14,6 @@ events::PaymentPtr lost_branch(const Core& core, const Xid& xid);
 base::Result<> can_book(const Core& core, const commit::Order& order, const Xid& xid);
 base::Result<> can_open(const Core& core, const std::vector<events::AccountLine>& lines);
 
+Text awaits_controls_text(NodeId bank);  // why it refuses new payments
+
 }  // namespace indoubt::runtime

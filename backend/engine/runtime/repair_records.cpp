@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/limits.h"
 #include "base/text.h"
 #include "engine/commit/machine.h"
 #include "engine/runtime/digest.h"
@@ -42,7 +43,12 @@ std::int64_t whole_until(const ports::Recovered& log) {
     std::map<base::Xid, std::int64_t> ready;
     for (const auto& record : log.snapshot)
         if (record->kind == RecordKind::prepared) ready[record->xid] = 0;
+    std::int64_t until = log.last_hlc;
+    const events::Event* previous = nullptr;
     for (const auto& event : log.tail) {
+        if (previous && event->incarnation >= previous->incarnation + base::limits::copy_skips_incarnations)
+            until = std::min(until, previous->hlc);
+        previous = event.get();
         const auto& record = *event->record();
         if (record.coordinator || record.xid.empty()) continue;
         if (record.kind == RecordKind::prepared)
@@ -50,7 +56,6 @@ std::int64_t whole_until(const ports::Recovered& log) {
         else if (record.kind == RecordKind::decision || record.kind == RecordKind::refused || record.kind == RecordKind::forget)
             ready.erase(record.xid);
     }
-    std::int64_t until = log.last_hlc;
     for (const auto& [xid, hlc] : ready) until = std::min(until, hlc);
     return until;
 }
@@ -66,6 +71,14 @@ events::RecordPtr record_of(const Loss& loss, const ports::Recovered& log) {
     lost->text = loss.what;
     lost->order = loss.order;
     lost->at_ns = whole_until(log);
+    if (const std::int64_t found_ns = std::max(loss.found_ns, log.last_hlc + 1); loss.found_ns != 0)
+        lost->safeguard = std::make_shared<const events::Safeguard>(events::Safeguard{.kind = events::Safeguard::Kind::loss,
+                                                                                      .at_ns = found_ns,
+                                                                                      .state = loss.review,
+                                                                                      .since_ns = lost->at_ns,
+                                                                                      .found_ns = found_ns,
+                                                                                      .accepted_ns = loss.accepted ? found_ns : 0,
+                                                                                      .evidence = loss.what});
     for (const base::NodeId witness : loss.witnesses) lost->enrolled.push_back({witness, true, 0});
     auto newest = std::make_shared<events::Agreement>();
     newest->ballot = loss.term;

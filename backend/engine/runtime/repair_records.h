@@ -21,8 +21,9 @@ namespace indoubt::runtime {
 
 // The latest incarnation that has a record in this log, or 0 if the log is empty.
 base::Incarnation last_life_in(const ports::Recovered& log);
-// The time (hlc) up to which this log is complete: that of its last record or, if earlier, of its first undecided PREPARED. Other nodes may
-// know more about later events. 0 means that they may know more from the start.
+// The time (hlc) up to which this log is complete: that of its last record or, if earlier, of its first undecided PREPARED. A copy of the
+// cluster saw nothing of the original, so its first incarnation ends that time too. Other nodes may know more about later events. 0 means
+// that they may know more from the start.
 std::int64_t whole_until(const ports::Recovered& log);
 
 // What is known about the records that a log has lost. record_of() makes the LOST record that stores it (events/losses.h).
@@ -35,6 +36,9 @@ struct Loss {
     bool others_decide = false;           // other nodes decide, so a later incarnation may have finished an earlier one's payments
     std::uint64_t term = 0;               // with replicated decisions, the latest term in which the node may have voted
     std::shared_ptr<const events::OperatorNote> order;
+    std::int64_t found_ns = 0;  // 0: the LOST record has no safeguard, as in released versions
+    bool accepted = false;      // by an operator
+    events::Safeguard::State review = events::Safeguard::State::settled;
 };
 events::RecordPtr record_of(const Loss& loss, const ports::Recovered& log);
 // The records which state that the witness's log has been read, whether it was complete, and which further logs must be read.

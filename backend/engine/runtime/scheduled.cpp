@@ -136,6 +136,11 @@ void ScheduledPayments::try_again() {
         if (entry.waits() && entry.step == Step::later) set_step(key, Step::rests);
 }
 
+void ScheduledPayments::release_held() {
+    for (const auto& [key, entry] : m_entries)
+        if (entry.waits() && entry.step == Step::held) set_step(key, Step::rests);
+}
+
 const ScheduledPayments::Entry* ScheduledPayments::next(Day today) const {
     if (m_ready.empty() || std::get<Day>(*m_ready.begin()) > today) return nullptr;
     return &m_entries.at(std::get<Key>(*m_ready.begin()));
@@ -164,16 +169,17 @@ void ScheduledPayments::wake_expired(std::int64_t now_ns) {
     }
 }
 
-void ScheduledPayments::lose(const events::Record& lost) {
-    if (lost.spans.empty()) return;  // the record only updates an earlier loss
+std::vector<RecordPtr> ScheduledPayments::lose(const events::Record& lost) {
     std::vector<RecordPtr> own;
-    for (const auto& [key, entry] : m_entries)
-        if (entry.waits() && entry.local()) own.push_back(entry.scheduled);
+    if (lost.spans.empty()) return own;  // the record only updates an earlier loss
+    for (const auto& [due, number, key] : m_local)
+        if (const Entry& entry = m_entries.at(key); entry.waits()) own.push_back(entry.scheduled);
     for (const RecordPtr& scheduled : own) {
         const auto over = events::end_after_loss(*scheduled, lost);
         over->coordinator = over->forced = true;
         put(over, 0);
     }
+    return own;
 }
 
 ScheduledPayments::Page ScheduledPayments::page(const Key& after, std::uint64_t index) const {

@@ -22,7 +22,7 @@ class ScheduledPayments {
   public:
     using Key = base::Digest128;  // of the idempotency key: engine/runtime/digest.h
     // begins: submitted and not yet decided. ends: its end is being written to the replicated log. later: an attempt failed and will be
-    // retried. held: it waits for an earlier payment or for funds (engine/runtime/due_payments.h).
+    // retried. held: it waits for an earlier payment or for funds (engine/runtime/due_payments.h), or for the review of a recovery.
     enum class Step : std::uint8_t { rests, begins, ends, later, held };
     struct Entry {
         events::RecordPtr scheduled, over;  // over: null while it waits
@@ -48,6 +48,7 @@ class ScheduledPayments {
     void rest();
     // Makes the entries in Step::later eligible for another attempt.
     void try_again();
+    void release_held();  // The same for Step::held.
     // The earliest entry that may start on this day, or null.
     const Entry* next(Day today) const;
     std::size_t under_way() const { return m_under_way; }
@@ -63,9 +64,9 @@ class ScheduledPayments {
     std::uint64_t applied() const { return m_applied; }
     void applied(std::uint64_t index) { m_applied = std::max(index, m_applied); }
 
-    // Handles a loss of this node's records. Any locally stored payment may have been withdrawn in the lost part, so none of them starts
-    // automatically any more.
-    void lose(const events::Record& lost);
+    // Handles a loss of this node's records. Any locally stored payment may have been withdrawn in the lost part, so all of them end.
+    // Returns them in their order.
+    std::vector<events::RecordPtr> lose(const events::Record& lost);
     // The replicated payments after the key `after`, in key order, as the entries of a message to another replica. The first entry gives
     // the key range, because payments that the receiver has in that range and that the page lacks have ended.
     struct Page {

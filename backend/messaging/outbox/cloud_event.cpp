@@ -150,6 +150,10 @@ class DataWriter {
             m_json.close('}');
         }
         m_json.close(']');
+        if (!m_record.shape) return;
+        m_json.open("nodes", '[');
+        for (const auto& member : m_record.shape->members) m_json.text({}, member.node.name());
+        m_json.close(']');
     }
     void account_change(const events::AccountLine& line) {
         const bool opened = m_record.kind == events::RecordKind::account;

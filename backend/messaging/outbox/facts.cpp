@@ -56,6 +56,9 @@ std::vector<Type> candidate_types(const events::Record& record) {
         case RecordKind::lost:  // Only the first LOST record of a repair names incarnations (events/losses.h).
             if (!record.accounts.empty()) return {account_changed};
             return record.spans.empty() ? std::vector<Type>() : std::vector{log_lost};
+        case RecordKind::counters:
+            if (record.safeguard && record.safeguard->kind == events::Safeguard::Kind::takeover) return {log_restored};
+            return {};
         default:
             return {};
     }
@@ -79,6 +82,7 @@ Result<std::vector<Fact>> facts_of(const events::Event& next, const RecordId& pr
             auto kept = kept_before(logs, next.node, next.incarnation);
             if (!kept) return kept.error();
             fact.kept = std::move(*kept);
+            if (fact.record->kind == RecordKind::counters) fact.kept.push_back({next.incarnation, next.incarnation, next.lsn});
         } else if (type != Type::request_refused) {
             auto origin = type == Type::payment_closed ? origins.find_first(next) : origins.find(next);
             if (!origin) return origin.error();

@@ -208,10 +208,10 @@ class BoundedServer final : public http::Server, private httplib::Server {
         stop();
     }
 
-    base::Result<> listen_at(security::HostPort place) {
+    base::Result<> listen_at(security::HostPort place, const std::string& option) {
         const std::string interface = security::listening_interface(place.host), wanted = place.text();
         const bool bound = place.port == 0 ? (place.port = bind_to_any_port(interface)) > 0 : bind_to_port(interface, place.port);
-        if (!bound) return base::failed_precondition(msg("http: cannot listen on %1; the address may be in use", wanted));
+        if (!bound) return base::failed_precondition(msg("%1: cannot listen on %2; the address may be in use", option, wanted));
         ::listen(svr_sock_, SOMAXCONN);  // httplib queues only five new connections.
         m_url = (m_tls ? "https://" : "http://") + place.text();
         m_thread = std::jthread([this] { listen_after_bind(); });
@@ -222,10 +222,13 @@ class BoundedServer final : public http::Server, private httplib::Server {
     const std::string& url() const override { return m_url; }
 
   private:
+    static bool announces_body(const httplib::Request& request) {
+        return request.has_header("Content-Length") || request.has_header("Transfer-Encoding");
+    }
     static bool has_plain_body(const httplib::Request& request) {
         const std::string type = request.get_header_value("Content-Type");
-        return request.method == "POST" && (request.has_header("Content-Length") || request.has_header("Transfer-Encoding")) &&
-               !type.starts_with("multipart/") && !type.starts_with("application/x-www-form-urlencoded");
+        return request.method == "POST" && announces_body(request) && !type.starts_with("multipart/") &&
+               !type.starts_with("application/x-www-form-urlencoded");
     }
 
     void respond(const httplib::Request& request, httplib::Response& response) const {
@@ -237,6 +240,7 @@ class BoundedServer final : public http::Server, private httplib::Server {
                 : m_handlers.serve({request.method, request.path, request.body, header, [] { return m_serving->abandoned(); }});
         response.status = answer.status;
         response.set_content(answer.body, answer.content_type.c_str());
+        if (answer.status == 401) response.set_header("WWW-Authenticate", "Bearer");
         if (answer.status == 405) response.set_header("Allow", "POST");
     }
 
@@ -256,7 +260,7 @@ class BoundedServer final : public http::Server, private httplib::Server {
             const bool answered = process(*this, connection, closed, [&](httplib::Request& request) {
                 request.headers.erase("Accept-Encoding");  // Compressing small replies costs more than it saves.
                 request.ranges.clear();
-                body_is_read = has_plain_body(request);
+                body_is_read = has_plain_body(request) || (request.method == "GET" && !announces_body(request));
                 connection.begin_body(request);
             });
             if (const auto& refusal = connection.refusal()) return connection.send_last(m_handlers.refuse(refusal->status, refusal->why));
@@ -287,7 +291,7 @@ class BoundedServer final : public http::Server, private httplib::Server {
     std::jthread m_thread;
 };
 
-base::Result<TlsContext> tls_context(const std::string& identity_file) {
+base::Result<TlsContext> tls_context(const std::string& identity_file, const std::string& option) {
     TlsContext context(identity_file.empty() ? nullptr : SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
     if (identity_file.empty()) return context;
     INDOUBT_CHECK(context != nullptr, "out of memory");
@@ -295,24 +299,25 @@ base::Result<TlsContext> tls_context(const std::string& identity_file) {
     SSL_CTX_set_default_passwd_cb(context.get(), [](char*, int, int, void*) { return 0; });  // The default prompts on the terminal.
     if (SSL_CTX_use_certificate_chain_file(context.get(), identity_file.c_str()) != 1 ||
         SSL_CTX_use_PrivateKey_file(context.get(), identity_file.c_str(), SSL_FILETYPE_PEM) != 1)
-        return base::invalid_argument(msg("http-tls: cannot read a private key and its certificate from %1", identity_file));
+        return base::invalid_argument(msg("%1-tls: cannot read a private key and its certificate from %2", option, identity_file));
     return context;
 }
 
 }  // namespace
 
-base::Result<std::unique_ptr<Server>> Server::start(const std::string& listen, const std::string& identity_file, Handlers handlers) {
+base::Result<std::unique_ptr<Server>> Server::start(const std::string& listen, const std::string& identity_file, Handlers handlers,
+                                                    const std::string& option) {
     // HostPort knows only real ports.
     const bool any_port = listen.ends_with(":0");
     auto place = security::HostPort::parse(any_port ? listen.substr(0, listen.size() - 1) + "1" : listen);
-    if (!place) return base::invalid_argument(msg("http: %1", place.error().message));
+    if (!place) return base::invalid_argument(msg("%1: %2", option, place.error().message));
     if (any_port) place->port = 0;
     if (identity_file.empty() && !security::is_loopback(place->host))
-        return base::invalid_argument(msg("http: %1 is not a loopback address, so it needs --http-tls", place->host));
-    auto tls = tls_context(identity_file);
+        return base::invalid_argument(msg("%1: %2 is not a loopback address, so it needs --%1-tls", option, place->host));
+    auto tls = tls_context(identity_file, option);
     if (!tls) return tls.error();
     auto server = std::make_unique<BoundedServer>(std::move(tls).value(), std::move(handlers));
-    if (const auto listening = server->listen_at(*place); !listening) return listening.error();
+    if (const auto listening = server->listen_at(*place, option); !listening) return listening.error();
     return {std::move(server)};
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// An HTTP/1.1 server for POST requests, with limits on connections, size and time. Each connection has a thread.
+// The HTTP/1.1 server of the API and of the metrics, with limits on connections, size and time. Each connection has a thread.
 #pragma once
 #include <chrono>
 #include <functional>
@@ -35,7 +35,9 @@ struct Handlers {
 class Server {
   public:
     // `listen` is HOST:PORT, where port 0 chooses a free one. Beyond loopback, it needs a PEM file with a key and its certificate.
-    static base::Result<std::unique_ptr<Server>> start(const std::string& listen, const std::string& identity_file, Handlers handlers);
+    // Errors name `option`.
+    static base::Result<std::unique_ptr<Server>> start(const std::string& listen, const std::string& identity_file, Handlers handlers,
+                                                       const std::string& option = "http");
     virtual ~Server() = default;
     virtual const std::string& url() const = 0;  // with the actual port
 };

@@ -98,6 +98,13 @@ base::Result<std::string> read_private_file(const std::filesystem::path& path, s
     return content;
 }
 
+bool is_unused_directory(const std::filesystem::path& path) {
+    std::error_code code;
+    for (const auto& entry : std::filesystem::directory_iterator(path, code))
+        if (entry.path().filename() != lost_and_found) return false;
+    return !code;
+}
+
 base::Result<> make_private_directory(const std::filesystem::path& path, std::string_view mark) {
     std::error_code code;
     if (path.has_parent_path()) std::filesystem::create_directories(path.parent_path(), code);
@@ -108,7 +115,7 @@ base::Result<> make_private_directory(const std::filesystem::path& path, std::st
     if (info.st_uid != ::geteuid()) return base::Error{base::ErrorCode::permission_denied, msg("%1 belongs to another user", path.string())};
     if ((info.st_mode & 077) == 0) return base::Ok{};
     const bool marked = !mark.empty() && std::filesystem::exists(path / mark, code);
-    const bool ours = (info.st_mode & S_ISVTX) == 0 && (marked || std::filesystem::is_empty(path, code));
+    const bool ours = (info.st_mode & S_ISVTX) == 0 && (marked || is_unused_directory(path));
     if (ours && !code && ::chmod(path.c_str(), 0700) == 0) return base::Ok{};
     return base::Error{base::ErrorCode::permission_denied, msg("the directory %1 is accessible to other users and contains other files; "
                                                                "specify a new directory, or run chmod 700 on it if only you use it", path.string())};

@@ -17,6 +17,10 @@ base::Result<> write_private_file(const std::filesystem::path& path, std::string
 enum class Holds { secret, settings };
 base::Result<std::string> read_private_file(const std::filesystem::path& path, std::size_t most, Holds holds = Holds::secret);
 
+// A new file system has this directory at its root.
+inline constexpr std::string_view lost_and_found = "lost+found";
+bool is_unused_directory(const std::filesystem::path& path);  // It can be read, and has nothing else.
+
 // Creates the directory (and its parents) with mode 0700. One that exists must be ours; if others may look in, it is closed to them
 // when it is empty or holds the file `mark` (this program made it), and refused otherwise: it may be /tmp or a home.
 base::Result<> make_private_directory(const std::filesystem::path& path, std::string_view mark = {});

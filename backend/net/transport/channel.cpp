@@ -19,6 +19,7 @@
 #include "base/text.h"
 #include "net/security/address.h"
 #include "net/security/host_port.h"
+#include "net/transport/accept_guard.h"
 #include "net/transport/channel_options.h"
 
 namespace indoubt::transport {
@@ -81,6 +82,7 @@ std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use,
 
 void add_server_arguments(grpc::ServerBuilder& builder) {
     quieten_library();
+    guard_accepts();
     builder.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);
     builder.AddChannelArgument(GRPC_ARG_ENABLE_CHANNELZ, 0);
     builder.AddChannelArgument(GRPC_ARG_HTTP2_BDP_PROBE, 0);

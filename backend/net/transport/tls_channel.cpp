@@ -9,8 +9,8 @@
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
-#include <iostream>
 
+#include "base/diagnostics.h"
 #include "base/reason_code.h"
 #include "net/security/certificates.h"
 #include "net/security/host_port.h"
@@ -36,7 +36,7 @@ void filter_tls_log() {
     gpr_set_log_function([](gpr_log_func_args* entry) {
         for (const char* source : {"/tsi/", "/security/", "/stat_posix"})
             if (std::strstr(entry->file, source)) return;
-        std::cerr << "gRPC: " + std::string(entry->message) + "\n";
+        base::write_diagnostic("gRPC: " + std::string(entry->message) + "\n");
     });
 }
 

@@ -7,9 +7,11 @@
 
 #include "base/account_number.h"
 #include "base/text.h"
+#include "events/clearing_leg.h"
 #include "service/accounts/account_settings.h"
 #include "service/accounts/aliases.h"
 #include "service/host/barrier.h"
+#include "service/host/safeguard_logs.h"
 #include "service/payments/account_resolver.h"
 #include "view/fold/accounts/account_choice.h"
 #include "view/fold/accounts/account_line.h"
@@ -70,6 +72,9 @@ Result<> fit_to_open(Host& host, NodeId node, std::vector<events::AccountLine>& 
                 return in_line(i, {one.error().code, "account: " + one.error().message});
         }
         if (auto fits = fits_its_kind(node, line); !fits) return in_line(i, fits.error());
+        if (line.posted_minor != 0 && line.account == events::clearing_account(node, line.currency))
+            if (const auto lost = view.account(node, line.account); lost && lost->unopened && lost->kind == events::AccountKind::mirror)
+                return in_line(i, base::failed_precondition(msg("posted_minor: the opening balance of a clearing account is 0")));
         if (auto free = are_free(view, node, line.name(), line.aliases); !free) return in_line(i, free.error());
         const Text fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : Text();
         // On FAILED_PRECONDITION, importers of every version skip the account and pay the rest of their file.
@@ -108,10 +113,12 @@ Result<> check_new_identity(const view::View& view, const view::AccountRow& row,
 
 }  // namespace
 
-Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node, std::vector<RequestedAccount> accounts) {
+Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node, std::vector<RequestedAccount> accounts,
+                                    bool restores_zero) {
     if (accounts.size() > open_lines_max) return base::invalid_argument(msg("lines: at most %1", open_lines_max));
-    const auto note = note_of(by, msg("open accounts"));
+    auto note = note_of(by, msg("open accounts"));
     if (!note) return note.error();
+    if (restores_zero) note->facts.action_kind = events::ActionKind::accept_recovery;
     std::vector<events::AccountLine> lines;
     lines.reserve(accounts.size());
     for (RequestedAccount& account : accounts) {
@@ -125,6 +132,7 @@ Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node
     const Text late = msg("node %1 did not respond; retry the call, which opens only the missing accounts", node.name());
     const auto opened = await_answer(first.future, open_accounts_timeout, {base::ErrorCode::deadline_exceeded, late});
     if (!opened) return opened.error();
+    if (auto copied = await_second_copy(host, node); !copied) return copied.error();
     host.hub().catch_up();
     return std::uint64_t{std::strtoull(opened->english().c_str(), nullptr, 10)};
 }
@@ -146,6 +154,8 @@ Result<view::AccountRow> set_account(Host& host, const Requester& by, const std:
     if (auto fits = fit_together(events::with_settings(view::line_of(*row), settings)); !fits) return fits.error();
     if (auto fits = fits_its_kind(*row, settings); !fits) return fits.error();
     if (auto heard = require_reachable(host, row->node); !heard) return heard.error();
+    if (closes(settings) && row->unopened)
+        return base::failed_precondition(msg("the opening balance of account %1 was lost; open the account again first", row->account));
     if (closes(settings))
         if (auto none = has_nothing_authorised(host, *row, from_ns); !none) return none.error();
     if (auto free = host.hub().with_view([&](const view::View& view) { return check_new_identity(view, *row, settings); }); !free)
@@ -153,6 +163,7 @@ Result<view::AccountRow> set_account(Host& host, const Requester& by, const std:
     auto first = first_answer();
     if (auto sent = host.set_account(row->node, row->account, settings, *note, std::move(first.callback)); !sent) return sent.error();
     if (auto done = await_answer(first.future, row->node, order_answer_most); !done) return done.error();
+    if (auto copied = await_second_copy(host, row->node); !copied) return copied.error();
     return current(row->account, row->node.name());  // the request may have used an alias that no longer exists
 }
 

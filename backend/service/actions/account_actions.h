@@ -15,8 +15,10 @@ struct RequestedAccount {
     std::string currency;
     bool known_kind = true;  // false if the request names a kind that this version does not have
 };
-// Leaves existing accounts unchanged, and returns the number of new ones.
-Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node, std::vector<RequestedAccount> accounts);
+// Leaves existing accounts unchanged, and returns the number of new ones. An account whose opening balance is lost counts as new,
+// but for a balance of zero only with `restores_zero`.
+Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node, std::vector<RequestedAccount> accounts,
+                                    bool restores_zero = false);
 // Returns the changed account. `node` may be empty if only one participant has the account. `from_ns` is the start time of this process.
 Result<view::AccountRow> set_account(Host& host, const Requester& by, const std::string& account, const std::string& node,
                                      const events::AccountSettings& settings, std::int64_t from_ns);

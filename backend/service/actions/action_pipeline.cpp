@@ -20,6 +20,7 @@
 #include "service/history/payment_history.h"
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
+#include "storage/disk/directory_files.h"
 #include "view/advice/closing.h"
 #include "view/fold/xa.h"
 
@@ -52,8 +53,10 @@ class ActionPipeline::Job {
         const auto plan = plan_order(m_action, m_branch, m_note.reason.english(), *m_payment, m_host.nodes());
         if (!plan) return competitor.explain(plan.error(), m_action, m_branch);
         if (auto fresh = competitor.reject_duplicate(*plan); !fresh) return fresh.error();
-        if (forces_outcome(m_action))
+        if (forces_outcome(m_action)) {
+            if (const auto known = m_host.settings().check(storage::users_file); !known) return known.error();  // It has the thresholds.
             if (const auto threshold = m_users.second_above(*m_payment)) return approvals().request(forced_outcome(), *threshold);
+        }
         if (m_action == Action::compensate && events::kept_result(m_payment->intent.get()) != events::Outcome::none)
             return base::failed_precondition(msg("%1 has already chosen to %2", m_payment->intent->actor, m_payment->intent->action));
         if (m_action == Action::forget)
@@ -91,6 +94,8 @@ class ActionPipeline::Job {
         if (m_request.whole != Whole::preview)
             if (auto earlier = replay_whole(asked)) return std::move(*earlier);
 
+        if (const auto known = m_host.settings().check(storage::users_file); !known && (report->forces || asked.closes))
+            return known.error();
         const auto threshold = report->forces || asked.closes ? m_users.second_above(*m_payment) : std::nullopt;
         if (threshold) report->approval_above = *threshold;
         if (report->refusal.empty() && report->way.empty())

@@ -11,6 +11,8 @@
 #include "service/access/permissions.h"
 #include "service/history/forced_attempts.h"
 #include "service/host/barrier.h"
+#include "service/host/safeguard_logs.h"
+#include "storage/disk/directory_files.h"
 #include "view/fold/outcomes/booked_result.h"
 
 namespace indoubt::operators {
@@ -100,6 +102,7 @@ Result<DecidedPayment> send_decision(Host& host, const view::ScheduledRow& row, 
         if (!no_leader || host.clock().now() + leader_pause > until) return base::Error{answer.code, answer.text};
         host.clock().sleep_for(leader_pause);
     }
+    if (auto copied = await_second_copy(host, row.node); !copied) return copied.error();
     const std::string& key = row.key();
     host.hub().catch_up();
     const auto now = host.hub().with_view([&](const view::View& view) { return view.scheduled(key); });
@@ -154,6 +157,7 @@ Result<DecidedPayment> decide_review(Host& host, const Users& users, const Calle
     if (release && !row->over && name != row->key() && std::ranges::any_of(host.hub().snapshot().scheduled(), is_replaced))
         return base::failed_precondition(
             msg("a held payment with this reference was cancelled; check the new one, and release it by its key: %1", row->key()));
+    if (const auto known = host.settings().check(storage::users_file); release && !known) return known.error();  // It has the reviewers.
     if (row->in_review())
         if (auto allowed = check_reviewer(users, caller, by.actor, *row->payment()); !allowed) return allowed.error();
     return send_decision(host, *row, *note);

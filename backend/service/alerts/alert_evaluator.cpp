@@ -398,6 +398,11 @@ Result<AlertEvaluator::List> AlertEvaluator::list() {
     return list;
 }
 
+void AlertEvaluator::reload() {
+    std::lock_guard lock(m_mutex);
+    (void)load();
+}
+
 Text AlertEvaluator::unreadable() {
     std::lock_guard lock(m_mutex);
     return m_unreadable.message;

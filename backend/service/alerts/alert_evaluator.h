@@ -11,7 +11,6 @@
 #include <set>
 #include <string>
 
-#include "alerts/channels/metrics_server.h"
 #include "alerts/channels/notifier.h"
 #include "alerts/rules/book.h"
 #include "alerts/rules/built_in_alerts.h"
@@ -67,6 +66,7 @@ class AlertEvaluator {
     Result<rules::Silence> add_silence(const std::string& alert, std::int64_t duration_s, const events::OperatorNote& by);
     Result<> remove_silence(const std::string& alert, const events::OperatorNote& by);
     Result<rules::Acknowledgement> acknowledge(const std::string& alert, const events::OperatorNote& by);
+    void reload();      // reads the file again
     Text unreadable();  // why the file cannot be read; empty if it can
 
     rules::Totals totals() const;  // since this process began

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "base/duration_text.h"
+#include "service/actions/recovery_items.h"
 #include "service/alerts/alert_evaluator.h"
 #include "service/history/payment_history.h"
 #include "service/payments/risk_control.h"
@@ -29,6 +30,8 @@ rules::Findings AlertEvaluator::find_problems() {
         if (const auto space = std::filesystem::space(m_host.facts().data_directory, error); !error && space.available < free_bytes_min)
             found.push_back({rules::checks::disk_space, own->name, msg("the disk of %1 has less than 1 GB free", own->name)});
     }
+    if (Text summary = recovery_summary(m_host); !summary.empty())
+        found.push_back({rules::checks::recovery, rules::whole_cluster, std::move(summary)});
     if (const auto lag_ns = m_host.history().lag_ns(); lag_ns && *lag_ns > history_lag_max_ns)
         found.push_back({rules::checks::history_lag, rules::whole_cluster,
                          msg("the payment history is %1 behind, so searches and reports are incomplete", base::duration_text(*lag_ns))});

@@ -35,10 +35,12 @@ Result<outbox::Position> feed_position_at(Host& host, std::int64_t time_ns) {
     return outbox::position_at(logs, time_ns);
 }
 
-Result<outbox::Encoding> feed_encoding(const Host& host, bool full, bool partition_by_payment) {
+Result<outbox::Encoding> feed_encoding(Host& host, bool full, bool partition_by_payment) {
     const std::string path = host.data_file(storage::feed_key_file);
     auto key = path.empty() ? Result<std::string>(std::string()) : security::read_token_file(path);
     if (!key) return base::data_loss(msg("the feed cannot compute account ids: %1; restore this file from a backup", key.error().message));
+    host.settings().reread(storage::feed_key_file);
+    if (const auto valid = host.settings().check(storage::feed_key_file); !valid) return valid.error();
     // Only half of the digest is published, so it cannot be extended to the id of a longer name.
     auto account_id = [secret = std::move(*key)](NodeId node, const std::string& name) {
         return security::hash_of_token(secret + node.name() + "/" + name).substr(0, 32);

@@ -17,7 +17,7 @@ Result<outbox::Position> resolve_feed_position(Host& host, std::string_view text
 Result<outbox::Position> feed_position_at(Host& host, std::int64_t time_ns);
 
 // How a reader's events are written. It fails if the cluster's feed key cannot be read, because other account ids would mislead readers.
-Result<outbox::Encoding> feed_encoding(const Host& host, bool full, bool partition_by_payment);
+Result<outbox::Encoding> feed_encoding(Host& host, bool full, bool partition_by_payment);
 
 struct FeedLag {
     std::int64_t oldest_ns = 0;  // the time of the first event after the position; 0: none was found

@@ -6,10 +6,12 @@
 #include <filesystem>
 #include <utility>
 
+#include "messaging/outbox/logs.h"
 #include "net/security/files.h"
 #include "net/security/token.h"
 #include "service/host/act_parts.h"
 #include "service/host/operator_notes.h"
+#include "service/host/safeguard_logs.h"
 
 namespace indoubt::operators {
 namespace {
@@ -59,6 +61,22 @@ Text subscription_audit_text(const outbox::SubscriptionChange& change, const out
             return after.full ? msg("add unmasked subscription \"%1\" at %2", change.name, position)
                               : msg("add subscription \"%1\" at %2", change.name, position);
     }
+}
+
+// The original may have run, and published, beside this copy. Its announcements would then be later than those of the copy's first start.
+// While the cluster is marked as a copy, an earlier announcement may have been a rehearsal.
+Result<> announce_takeover(Host& host, SubscriptionAction action) {
+    const bool resumes = action == SubscriptionAction::resume;
+    if (!keeps_safeguards(host) || (!resumes && action != SubscriptionAction::add)) return base::Ok{};
+    base::Incarnation highest = 0;
+    for (const NodeFacts& node : host.nodes()) highest = std::max(highest, node.incarnation);
+    const auto earlier = newest_safeguard(host, events::Safeguard::Kind::takeover);
+    const base::Incarnation resumed_in = earlier ? earlier->incarnation : 0;
+    const bool resumes_first = resumes && outbox::begins_copy(resumed_in, highest);
+    if (!resumes_first && !has_restored_file(host)) return base::Ok{};
+    return write_everywhere(host, {.kind = events::Safeguard::Kind::takeover,
+                                   .at_ns = std::max(host.now_ns(), earlier ? earlier->at_ns + 1 : 0),
+                                   .incarnation = resumes ? highest : resumed_in});
 }
 
 }  // namespace
@@ -164,6 +182,7 @@ Result<SubscriptionStore::Entry> SubscriptionStore::change(const outbox::Subscri
     if (const auto possible = m_host.check_settings(); !possible) return possible.error();
     by.action = subscription_audit_text(change, before->position, after);
     if (const auto logged = write_down(m_host, {}, nullptr, std::move(by)); !logged) return logged.error();
+    if (const auto announced = announce_takeover(m_host, action); !announced) return announced.error();
     if (const auto saved = save(name, action == SubscriptionAction::remove ? std::nullopt : std::optional(after)); !saved)
         return saved.error();
 

@@ -7,6 +7,7 @@
 #include "service/convert/attempts.h"
 #include "service/convert/convert.h"
 #include "net/security/token.h"
+#include "storage/disk/directory_files.h"
 
 namespace indoubt::operators {
 
@@ -27,6 +28,8 @@ Admission Gate::admit(const grpc::ServerContextBase& context) const {
         return turn_away(msg("the metadata 'authorization' does not begin with 'Bearer '; send 'authorization: Bearer TOKEN' with the content of the cluster's token file"));
     const std::string_view token = given.substr(security::token_scheme.size());
     if (m_hashed ? security::same_token(security::hash_of_token(token), m_token) : security::same_token(token, m_token)) return {grpc::Status::OK, Users::owner()};
+    if (const auto valid = m_settings ? m_settings->check(storage::users_file) : base::Ok{}; !valid)
+        return turn_away(msg("only the owner token is valid now, because %1", valid.error().message));
     if (auto person = m_users.with_token(token)) return {grpc::Status::OK, std::move(*person)};
     if (m_hashed) return turn_away(msg("the token is not valid for this cluster; it may have been revoked or rotated"));
     return turn_away(msg("the token is not valid for this cluster. The owner token changes at each start, so read the token file again. "

@@ -14,6 +14,7 @@
 #include "service/grpc/long_running_calls.h"
 #include "service/access/users.h"
 #include "service/access/refusals.h"
+#include "service/host/settings_guard.h"
 
 namespace indoubt::operators {
 
@@ -26,7 +27,7 @@ class Gate {
   public:
     // `token`: the cluster's own.
     // A gateway has only the hash of that token, and passes it with `hashed`.
-    Gate(Users& people, Refusals& refusals, std::string token, bool hashed = false) : m_users(people), m_refusals(refusals), m_token(std::move(token)), m_hashed(hashed) {}
+    Gate(Users& people, Refusals& refusals, std::string token, bool hashed = false, const SettingsGuard* settings = nullptr) : m_users(people), m_refusals(refusals), m_token(std::move(token)), m_hashed(hashed), m_settings(settings) {}
     Admission admit(const grpc::ServerContextBase& context) const;  // with any token
     // With the right that this request needs. Who lacks it is told who has it, and that is written down.
     Admission admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const;
@@ -36,6 +37,7 @@ class Gate {
     Refusals& m_refusals;
     const std::string m_token;
     const bool m_hashed;
+    const SettingsGuard* m_settings;
 };
 
 // The trace context in the call's header. Empty if there is none, or if it is invalid or repeated, which W3C Trace Context says to ignore.

@@ -73,7 +73,7 @@ Result<> open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::O
     if (!node) return node.error();
     std::vector<RequestedAccount> accounts;
     for (const auto& line : request.lines()) accounts.push_back(from_message(line));
-    const auto opened = open_accounts(host, requester_of(request), *node, std::move(accounts));
+    const auto opened = open_accounts(host, requester_of(request), *node, std::move(accounts), request.restore_zero());
     if (!opened) return opened.error();
     reply.set_opened(*opened);
     cover(host, *node, *reply.mutable_coverage());

@@ -2,6 +2,7 @@
 #include "service/grpc/components.h"
 
 #include "service/convert/users_file.h"
+#include "storage/disk/directory_files.h"
 
 namespace indoubt::operators {
 
@@ -9,18 +10,47 @@ Components::Components(Host& cluster, const std::string& token, const std::optio
     : host(cluster),
       gateway(as_gateway),
       users(host.facts().shape.environment, [this](const Users::State& state) { return write_users_file(host, state); }),
-      gate(users, refusals, gateway ? gateway->role.owner_token_hash : token, gateway.has_value()) {
+      gate(users, refusals, gateway ? gateway->role.owner_token_hash : token, gateway.has_value(), &host.settings()) {
+    const bool is_primary = !gateway || gateway->role.primary;
+    host.settings().read_files(!is_primary && gateway->settings_delay.count() > 0);
     if (!gateway) following.emplace(host.history());
-    if (gateway && !gateway->role.primary) return;
+    const auto reload_file = [this](const std::string& file) { reload(file); };
+    if (!is_primary) {
+        recovery.emplace(host, false, reload_file);
+        return;
+    }
     admission.emplace(host);
     settlement.emplace(host, *admission);
     lag.emplace(host, subscriptions);
     alerts.emplace(host, &*lag, &admission->risk());
+    recovery.emplace(host, true, reload_file);
     intents.start();
+}
+
+Result<> Components::load_users() {
+    auto state = read_users_file(host.facts().data_directory);
+    if (!state) return state.error();
+    host.settings().reread(storage::users_file);
+    users.restore(std::move(state).value());
+    lasting.end_of_who_is_gone();
+    return base::Ok{};
+}
+
+void Components::reload(const std::string& file) {
+    if (file == storage::users_file) {
+        auto state = read_users_file(host.facts().data_directory);
+        users.restore(state ? std::move(state).value() : Users::State());
+    }
+    if (file == indoubt::subscriptions::file_name) subscriptions.reload();
+    if (!admission) return;
+    if (file == storage::risk_file) admission->risk().reload();
+    if (file == storage::types_file) admission->types().reload();
+    if (file == rules::book_file) alerts->reload();
 }
 
 void Components::stop() {
     intents.stop();
+    if (recovery) recovery->stop();
     if (alerts) alerts->stop();
     if (lag) lag->stop();
     if (settlement) settlement->stop();

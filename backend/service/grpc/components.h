@@ -6,6 +6,7 @@
 
 #include "base/periodic_task.h"
 #include "service/actions/action_pipeline.h"
+#include "service/actions/recovery_review.h"
 #include "service/alerts/alert_evaluator.h"
 #include "service/feed/lag_monitor.h"
 #include "service/feed/subscription_store.h"
@@ -22,6 +23,8 @@ namespace indoubt::operators {
 struct Components {
     Components(Host& cluster, const std::string& token, const std::optional<OperatorServer::Gateway>& as_gateway);
     void stop();
+    Result<> load_users();
+    void reload(const std::string& file);
 
     Host& host;
     const std::optional<OperatorServer::Gateway> gateway;
@@ -63,6 +66,7 @@ struct Components {
     Worker backups{"operator-backup"};             // copies all logs, and waits for the client to read them
 
     std::optional<AlertEvaluator> alerts;
+    std::optional<RecoveryReview> recovery;
     base::PeriodicTask intents{host.clock(), "operator-intent", std::chrono::seconds(1), [this] { actions.resume_intents(); }};
 };
 

@@ -28,7 +28,7 @@ class GatewayServer {
         std::string metrics_token;
         SharedSettings* settings = nullptr;  // null: the cluster has no shared store
         std::function<void(const Text&)> warn;
-        std::string metrics_identity = {};  // see channels::MetricsServer
+        std::string metrics_identity = {};  // see http::Server
     };
     GatewayServer(Host& host, Options options);
     ~GatewayServer();

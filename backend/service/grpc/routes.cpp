@@ -6,6 +6,7 @@
 #include "service/grpc/payment_calls.h"
 #include "service/grpc/queries.h"
 #include "service/grpc/reactors.h"
+#include "service/grpc/recovery_calls.h"
 #include "service/grpc/risk_calls.h"
 #include "service/grpc/statement_calls.h"
 #include "service/grpc/store_calls.h"
@@ -30,6 +31,12 @@ void add_cluster_routes(UnaryCalls& calls, Components& c) {
         for (const auto& fault : c.host.faults()) to_message(fault, *reply.add_faults());
         return covered(c.host, reply);
     });
+    calls.add<v1::GetRecoveryRequest, v1::Recovery>(c.reports, [&c](const auto& request, auto& reply, const Call&) {
+        const auto listed = get_recovery(c.host, request.limit(), reply);
+        return listed ? grpc::Status::OK : to_status(listed.error());
+    });
+    calls.add_change<v1::AcceptRecoveryRequest, v1::Recovery>(
+        c.orders, [&c](const auto& request, auto& reply, const Call&) { return accept_recovery(c.host, *c.recovery, request, reply); });
     calls.add<v1::ListPeopleRequest, v1::ListPeopleReply>(c.queries, [&c](const auto&, auto& reply, const Call& call) {
         to_message(c.users.seen_by(call.caller), reply);
         return grpc::Status::OK;

@@ -74,8 +74,8 @@ Status list_scheduled(Host& host, const v1::ListParkedRequest& request, v1::List
     reply.set_today(events::date_text(host.today()));
     if (const std::int64_t lost_ns = view.scheduled_lost_ns(); lost_ns != 0) {
         const std::string node = host.facts().shape.coordinator.name();
-        const auto day = events::day_of_ns(lost_ns);  // 0: the whole log was lost
-        to_fields(day == 0 ? msg("%1 has lost records: scheduled payments may be missing; resubmit those that were not executed", node)
+        const auto day = events::day_of_ns(lost_ns);  // 0, or -1 west of UTC: the whole log was lost
+        to_fields(day <= 0 ? msg("%1 has lost records: scheduled payments may be missing; resubmit those that were not executed", node)
                            : msg("%1 has lost records: scheduled payments that it accepted since %2 may be missing; resubmit those that "
                                  "were not executed",
                                  node, events::date_text(day)),

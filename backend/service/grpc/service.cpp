@@ -8,7 +8,7 @@
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "net/security/token.h"
 #include "service/alerts/metrics.h"
-#include "service/convert/users_file.h"
+#include "service/alerts/metrics_endpoint.h"
 #include "service/grpc/feed_stream.h"
 #include "service/grpc/forwarder.h"
 #include "service/grpc/handlers.h"
@@ -17,6 +17,7 @@
 #include "service/grpc/reactors.h"
 #include "service/grpc/unary_calls.h"
 #include "service/history/keyframes.h"
+#include "storage/disk/directory_files.h"
 
 namespace indoubt::operators {
 namespace {
@@ -52,13 +53,7 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
 
     Forwarder* forwarder() { return m_forwarder ? &*m_forwarder : nullptr; }
 
-    Result<> load() {
-        auto users = read_users_file(m_host.facts().data_directory);
-        if (!users) return users.error();
-        m_components.users.restore(std::move(users).value());
-        m_components.lasting.end_of_who_is_gone();
-        return base::Ok{};
-    }
+    Result<> load() { return m_components.load_users(); }
     std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> guard() {
         // Unary calls check their own token and end soon. The primary checks forwarded calls. Load balancers check health without a token.
         return make_guard(m_components.gate, m_components.lasting, [this](std::string_view path) {
@@ -68,14 +63,14 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     }
 
     Result<std::string> serve_metrics(const std::string& listen, const std::string& identity_file) {
-        const auto accepts = [this](std::string_view token) { return security::same_token(token, m_token) || m_components.users.with_token(token).has_value(); };
-        auto server = channels::MetricsServer::start(listen, accepts, [this] {
+        const auto accepts = [this](std::string_view token) { return security::same_token(token, m_token) || (m_host.settings().check(storage::users_file) && m_components.users.with_token(token).has_value()); };
+        auto server = http::Server::start(listen, identity_file, metrics_handlers(accepts, [this] {
             AlertEvaluator* alerts = m_components.alerts ? &*m_components.alerts : nullptr;
             return metrics_text(m_host, alerts ? alerts->totals() : rules::Totals(), m_components.lag ? &*m_components.lag : nullptr, alerts);
-        }, identity_file);
+        }), "metrics");
         if (!server) return server.error();
         m_metrics = std::move(server).value();
-        return m_metrics->address();
+        return listen.substr(0, listen.rfind(':')) + m_metrics->url().substr(m_metrics->url().rfind(':'));
     }
     void reload_subscriptions() { m_components.subscriptions.reload(); }
     Text rules_unreadable() { return m_components.alerts ? m_components.alerts->unreadable() : Text(); }
@@ -148,7 +143,7 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
     UnaryCalls m_unary{m_components};
     std::optional<Forwarder> m_forwarder;  // only on a standby
     FeedStreams m_feed{m_host};
-    std::unique_ptr<channels::MetricsServer> m_metrics;
+    std::unique_ptr<http::Server> m_metrics;
 };
 
 struct OperatorServer::Parts {

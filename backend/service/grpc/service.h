@@ -29,7 +29,7 @@ class OperatorServer {
     OperatorServer(const OperatorServer&) = delete;
     OperatorServer& operator=(const OperatorServer&) = delete;
 
-    // Where Prometheus may ask, with the same token or a user's (alerts/channels/metrics_server.h). The address, with the port that it has.
+    // Where Prometheus may ask, with the same token or a user's (service/alerts/metrics_endpoint.h). The address, with the port that it has.
     Result<std::string> serve_metrics(const std::string& listen, const std::string& identity_file = {});
     // Why no alert rule is watched: their file is damaged. Empty: they are.
     Text rules_unreadable();

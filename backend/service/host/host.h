@@ -17,7 +17,9 @@
 #include "engine/runtime/core_io.h"
 #include "events/likeness.h"
 #include "events/risk_forecast.h"
+#include "events/safeguards.h"
 #include "service/host/screening_queue.h"
+#include "service/host/settings_guard.h"
 #include "service/hub/hub.h"
 #include "view/fold/facts.h"
 
@@ -79,6 +81,7 @@ class Host {
     virtual std::vector<HostFacts> hosts() const { return {}; }           // quick; empty if the cluster runs in one process
     virtual Hub& hub() = 0;
     ScreeningQueue& screening() { return m_screening; }
+    SettingsGuard& settings() { return m_settings_guard; }
     virtual PaymentHistory& history() = 0;
     virtual Journal& journal() = 0;
     virtual std::int64_t now_ns() const = 0;                              // quick; UTC, as hlc: how old things are
@@ -129,6 +132,12 @@ class Host {
     // Written down in that node's log, nothing else; `xid`: the payment it is about, or none.
     virtual Result<> remark(NodeId node, const Xid& xid, std::shared_ptr<const events::OperatorNote> note, AnswerCallback answer) = 0;
 
+    // Quick. Null if this process has not read the node's log, or if the host keeps no safeguards.
+    virtual std::shared_ptr<const events::Safeguards> safeguards(NodeId /*node*/) const { return nullptr; }
+    virtual Result<> log_safeguards(NodeId /*node*/, std::vector<events::RecordPtr> /*records*/, AnswerCallback /*answer*/) { return base::unavailable({}); }
+    // Makes the node's changes to accounts and to the schedule known to another log (cluster/repair/control_copies.h).
+    virtual Result<> copy_controls(NodeId /*node*/, bool /*wait*/) { return base::Ok{}; }
+
     virtual void keep_trace(const Xid& xid) = 0;                          // returns once every node that is up has promoted it, or after 100 ms
     // What is done to nodes and faults is first written into a node's log, under the note's name.
     // `seen`: a restart is meant for no later life than this one.
@@ -171,6 +180,7 @@ class Host {
 
   private:
     ScreeningQueue m_screening;
+    SettingsGuard m_settings_guard{*this};
 };
 
 }  // namespace indoubt::operators

@@ -36,7 +36,7 @@ RiskControl::RiskControl(Host& host, std::function<Result<types::Book>()> paymen
 
 void RiskControl::read_file() {
     const std::string path = m_host.data_file(storage::risk_file);
-    if (std::error_code code; path.empty() || (!std::filesystem::exists(path, code) && !code)) return;
+    if (std::error_code code; path.empty() || (!std::filesystem::exists(path, code) && !code)) return activate({});
     const auto text = security::read_private_file(path, risk::file_bytes_max, security::Holds::settings);
     auto rules = text ? risk::read_rules(*text) : Result<risk::RuleSet>(text.error());
     if (!rules) {
@@ -45,6 +45,11 @@ void RiskControl::read_file() {
         return;
     }
     activate({*text, std::move(rules).value()});
+}
+
+void RiskControl::reload() {
+    const std::lock_guard lock(m_load_mutex);
+    read_file();
 }
 
 void RiskControl::stop() {
@@ -101,8 +106,9 @@ risk::Observation RiskControl::with_names(risk::Observation seen, const events::
 // Returns nothing if the rules do not apply. `answers` is as in RiskHistory::assess.
 Result<std::optional<events::Assessment>> RiskControl::assess(const events::Payment& payment, ProgressCallback& answers) {
     std::optional<events::Assessment> result;
+    const auto valid = m_host.settings().check(storage::risk_file);  // first, because the rules are replaced before this changes
     const auto current = loaded();
-    if (!current->history && !current->damage) return result;
+    if (!current->history && !current->damage && valid) return result;
     const std::int64_t now_ns = m_host.now_ns();
     auto seen = risk::observe(payment, now_ns);
     const bool scored = seen.has_value(), loan = payment.recurrence && payment.recurrence->is_loan();
@@ -115,6 +121,7 @@ Result<std::optional<events::Assessment>> RiskControl::assess(const events::Paym
     }
     if (!seen) return result;
     if (current->damage) return *current->damage;
+    if (!valid) return valid.error();
     const risk::RuleSet& rules = scored || loan ? current->rules : current->block_lists;
     const bool hidden_loan = loan && current->history->hides(*seen);
     result = current->history->assess(rules, with_names(std::move(*seen), payment, rules), scored ? &answers : nullptr);
@@ -151,6 +158,7 @@ Result<> RiskControl::assess_and_submit(events::PaymentPtr payment, std::optiona
 }
 
 void RiskControl::assess_held() {
+    if (!m_host.settings().check(storage::risk_file)) return;
     const auto current = loaded();
     std::size_t held = 0;
     for (const std::string& key : current->history ? current->history->awaiting() : std::vector<std::string>()) {
@@ -214,9 +222,12 @@ void RiskControl::screen_waiting() {
 }
 
 runtime::BlockLists RiskControl::screen(const events::Payment& payment) {
+    const bool valid = m_host.settings().check(storage::risk_file).ok();
     const auto current = loaded();
     auto seen = risk::observe_for_block_lists(payment, m_host.now_ns());
-    if (seen && current->damage) return runtime::BlockLists::unavailable;
+    const bool needs_zone = !payment.execution_date.empty();
+    if ((seen && (current->damage || !valid)) || (needs_zone && !m_host.settings().check(time_zone_setting)))
+        return runtime::BlockLists::unavailable;
     if (const risk::RuleSet& lists = current->block_lists; seen && !lists.rules.empty()) {
         const auto is_known = [this](const events::Leg& leg) {
             return m_host.facts().shape.has_external_accounts(leg.node) ||
@@ -234,8 +245,10 @@ runtime::BlockLists RiskControl::screen(const events::Payment& payment) {
 void RiskControl::preview(const view::View& view, const std::vector<PreviewedRow>& rows,
                           const std::function<events::PaymentPtr(const events::PaymentPtr&)>& admitted) {
     const auto current = loaded();
-    if (current->damage)
-        for (const PreviewedRow& row : rows) *row.answer = failed_with(*current->damage);
+    if (const auto valid = current->damage ? *current->damage : m_host.settings().check(storage::risk_file); !valid) {
+        for (const PreviewedRow& row : rows) *row.answer = failed_with(valid.error());
+        return;
+    }
     if (!current->history) return;
     if (m_queued != 0) current->history->await_loaded();
     const std::string today = events::date_text(m_host.today());
@@ -258,6 +271,7 @@ void RiskControl::preview(const view::View& view, const std::vector<PreviewedRow
 Result<RiskControl::Status> RiskControl::status() {
     const auto current = loaded();
     if (current->damage) return *current->damage;
+    if (const auto valid = m_host.settings().check(storage::risk_file); !valid) return Status{current->text, {}, {valid.error().message}};
     if (!current->history) return Status{current->text, {}, {}};
     m_host.hub().catch_up();
     const auto book = m_payment_types();
@@ -280,7 +294,13 @@ Result<> RiskControl::load(const std::string& text, const std::optional<std::str
                              base::limits::text_bytes_max);
     if (auto possible = m_host.check_settings(); !possible) return possible;
     if (const auto written = write_down(m_host, {}, nullptr, std::move(by)); !written) return written.error();
-    if (auto saved = m_host.save_setting(storage::risk_file, text); !saved) return saved;
+    // Saving ends a review, so the rules that it was about must be gone by then.
+    const bool ends_review = !m_host.settings().check(storage::risk_file);
+    if (ends_review) activate({text, *rules});
+    if (auto saved = m_host.save_setting(storage::risk_file, text); !saved) {
+        if (ends_review) read_file();
+        return saved;
+    }
     activate({text, std::move(rules).value()});
     if (const auto history = loaded()->history) history->await_loaded();
     return base::Ok{};

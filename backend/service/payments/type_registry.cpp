@@ -155,7 +155,15 @@ std::pair<std::future<void>, ProgressCallback> first_progress(ProgressCallback p
 }  // namespace
 
 TypeRegistry::TypeRegistry(Host& host, NextStep next)
-    : m_host(host), m_next(std::move(next)), m_path(host.data_file(storage::types_file)), m_started_ns(host.now_ns()) {}
+    : m_host(host), m_next(std::move(next)), m_path(host.data_file(storage::types_file)), m_started_ns(host.now_ns()) {
+    reload();  // now, because the file was compared with the logs just before
+}
+
+void TypeRegistry::reload() {
+    std::lock_guard lock(m_mutex);
+    m_loaded.reset();
+    (void)read();
+}
 
 void TypeRegistry::stop() {
     m_expiry.stop();
@@ -205,8 +213,10 @@ Result<> TypeRegistry::load(const std::string& text, events::OperatorNote by) {
 }
 
 void TypeRegistry::expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+    const auto valid = m_host.settings().check(storage::types_file);
     const auto types = book();
     if (!types) return progress(failed_with(types.error()));
+    if (!valid) return progress(rejected_with(valid.error()));
     const types::Type* type = types->find(payment.type);
     if (!type) {
         std::vector<std::string> names;

@@ -34,6 +34,7 @@ class TypeRegistry {
     bool is_loaded(std::string_view type);
     // Logs the change with its author and reason, and then stores the types.
     Result<> load(const std::string& text, events::OperatorNote by);
+    void reload();  // reads the file again
     std::int64_t started_ns() const { return m_started_ns; }
 
   private:

@@ -21,6 +21,7 @@
 #include "service/host/act_parts.h"
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
+#include "service/host/safeguard_logs.h"
 #include "service/settlement/positions.h"
 #include "view/fold/accounts/account_line.h"
 
@@ -105,6 +106,7 @@ Result<> SettlementScheduler::open_accounts(NodeId agent, const events::Operator
         if (!done) break;
         const Text late = msg("node %1 did not respond; retry the call, which opens only the missing accounts", node.name());
         if (const auto answer = await_answer(first.future, order_answer_most, base::unavailable(late)); !answer) done = answer.error();
+        if (done) done = await_second_copy(m_host, node);
         if (!done) break;
     }
     m_host.hub().catch_up();
@@ -296,6 +298,7 @@ Result<> SettlementScheduler::set_bound(const SettlementOrder& order) {
     auto first = first_answer();
     if (auto sent = m_host.set_account(keeper, account, settings, by, std::move(first.callback)); !sent) return sent.error();
     auto done = await_answer(first.future, keeper, order_answer_most);
+    if (done) done = await_second_copy(m_host, keeper);
     m_host.hub().catch_up();
     return done;
 }

@@ -71,6 +71,17 @@ base::Result<> put_journal(const Manifest& manifest, const std::filesystem::path
 
 base::Result<Manifest> copy_all(const Source& source, const std::filesystem::path& directory, const Progress& progress) {
     Manifest manifest{source.hlc, source.identity, source.name, storage::first_line(source.data_directory / storage::protocol_file), {}};
+    // These come first, because they must match the digests in the logs at the time of the cut.
+    for (const auto& [name, sum] :
+         {std::pair(std::string_view(storage::users_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
+          std::pair(std::string_view(storage::types_file), &manifest.types),
+          std::pair(std::string_view(storage::risk_file), &manifest.risk), std::pair(subscriptions::file_name, &manifest.subscriptions),
+          std::pair(std::string_view(storage::configuration_file), &manifest.configuration),
+          std::pair(std::string_view(storage::feed_key_file), &manifest.feed_key)}) {
+        const auto copied = copy_beside(name, source.data_directory, directory);
+        if (!copied) return copied.error();
+        *sum = *copied;
+    }
     std::uint64_t before = 0;
     for (const LogFile& log : source.logs) {
         SavedLog saved;
@@ -98,16 +109,6 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
         std::string why;
         for (const SavedLog& log : manifest.logs) why += (why.empty() ? "" : ". ") + log.damage;
         return base::data_loss(base::verbatim("no log can be read: " + why));
-    }
-    for (const auto& [name, sum] :
-         {std::pair(std::string_view(storage::users_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
-          std::pair(std::string_view(storage::types_file), &manifest.types),
-          std::pair(std::string_view(storage::risk_file), &manifest.risk), std::pair(subscriptions::file_name, &manifest.subscriptions),
-          std::pair(std::string_view(storage::configuration_file), &manifest.configuration),
-          std::pair(std::string_view(storage::feed_key_file), &manifest.feed_key)}) {
-        const auto copied = copy_beside(name, source.data_directory, directory);
-        if (!copied) return copied.error();
-        *sum = *copied;
     }
     if (auto saved = save_journal(source, directory, manifest); !saved) return saved.error();
     if (auto written = security::write_private_file(directory / storage::manifest_file, text(manifest)); !written) return written.error();
@@ -164,7 +165,7 @@ base::Result<> make_empty(const std::filesystem::path& directory) {
     std::error_code code;
     if (std::filesystem::exists(directory, code) && !std::filesystem::is_directory(directory, code))
         return base::failed_precondition(msg("%1 is a file; specify a new or empty directory", directory.string()));
-    if (std::filesystem::exists(directory, code) && !std::filesystem::is_empty(directory, code))
+    if (std::filesystem::exists(directory, code) && !security::is_unused_directory(directory))
         return base::failed_precondition(
             msg("the directory %1 is not empty and will not be overwritten; specify a new or empty directory", directory.string()));
     return security::make_private_directory(directory);
@@ -172,7 +173,8 @@ base::Result<> make_empty(const std::filesystem::path& directory) {
 
 void clear(const std::filesystem::path& directory) {
     std::error_code ignored;
-    for (const auto& entry : std::filesystem::directory_iterator(directory, ignored)) std::filesystem::remove_all(entry.path(), ignored);
+    for (const auto& entry : std::filesystem::directory_iterator(directory, ignored))
+        if (entry.path().filename() != security::lost_and_found) std::filesystem::remove_all(entry.path(), ignored);
 }
 
 base::Result<Manifest> back_up(const Source& source, const std::filesystem::path& directory, const Progress& progress) {

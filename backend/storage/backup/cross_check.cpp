@@ -73,6 +73,7 @@ void CrossCheck::hear(const events::Event& event) {
     const events::Record& record = *event.record();
     const Xid& xid = record.xid;
     m_expected.hear(event.node, record);
+    m_incarnations[event.node] = event.incarnation;
     count_external(event.node, record);
     switch (record.kind) {
         case RecordKind::account:
@@ -200,6 +201,8 @@ void CrossCheck::finish() {
     for (const auto& [node, end] : m_ended)
         if (std::string what = m_expected.lacking(node, end.last_lsn, m_expected.life(node)).english(); !what.empty())
             miss(node, std::move(what));
+        else if (const Text change = m_expected.lacking_change(node, end.last_lsn, m_incarnations[node]); !change.empty())
+            miss(node, change.english());
     if (m_omitted > 0) m_contradictions.push_back("and " + std::to_string(m_omitted) + " more of this kind");
 }
 

@@ -75,6 +75,7 @@ class CrossCheck {
     std::map<NodeId, Ended> m_ended;
     std::map<NodeId, Lack> m_lacks, m_unbooked;
     runtime::Expected m_expected;
+    std::map<NodeId, base::Incarnation> m_incarnations;        // of the last record of each log
     std::set<NodeId> m_lossy;                                  // nodes with a LOST record
     std::map<NodeId, std::map<Xid, events::Sums>> m_external;  // the prepared branches of each node with external accounts
     std::map<events::Currency, Money> m_money;

@@ -19,9 +19,10 @@ struct SavedLog {
     base::Incarnation last_life = 0;
     std::uint64_t bytes = 0;
     std::uint32_t checksum = 0;  // CRC-32C of the file
-    // For a damaged log, the file holds the readable prefix. If nothing was readable, there is no file.
-    std::string damage;             // a description; empty if the log is intact
-    std::uint64_t written_lsn = 0;  // a missing record, or a later one
+    // For a damaged log, the file holds what could be saved. If nothing was readable, there is no file.
+    std::string damage;                                        // a description; empty if the log is intact
+    std::uint64_t written_lsn = 0;                             // a missing record, or a later one
+    bool lacks_end() const { return written_lsn > last_lsn; }  // Otherwise its snapshot replaces what is missing.
     bool saved() const { return bytes > 0; }
     std::string file() const { return node.name() + ".log"; }
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "storage/disk/directory_files.h"
 
+#include <cstdlib>
 #include <fstream>
 
 namespace indoubt::storage {
@@ -11,6 +12,8 @@ std::string first_line(const std::filesystem::path& file) {
     std::getline(in, line);
     return line;
 }
+
+std::int64_t restored_ns(const std::filesystem::path& data) { return std::strtoll(first_line(data / restored_file).c_str(), nullptr, 10); }
 
 std::filesystem::path staging_of(const std::filesystem::path& cluster_directory) { return cluster_directory.string() + ".moving"; }
 

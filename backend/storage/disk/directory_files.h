@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The names of the files beside the nodes' logs that several components use.
 #pragma once
+#include <cstdint>
 #include <filesystem>
 #include <string>
 
@@ -21,6 +22,8 @@ inline constexpr const char* retired_file = "retired";                   // the 
 inline constexpr const char* restoring_word = "unfinished";              // its contents while the restore is in progress
 
 std::string first_line(const std::filesystem::path& file);  // empty if the file does not exist
+
+std::int64_t restored_ns(const std::filesystem::path& data);  // the time of the backup in `restored_file`; 0 without that file
 
 // A move builds the new cluster's directory under this name, and takes effect by renaming it.
 std::filesystem::path staging_of(const std::filesystem::path& cluster_directory);

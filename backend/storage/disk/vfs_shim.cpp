@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "storage/disk/stall.h"
 
 namespace indoubt::storage {
 
@@ -75,6 +76,7 @@ State* state_of(sqlite3_vfs* vfs) { return static_cast<State*>(vfs->pAppData); }
 // Runs `change` and tells the recorder about it; in one order with all others while one listens.
 template <class Tell, class Change>
 int recorded(State& state, Tell tell, Change change) {
+    const DiskWait wait;
     if (!state.recording.load(std::memory_order_acquire)) return change();
     std::lock_guard lock(state.record_mutex);
     const int result = change();

@@ -23,6 +23,11 @@ base::Result<std::uint64_t> last_until(Connection& from, std::int64_t until_hlc)
     if (!first.ok()) return first.error();
     if (!last.ok()) return last.error();
     std::uint64_t low = std::max<std::uint64_t>(*first, 1) - 1, high = *last;
+    const auto snapshot = from.number("SELECT max(lsn) FROM snapshot");  // The records before it may be damaged.
+    if (const auto at =
+            snapshot && *snapshot > 0 ? read_records(from, static_cast<std::uint64_t>(*snapshot), 1) : std::vector<events::Event>();
+        at && !at->empty() && at->front().hlc <= until_hlc)
+        low = at->front().lsn;
     while (low < high) {
         const std::uint64_t middle = high - (high - low) / 2;
         const auto record = read_records(from, middle, 1);
@@ -75,6 +80,7 @@ base::Result<std::uint64_t> copy_snapshot(Connection& from, Connection& to, std:
 struct Source {
     Connection log;
     std::uint64_t last_lsn = 0;
+    std::int64_t until_hlc = 0;
 };
 // An error says why the records up to that time cannot all be read.
 base::Result<Source> open_source(const std::string& path, std::int64_t until_hlc, std::uint64_t durable_lsn) {
@@ -85,7 +91,7 @@ base::Result<Source> open_source(const std::string& path, std::int64_t until_hlc
     if (const Text older = what_is_older(path, *newest, durable_lsn); !older.empty()) return base::data_loss(older);
     const auto last = last_until(*log, until_hlc);
     if (!last.ok()) return last.error();
-    return Source{std::move(*log), *last};
+    return Source{std::move(*log), *last, until_hlc};
 }
 
 base::Result<> finish_copy(const std::string& path, LogCopy& copy) {
@@ -93,7 +99,7 @@ base::Result<> finish_copy(const std::string& path, LogCopy& copy) {
         auto log = Connection::open(path, Connection::Mode::existing, nullptr);
         if (!log.ok()) return log.error();
         // The node that uses the copy rebuilds its indexes from the records, in the background.
-        if (auto unread = mark_all_unread(*log); !unread.ok()) return unread;
+        if (auto unread = mark_all_unread(*log, copy.written_lsn == copy.last_lsn); !unread.ok()) return unread;
         if (copy.last_lsn > 0) {
             const auto newest = read_records(*log, copy.last_lsn, 1);
             if (!newest.ok()) return newest.error();
@@ -101,6 +107,27 @@ base::Result<> finish_copy(const std::string& path, LogCopy& copy) {
         }
     }
     return sync_log(path);
+}
+
+// Continues a copy that has ended at a damaged record before its snapshot. The node needs only the snapshot, the later records, and the
+// paid keys, which it could otherwise not rebuild. DATA_LOSS: one of these is damaged too.
+base::Result<> copy_past_damage(Source& from, Connection& to, const LogCopy& copy, const std::function<bool(std::uint64_t)>& progress) {
+    const auto is_readable = [&from](std::uint64_t lsn) {
+        const auto read = read_records(from.log, lsn, 1);
+        return read && !read->empty();
+    };
+    for (std::uint64_t passed = copy.last_lsn; passed < copy.snapshot_lsn;) {
+        do ++passed;
+        while (passed < copy.snapshot_lsn && !is_readable(passed + 1));
+        const auto copied = copy_records(
+            from.log, to, [&](const StoredRecord& record) { return record.lsn <= from.last_lsn; }, progress, passed);
+        if (!copied) return copied.error();
+        passed = copied->last_lsn;
+    }
+    std::vector<std::string> remarks;
+    const auto recovered = recover(to, remarks);
+    if (!recovered || recovered->last_lsn != from.last_lsn) return base::data_loss({});
+    return copy_paid_keys(from.log, to, from.until_hlc / 1'000'000'000);
 }
 
 // `damage` describes what the copy lacks.
@@ -115,10 +142,16 @@ base::Result<LogCopy> copy_source(Source& from, const std::string& to_path, cons
         from.log, *to, [&](const StoredRecord& record) { return record.lsn <= from.last_lsn; }, progress);
     if (!copied.ok()) return copied.error();
     copy.last_lsn = copied->last_lsn;
-    if (copy.last_lsn < from.last_lsn)
-        copy.damage = !copied->problem.empty()
-                          ? copied->problem
-                          : "record " + std::to_string(copy.last_lsn + 1) + " of " + from.log.path() + " can no longer be read";
+    if (copy.last_lsn == from.last_lsn) return copy;
+    copy.damage = !copied->problem.empty()
+                      ? copied->problem
+                      : "record " + std::to_string(copy.last_lsn + 1) + " of " + from.log.path() + " can no longer be read";
+    if (copy.last_lsn >= copy.snapshot_lsn) return copy;
+    const auto rest = copy_past_damage(from, *to, copy, progress);
+    if (!rest && rest.error().code != base::ErrorCode::data_loss) return rest.error();
+    if (!rest) return copy;
+    copy.damage = "record " + std::to_string(copy.last_lsn + 1) + " of " + from.log.path() + " cannot be read, but its snapshot covers it";
+    copy.written_lsn = copy.last_lsn = from.last_lsn;
     return copy;
 }
 
@@ -135,14 +168,15 @@ base::Result<LogCopy> copy_log(const std::string& from_path, std::int64_t until_
         if (!copied.ok()) return copied;
         copy = std::move(*copied);
     }
-    if (!copy.damage.empty()) {
+    const bool lacks_end = !copy.damage.empty() && copy.written_lsn == 0;
+    if (lacks_end) {
         const auto part = copy_readable(from_path, Connection::Mode::read_only, until_hlc, to_path);
         if (!part.ok()) return part.error();
         copy.last_lsn = part->last_lsn;
         copy.snapshot_lsn = 0;
         if (part->to_the_moment) copy.damage.clear();
     }
-    if (!copy.damage.empty()) {
+    if (lacks_end && !copy.damage.empty()) {
         copy.written_lsn = std::max(remembered.durable_lsn(), copy.last_lsn + 1);
         copy.last_life = static_cast<base::Incarnation>(remembered.incarnation());
     }

@@ -16,9 +16,11 @@ struct LogCopy {
     std::uint64_t snapshot_lsn = 0;
     base::Incarnation last_life = 0;  // the last incarnation that had begun by then
     std::string damage;               // why records are missing; empty if none are
-    std::uint64_t written_lsn = 0;    // if records are missing: an LSN that the node had written
+    std::uint64_t written_lsn = 0;    // if records are missing: an LSN that the node had written. It is `last_lsn` if
+                                      // only old ones are, which the snapshot replaces.
 };
-// Omits the records after `until_hlc`, and verifies all others. For a damaged log, the copy holds the readable prefix. `to` is a new file
+// Omits the records after `until_hlc`, and verifies all others. If a snapshot covers the damage of a log, the copy lacks only
+// the damaged records. Otherwise it holds the readable prefix. `to` is a new file
 // that only its owner can access, and is on disk on return. Fails if it cannot be written.
 base::Result<LogCopy> copy_log(const std::string& from, std::int64_t until_hlc, const std::string& to,
                                const std::function<bool(std::uint64_t records)>& progress);

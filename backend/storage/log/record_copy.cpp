@@ -70,10 +70,10 @@ base::Result<> sync_log(const std::string& path) {
 }
 
 base::Result<CopiedRecords> copy_records(Connection& from, Connection& to, const std::function<bool(const StoredRecord&)>& wants,
-                                         const std::function<bool(std::uint64_t)>& progress) {
+                                         const std::function<bool(std::uint64_t)>& progress, std::uint64_t after_lsn) {
     auto writer = StreamWriter::prepare(to, LogOptions().stream_records);
     if (!writer.ok()) return writer.error();
-    CopiedRecords copied;
+    CopiedRecords copied{after_lsn, {}};
     for (bool more = true; more;) {
         const std::uint64_t end = copied.last_lsn + records_at_a_time;
         bool written = true;

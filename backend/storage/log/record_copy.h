@@ -19,10 +19,10 @@ struct CopiedRecords {
     std::uint64_t last_lsn = 0;
     std::string problem;  // why the next record could not be read; empty if there is none, or it was not wanted
 };
-// Copies and verifies the records from the first on, for as long as `wants` returns true. Fails if `to` cannot be written, or if `progress`
+// Copies and verifies the records after `after_lsn`, for as long as `wants` returns true. Fails if `to` cannot be written, or if `progress`
 // returns false.
 base::Result<CopiedRecords> copy_records(Connection& from, Connection& to, const std::function<bool(const StoredRecord&)>& wants,
-                                         const std::function<bool(std::uint64_t records)>& progress);
+                                         const std::function<bool(std::uint64_t records)>& progress, std::uint64_t after_lsn = 0);
 
 struct ReadablePart {
     std::uint64_t last_lsn = 0;

@@ -13,14 +13,28 @@
 
 namespace indoubt::storage {
 
+// Such a log opens, and its node stops at the first write to the damaged page. Salvaging it keeps all records.
+static bool is_malformed_beside_its_records(const std::string& path) {
+    auto log = Connection::open(path, Connection::Mode::untouched, nullptr);
+    const auto passes = [&log](const char* pragma) {
+        auto check = Statement::prepare(*log, pragma);
+        return check && check->step() == Statement::Step::row && check->bytes(0) == "ok";
+    };
+    return log && !passes("PRAGMA quick_check(1)") && passes("PRAGMA quick_check(chunks)");
+}
+
 base::Result<OpenedLog> SqliteLog::open(const std::string& path, LogOptions options, LogCallbacks callbacks) {
-    auto opened = Writer::open(path, options, callbacks);
-    if (opened.ok() || !options.accept_loss || opened.error().code != base::ErrorCode::data_loss) return opened;
-    auto kept = salvage(path);
+    const auto foreign_after_hlc = options.foreign_after_hlc;
+    if (!foreign_after_hlc && !(options.accept_loss && is_malformed_beside_its_records(path)))
+        if (auto whole = Writer::open(path, options, callbacks); whole.ok() || !options.accept_loss || whole.error().code != base::ErrorCode::data_loss)
+            return whole;
+    auto kept = salvage(path, foreign_after_hlc);
     if (!kept.ok()) return kept.error();
-    opened = Writer::open(path, std::move(options), std::move(callbacks));
+    options.accept_loss = true;
+    auto opened = Writer::open(path, std::move(options), std::move(callbacks));
     if (!opened.ok()) return opened;
-    opened->missing = MissingRecords{msg("its files could not be read completely"), opened->missing ? opened->missing->durable_lsn : 0};
+    opened->missing = MissingRecords{foreign_after_hlc ? msg("its files come from a copy of the cluster that has run on its own") : msg("its files could not be read completely"),
+                                     opened->missing ? opened->missing->durable_lsn : 0};
     opened->remarks.push_back(std::move(*kept));
     return opened;
 }

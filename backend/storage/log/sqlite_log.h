@@ -35,6 +35,7 @@ struct LogOptions {
     std::shared_ptr<VfsShim> vfs;                       // null: its own
     // Somebody has decided that the node goes on although records are gone: with what there is, or without any.
     bool accept_loss = false;
+    std::optional<std::int64_t> foreign_after_hlc = {};  // A copy of the cluster wrote the later records, so they are dropped.
     // Reads what was paid from the records of a file that is older than the index of it; each call gives a reader for one pass. Without
     // it such records stay unread, and a key that the index does not know is answered by nobody.
     std::function<ports::PaidReader()> paid_reader;

@@ -188,6 +188,26 @@ base::Result<std::optional<std::int64_t>> PaidBuckets::compare(Connection& conne
     return found == expected ? std::optional(end) : std::nullopt;
 }
 
+base::Result<> copy_paid_keys(Connection& from, Connection& to, std::int64_t before_s) {
+    constexpr std::int64_t page_rows = 20'000;
+    const auto incomplete = from.number("SELECT count(*) FROM paid_unread WHERE lsn != 0 AND searchable != 2");
+    auto buckets = PaidBuckets::prepare(from);
+    if (!incomplete || *incomplete != 0 || !buckets) return base::data_loss({});
+    auto inserter = PaidInserter::prepare(to);
+    if (!inserter) return inserter.error();
+    if (auto begun = to.execute("BEGIN"); !begun) return begun;
+    for (std::int64_t bucket = 0; bucket < paid_buckets;) {
+        bool written = true;
+        const auto next = buckets->read(from, bucket, page_rows, [&](const ports::Paid& paid) {
+            written = written && (paid.ended_s >= before_s || inserter->insert(to, paid));
+        });
+        if (!written) return to.error(Operation::write);
+        if (!next || !*next) return base::data_loss({});
+        bucket = **next;
+    }
+    return to.execute("COMMIT");
+}
+
 base::Result<bool> paid_table_is_intact(Connection& connection) {
     const auto version = connection.number("PRAGMA user_version");
     if (!version) return version.error();

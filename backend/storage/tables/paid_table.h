@@ -48,6 +48,9 @@ class PaidBuckets {
     Statement m_sums, m_rows;
 };
 
+// Copies the keys of the payments that ended before that second. DATA_LOSS if the table is damaged or incomplete.
+base::Result<> copy_paid_keys(Connection& from, Connection& to, std::int64_t before_s);
+
 // True also for a schema without checksums.
 base::Result<bool> paid_table_is_intact(Connection& connection);
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Faulty services, branches that people finish, lost data, copies of a cluster, and several hosts."""
+import datetime
 import shutil
 import sys
 import threading
@@ -14,6 +15,7 @@ from hosts.node_log import read_log
 from hosts.workload import DAEMON_OPTIONS, pay
 from support.api import events, operator
 from support.checks import equal, eventually, matches
+from support.clock import fake_clock
 from support.failures import STORE_ERROR, TRANSIENT
 from support.requirements import require
 
@@ -167,6 +169,38 @@ def copies_leave_the_accounts_alone(site):
     site.pay()
 
 
+def a_restored_payment_that_a_store_may_have_booked_is_accepted_alone(site):
+    """The original pays one scheduled payment after the backup. The other one is still due when the copy takes over."""
+    def start_after(days, *options):
+        site.kill()  # An orderly stop waits for a timer of gRPC, which does not fire under libfaketime.
+        site.environment |= fake_clock(days * 86400)
+        site.start(*options)
+
+    def open_items():
+        return sorted(item["id"] for item in site.run("--json", "recovery", "show").json["items"])
+
+    def received(minor):
+        eventually(lambda: equal(site.stores["B"].changes(), {("B", "B-000001"): minor}))
+    for key, days in ("paid", 2), ("due", 5):
+        day = datetime.datetime.now(datetime.timezone.utc).date() + datetime.timedelta(days)
+        site.do("submit", "--key", key, "--from", "A-000001", "--to", "B-000001", "--to-node", "B", "--amount", days, "--execution-date", day)
+    site.do("backup", "backup")
+    site.do("restore", "backup", "--data", "restored")
+    start_after(2)
+    received(200)
+    site.data = site.directory / "restored"
+    start_after(5, "--attach-accounts")
+    logged(site.process, "node B: .* that this copy of the cluster does not know")
+    site.do("participant", "accept", "B", "--yes", "--reason", "reconciled")
+    site.do("recovery", "accept", "--reason", "nothing was cancelled")
+    equal(open_items(), ["payment:due", "payment:paid"])
+    site.do("recovery", "accept", "payment:due", "--reason", "B has not booked it")
+    received(700)
+    site.do("scheduled", "cancel", "paid", "--reason", "B has booked it")
+    equal(open_items(), [])
+    received(700)
+
+
 def several_hosts(site):
     site.stop()
     with Cluster(site.programs, init_options=accounts_options(site.stores), daemon_options=DAEMON_OPTIONS) as cluster:
@@ -190,4 +224,4 @@ if __name__ == "__main__":
     require("etcd", "etcdctl")
     run_cases(__doc__, [hanging_service_costs_only_its_own_payments, nonsense_costs_only_its_own_payments, branch_finished_by_hand_is_heuristic,
                         forced_outcomes_reach_the_accounts, lost_commit_is_repeated, copies_leave_the_accounts_alone, several_hosts,
-                        lost_log_is_repaired])
+                        a_restored_payment_that_a_store_may_have_booked_is_accepted_alone, lost_log_is_repaired])

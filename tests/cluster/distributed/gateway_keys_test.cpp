@@ -34,6 +34,7 @@ class RejectingNode final : public cluster::Member, public cluster::Endpoint {
     base::Incarnation incarnation() const override { return 1; }
     const storage::SqliteLog& log() const override { return m_mirror->log(); }
 
+    const cluster::PublishedSafeguards& safeguards() const override { return m_mirror->safeguards(); }
     operators::NodeFacts facts() const override { return {}; }
     std::shared_ptr<const cluster::RecoveredLog> recovered_log() const override { return m_mirror; }
     base::Result<operators::Host::Records> read_log(std::uint64_t, std::size_t) override { return operators::Host::Records{}; }

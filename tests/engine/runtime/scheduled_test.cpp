@@ -465,6 +465,35 @@ class ScheduledTest : public QObject {
         QVERIFY(records.back()->text.find("lost") != std::string::npos);
     }
 
+    void a_crash_in_the_start_after_a_loss_ends_no_payment() {
+        ThreeBanks cluster;
+        for (const char* key : {"RENT", "GYM"}) cluster.submit(dated(cluster, key, 1));
+        cluster.settle();
+        auto log = cluster.node("T").log.recovered();
+        auto lost = std::make_shared<events::Record>();
+        lost->kind = RecordKind::lost;
+        lost->spans = {{1, 1}};
+        lost->safeguard = std::make_shared<const events::Safeguard>(
+            events::Safeguard{.kind = events::Safeguard::Kind::loss, .at_ns = 1, .state = events::Safeguard::State::open});
+        runtime::CoreConfig config = cluster.node("T").driver->core().config();
+        config.lost = lost;
+        runtime::Outputs first_start;
+        QVERIFY(runtime::Core::recover(config, log, 1, first_start).ok());
+        QCOMPARE(first_start.size(), 5u);  // SHAPE, LOST, both payments and INCARNATION
+        for (const auto& output : first_start) {
+            const auto& written = std::get<runtime::OutAppend>(output.body);
+            auto event = std::make_shared<events::Event>(*log.tail.back());
+            event->lsn = log.last_lsn = written.lsn;
+            event->payload = written.record;
+            log.tail.push_back(std::move(event));
+            if (written.record->kind == RecordKind::lost) config.lost = nullptr;
+            runtime::Outputs ignored;
+            const auto core = runtime::Core::recover(config, log, 1, ignored);
+            QCOMPARE(core->scheduled().waiting(), 2u);
+            for (const auto& record : core->scheduled().records()) QVERIFY(core->hold_of(*record) == events::Hold::loss);
+        }
+    }
+
     void a_payroll_leaves_room_for_others() {
         ThreeBanks cluster;
         for (int i = 0; i < 200; ++i) cluster.submit(dated(cluster, "WAGE-" + std::to_string(i), 1, 100));

@@ -222,6 +222,7 @@ def an_outcome_kept_without_the_coordinator_survives_a_lost_log(bank):
     bank("tx", "forget", "between", "--branch", "A", "--reason", "the payer paid in cash")
     lose_log(bank, "A")
     eventually(lambda: bank.pay("probe", 1, "--wait", "applied", payer="PAYEE", payee="PAYER"), retrying=[TRANSIENT, STALE_VIEW])
+    bank.open("NEIGHBOUR", "A", 0)
     bank.open("PAYER", "A", 10000)
     bank.expect_balances({"PAYER": 1000000, "PAYEE": 3000})
     eventually(lambda: equal([bank("payment", "show", key)["state"] for key in ("within", "between")], ["failed", "dismissed"]))

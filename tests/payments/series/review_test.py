@@ -53,6 +53,7 @@ def a_review_decides_once(bank):
     (bank.directory / "data").rename(bank.directory / "original")
     bank("restore", "copy", "--data", "data")
     bank.restart("2056-02-02")
+    bank("recovery", "accept", "restore", "--reason", "nothing was cancelled")
     bank.expect_scheduled("expired", [("late", TODAY)])
     matches("not released in time", decide(bank, "release", "late", (1,)))
     bank.expect_balances({"PAYEE": 10100 + 2 * 11600 + 10800})

@@ -18,7 +18,8 @@ from support.connect import post
 METHODS = {
     "look": """GetInfo Watch GetClock ListTypes GetRiskRules TryRiskRules GetFollowUps ListParked ListTransactions ExportTransactions
         ResolveReference GetPayment GetTransaction GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults
-        ListRules TryRule ListAccounts GetAccountHistory GetStatement ListDifferences KeepTrace ListPeople GetPositions CompareStore ReadFeed ListSubscriptions""",
+        ListRules TryRule ListAccounts GetAccountHistory GetStatement ListDifferences KeepTrace ListPeople GetPositions CompareStore ReadFeed ListSubscriptions
+        GetRecovery""",
     "act|resolve": "Order ResolvePayment ClosePayment AcknowledgeAlert",
     "act|submit": "Submit Pay Enqueue WithdrawParked",
     "act|accounts": "OpenAccounts SetAccount",
@@ -26,7 +27,7 @@ METHODS = {
     "act": """MarkPayment ControlNode AddFault ClearFaults SetRule RemoveRule TestWay AddSilence RemoveSilence RecordReconciliation
         ResolveDifferences RepairStore Settle SetSubscription""",
     "approve": "DecideReview",
-    "administer": "LoadTypes LoadRiskRules DownloadBackup ChangePeople",
+    "administer": "LoadTypes LoadRiskRules DownloadBackup ChangePeople AcceptRecovery",
 }
 PAYMENT_ACTIONS = {
     "look": "UNMASK",
@@ -106,6 +107,7 @@ def every_rpc_with_every_permission_after_a_restart(daemon):
     stored["people"].append({"person": {"name": "act", "act": True}, "tokenHash": hashlib.sha256(b"a" * 64).hexdigest()})
     file.write_text(json.dumps(stored))
     daemon.restart()
+    daemon.run("recovery", "accept", "people.json", "--reason", "edited by hand")
     walk(daemon.client, tokens)
     unary = set(SERVICE.methods_by_name) - set(STREAMS.split())
     walk(daemon.client, tokens, partial(verdict_over_http, daemon.ready["http"]), unary)

@@ -103,7 +103,7 @@ class StandbyTest : public QObject {
                 "CompareStore RepairStore Submit Pay Enqueue ListTypes LoadTypes GetFollowUps WithdrawParked DecideReview OpenAccounts "
                 "SetAccount DownloadBackup "
                 "ReadFeed AckFeed ListSubscriptions SetSubscription "
-                "GetRiskRules LoadRiskRules MarkPayment "
+                "GetRiskRules LoadRiskRules MarkPayment GetRecovery AcceptRecovery "
                 "RecordReconciliation ResolveDifferences AddSilence RemoveSilence AcknowledgeAlert "
                 "Order ResolvePayment ClosePayment ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople "
                 "Settle")

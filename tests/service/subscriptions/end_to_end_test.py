@@ -191,7 +191,7 @@ def an_unreadable_file_and_an_unknown_position_fire_alerts(daemon):
     file.write_text(text[:40])
     daemon.restart()
     daemon.pay("one")
-    eventually(lambda: equal(list(daemon.alerts()), ["subscription/*"]))
+    eventually(lambda: equal(sorted(daemon.alerts()), ["recovery.cluster", "subscription/*"]))
     for content, cause in (b'"\xff', "invalid JSON"), (b'{"format": 2}', "newer version"), (b'{"format": 1, "subscriptions": []}', "cannot read"):
         file.write_bytes(content)
         matches(cause, daemon.error("subscription", "add", "other"))

@@ -83,7 +83,7 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_alerts = new FiringAlerts(context, this);
     outer->addWidget(m_alerts);
     connect(m_alerts, &FiringAlerts::chosen, this, [this](const QString& key) {
-        if (!openSubscriptionsFor(m_context, m_context.feed->causes(), key)) emit filterWanted(feed::filterOf(m_context, key));
+        if (!openPageOfAlert(m_context, m_context.feed->causes(), key)) emit filterWanted(feed::filterOf(m_context, key));
     });
     connect(context.feed, &feed::Feed::secondPassed, this, &CausesPane::refresh);
     connect(context.feed, &feed::Feed::counted, this, &CausesPane::refresh);

@@ -153,10 +153,12 @@ void SubscriptionsPage::showList() {
     }
 }
 
-bool openSubscriptionsFor(const feed::Context& context, const std::vector<view::Cause>& causes, const QString& key) {
-    const auto matches = [&](const view::Cause& cause) { return events::is_subscription_alert(cause.rule) && feed::keyOf(cause) == key; };
-    if (std::ranges::none_of(causes, matches)) return false;
-    context.navigator->run(QStringLiteral("watch.subscriptions"));
+bool openPageOfAlert(const feed::Context& context, const std::vector<view::Cause>& causes, const QString& key) {
+    const auto cause = std::ranges::find_if(causes, [&](const view::Cause& one) { return feed::keyOf(one) == key; });
+    if (cause == causes.end()) return false;
+    const bool isRecovery = cause->rule == "recovery.cluster";
+    if (!isRecovery && !events::is_subscription_alert(cause->rule)) return false;
+    context.navigator->run(isRecovery ? QStringLiteral("recovery.review") : QStringLiteral("watch.subscriptions"));
     return true;
 }
 

@@ -104,7 +104,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::F
         feed().countAnew();
     });
     connect(m_alert, &widgets::AlertBar::opened, this, [this] {
-        if (openSubscriptionsFor(this->context(), feed().newestCauses(), m_alerted)) return;
+        if (openPageOfAlert(this->context(), feed().newestCauses(), m_alerted)) return;
         // It tells of now, and so do the payments that it opens.
         const auto then = feed::paymentsOf(this->context(), m_alerted);
         if (feed().isPast() && then.empty()) feed().setLive();

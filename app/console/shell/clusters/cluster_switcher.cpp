@@ -10,6 +10,7 @@
 #include "shell/clusters/backup_dialogs.h"
 #include "shell/clusters/connect_dialog.h"
 #include "shell/clusters/new_cluster_dialog.h"
+#include "shell/dialogs/recovery_dialog.h"
 #include "ui/widgets/environment_band.h"
 
 namespace indoubt::console::shell {
@@ -45,6 +46,8 @@ ClusterSwitcher::ClusterSwitcher(const feed::Context& context, const ClusterConn
     add(
         "log.verify", tr("Verify the logs"), [this] { (new VerifyDialog(m_context, m_cluster.host()->connection(), m_window))->open(); },
         live);
+    add(
+        "recovery.review", tr("Review the recovery..."), [this] { (new RecoveryDialog(m_context, m_window))->open(); }, live);
     connect(&cluster, &ClusterConnection::savedChanged, this, &ClusterSwitcher::listRecent);
     listRecent();
 }

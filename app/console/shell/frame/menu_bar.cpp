@@ -22,10 +22,10 @@ MenuBar::MenuBar(const feed::Context& context, QWidget* parent) : QMenuBar(paren
     addCommandMenu("books", tr("&Books"),
                    {"money.open", "statement.export", "statement.reconcile", "money.loans", "money.positions", "money.risk", "-",
                     "report.day", "report.shift", "report.payment", "report.incident"});
-    addCommandMenu(
-        "cluster", tr("&Cluster"),
-        {"people.rights", "watch.alerts", "watch.incidents", "watch.subscriptions", "-", "cluster.bank", "backup.make", "backup.restore",
-         "log.verify", "-", "node.", "open.lab.faults", "fault.clear", "traffic.start", "traffic.stop", "sandbox.protocol"});
+    addCommandMenu("cluster", tr("&Cluster"),
+                   {"people.rights", "watch.alerts", "watch.incidents", "watch.subscriptions", "-", "cluster.bank", "backup.make",
+                    "backup.restore", "log.verify", "recovery.review", "-", "node.", "open.lab.faults", "fault.clear", "traffic.start",
+                    "traffic.stop", "sandbox.protocol"});
     addCommandMenu("help", tr("&Help"), {"help.manual", "help.keys", "story.begin", "-", "help.about"});
     connect(new QShortcut(Qt::Key_F10, this), &QShortcut::activated, this, [this] { setActiveAction(actions().first()); });
 }

@@ -24,6 +24,8 @@ base::Result<> Gateway::start() {
     if (const auto prepared = prepare_service(share_out(m_options.memory_mb, m_roster.shape().members.size())); !prepared)
         return prepared.error();
     if (const auto prepared = prepare_feed_key(m_setup.settings ? "" : m_setup.file.owner_token_hash); !prepared) return prepared.error();
+    settings().expect(operators::time_zone_setting, m_options.time_zone, true);  // Both come from the cluster file.
+    settings().expect(operators::environment_setting, m_options.environment, true);
     if (m_setup.settings) share_settings(*m_setup.settings);
     m_rejections.share_with(m_setup.share_rejection);
     // The mirrors are filled first, so that the view starts from their latest snapshots however long the gateway was away.

@@ -43,6 +43,7 @@ base::Result<std::shared_ptr<Mirror>> Mirror::open(const std::string& path, cons
     self->m_last_recovered.node = config.self;
     self->m_incarnation = core->incarnation();
     self->m_core = std::move(core).value();
+    self->m_safeguards.publish(*self->m_core, log.last_lsn);
     self->m_synced_lsn = log.last_lsn;
     self->m_snapshot_lsn = log.snapshot_lsn;
     self->m_snapshot_records = snapshot_records;
@@ -74,9 +75,12 @@ base::Result<> Mirror::append(const std::vector<ports::AppendPtr>& records) {
     for (const auto& record : records) {
         if (auto replayed = m_core->follow(*record); !replayed) return *(m_failure = replayed.error());
         m_log->append(record, records.size() >= full_group && record == records.back());
-        if (record->record()->kind == events::RecordKind::incarnation) m_incarnation = record->incarnation;
+        if (record->record()->kind != events::RecordKind::incarnation) continue;
+        m_safeguards.publish(*m_core, record->lsn);  // first, so that no caller finds the node up without its loss
+        m_incarnation = record->incarnation;
     }
     const std::uint64_t lsn = records.back()->lsn;
+    m_safeguards.publish(*m_core, lsn);
     const bool snapshot_due = lsn - m_snapshot_lsn >= std::max<std::uint64_t>(m_snapshot_records, m_core->snapshot_entries());
     while (m_core->keys().to_hand_over() >= (snapshot_due ? 1 : ports::paid_list_keys)) {
         auto list = std::make_shared<const std::vector<ports::Paid>>(m_core->keys().hand_over(ports::paid_list_keys));

@@ -34,6 +34,7 @@ class Mirror final : public MirroredLog {
     void collect_indexed_keys() { m_collects = true; }
     bool schedules_alone(const base::Digest128& key) const override;
     events::Losses losses() const;
+    const PublishedSafeguards& safeguards() const { return m_safeguards; }
     base::Incarnation incarnation() const { return m_incarnation; }  // the last one whose start is mirrored completely
 
   private:
@@ -48,6 +49,7 @@ class Mirror final : public MirroredLog {
     mutable std::mutex m_mutex;
     mutable std::condition_variable m_changed;
     std::optional<runtime::Core> m_core;
+    PublishedSafeguards m_safeguards;
     std::uint64_t m_synced_lsn = 0, m_questions = 0;
     std::deque<ports::PaidList> m_indexed;
     ports::PaidAnswer m_answer;

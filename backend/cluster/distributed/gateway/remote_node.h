@@ -17,6 +17,7 @@ class RemoteNode final : public Member, public Endpoint, public std::enable_shar
 
     base::NodeId id() const override { return m_member.node; }
     operators::NodeFacts facts() const override;
+    const PublishedSafeguards& safeguards() const override { return m_mirror->safeguards(); }
     base::Result<std::shared_ptr<Endpoint>> reach() const override;
     std::shared_ptr<Endpoint> endpoint() const override;
     std::shared_ptr<const RecoveredLog> recovered_log() const override { return m_mirror; }

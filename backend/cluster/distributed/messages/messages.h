@@ -8,7 +8,7 @@
 
 namespace indoubt::cluster {
 
-inline constexpr std::uint32_t host_protocol_version = 8;
+inline constexpr std::uint32_t host_protocol_version = 9;
 
 // The primary gateway and its term. The greater value wins.
 struct Primacy {

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/dialogs/recovery_dialog.h"
+
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScreen>
+#include <QVBoxLayout>
+
+#include "client/api/recovery_calls.h"
+#include "feed/actions/may_order.h"
+#include "feed/text/localized.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::shell {
+
+static QString waitingSums(const rpcs::RecoveryItem& item) {
+    QStringList sums;
+    for (const auto& [minor, currency] : item.sums) sums << feed::amountText(minor, currency);
+    return feed::listed(sums);
+}
+
+RecoveryDialog::RecoveryDialog(const feed::Context& context, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Review the recovery"), parent),
+      m_context(context),
+      m_items(new widgets::CellsModel({{"item", tr("item"), 170, Qt::AlignLeft, widgets::Tone::Reference},
+                                       {"waiting", tr("what waits"), -1},
+                                       {"payments", tr("payments"), 90, Qt::AlignRight},
+                                       {"total", tr("total"), 150, Qt::AlignRight}},
+                                      this)),
+      m_payments(new widgets::CellsModel({{"due", tr("due"), 110, Qt::AlignLeft, widgets::Tone::MonoMuted},
+                                          {"reference", tr("reference"), -1, Qt::AlignLeft, widgets::Tone::Reference},
+                                          {"amount", tr("amount"), 150, Qt::AlignRight}},
+                                         this)),
+      m_itemTable(new widgets::DataTable("recoveryItems", tr("What is unproved"), m_items, this)),
+      m_paymentTable(new widgets::DataTable("recoveryPayments", tr("Scheduled payments that wait"), m_payments, this)),
+      m_summary(addWords(QString())) {
+    setObjectName("recoveryDialog");
+    setAttribute(Qt::WA_DeleteOnClose);
+    setMinimumWidth(760);
+    m_summary->setObjectName("recoverySummary");
+    m_itemTable->setFixedHeight(theme::grid::tableHead + 4 * theme::grid::row + 1);
+    m_paymentTable->setFixedHeight(theme::grid::tableHead + 5 * theme::grid::row + 1);
+    body()->addWidget(m_itemTable);
+    m_details = addWords(QString());
+    m_details->setObjectName("recoveryDetails");
+    body()->addWidget(m_paymentTable);
+    m_reason = addField(tr("Reason"));
+    m_reason->setObjectName("recoveryReason");
+    setSafeButton(tr("Close"));
+    connect(m_itemTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &RecoveryDialog::showSelected);
+    connect(this, &DialogFrame::acted, this, &RecoveryDialog::acceptSelected);
+    showItems();
+    load();
+}
+
+void RecoveryDialog::load(const QString& problem) {
+    constexpr std::uint64_t rowsMax = 1000;
+    setBusy(true, tr("Reading the open items..."));
+    m_context.executor->run(
+        this, {}, [](client::OperatorClient& client) { return client::get_recovery(client, rowsMax); },
+        [this, problem](const base::Result<rpcs::Recovery>& recovery) {
+            setBusy(false);
+            m_recovery = recovery ? *recovery : rpcs::Recovery{};
+            const QString state = !recovery ? feed::errorText(recovery.error())
+                                  : m_recovery.items.empty()
+                                      ? tr("Nothing waits for a review.")
+                                      : tr("No log proves these items. What depends on one waits until you accept it.");
+            m_summary->setText((state + u' ' + problem).trimmed());
+            showItems();
+        });
+}
+
+void RecoveryDialog::showItems() {
+    QList<widgets::CellRow> rows;
+    for (const rpcs::RecoveryItem& item : m_recovery.items)
+        rows << widgets::CellRow{{{feed::qs(item.id)},
+                                  {feed::localized(item.waits)},
+                                  {item.payment_count == 0 ? QString() : feed::countText(item.payment_count)},
+                                  {waitingSums(item)}},
+                                 {},
+                                 feed::qs(item.id)};
+    m_items->setRows(rows);
+    m_itemTable->setVisible(!rows.isEmpty());
+    m_itemTable->setCurrentIndex(m_items->index(0, 0));
+    showSelected();
+}
+
+const rpcs::RecoveryItem* RecoveryDialog::selected() const {
+    const auto row = static_cast<std::size_t>(m_itemTable->currentIndex().row());
+    return row < m_recovery.items.size() ? &m_recovery.items[row] : nullptr;
+}
+
+void RecoveryDialog::showSelected() {
+    const rpcs::RecoveryItem* item = selected();
+    QList<widgets::CellRow> rows;
+    if (item) {
+        for (const rpcs::WaitingPayment& payment : item->payments)
+            rows << widgets::CellRow{
+                {{feed::qs(payment.due)}, {feed::qs(payment.reference)}, {feed::amountText(payment.amount_minor, payment.currency)}},
+                {},
+                feed::qs(payment.key)};
+        m_details->setText(tr("Evidence: %1.").arg(feed::localized(item->evidence)) + u'\n' +
+                           tr("Before you accept it: %1.").arg(feed::localized(item->advice)));
+    }
+    m_payments->setRows(rows);
+    m_paymentTable->setVisible(!rows.isEmpty());
+    m_details->setVisible(item != nullptr);
+    m_reason->setEnabled(item != nullptr);
+    setActButton(tr("Accept the selected item"));
+    actButton()->setVisible(item != nullptr);
+    setBlockedWhy(item ? m_context.session->whyNot(&view::Person::administer) : QString());
+    resize(width(), heightForWidth(width()) > 0 ? heightForWidth(width()) : sizeHint().height());
+    if (const int hidden = frameGeometry().bottom() - screen()->availableGeometry().bottom(); isVisible() && hidden > 0)
+        move(x(), y() - hidden);
+}
+
+void RecoveryDialog::acceptSelected() {
+    const rpcs::RecoveryItem* item = selected();
+    if (!item) return;
+    const rpcs::RecoveryAcceptance acceptance{{item->id}, m_context.session->actor(), m_reason->text().trimmed().toStdString()};
+    setBusy(true, tr("Accepting the item..."));
+    m_context.executor->run(
+        this, windowTitle(), [acceptance](client::OperatorClient& client) { return client::accept_recovery(client, acceptance); },
+        [this](const base::Result<rpcs::Recovery>& after) { load(after ? QString() : feed::errorText(after.error())); });
+}
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The review of what cannot be proved after a loss or a restore. Blocking.
+#pragma once
+#include "client/api/operator_client.h"
+#include "rpcs/recovery.h"
+
+namespace indoubt::client {
+
+Result<rpcs::Recovery> get_recovery(OperatorClient& client, std::uint64_t limit);
+Result<rpcs::Recovery> accept_recovery(OperatorClient& client, const rpcs::RecoveryAcceptance& acceptance);  // returns what remains
+// Supplies the lost opening balance of an account, also if it is zero. Returns false if none was lost.
+Result<bool> restore_opening(OperatorClient& client, NodeId node, const events::AccountLine& line, const std::string& actor);
+
+}  // namespace indoubt::client

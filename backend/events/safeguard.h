@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a log keeps so that the loss of another log or file is noticed, and what waits for a review afterwards. A safeguard is logged as
+// the `safeguard` of a COUNTERS record, which released clients ignore. Of each kind and name, only the newest one counts.
+#pragma once
+#include <cstdint>
+#include <memory>
+#include <string>
+
+#include "base/ids.h"
+#include "base/text.h"
+
+namespace indoubt::events {
+
+// The numbers are those of v1::Safeguard.
+struct Safeguard {
+    enum class Kind : std::uint8_t {
+        none,
+        copy,         // The node `name` has written record `lsn`, and the record's `accounts` copy its controls up to there.
+        loss,         // This log has lost records. A LOST record carries the first version.
+        restore,      // This log was restored from the backup made at `since_ns`.
+        setting,      // The setting `name` has the digest `value`, or is being changed to `next_value`.
+        takeover,     // This copy of a cluster has begun to publish its feed, when its highest incarnation was `incarnation`.
+        last_change,  // Only in snapshots: `lsn` is the last record that another log must know of.
+    };
+    enum class State : std::uint8_t {
+        settled,
+        restoring,  // A bank waits for the copies of its controls.
+        open,       // Something is unproved, and waits for an operator.
+    };
+
+    Kind kind = Kind::none;
+    std::string name = {};
+    std::int64_t at_ns = 0;  // orders the versions
+    State state = State::settled;
+    std::int64_t since_ns = 0;     // copy: when the last complete copy began; loss: until when the log is complete
+    std::int64_t found_ns = 0;     // loss: when it was noticed
+    std::int64_t accepted_ns = 0;  // when an operator accepted it; 0: never
+    base::Incarnation incarnation = 0;
+    std::uint64_t lsn = 0;
+    std::string value = {}, next_value = {};
+    Text evidence = {};
+    friend bool operator==(const Safeguard&, const Safeguard&) = default;
+};
+using SafeguardPtr = std::shared_ptr<const Safeguard>;
+
+}  // namespace indoubt::events

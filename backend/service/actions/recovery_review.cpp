@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/actions/recovery_review.h"
+
+#include <algorithm>
+
+#include "service/host/operator_notes.h"
+#include "service/host/safeguard_logs.h"
+
+namespace indoubt::operators {
+
+RecoveryReview::RecoveryReview(Host& host, bool primary, Reload reload)
+    : m_host(host),
+      m_primary(primary),
+      m_reload(std::move(reload)),
+      m_task(host.clock(), "safeguards", std::chrono::milliseconds(200), [this] { run(); }) {
+    if (!keeps_safeguards(host)) return;
+    if (host.hosts().empty()) run();  // A gateway's failover must not wait for a slow node.
+    m_task.start();
+}
+
+void RecoveryReview::stop() {
+    if (m_task.stopping()) return;
+    m_task.stop();
+    if (m_primary && m_host.hosts().empty()) copy_controls();
+}
+
+void RecoveryReview::run() {
+    m_host.settings().compare(m_reload);
+    if (!m_primary) return;
+    m_host.settings().log_findings();
+    spread_safeguards(m_host);
+    copy_controls();
+    follow_restored_file();
+}
+
+void RecoveryReview::copy_controls() {
+    for (const auto& member : m_host.facts().shape.members) (void)m_host.copy_controls(member.node, false);
+}
+
+// Released versions told operators to delete that file once they had reviewed the schedule. On several hosts, a move or a lost disk
+// removes it too, so there the primary must see it go.
+void RecoveryReview::follow_restored_file() {
+    const auto restore = newest_safeguard(m_host, events::Safeguard::Kind::restore);
+    if (!restore || restore->state != events::Safeguard::State::open) return;
+    const bool exists = has_restored_file(m_host);
+    m_saw_restored_file = m_saw_restored_file || exists;
+    if (exists || (!m_host.hosts().empty() && !m_saw_restored_file)) return;
+    const std::lock_guard lock(m_mutex);
+    (void)accept({{"restore", rpcs::RecoveryItem::Kind::restore}}, daemon_note({}, msg("the file restored was deleted")));
+}
+
+Result<> RecoveryReview::accept(const std::vector<std::string>& ids, const Requester& by) {
+    if (by.reason.empty()) return base::invalid_argument(msg("reason: required to accept a recovery"));
+    const auto note = signed_note_of(by, {});
+    if (!note) return note.error();
+    const std::lock_guard lock(m_mutex);
+    m_host.hub().catch_up();
+    auto items = recovery_items(m_host, 0);
+    for (const std::string& id : ids)
+        if (std::ranges::none_of(items, [&id](const OpenItem& item) { return item.shown.id == id; }))
+            return base::not_found(msg("\"%1\" is not an open item; `indoubtctl recovery show` lists them", id));
+    std::erase_if(items, [&ids](const OpenItem& item) {
+        return ids.empty() ? item.shown.kind == rpcs::RecoveryItem::Kind::payment : std::ranges::count(ids, item.shown.id) == 0;
+    });
+    for (const OpenItem& item : items)
+        if (auto accepted = accept(item, *note); !accepted) return accepted;
+    return base::Ok{};
+}
+
+Result<> RecoveryReview::accept(const OpenItem& item, events::OperatorNote note) {
+    using Kind = rpcs::RecoveryItem::Kind;
+    const auto keepers = item.shown.kind == Kind::restore ? m_host.facts().shape.managers() : std::vector{item.node};
+    const auto can_log = [&keepers](const NodeFacts& node) { return node.state == "up" && std::ranges::count(keepers, node.node) > 0; };
+    if (item.shown.kind != Kind::payment && item.shown.kind != Kind::setting && std::ranges::none_of(m_host.nodes(), can_log))
+        return base::unavailable(msg("node %1 is down; start it first", keepers.front().name()));
+    if (item.shown.kind == Kind::bank && m_host.safeguards(item.node)->loss_state() == events::Safeguard::State::restoring)
+        return base::failed_precondition(msg("%1; start the nodes that are down", item.shown.evidence));
+    note.action = cut_to(msg("accept recovery: %1", item.shown.id), base::limits::text_bytes_max);
+    note.evidence = item.shown.evidence;
+    note.facts.kind = events::NoteKind::action;
+    note.facts.action_kind = events::ActionKind::accept_recovery;
+    if (const auto logged = write_down(m_host, {}, nullptr, note); !logged) return logged.error();
+    Result<> done = base::Ok{};
+    if (item.shown.kind == Kind::setting) {
+        done = m_host.settings().accept(item.shown.id);
+    } else if (item.shown.kind == Kind::payment) {
+        auto first = first_answer();
+        done = m_host.withdraw_scheduled(item.shown.id.substr(item.shown.id.find(':') + 1), note, std::move(first.callback));
+        if (done) done = await_answer(first.future, item.node, order_answer_most);
+    } else {
+        done = settle(item.shown.kind == Kind::restore ? events::Safeguard::Kind::restore : events::Safeguard::Kind::loss, item.node);
+    }
+    m_host.hub().catch_up();
+    return done;
+}
+
+Result<> RecoveryReview::settle(events::Safeguard::Kind kind, NodeId node) {
+    events::Safeguard settled =
+        node.empty() ? newest_safeguard(m_host, kind).value_or(events::Safeguard{}) : *m_host.safeguards(node)->find(kind);
+    settled.at_ns = settled.accepted_ns = std::max(m_host.now_ns(), settled.at_ns + 1);
+    settled.state = events::Safeguard::State::settled;
+    return node.empty() ? write_everywhere(m_host, settled) : write_safeguards(m_host, {node}, {settled}, 1);
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Keeps the safeguards in the logs up to date, and ends the review of an item (recovery_items.h) when an operator accepts it.
+#pragma once
+#include <functional>
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "base/periodic_task.h"
+#include "service/actions/recovery_items.h"
+#include "service/host/act_parts.h"
+
+namespace indoubt::operators {
+
+class RecoveryReview {
+  public:
+    using Reload = std::function<void(const std::string& file)>;  // loads a settings file again
+
+    // A standby only compares its own files.
+    RecoveryReview(Host& host, bool primary, Reload reload);
+    void stop();
+
+    // Without `ids`, it accepts all items but single payments. It waits for the nodes' disks.
+    Result<> accept(const std::vector<std::string>& ids, const Requester& by);
+
+  private:
+    void run();
+    void copy_controls();
+    void follow_restored_file();
+    Result<> accept(const OpenItem& item, events::OperatorNote note);
+    Result<> settle(events::Safeguard::Kind kind, NodeId node);
+
+    Host& m_host;
+    const bool m_primary;
+    const Reload m_reload;
+    bool m_saw_restored_file = false;
+    std::mutex m_mutex;  // orders acceptances
+    base::PeriodicTask m_task;
+};
+
+}  // namespace indoubt::operators

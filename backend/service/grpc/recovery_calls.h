@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The handlers for the review of a recovery.
+#pragma once
+#include "indoubt/v1/recovery.pb.h"
+#include "service/actions/recovery_review.h"
+
+namespace indoubt::operators {
+
+Result<> get_recovery(Host& host, std::uint64_t limit, v1::Recovery& reply);
+Result<> accept_recovery(Host& host, RecoveryReview& review, const v1::AcceptRecoveryRequest& request, v1::Recovery& reply);
+
+}  // namespace indoubt::operators

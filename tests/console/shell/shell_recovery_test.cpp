@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The review of a recovery in the console.
+#include <QFile>
+#include <QTableView>
+
+#include "client/api/recovery_calls.h"
+#include "console/support/desktop.h"
+#include "console/support/pictures.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class ShellRecoveryTest : public QObject {
+    Q_OBJECT
+
+  private slots:
+    void a_lost_setting_is_accepted_with_a_reason() {
+        tests::LiveCluster live;
+        QVERIFY(live.start().ok());
+        live.stop();
+        QVERIFY(QFile::remove(QString::fromStdString(live.path() + "/feed.key")));
+        QVERIFY(live.start().ok());
+        tests::ConsoleUnderTest console(QStringList{"--connect", QString::fromStdString(live.cluster().address()), "--token-file",
+                                                    QString::fromStdString(live.cluster().token_file().string())});
+        QVERIFY(console.untilLive());
+        QTRY_VERIFY(console.context().commands->run("recovery.review"));
+        QVERIFY(tests::appears(console, "recoveryDialog"));
+        QTRY_VERIFY(console.text("recoveryDetails").contains("feed.key is not the version that was saved last"));
+        QCOMPARE(console.find<QTableView>("recoveryItems")->model()->rowCount(), 1);
+        QVERIFY(tests::cutTexts(*console.find<QWidget>("recoveryDialog")).isEmpty());
+        QVERIFY(!console.find<QAbstractButton>("dialog.act")->isEnabled());
+
+        QVERIFY(console.type("recoveryReason", "The consumers were told") && console.press("dialog.act"));
+        QTRY_COMPARE(console.text("recoverySummary"), QString("Nothing waits for a review."));
+        QVERIFY(client::get_recovery(live.client(), 1).value().items.empty());
+    }
+};
+
+INDOUBT_TEST(ShellRecoveryTest);
+#include "shell_recovery_test.moc"
