@@ -16,14 +16,14 @@ sys.path.append(str(Path(__file__).resolve().parents[1]))
 from recovery import damage
 from recovery.history import FIRST_START, LATE_CONTROLS, LATE_FORBIDDEN, LATE_SETTINGS, WHY, Bank
 from support.cases import NEW_SEED, argument_parser, report
-from support.checks import PATIENCE_S, equal, eventually, wait_for
+from support.checks import PATIENCE_S, equal, eventually, matches, wait_for
 from support.failures import TRANSIENT
 
 STEPS = ["no-copy", "newest-copy", "backup-copy", "rehearsed-copy", "restore"]
 KNOWN_FAULTS = ["A.db:deleted:running:no-copy", "A.db:emptied:stopped:backup-copy", "A.db:deleted:stopped:rehearsed-copy",
                 "T.db.lock:deleted:stopped:no-copy", "T.db:deleted:stopped:restore", "T.db:deleted:stopped:backup-copy",
                 "risk.txt:deleted:stopped:newest-copy", "risk.txt:zeroed:running:no-copy",
-                "people.json:older:stopped:no-copy"]
+                "people.json:older:stopped:no-copy", "rules.json:zeroed:stopped:no-copy"]
 
 
 def make_copies(bank):
@@ -131,6 +131,12 @@ class Case(Bank):
         if "time-zone" in items or "environment" in items:
             assert self.starts(*FIRST_START)
             items = self.open_items()
+        for file, command in ("rules.json", "alert-rule"), ("subscriptions.json", "subscription"):
+            if file in items and "error" in self.attempt(command, "list").json:
+                if file == "rules.json":
+                    matches("No alert rule can fire", self.error("recovery", "accept", file, *WHY))
+                (self.data / file).unlink()
+                eventually(lambda: matches("is missing", self.open_items()[file]["evidence"]))
         if items:
             self.ctl("recovery", "accept", *WHY)
             eventually(lambda: {f"accept recovery: {item}" for item in items} <= {row["action"] for row in self.json("audit")["orders"]})

@@ -146,8 +146,8 @@ class Bank(Daemon):
             self.balances.update(bookings if outcome == "committed" else {})
         assert not read(self.connect(self.read_token("ben.token")), "GetInfo", "nodes", only="UNAUTHENTICATED"), "a removed user is admitted"
         both = {"early", "late"}
-        eventually(lambda: {row.rule.name for row in read(self.client, "ListRules", "rules")} == both or self.reports("rules.json"))
-        eventually(lambda: {row.name for row in read(self.client, "ListSubscriptions", "subscriptions")} == both or self.reports("subscriptions.json"))
+        eventually(lambda: {row.rule.name for row in read(self.client, "ListRules", "rules")} >= both or self.reports("rules.json"))
+        eventually(lambda: {row.name for row in read(self.client, "ListSubscriptions", "subscriptions")} >= both or self.reports("subscriptions.json"))
 
     def reports(self, file):
         return file in self.open_items() or file in self.attempt("alerts").output

@@ -2,11 +2,22 @@
 #include "service/actions/recovery_review.h"
 
 #include <algorithm>
+#include <filesystem>
 
+#include "alerts/rules/book.h"
+#include "net/security/files.h"
 #include "service/host/operator_notes.h"
 #include "service/host/safeguard_logs.h"
 
 namespace indoubt::operators {
+
+// Any other unreadable file keeps failing requests or firing an alert after its review. This one would only silence the alerts.
+static Result<> check_alert_rules_are_readable(const std::string& path) {
+    const auto text = security::read_private_file(path, rules::book_bytes_max, security::Holds::settings);
+    const auto book = text ? rules::read_book(*text) : Result<rules::Book>(text.error());
+    if (std::error_code code; book || !std::filesystem::exists(path, code)) return base::Ok{};
+    return base::failed_precondition(msg("%1. No alert rule can fire until %2 is repaired or removed", book.error().message, path));
+}
 
 RecoveryReview::RecoveryReview(Host& host, bool primary, Reload reload)
     : m_host(host),
@@ -75,6 +86,8 @@ Result<> RecoveryReview::accept(const OpenItem& item, events::OperatorNote note)
         return base::unavailable(msg("node %1 is down; start it first", keepers.front().name()));
     if (item.shown.kind == Kind::bank && m_host.safeguards(item.node)->loss_state() == events::Safeguard::State::restoring)
         return base::failed_precondition(msg("%1; start the nodes that are down", item.shown.evidence));
+    if (item.shown.id == rules::book_file)
+        if (auto readable = check_alert_rules_are_readable(m_host.data_file(rules::book_file)); !readable) return readable;
     note.action = cut_to(msg("accept recovery: %1", item.shown.id), base::limits::text_bytes_max);
     note.evidence = item.shown.evidence;
     note.facts.kind = events::NoteKind::action;
