@@ -10940,6 +10940,10 @@
         <translation>恢复情况需要复核：%1（待复核事项：%2 项）</translation>
     </message>
     <message>
+        <source>%1. No alert rule can fire until %2 is repaired or removed</source>
+        <translation>%1。在修复或移除 %2 之前，告警规则不会触发</translation>
+    </message>
+    <message>
         <source>the file restored was deleted</source>
         <translation>文件 restored 已被删除</translation>
     </message>
@@ -11066,10 +11070,6 @@
     <message>
         <source>set where alerts go: %1</source>
         <translation>设置通知渠道：%1</translation>
-    </message>
-    <message>
-        <source>%1. No alert rule can fire until %2 is repaired or removed</source>
-        <translation>%1。在修复或移除 %2 之前，告警规则不会触发</translation>
     </message>
     <message>
         <source>%1 would be too large; remove some rules or silences first</source>
