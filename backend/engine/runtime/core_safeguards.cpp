@@ -149,7 +149,7 @@ std::vector<events::AccountLine> Core::lost_openings(const OpenAccounts& open) c
     return lines;
 }
 
-// After a loss, whoever submits a payment again still wants it. After a restore, an automatic retry could pay what was cancelled since.
+// After a loss, submitting a payment again confirms it. After a restore, an automatic retry could pay what was cancelled since.
 void Core::release_if_resubmitted(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs) {
     const auto* entry = submit.scheduled || !m_losses.any() ? nullptr : m_scheduled.find(key);
     if (!entry || !entry->waits() || entry->step == ScheduledPayments::Step::ends || hold_of(*entry->scheduled) != Hold::loss) return;
