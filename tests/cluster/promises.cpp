@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/promises.h"
 
+#include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <atomic>
 #include <chrono>
@@ -42,6 +43,8 @@ std::map<std::string, base::Result<client::SubmitReply>> ask_again(client::Opera
     std::map<std::string, base::Result<client::SubmitReply>> answers;
     std::mutex mutex;
     std::atomic<std::size_t> next{0};
+    // A bank whose controls are unproved may wait for an operator, so all keys share one time limit for that answer.
+    const QDeadlineTimer recovery(10'000);
     const auto ask = [&] {
         for (std::size_t i = next++; i < keys.size(); i = next++) {
             const auto submit = [&] { return client.submit(promises.payments.at(keys[i]), std::nullopt, client::Wait::applied); };
@@ -49,6 +52,7 @@ std::map<std::string, base::Result<client::SubmitReply>> ask_again(client::Opera
             // A node that has lost records reads the others' logs first, and asks for patience; a busy machine may take longer than a
             // client waits.
             const auto later = [&] {
+                if (!again && again.error().reason == base::ReasonCode::recovery_pending) return !recovery.hasExpired();
                 return !again &&
                        (again.error().code == base::ErrorCode::unavailable || again.error().code == base::ErrorCode::deadline_exceeded);
             };

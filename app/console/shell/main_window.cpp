@@ -115,9 +115,11 @@ void MainWindow::onStarted() {
     m_workspace->openStartPlace();
     if (!std::exchange(m_tornOffRestored, true)) m_workspace->restoreTornOff();
     if (context().session->environment() == theme::Environment::Production)
-        connect(&m_parts->feed, &feed::Feed::secondPassed, m_workspace.get(), [this] {
-            if (view::has_demo_accounts(m_parts->feed.newest())) m_parts->navigator.say(feed::errorText(base::failed_precondition(cluster::demo_accounts_warning())), true);
-        }, Qt::SingleShotConnection);
+        connect(&m_parts->feed, &feed::Feed::secondPassed, m_workspace.get(), [this, warned = false]() mutable {
+            if (warned || !view::has_demo_accounts(m_parts->feed.newest())) return;  // The accounts may arrive after many seconds.
+            warned = true;
+            m_parts->navigator.say(feed::errorText(base::failed_precondition(cluster::demo_accounts_warning())), true);
+        });
     emit becameLive();
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 #include <QtTest>
 
+#include "console/support/barriers.h"
 #include "console/feed/feed_support.h"
 #include "shell/dialogs/new_payment_dialog.h"
 #include "support/test_main.h"
@@ -89,7 +90,8 @@ class ShellPaymentTest : public QObject {
         for (const auto& last : {shell::NewPaymentDialog::Accounts{}, shell::NewPaymentDialog::Accounts{one, one}}) {
             shell::NewPaymentDialog dialog(m_fed.context(), {}, nullptr, last);
             const auto field = [&](const char* name) { return dialog.findChild<QLineEdit*>(QLatin1String(name)); };
-            QCOMPARE(QTest::qWaitFor([&] { return !field("newPayment.fee")->text().isEmpty(); }, proposed ? tests::wait_limit_ms : tests::wait_limit_ms), proposed);
+            QVERIFY(tests::drain(*m_fed.context().executor));
+            QCOMPARE(!field("newPayment.fee")->text().isEmpty(), proposed);
             if (!proposed) continue;
             field("newPayment.amount")->setText(QStringLiteral("50"));
             field("newPayment.reference")->setText(QStringLiteral("LESSON-1"));
