@@ -22,7 +22,7 @@ indoubt_library(net/etcd      COMPILE_SOON ARROWS commit ports security PRIVATE_
 indoubt_library(payments/types ARROWS events base)
 
 # What the events say about payments, accounts and nodes.
-indoubt_library(view        LAYERS fold queries store filter timeline audit export ARROWS types commit events ledger base)
+indoubt_library(view        RUN_FAST LAYERS fold queries store filter timeline audit export ARROWS types commit events ledger base)
 indoubt_library(view/advice COMPILE_SOON ARROWS view commit events base)
 indoubt_library(view/summary PART_OF view ARROWS view events base)
 

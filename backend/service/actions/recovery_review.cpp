@@ -23,7 +23,7 @@ RecoveryReview::RecoveryReview(Host& host, bool primary, Reload reload)
     : m_host(host),
       m_primary(primary),
       m_reload(std::move(reload)),
-      m_task(host.clock(), "safeguards", std::chrono::milliseconds(200), [this] { run(); }) {
+      m_task(host.clock(), "safeguards", std::chrono::seconds(1), [this] { run(); }) {
     if (!keeps_safeguards(host)) return;
     if (host.hosts().empty()) run();  // A gateway's failover must not wait for a slow node.
     m_task.start();

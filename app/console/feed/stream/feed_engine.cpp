@@ -15,6 +15,9 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 constexpr auto publish_interval = std::chrono::milliseconds(33);
+// Each publication copies what has changed and repaints the lists. Above this rate of events, their rows pass too fast to be read anyway.
+constexpr auto busy_publish_interval = std::chrono::milliseconds(200);
+constexpr double busy_events_per_second = 4000;
 constexpr auto silence = std::chrono::milliseconds(300);
 constexpr auto reported_silence = std::chrono::seconds(5);  // an older service dates what was missed by its newest event
 constexpr auto patience = std::chrono::seconds(20);  // by then something is shown in any case
@@ -136,7 +139,17 @@ void FeedEngine::letGo(Publication&& before) {
 }
 
 void FeedEngine::run() {
-    auto last = Clock::now() - publish_interval;
+    auto interval = publish_interval;
+    auto last = Clock::now() - interval;
+    std::size_t absorbed = 0;  // since `last`
+    const auto publishIfDue = [&] {
+        const std::chrono::duration<double> passed = Clock::now() - last;
+        if (passed < interval) return;
+        const bool busy = static_cast<double>(std::exchange(absorbed, 0)) > busy_events_per_second * passed.count();
+        interval = busy && !m_reading ? busy_publish_interval : publish_interval;
+        publish();
+        last = Clock::now();
+    };
     while (true) {
         std::vector<events::Event> batch;
         decltype(m_toldInbox) told;
@@ -145,7 +158,7 @@ void FeedEngine::run() {
         {
             std::unique_lock lock(m_mutex);
             const auto ready = [this] { return m_stop || m_restartOrder || m_seekOrder || m_connection || m_whole || !m_inbox.empty() || !m_toldInbox.empty(); };
-            if (m_dirty) m_something.wait_until(lock, last + publish_interval, ready);
+            if (m_dirty) m_something.wait_until(lock, last + interval, ready);
             else if (m_reading) m_something.wait_until(lock, Clock::now() + silence, ready);
             else if (m_retired) m_something.wait_until(lock, m_retiredAt + retire_time, ready);
             else m_something.wait(lock, ready);
@@ -195,19 +208,14 @@ void FeedEngine::run() {
             absorb(batch, from, std::min(batch.size(), from + slice));
             foldOld();
             answerSeek();
-            if (Clock::now() - last >= publish_interval) {
-                publish();
-                last = Clock::now();
-            }
+            absorbed += std::min(slice, batch.size() - from);
+            publishIfDue();
         }
         if (whole == true) m_reading = m_held = false, m_dirty = true;
         seeWhetherWhole();
         for (auto& [xid, events] : told) tell(xid, std::move(events));
         answerSeek();
-        if (m_dirty && Clock::now() - last >= publish_interval) {
-            publish();
-            last = Clock::now();
-        }
+        if (m_dirty) publishIfDue();
     }
 }
 

@@ -152,7 +152,9 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
         const bool inUse = widgets::isHandOn(this) || QApplication::activeModalWidget() || QApplication::activePopupWidget();
         if (follows() && isVisible() && !inUse) showChosen();
     };
-    connect(context.feed, &feed::Feed::secondPassed, this, follow);
+    connect(context.feed, &feed::Feed::secondPassed, this, [this, follow, wasVisible = false]() mutable {
+        if (std::exchange(wasVisible, isVisible())) follow();  // The payment that was chosen on opening also stays for a second.
+    });
     connect(context.feed, &feed::Feed::advanced, this, [this, follow] {
         if (m_panel->xid().empty()) follow();
     });
