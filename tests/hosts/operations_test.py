@@ -203,7 +203,8 @@ def a_host_continues_with_an_empty_disk(cluster):
     eventually(lambda: used <= cluster.primary().client.balances().keys())
     for (bank, account), minor in before.opening.items():
         if bank == "C":
-            cluster.retry("account", "open", account, "--node", bank, "--balance", f"{minor // 100}.{minor % 100:02}")
+            digits = 3 if account == "NL52KSTL0000471400" else 2  # That demo account returns with its currency, KWD.
+            cluster.retry("account", "open", account, "--node", bank, "--balance", f"{minor // 10**digits}.{minor % 10**digits:0{digits}}")
     eventually(lambda: all(equal(gateway.client.balances(), dict(before.balances)) for gateway in cluster.gateways))
     verify(cluster, history + [pay(cluster.primary().client, f"new-disk-{number}") for number in range(6)])
     assert cluster.retry("log", "verify").json["whole"]
