@@ -46,7 +46,7 @@ std::size_t put_events(const std::vector<events::Event>& events, std::size_t fir
 bool tells_beginning(const std::vector<events::Event>& events) {
     return std::any_of(events.begin(), events.end(), [](const events::Event& event) {
         const events::Record* record = event.record();
-        return record ? record->kind == events::RecordKind::begin : !event.note();  // messages are told of payments that are traced from their beginning
+        return record && record->kind == events::RecordKind::begin;  // The trace of an evicted payment may have only its messages.
     });
 }
 
