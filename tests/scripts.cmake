@@ -141,6 +141,7 @@ indoubt_script(model.simulated_model_long_test ${model} --coverage --simulated -
 indoubt_script(model.history_oracle_test model/history_oracle_test.py ${bin})
 indoubt_script(model.history_oracle_long_test model/history_oracle_test.py ${bin} --seed 2 --rounds 5 SHORTER --rounds 1 LABELS nightly)
 indoubt_script(model.payment_oracle_test model/payment_oracle_test.py ${bin})
+indoubt_script(model.support_calls_test model/support_calls_test.py ${bin})
 set(forced model/forced/forced_keys_test.py ${bin})
 indoubt_script(model.forced_keys ${forced} --sample 24 --seed 1)
 indoubt_script(model.forced_keys.all_subsets ${forced} SHORTER --sample 24 LABELS nightly)

@@ -39,7 +39,7 @@ indoubt_console_library(places/timeline PART_OF log ARROWS log feed widgets them
 indoubt_console_library(places/imports  ARROWS feed widgets theme BACKEND import view)
 indoubt_console_library(places/watch    PART_OF imports ARROWS imports timeline feed widgets plots theme BACKEND types client report rules runtime view)
 indoubt_console_library(places/desk     PART_OF log ARROWS timeline feed widgets theme BACKEND advice view commit)
-indoubt_console_library(places/money    PART_OF imports ARROWS imports feed widgets plots theme BACKEND clearing risk import client view)
+indoubt_console_library(places/money    PART_OF imports ARROWS imports feed widgets plots theme BACKEND clearing risk books import client view)
 indoubt_console_library(places/lessons  ARROWS feed widgets theme BACKEND figure course simulation commit)
 indoubt_console_library(places/lab      PART_OF lessons ARROWS lessons feed widgets theme BACKEND commit runtime course figure simulation)
 indoubt_console_library(places/xa       PART_OF lessons ARROWS feed widgets theme BACKEND databases drill recovery)

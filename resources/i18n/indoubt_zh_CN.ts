@@ -646,6 +646,13 @@
     </message>
 </context>
 <context>
+    <name>CustomerLinks</name>
+    <message>
+        <source>Show the customer %1</source>
+        <translation>查看客户 %1</translation>
+    </message>
+</context>
+<context>
     <name>Days</name>
     <message>
         <source>d MMMM yyyy</source>
@@ -1805,6 +1812,14 @@
         <source>Searching...</source>
         <translation>正在搜索……</translation>
     </message>
+    <message>
+        <source>Near matches</source>
+        <translation>近似结果</translation>
+    </message>
+    <message>
+        <source>Show near matches on the Desk</source>
+        <translation>在处置台显示近似结果</translation>
+    </message>
 </context>
 <context>
     <name>PaymentFile</name>
@@ -1986,6 +2001,30 @@
     <message>
         <source>Only the payments in the console&apos;s memory are included; others may match.</source>
         <translation>仅包含控制台内存中的支付；可能还有其他匹配项。</translation>
+    </message>
+</context>
+<context>
+    <name>PaymentsFile</name>
+    <message>
+        <source>Cannot export: the cluster is not responding.</source>
+        <translation>无法导出：集群无响应。</translation>
+    </message>
+    <message>
+        <source>Export payments</source>
+        <translation>导出支付</translation>
+    </message>
+    <message>
+        <source>payments</source>
+        <comment>a file&apos;s name</comment>
+        <translation>笔数</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Export all matching payments as CSV</source>
+        <translation>将所有匹配的支付导出为 CSV</translation>
     </message>
 </context>
 <context>
@@ -4028,6 +4067,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Close as unpaid...</source>
         <translation>按未支付结案...</translation>
     </message>
+    <message>
+        <source>Every branch has committed.</source>
+        <translation>所有分支均已提交。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -5879,10 +5922,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>参考号</translation>
     </message>
     <message>
-        <source>on hold</source>
-        <translation>冻结</translation>
-    </message>
-    <message>
         <source>No longer in this queue. The row is removed when you select another payment</source>
         <translation>已不在此队列中，选择其他支付后将移除</translation>
     </message>
@@ -5902,6 +5941,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>now</source>
         <comment>a reminder is due</comment>
         <translation>现在</translation>
+    </message>
+    <message>
+        <source>Near matches cannot be selected together. Open the right payment, or correct the search.</source>
+        <translation>近似结果不能批量选择。请打开正确的支付，或修改搜索内容。</translation>
     </message>
 </context>
 <context>
@@ -6132,6 +6175,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>No payment is stuck.</source>
         <translation>没有滞留的支付。</translation>
+    </message>
+    <message>
+        <source>no exact result</source>
+        <translation>没有精确结果</translation>
+    </message>
+    <message>
+        <source>Near matches</source>
+        <translation>近似结果</translation>
+    </message>
+    <message>
+        <source>Check the name and the amount with the customer.</source>
+        <translation>请与客户核对姓名和金额。</translation>
     </message>
 </context>
 <context>
@@ -9523,6 +9578,105 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::money::CustomerPage</name>
+    <message>
+        <source>No customer is selected.</source>
+        <translation>未选择客户。</translation>
+    </message>
+    <message>
+        <source>Click a name above a payment, right-click a payment in a list, or double-click an account.</source>
+        <translation>请点击支付上方的姓名、右键点击列表中的支付，或双击账户。</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>counterparty</source>
+        <translation>对方</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Recent payments</source>
+        <translation>最近的支付</translation>
+    </message>
+    <message>
+        <source>time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Waiting payments and standing orders</source>
+        <translation>等待中的支付和定期支付</translation>
+    </message>
+    <message>
+        <source>due</source>
+        <translation>到期</translation>
+    </message>
+    <message>
+        <source>Holds</source>
+        <translation>冻结</translation>
+    </message>
+    <message>
+        <source>duration</source>
+        <translation>耗时</translation>
+    </message>
+    <message>
+        <source>Loans</source>
+        <translation>贷款</translation>
+    </message>
+    <message>
+        <source>loan</source>
+        <translation>贷款</translation>
+    </message>
+    <message>
+        <source>outstanding</source>
+        <translation>未还本金</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>The balance is kept outside Indoubt.</source>
+        <translation>余额保存在 Indoubt 之外。</translation>
+    </message>
+    <message>
+        <source>The balance is unknown.</source>
+        <translation>余额未知。</translation>
+    </message>
+    <message>
+        <source>Balance %1, on hold %2</source>
+        <translation>余额 %1，冻结 %2</translation>
+    </message>
+    <message>
+        <source>%1, available %2</source>
+        <translation>%1，可用 %2</translation>
+    </message>
+    <message>
+        <source>may be incomplete</source>
+        <translation>可能不完整</translation>
+    </message>
+    <message>
+        <source>loading...</source>
+        <translation>正在加载...</translation>
+    </message>
+    <message>
+        <source>search the Desk for more</source>
+        <translation>更多记录请在处置台搜索</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::money::LockPicture</name>
     <message>
         <source>Lock queue</source>
@@ -9867,6 +10021,30 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Check the store of %1...</source>
         <translation>检查 %1 的存储...</translation>
+    </message>
+    <message>
+        <source>Customer</source>
+        <translation>客户</translation>
+    </message>
+    <message>
+        <source>Customer overview</source>
+        <translation>客户概览</translation>
+    </message>
+    <message>
+        <source>for the selected account</source>
+        <translation>针对所选账户</translation>
+    </message>
+    <message>
+        <source>Show the payer</source>
+        <translation>查看付款方</translation>
+    </message>
+    <message>
+        <source>Show the payee</source>
+        <translation>查看收款方</translation>
+    </message>
+    <message>
+        <source>no payment with such an account is selected</source>
+        <translation>未选择含该账户的支付</translation>
     </message>
 </context>
 <context>
@@ -10440,6 +10618,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>waiting for their execution date; the Desk also finds those that have ended</source>
         <translation>等待执行日期；已结束的可在处置台搜索</translation>
+    </message>
+    <message>
+        <source>open the scheduled payments first</source>
+        <translation>请先打开预约支付</translation>
     </message>
 </context>
 <context>
@@ -14634,6 +14816,18 @@ All views will show that point in time. The history starts at %1.</source>
         <source>About Indoubt</source>
         <translation>关于 Indoubt</translation>
     </message>
+    <message>
+        <source>Export payments</source>
+        <translation>导出支付</translation>
+    </message>
+    <message>
+        <source>the list that is shown, as CSV</source>
+        <translation>将当前显示的列表导出为 CSV</translation>
+    </message>
+    <message>
+        <source>open the list in Watch or on the Desk first</source>
+        <translation>请先在监控或处置台中打开列表</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::Workspace</name>
@@ -16974,14 +17168,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>清除</translation>
     </message>
     <message>
-        <source>all matching payments, as CSV</source>
-        <translation>将所有匹配的支付导出为 CSV</translation>
-    </message>
-    <message>
-        <source>Export all matching payments as CSV</source>
-        <translation>将所有匹配的支付导出为 CSV</translation>
-    </message>
-    <message>
         <source>Choose columns. Drag a header to reorder them.</source>
         <translation>选择列。拖动列标题可调整顺序。</translation>
     </message>
@@ -17000,10 +17186,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>match</source>
         <translation>笔匹配</translation>
-    </message>
-    <message>
-        <source>Export payments</source>
-        <translation>导出支付</translation>
     </message>
     <message>
         <source>Create a payment, or import a payment file</source>
@@ -17026,15 +17208,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>固定筛选条件</translation>
     </message>
     <message>
-        <source>Cannot export: the cluster is not responding.</source>
-        <translation>无法导出：集群无响应。</translation>
-    </message>
-    <message>
-        <source>payments</source>
-        <comment>a file&apos;s name</comment>
-        <translation>支付</translation>
-    </message>
-    <message>
         <source>by %1</source>
         <translation>按%1</translation>
     </message>
@@ -17045,10 +17218,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Copied %1 payments</source>
         <translation>已复制 %1 笔支付</translation>
-    </message>
-    <message>
-        <source>Export</source>
-        <translation>导出</translation>
     </message>
     <message>
         <source>by duration</source>

@@ -2972,30 +2972,6 @@
         <translation>告知人</translation>
     </message>
     <message>
-        <source>abort reason</source>
-        <translation>中止原因</translation>
-    </message>
-    <message>
-        <source>cause</source>
-        <translation>原因</translation>
-    </message>
-    <message>
-        <source>detail</source>
-        <translation>详情</translation>
-    </message>
-    <message>
-        <source>on hold</source>
-        <translation>冻结</translation>
-    </message>
-    <message>
-        <source>debtor's other open payments</source>
-        <translation>付款方其他进行中的支付</translation>
-    </message>
-    <message>
-        <source>inform the customer</source>
-        <translation>告知客户</translation>
-    </message>
-    <message>
         <source>debtor</source>
         <translation>付款方</translation>
     </message>
@@ -3026,6 +3002,30 @@
     <message>
         <source>trace context</source>
         <translation>追踪上下文</translation>
+    </message>
+    <message>
+        <source>abort reason</source>
+        <translation>中止原因</translation>
+    </message>
+    <message>
+        <source>cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>detail</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>on hold</source>
+        <translation>冻结</translation>
+    </message>
+    <message>
+        <source>debtor's other open payments</source>
+        <translation>付款方其他进行中的支付</translation>
+    </message>
+    <message>
+        <source>inform the customer</source>
+        <translation>告知客户</translation>
     </message>
     <message>
         <source>status in pain.002</source>
@@ -3140,6 +3140,26 @@
         <translation>无需入账</translation>
     </message>
     <message>
+        <source>submitted</source>
+        <translation>已发起</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>经过</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
         <source>no reachable node has a record of this payment</source>
         <translation>可达的节点均没有这笔支付的记录</translation>
     </message>
@@ -3182,10 +3202,6 @@
     <message>
         <source>Events</source>
         <translation>事件</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
     </message>
     <message>
         <source>Description</source>
@@ -10420,6 +10436,10 @@
         <translation>完成：已在 %1 记录</translation>
     </message>
     <message>
+        <source>this payment has no transaction; it accepts a note, but no claim, reminder or outcome</source>
+        <translation>这笔支付没有事务；可以添加备注，但不能认领、设置提醒或指定结果</translation>
+    </message>
+    <message>
         <source>force COMMIT at %1</source>
         <translation>在 %1 强制 COMMIT</translation>
     </message>
@@ -11758,6 +11778,10 @@
     <message>
         <source>the time range ends before it starts</source>
         <translation>时间范围的结束早于开始</translation>
+    </message>
+    <message>
+        <source>this idempotency key was already used for another note</source>
+        <translation>该幂等键已用于另一条备注</translation>
     </message>
     <message>
         <source>%1 is damaged or outdated, and is being rebuilt from the logs</source>
@@ -14300,6 +14324,10 @@
         <translation>我们正在处理您的支付。款项已冻结。在我们确认之前，请勿重复支付。</translation>
     </message>
     <message>
+        <source>Another payment of the same amount to the same payee is waiting: please check it before you pay again.</source>
+        <translation>另有一笔向同一收款方支付的相同金额正在等待处理：请先核对，再决定是否重新支付。</translation>
+    </message>
+    <message>
         <source>The same payment was submitted again and is being checked: please do not pay again until we confirm.</source>
         <translation>同一笔支付已再次发起，正在审核：在我们确认之前，请勿再次支付。</translation>
     </message>
@@ -14380,6 +14408,14 @@
         <translation>预授权的 %1 中，%2 仍处于冻结状态。</translation>
     </message>
     <message>
+        <source>A refund of %1 was not carried out.</source>
+        <translation>一笔 %1 的退款未能完成。</translation>
+    </message>
+    <message>
+        <source>This step of your payment was not carried out. Please do not pay again.</source>
+        <translation>您这笔支付的该步骤未能完成。请勿再次支付。</translation>
+    </message>
+    <message>
         <source>It was declined: please contact us before you try again.</source>
         <translation>该支付已被拒绝：再次尝试前请先联系我们。</translation>
     </message>
@@ -14448,6 +14484,10 @@
         <translation>您可以再次支付。</translation>
     </message>
     <message>
+        <source>A refund of %1 is pending.</source>
+        <translation>一笔 %1 的退款正在处理中。</translation>
+    </message>
+    <message>
         <source>We made an error in processing this payment. Please do not pay again until we confirm that it is corrected.</source>
         <translation>我们在处理这笔支付时出现错误。在我们确认已更正之前，请勿重复支付。</translation>
     </message>
@@ -14474,6 +14514,82 @@
     <message>
         <source>The payment itself was not carried out: please do not pay again until we confirm the correction.</source>
         <translation>这笔支付本身未执行：在我们确认已更正之前，请勿重复支付。</translation>
+    </message>
+    <message>
+        <source>a forced outcome contradicts the decision; close the case once every bank has received the decision</source>
+        <translation>强制结果与决定相矛盾；请在每家银行都收到决定后结案</translation>
+    </message>
+    <message>
+        <source>The same amount was also authorised for this merchant under the key %1. Check the captures and refunds of each.</source>
+        <translation>该商户还有一笔相同金额的授权，幂等键为 %1。请分别核对其请款和退款。</translation>
+    </message>
+    <message>
+        <source>Possible duplicate: the accounts, amount and reference are the same under the key %1. If the customer meant to pay once, have the extra payment paid back.</source>
+        <translation>疑似重复支付：幂等键为 %1 的支付有相同的账户、金额和参考号。如果客户只想支付一次，请退回多付的款项。</translation>
+    </message>
+    <message>
+        <source>More than one payment of %1 was made to this payee. Please let us know if you meant to pay only once.</source>
+        <translation>您向该收款方支付了不止一笔 %1。如果您只想支付一次，请告知我们。</translation>
+    </message>
+    <message>
+        <source>The payer has paid the same amount to this payee under the key %1.</source>
+        <translation>付款方已向该收款方支付相同金额，幂等键为 %1。</translation>
+    </message>
+    <message>
+        <source>You have already made another payment of %1 to this payee. Please let us know if you meant to pay only once.</source>
+        <translation>您已向该收款方支付过另一笔 %1。如果您只想支付一次，请告知我们。</translation>
+    </message>
+    <message>
+        <source>A similar payment under the key %1 was paid back in full.</source>
+        <translation>幂等键为 %1 的相似支付已全额退回。</translation>
+    </message>
+    <message>
+        <source>Another payment of %1 to this payee was returned in full.</source>
+        <translation>向该收款方支付的另一笔 %1 已全额退回。</translation>
+    </message>
+    <message>
+        <source>A similar payment under the key %1 is not resolved yet, and may become a duplicate.</source>
+        <translation>幂等键为 %1 的相似支付尚无结果，可能造成重复支付。</translation>
+    </message>
+    <message>
+        <source>Another payment of %1 to this payee is still outstanding.</source>
+        <translation>向该收款方支付的另一笔 %1 尚未完成。</translation>
+    </message>
+    <message>
+        <source>Another refund is not resolved yet. Do not repeat it.</source>
+        <translation>另一笔退款尚无结果，请勿重复退款。</translation>
+    </message>
+    <message>
+        <source>Another refund is pending.</source>
+        <translation>另一笔退款正在处理中。</translation>
+    </message>
+    <message>
+        <source>Other refunds have paid back %1. Check what is still owed before you repeat this one.</source>
+        <translation>其他退款已退回 %1。再次退款前，请先核实还应退多少。</translation>
+    </message>
+    <message>
+        <source>An amount of %1 was returned separately.</source>
+        <translation>另有 %1 已退回。</translation>
+    </message>
+    <message>
+        <source>We cannot yet tell whether it was returned later.</source>
+        <translation>我们暂时无法确定之后是否已退回。</translation>
+    </message>
+    <message>
+        <source>The refund of %1 under the key %2 was not paid. If the money is still owed, remove the cause and submit it again.</source>
+        <translation>金额为 %1、幂等键为 %2 的退款未成功。如仍需退款，请排除原因后重新发起。</translation>
+    </message>
+    <message>
+        <source>The refund of %1 under the key %2 is not resolved yet.</source>
+        <translation>金额为 %1、幂等键为 %2 的退款尚无结果。</translation>
+    </message>
+    <message>
+        <source>The refund of %1 under the key %2 was not paid. Open it to see why.</source>
+        <translation>金额为 %1、幂等键为 %2 的退款未成功。打开该退款可查看原因。</translation>
+    </message>
+    <message>
+        <source>Duplicates and refunds have not all been checked.</source>
+        <translation>重复支付和退款尚未全部核查。</translation>
     </message>
     <message>
         <source> (record %1)</source>
@@ -14662,10 +14778,6 @@
     <message>
         <source>in the file %1</source>
         <translation>来自文件 %1</translation>
-    </message>
-    <message>
-        <source>submitted</source>
-        <translation>已发起</translation>
     </message>
     <message>
         <source>attempt %1</source>
@@ -15218,6 +15330,10 @@
     <message>
         <source>it has an attempt</source>
         <translation>已有一次尝试</translation>
+    </message>
+    <message>
+        <source>a word of a name, perhaps misspelt</source>
+        <translation>姓名中的一个词，可能有错字</translation>
     </message>
     <message>
         <source>¥ is ambiguous: write JPY or CNY</source>

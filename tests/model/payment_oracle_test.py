@@ -4,6 +4,7 @@
 The daemon keeps ten finished payments in memory. The comparison is repeated after restarts, a kill and rebuilds of the history.
 """
 import collections
+import csv
 import datetime
 import random
 import shlex
@@ -43,6 +44,8 @@ class Wish:
     refunded: int = 0
     may_repeat: bool = False  # what the customer is told
     follows: bool = False
+    unpaid_refund: bool = False  # it is one, or has one
+    notes: int = 0
 
 
 class Run:
@@ -86,7 +89,7 @@ class Run:
         return wish
 
     def follow(self, original, kind, minor):
-        parties = (original.payee, original.payer) if kind == "refund" else (original.payer, original.payee)
+        parties = (original.payee, original.payer) if kind in ("refund", "return") else (original.payer, original.payee)
         wish = self.wish(0, *parties)
         wish.minor, wish.reference, wish.state, wish.attempts, wish.follows = minor, original.reference, "paid", 1, True
         self.cluster.do(f"submit --type {kind} --of {original.key} --amount {decimal(minor)} --key {wish.key} --wait applied")
@@ -145,6 +148,43 @@ class Run:
                 capture.refunded += minor
             capture.state = "refunded" if capture.refunded == 900 else "partly-refunded"
 
+    def expect_balance(self, account, minor):
+        def posted():
+            return self.cluster.do(f"account list --filter {account.number}")["accounts"][0]["posted_minor"]
+
+        eventually(lambda: expect(f"the balance of {account}", posted(), minor) or True, patience_s=60)
+
+    def duplicates(self):
+        """The customer pays twice. The return of the second payment fails, and later succeeds."""
+        payer, shop = self.account("TWICE", "A", "Uma Okafor", 10**6), self.account("SHOP", "B", "Corner Shop", 0)
+        first = self.submit(self.wish(0, payer, shop), "paid")
+        second = self.submit(self.twin(first), "paid")
+        self.cluster.do("account freeze SHOP --reason test")
+        failed = self.wish(0, shop, payer)
+        failed.minor, failed.reference, failed.state, failed.attempts, failed.follows = first.minor, first.reference, "failed", 1, True
+        self.cluster.do(f"submit --type return --of {second.key} --amount {decimal(first.minor)} --key {failed.key} --wait applied", 1)
+        failed.unpaid_refund = second.unpaid_refund = True
+        self.expect_balance(payer, 10**6 - 2 * first.minor)
+        self.compare()
+        self.compare_advice([first, second, failed])
+        self.cluster.do("account unfreeze SHOP --reason test")
+        self.follow(second, "return", first.minor)
+        second.state, second.refunded, second.unpaid_refund, failed.unpaid_refund = "refunded", first.minor, False, False
+        self.expect_balance(payer, 10**6 - first.minor)
+
+    def one_in_each_state(self):
+        return {wish.state: wish for wish in self.wishes}.values()
+
+    def annotate(self):
+        """The second call repeats the notes after a restart, which must add nothing."""
+        for wish in [*self.one_in_each_state(), self.due]:
+            self.cluster.do(f"tx note {wish.key} 'she called' --key note-{wish.key}")
+            if not wish.notes:
+                self.cluster.do(f"tx note {wish.key} --customer-informed")
+            wish.notes = 1
+            assert "customer informed" in self.text("report", "payment", wish.key).lower(), wish
+        self.compare_advice(self.one_in_each_state())
+
     def prepared(self, fault):
         self.cluster.do(f"fault add {fault}")
         wish = self.submit(self.wish(), "stuck", "--wait none")
@@ -202,6 +242,9 @@ class Run:
         self.cluster.do("node restart T")
         forced.state, forced.may_repeat = "failed", True
         self.submit(repeated, "paid")
+        replacement, lost.may_repeat = self.twin(lost), False
+        replacement.reference = "ANOTHER-TRY"
+        self.submit(replacement, "paid")
         self.submit(self.twin(unnamed), "paid")
         unnamed.may_repeat = False
         words = shlex.quote(f"{unnamed.payer.number} {decimal(unnamed.minor)}")
@@ -264,6 +307,31 @@ class Run:
         expect(f"the story of {wish}", (story["key"], story["state"], kinds["attempt"]), (wish.key, wish.state, wish.attempts))
         expect(f"the order of {story}", [step["at"] for step in story["story"]], sorted(step["at"] for step in story["story"]))
         expect(f"the message for {wish}: {story['customer']}", "may pay again" in story["customer"], wish.may_repeat)
+        charges = [one for one in self.wishes if one.state == "paid" and not one.follows and
+                   (one.payer, one.payee, one.minor, one.reference) == (wish.payer, wish.payee, wish.minor, wish.reference)]
+        advice, message = story["advice"], story["customer"]
+        what = f"{wish}: {advice} / {message}"
+        expect(what, {"Possible duplicate" in advice, "More than one payment" in message}, {wish in charges and len(charges) > 1})
+        expect(what, {"was not paid" in advice, "A refund of" in message and "returned separately" not in message}, {wish.unpaid_refund})
+        expect(what, {"contradicts" in advice, "incorrectly" in message}, {wish.state == "damaged"})
+        expect(what, sum("she called" in step["detail"] for step in story["story"]), wish.notes)
+
+    def text(self, *words):
+        reply = self.cluster.execute([self.cluster.ctl_program, *words])
+        expect(f"the exit code of {words}: {reply.messages}", reply.exit_code, 0)
+        return reply.output
+
+    def compare_advice(self, wishes):
+        for wish in wishes:
+            story, advised = self.exact(f"payment show {wish.key}"), self.cluster.do(f"tx advise {wish.key}")
+            expect(f"tx advise for {wish}", (advised["advice"], advised["tell_customer"]), (story["advice"], story["customer"]))
+            report = " ".join(self.text("report", "payment", wish.key).split())
+            assert story["advice"] in report and story["customer"] in report, (story, report)
+
+    def compare_export(self, text, wishes):
+        rows = csv.DictReader(self.text("payment", "list", "--csv", "--filter", text).splitlines())
+        expect(f"the export of {text}", sorted((row["idempotency_key"], row["payment_state"], row["amount"]) for row in rows),
+               sorted((one.key, one.state, decimal(one.minor)) for one in wishes))
 
     def compare_report(self, day):
         report, wishes = self.exact(f"report day --day {day}"), [one for one in self.wishes if one.day == day]
@@ -277,6 +345,8 @@ class Run:
     def compare(self):
         eventually(lambda: self.compare_list("*", self.wishes), patience_s=60)
         self.seen |= {one.state for one in self.wishes}
+        self.compare_export("*", self.wishes)
+        self.compare_export("state:rejected", [one for one in self.wishes if one.state == "rejected"])
         for state in STATES:
             self.compare_list(f"state:{state}", [one for one in self.wishes if one.state == state])
         self.compare_list("not state:paid,held", [one for one in self.wishes if one.state not in ("paid", "held")])
@@ -303,8 +373,8 @@ class Run:
     def run(self):
         for work in self.transfers, self.requests, self.cards:
             work()
-        for step in (self.in_progress, self.retry_in_review, self.outage, self.damage, self.restart, self.kill, self.rebuild, self.days_pass,
-                     self.months_pass, self.rebuild):
+        for step in (self.in_progress, self.retry_in_review, self.duplicates, self.outage, self.damage, self.annotate, self.restart,
+                     self.kill, self.rebuild, self.annotate, self.days_pass, self.months_pass, self.rebuild):
             print(step.__name__, flush=True)
             step()
             self.compare()

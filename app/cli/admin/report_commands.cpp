@@ -200,7 +200,7 @@ void add_report_commands(CLI::App& app, Context& context) {
     add_form(payment, options);
     payment->callback([&context, options] {
         write_report(context, *options, [&](client::OperatorClient& client) -> base::Result<report::Report> {
-            const auto xid = find_payment(context, client, options->payment, For::looking);
+            const auto xid = find_payment_or_request(context, client, options->payment, For::looking);
             if (!xid) return xid.error();
             return report::of_payment(client, *xid, reader_of(context, client));
         });

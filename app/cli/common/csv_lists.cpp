@@ -18,17 +18,27 @@ constexpr view::CsvLook local_times{view::local_zone, false, nullptr};
 
 }  // namespace
 
-void print_payments_csv(Context& context, client::OperatorClient& client, const std::string& filter, std::size_t most) {
+void print_payments_csv(Context& context, client::OperatorClient& client, const std::string& filter, std::size_t most, view::Scope scope) {
+    const bool whole = scope == view::Scope::payments;
     client::PageRequest request;
+    request.scope = scope;
     request.filter = filter;
     request.actor = context.actor;
     request.limit = most == 0 ? 0 : most + 1;  // the extra row shows whether the limit cuts the export short
+    // This gives the cluster's time, and fails if the daemon is so old that it would export transactions instead.
+    const auto first = whole ? client.page({.filter = {}, .limit = 1, .wanted = client::PageRequest::Wanted::rows, .scope = scope}, {})
+                             : client::TransactionList();
+    if (!context.take(first)) return;
     std::size_t received = 0;
-    const auto print_heads = [] { say("{}\n", view::csv_row(view::payment_heads())); };  // not before the filter is accepted
+    const auto print_heads = [whole] {
+        say("{}\n", view::csv_row(whole ? view::whole_payment_heads() : view::payment_heads()));
+    };  // not before the filter is accepted
     const auto exported = client.export_payments(request, [&](const std::vector<view::TransactionPtr>& payments) {
         for (const auto& payment : payments) {
             if (++received == 1) print_heads();
-            if (most == 0 || received <= most) say("{}\n", view::csv_row(view::payment_cells(*payment, local_times)));
+            if (most == 0 || received <= most)
+                say("{}\n", view::csv_row(whole ? view::whole_payment_cells(*payment, first->now_hlc, local_times)
+                                                : view::payment_cells(*payment, local_times)));
         }
         return true;
     });

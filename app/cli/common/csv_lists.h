@@ -9,7 +9,8 @@
 namespace indoubt::cli {
 
 // The newest `most` matches, in bounded memory; 0: all of them.
-void print_payments_csv(Context& context, client::OperatorClient& client, const std::string& filter, std::size_t most);
+void print_payments_csv(Context& context, client::OperatorClient& client, const std::string& filter, std::size_t most,
+                        view::Scope scope = view::Scope::attempts);
 void print_accounts_csv(const std::vector<view::AccountRow>& accounts);
 // Prints the events already found, and all matches in the whole history.
 void print_events_csv(client::OperatorClient& client, const std::vector<events::Event>& events);

@@ -8,7 +8,9 @@
 #include <set>
 
 #include "cli/common/render.h"
+#include "client/api/payment_calls.h"
 #include "view/fold/outcomes/booked_result.h"
+#include "view/queries/same_payer.h"
 
 namespace indoubt::cli {
 
@@ -153,6 +155,22 @@ base::Result<base::Xid> find_payment(const Context& context, client::OperatorCli
     for (std::size_t i = 0; i < std::min(called.size(), named_most); ++i)
         list += fmt::format("{}{} ({}, started {})", i == 0 ? "" : ", ", called[i]->xid.text(), view::word(called[i]->state), local_time(called[i]->begun_hlc));
     return base::failed_precondition(fmt::format("{}: {}{}; select one by its {}", several, list, called.size() > named_most ? " ..." : "", by_xid ? "full XID" : "XID"));
+}
+
+base::Result<base::Xid> find_payment_or_request(const Context& context, client::OperatorClient& client, const std::string& reference, For purpose, const std::string& key) {
+    const auto attempt = [&] { return find_payment(context, client, reference, purpose, key); };
+    if (reference.empty() || is_short_xid(reference, 1) || base::Xid::parse(reference)) return attempt();
+    const auto exact = client.exact_matches(reference);
+    if (exact && purpose != For::annotating) return attempt();
+    const auto story = client::story_of(client, {.text = reference});
+    const bool ambiguous = !story && story.error().code == base::ErrorCode::failed_precondition;
+    if (ambiguous && !why_not_started(client, reference).empty()) return story.error();
+    if (!story || !story->payment->stored) return attempt();
+    const events::Payment& requested = *story->payment->payment;
+    const auto has_same_reference = [&](const view::Transaction& other) { return view::is_similar(*story->payment, other); };
+    if (purpose == For::annotating && requested.idempotency_key != reference && std::ranges::any_of(story->similar, has_same_reference))
+        return base::failed_precondition("'" + reference + "' matches more than one payment; use a key, such as " + requested.idempotency_key);
+    return exact ? attempt() : story->payment->xid;
 }
 
 }  // namespace indoubt::cli

@@ -24,6 +24,9 @@ enum class For {
 };
 base::Result<base::Xid> find_payment(const Context& context, client::OperatorClient& client, const std::string& reference, For purpose,
                                      const std::string& key = {});
+// The same, but a payment without a transaction is found too, as the id of its request.
+base::Result<base::Xid> find_payment_or_request(const Context& context, client::OperatorClient& client, const std::string& reference, For purpose,
+                                                const std::string& key = {});
 std::string quoted(const std::string& text);  // as one value of a filter
 // Nodes that have carried out an order with this key for the payment: their logs say so. What is ordered at several nodes at once has a key
 // for each, KEY-NODE.

@@ -22,11 +22,10 @@ namespace indoubt::cli {
 
 namespace {
 
-// Places on the screen: a Chinese character takes two, an accent that stands for itself none. Scripts that cut columns out of a file
-// count characters.
+// Places on the screen: a Chinese character takes two, an accent that stands for itself none.
 std::size_t width(const std::string& text) {
     static const locale_t unicode = ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
-    if (!is_terminal(stdout) || unicode == nullptr || !base::valid_utf8(text)) return workload::utf8_length(text);
+    if (unicode == nullptr || !base::valid_utf8(text)) return workload::utf8_length(text);
     const locale_t before = ::uselocale(unicode);
     std::size_t places = 0;
     for (std::size_t at = 0; at < text.size();) {

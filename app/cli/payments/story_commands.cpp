@@ -6,12 +6,14 @@
 
 #include "base/shown_text.h"
 #include "cli/common/completeness.h"
+#include "cli/common/csv_lists.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/business_commands.h"
 #include "client/api/payment_calls.h"
 #include "client/api/payment_lists.h"
 #include "view/advice/story_steps.h"
+#include "view/filter/near_search.h"
 #include "view/fold/causes/why.h"
 #include "view/fold/outcomes/booked_result.h"
 #include "view/queries/payment_status.h"
@@ -22,6 +24,7 @@ namespace {
 struct StoryOptions {
     std::string filter, payment;
     std::size_t limit = 100;
+    bool csv = false;
 };
 
 const events::Payment& content_of(const view::Transaction& row) {
@@ -62,19 +65,7 @@ std::string status_detail(const view::Transaction& row, view::PaymentStatus stat
     return !row.reason.empty() ? view::why_aborted(row).english() : payment.follows.empty() ? "" : payment.type;
 }
 
-void list_whole(Context& context, client::OperatorClient& client, const StoryOptions& options) {
-    const auto found = client::list_by_pages(client, options.filter, options.limit, context.actor, view::Scope::payments);
-    if (!context.take(found)) return;
-    const std::uint64_t matched = found->matched.value_or(found->transactions.size());
-    const bool exact = found->complete_until.exact();
-    if (context.json) {
-        context.print({{"payments", list_of(found->transactions, [&](const auto& row) { return payment_json(*row, found->now_hlc); })},
-                       {"matched", matched},
-                       {"complete", exact},
-                       {"complete_until", to_json(found->complete_until)},
-                       {"coverage", to_json(found->coverage)}});
-        return warn_if_incomplete(context, found->complete_until);
-    }
+void print_payments(const client::TransactionList& found) {
     Table table({{"SUBMITTED"},
                  {"REFERENCE", Align::left, 24},
                  {"FROM", Align::left, 24},
@@ -83,21 +74,56 @@ void list_whole(Context& context, client::OperatorClient& client, const StoryOpt
                  {"STATE"},
                  {"ATTEMPTS", Align::right},
                  {"DETAILS", Align::left, 60}});
-    for (const view::TransactionPtr& row : found->transactions) {
+    for (const view::TransactionPtr& row : found.transactions) {
         const events::Payment& payment = content_of(*row);
-        const view::PaymentStatus status = view::status_of(*row, found->now_hlc);
+        const view::PaymentStatus status = view::status_of(*row, found.now_hlc);
         table.row({local_time(view::submitted_hlc(*row)), events::best_reference(payment), party_name(payment.debtor),
                    party_name(payment.creditor), money(payment.amount.minor, payment.amount.currency), std::string(view::word(status)),
                    std::to_string(view::attempts_of(*row)), status_detail(*row, status)});
     }
-    if (table.empty())
+    table.print();
+    if (const std::uint64_t matched = found.matched.value_or(0); matched > found.transactions.size())
+        say("{} of {}{}; --limit shows more\n", count_text(found.transactions.size()), found.complete_until.exact() ? "" : "at least ",
+            count_text(matched));
+}
+
+// An older daemon rejects the wider filter. The exact answer stands either way.
+client::TransactionList near_matches(const Context& context, client::OperatorClient& client, const StoryOptions& options,
+                                     std::int64_t now_hlc) {
+    const std::string wider = view::near_filter(options.filter, now_hlc, view::local_zone);
+    if (wider.empty()) return {};
+    const auto near = client::list_by_pages(client, wider, options.limit, context.actor, view::Scope::payments);
+    if (!near && near.error().code != base::ErrorCode::invalid_argument)
+        context.message("The search for near matches failed: " + near.error().message);
+    return near ? *near : client::TransactionList();
+}
+
+void list_whole(Context& context, client::OperatorClient& client, const StoryOptions& options) {
+    if (options.csv) return print_payments_csv(context, client, options.filter, options.limit, view::Scope::payments);
+    const auto found = client::list_by_pages(client, options.filter, options.limit, context.actor, view::Scope::payments);
+    if (!context.take(found)) return;
+    const std::uint64_t matched = found->matched.value_or(found->transactions.size());
+    const bool exact = found->complete_until.exact();
+    const auto near = found->transactions.empty() ? near_matches(context, client, options, found->now_hlc) : client::TransactionList();
+    if (context.json) {
+        context.print({{"payments", list_of(found->transactions, [&](const auto& row) { return payment_json(*row, found->now_hlc); })},
+                       {"near", list_of(near.transactions, [&](const auto& row) { return payment_json(*row, near.now_hlc); })},
+                       {"matched", matched},
+                       {"complete", exact},
+                       {"complete_until", to_json(found->complete_until)},
+                       {"coverage", to_json(found->coverage)}});
+        return warn_if_incomplete(context, found->complete_until);
+    }
+    if (!found->transactions.empty()) {
+        print_payments(*found);
+    } else if (!near.transactions.empty()) {
+        say("No payment matches. These are near matches; check the name and the amount:\n");
+        print_payments(near);
+    } else {
         say("{}\n", !exact                   ? "No payment was found, but the search is incomplete."
                     : options.filter.empty() ? "No payments yet."
                                              : "No payment matches.");
-    else
-        table.print();
-    if (matched > found->transactions.size())
-        say("{} of {}{}; --limit shows more\n", count_text(found->transactions.size()), exact ? "" : "at least ", count_text(matched));
+    }
     warn_if_incomplete(context, found->complete_until);
 }
 
@@ -167,7 +193,11 @@ void add_story_commands(CLI::App& app, Context& context) {
         "list", "list payments in every state, the most recently attempted first; a payment that was retried has one row");
     all->add_option("--filter", options->filter, "a filter such as 'Lindholm 120.00' or 'state:held,scheduled'")->type_name("EXPR");
     all->add_option("--limit", options->limit, "the maximum number of rows")->capture_default_str()->check(CLI::Range(1, 1'000'000));
-    all->callback([&context, options] { context.connected(list_whole, *options); });
+    all->add_flag("--csv", options->csv, "print CSV with full ids; exports all matches unless --limit is given");
+    all->callback([&context, options, all] {
+        if (options->csv && all->count("--limit") == 0) options->limit = 0;
+        context.connected(list_whole, *options);
+    });
 
     auto* one = payment->add_subcommand("show", "show what happened to one payment, and what to tell its customer");
     one->add_option("payment", options->payment, "its key or reference, the XID of an attempt, or words that match only this payment")

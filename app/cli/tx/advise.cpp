@@ -3,8 +3,11 @@
 
 #include <algorithm>
 
+#include "cli/common/completeness.h"
 #include "cli/common/server_names.h"
+#include "client/api/payment_calls.h"
 #include "view/advice/evidence.h"
+#include "view/advice/payment_advice.h"
 #include "view/advice/remedy.h"
 #include "cli/tx/advise_xa.h"
 #include "cli/common/compensation.h"
@@ -19,6 +22,7 @@
 #include "view/fold/accounts/external.h"
 #include "view/fold/outcomes/forced_outcomes.h"
 #include "view/fold/xa.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::cli {
 
@@ -110,20 +114,37 @@ std::optional<Known> ask(Context& context, const base::Xid& xid) {
     return std::nullopt;
 }
 
+void advise_on_request(Context& context, const base::Xid& request) {
+    const auto story = client::story_of(*context.client(), {.xid = request});
+    if (!context.take(story)) return;
+    const std::string customer = join(story->customer, " ");
+    Json document{{"reason", story->advice}, {"advice", story->advice}, {"tell_customer", customer}};
+    for (const char* absent : {"xid", "verdict", "what_to_do", "next", "awaited_booking"}) document[absent] = Json();
+    for (const char* empty : {"to_tell", "would_settle", "rests_on", "forced_against_it", "correct_externally", "evidence"}) document[empty] = Json::array();
+    if (context.json) context.print(with_coverage(std::move(document), {}));
+    else say("{}: {}\nCustomer message: {}\n", capitalized(view::label(view::status_of(*story->payment, story->now_hlc))), story->advice, customer);
+    warn_if_incomplete(context, story->complete_until);
+}
+
 }  // namespace
 
 std::optional<std::vector<Text>> informed_words(Context& context, const std::string& reference, const std::string& words, const std::string& key) {
     if (!words.empty()) return std::vector{base::verbatim(words)};
     auto* client = context.client();
     if (!client) return std::nullopt;
-    auto xid = find_payment(context, *client, reference, For::annotating, key);
+    auto xid = find_payment_or_request(context, *client, reference, For::annotating, key);
     if (!context.take(xid)) return std::nullopt;
+    if (view::is_request(*xid)) {
+        const auto story = client::story_of(*client, {.xid = *xid});
+        return context.take(story) ? std::optional(story->customer) : std::nullopt;
+    }
     const auto asked = ask(context, *xid);
     if (!asked) return std::nullopt;
     return advice::customer_words(asked->view, *asked->payment, asked->attempts);
 }
 
 void advise(Context& context, const base::Xid& xid) {
+    if (view::is_request(xid)) return advise_on_request(context, xid);
     const auto asked = ask(context, xid);
     if (!asked) return;
     const auto& [known, payment, coverage, attempts] = *asked;
@@ -141,6 +162,7 @@ void advise(Context& context, const base::Xid& xid) {
             evidence.push_back({{"node", full_name(one.node)}, {"coordinator", one.coordinator}, {"reached", one.reached}, {"says", commit::word(one)}, {"record", nullable(static_cast<std::int64_t>(one.lsn))}, {"as_of_ns", nullable(one.as_of_ns)}});
         return context.print(with_coverage({{"xid", xid.text()}, {"verdict", commit::word(advice.verdict)}, {"reason", xa ? there.reason : advice::reason_of(advice).english()}, {"what_to_do", xa ? Json(there.title) : Json()}, {"next", nullable(next)},
                                             {"to_tell", names_of(advice.to_tell)}, {"would_settle", names_of(advice.would_settle)}, {"rests_on", names_of(advice.rests_on)}, {"forced_against_it", names_of(against.branches)}, {"tell_customer", customer},
+                                            {"advice", xa ? Text() : advice::payment_advice(known, *payment, attempts)},
                                             {"awaited_booking", nullable(view::booking_text(known, *payment).english())}, {"correct_externally", names_of(view::correctable(known.shape(), *payment))}, {"evidence", evidence}}, coverage));
     }
     if (xa) {
@@ -151,10 +173,12 @@ void advise(Context& context, const base::Xid& xid) {
         return context.message(missing_coverage(coverage));
     }
     if (!against.branches.empty()) say("{}.\n", damage_text(*payment, against));
+    const Text related = advice::related_advice(*payment, attempts);
     if (const Text standing = advice::case_text(known, *payment); !standing.empty())
         say("{}.\n", capitalized(standing));
-    else if (against.branches.empty() || advice.verdict != Verdict::settled)
+    else if ((against.branches.empty() && (related.empty() || payment->forced_open())) || advice.verdict != Verdict::settled)
         say("{}: {}.\n", capitalized(advice::verdict_text(advice, against)), advice::reason_of(advice));
+    if (!related.empty()) say("{}\n", related);
     if (const auto stake = advice::at_stake(*payment, advice); !stake.empty()) say("{} at risk: any step that could produce the "
                                                                                    "opposite outcome is unsafe.\n", amounts(stake));
     if (const Text settled = advice::settled_by(advice); !settled.empty()) say("{} would resolve it. The waiting time is not evidence "

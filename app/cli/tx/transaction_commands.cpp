@@ -36,6 +36,7 @@
 #include "view/fold/outcomes/forced_outcomes.h"
 #include "view/filter/filter.h"
 #include "view/queries/iso_status.h"
+#include "view/queries/payment_status.h"
 #include "view/timeline/outage_marks.h"
 #include "view/timeline/timeline_model.h"
 #include "view/filter/written_due.h"
@@ -283,7 +284,8 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
     if (!client) return;
     const bool tells = action == client::Action::deliver || action == client::Action::retry;
     const bool annotates = action == client::Action::note || action == client::Action::claim || action == client::Action::release_claim;
-    auto xid = find_payment(context, *client, options.reference, annotates ? For::annotating : tells ? For::telling : For::acting, options.key);
+    const auto find = action == client::Action::note ? find_payment_or_request : find_payment;
+    auto xid = find(context, *client, options.reference, annotates ? For::annotating : tells ? For::telling : For::acting, options.key);
     if (!context.take(xid)) return;
     client::OrderRequest request{*xid, action, {}, context.actor, options.reason, options.ticket, options.key.empty() ? Context::new_key() : options.key};
     if (!context.take_node(options.branch, request.branch)) return;
@@ -323,7 +325,7 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
     }
     if (!reply->missed.empty()) context.fail_expectation();
     if (context.json) {
-        Json document{{"xid", xid->text()}, {"text", reply->text}, {"idempotency_key", request.idempotency_key}};
+        Json document{{"xid", view::is_request(*xid) ? Json() : Json(xid->text())}, {"text", reply->text}, {"idempotency_key", request.idempotency_key}};
         if (consequence) {
             document["known_decision"] = nullable(consequence->proof.outcome);
             document["contradicts"] = consequence->contradicts();
@@ -335,7 +337,7 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
         document["missed"] = names_of(reply->missed);
         return context.print(with_coverage(std::move(document), reply->coverage));
     }
-    say("{}  {}{}\n", xid->short_text(), reply->text, taken_from.empty() ? "" : ", taken over from " + taken_from);
+    say("{}  {}{}\n", view::is_request(*xid) ? options.reference : xid->short_text(), reply->text, taken_from.empty() ? "" : ", taken over from " + taken_from);
     if (!reply->missed.empty() && request.action == client::Action::approve_request)
         context.message("Not done at " + join(names_of(reply->missed), ", ") + " yet. `indoubtctl tx advise` shows what remains.");
     else if (!reply->missed.empty()) context.message("Not done at " + join(names_of(reply->missed), ", ") + ": repeat the command when it is reachable" + (options.key.empty() ? "." : ", with a new --key; the same key returns the same result."));
@@ -446,7 +448,7 @@ void add_transaction_commands(CLI::App& app, Context& context) {
     on_payment(tx, options, "advise", "show which action is safe for a payment, with the reason and the evidence")->callback([&context, options] {
         auto* client = context.client();
         if (!client) return;
-        auto xid = find_payment(context, *client, options->reference, For::advising);
+        auto xid = find_payment_or_request(context, *client, options->reference, For::advising);
         if (context.take(xid)) advise(context, *xid);
     });
 

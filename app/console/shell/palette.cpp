@@ -88,13 +88,13 @@ void PaymentProvider::begin(const QString& text) {
     const auto look = [view = m_context.feed->view(), words = text.toStdString()](const std::stop_token& stop, const auto& tell) {
         tell(feed::exact(paletteFilter(view, words, stop)));
     };
-    m_scan = m_context.executor->scan<QString>(this, look, [this](const QString& filter) { m_found.ask(filter); });
+    m_scan = m_context.executor->scan<QString>(this, look, [this](const QString& filter) { m_found.ask(filter, {}, m_wanted); });
 }
 
 QList<widgets::PaletteItem> PaymentProvider::search(const QString& query) {
     QList<widgets::PaletteItem> items;
     if (const QString text = query.simplified(); text != m_wanted) begin(text);
-    if (m_wanted.isEmpty()) return items;
+    if (m_wanted.isEmpty() || (hasOnlyNearMatches() && m_found.exact())) return items;
     const auto say = [&](const QString& words) {
         widgets::PaletteItem item;
         item.text = words;
@@ -102,7 +102,7 @@ QList<widgets::PaletteItem> PaymentProvider::search(const QString& query) {
         items << item;
     };
     std::multimap<int, view::TransactionPtr, std::greater<>> found;
-    for (int row = 0; m_found.answered() && row < m_found.size(); ++row)
+    for (int row = 0; m_found.answered() && !m_found.near() && row < m_found.size(); ++row)
         if (const auto t = m_found.at(row)) found.emplace(exactness(*t, m_wanted), t);
     for (const auto& [score, t] : found)
         if (items.size() < shown_most) items << itemOf(*t);
@@ -116,6 +116,17 @@ void PaymentProvider::choose(const QString& id) {
     const auto xid = base::Xid::parse(id.toStdString());
     if (!xid.ok()) return;
     m_context.navigator->openPayment(QStringLiteral("desk"), *xid);
+}
+
+QString NearMatchProvider::heading() const { return Palette::tr("Near matches"); }
+
+QList<widgets::PaletteItem> NearMatchProvider::search(const QString& query) {
+    if (!m_payments.hasOnlyNearMatches()) return {};
+    widgets::PaletteItem item;
+    item.id = query.simplified();
+    item.text = Palette::tr("Show near matches on the Desk");
+    item.glyph = theme::Glyph::Desk;
+    return {item};
 }
 
 CommandProvider::CommandProvider(const feed::Context& context) : m_context(context) {

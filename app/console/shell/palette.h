@@ -24,6 +24,7 @@ class PaymentProvider : public QObject, public widgets::PaletteProvider {
     bool ranked() const override { return true; }
     bool searching() const override { return !m_wanted.isEmpty() && !m_found.answered() && !m_found.failed(); }
     void choose(const QString& id) override;
+    bool hasOnlyNearMatches() const { return m_found.answered() && m_found.near(); }
 
   signals:
     void changed();
@@ -35,6 +36,20 @@ class PaymentProvider : public QObject, public widgets::PaletteProvider {
     QString m_wanted;
     std::stop_source m_scan;
     feed::PaymentPages m_found;
+};
+
+// Leads to the near matches on the Desk. It is listed last, so that Enter prefers a command to a similar name.
+class NearMatchProvider : public widgets::PaletteProvider {
+  public:
+    NearMatchProvider(const feed::Context& context, const PaymentProvider& payments) : m_context(context), m_payments(payments) {}
+    QString heading() const override;
+    QList<widgets::PaletteItem> search(const QString& query) override;
+    bool ranked() const override { return true; }
+    void choose(const QString& search) override { m_context.navigator->openFiltered(QStringLiteral("desk"), search); }
+
+  private:
+    feed::Context m_context;
+    const PaymentProvider& m_payments;
 };
 
 // Commands by their names in both languages and by what people call them. The names in the other one are read by a worker: `changed` tells when

@@ -5,6 +5,7 @@
 #include <QShortcut>
 
 #include "feed/actions/may_order.h"
+#include "feed/actions/payments_file.h"
 #include "feed/actions/reports.h"
 #include "feed/text/wording.h"
 #include "places/desk/together.h"
@@ -44,6 +45,13 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileOpener* files, Lang
     commands.add(this, {QStringLiteral("payment.new"), tr("New payment"), {}, QStringLiteral("Ctrl+N"), theme::Glyph::Send, [this, payments] { payments->open(m_cluster.host()->info().shape.protocol); }, [this, live] { return m_cluster.live() ? feed::whyNotNow(m_context, &view::Person::submit) : live(); }});
     commands.add(this, {QStringLiteral("payment.file"), tr("Import a payment file"), tr("pain.001, CSV or Excel, with a preview"), {}, theme::Glyph::Receive, [files] { files->chooseFile(); }, [needs] { return needs(&view::Person::submit); }});
     commands.add(this, {QStringLiteral("payment.file.show"), tr("Show the open payment file"), {}, {}, theme::Glyph::Watch, [this] { m_workspace.showFile(); }, [files] { return files->hasFile() ? QString() : tr("no file is open"); }});
+    const auto exportButton = [this] {
+        const feed::Place* place = m_workspace.places()->currentPlace();
+        auto* button = place ? place->findChild<QPushButton*>(QLatin1String(feed::export_payments_id)) : nullptr;
+        return button && button->isVisible() ? button : nullptr;
+    };
+    commands.add(this, {QLatin1String(feed::export_payments_id), tr("Export payments"), tr("the list that is shown, as CSV"), {}, theme::Glyph::Copy, [exportButton] { exportButton()->click(); },
+                        [exportButton] { return exportButton() ? QString() : tr("open the list in Watch or on the Desk first"); }});
     commands.add(this, {QStringLiteral("time.pause"), tr("Pause or resume the view"), tr("the cluster keeps running"), QStringLiteral("F8"), theme::Glyph::Pause, [this] { m_context.feed->togglePause(); }, live});
     commands.add(this, {QStringLiteral("time.live"), tr("Back to live"), {}, QStringLiteral("End"), theme::Glyph::StepLast, [this] { m_context.feed->setLive(); }, live});
     commands.add(this, {QStringLiteral("time.go"), tr("Go to a time"), tr("any point in the history"), QStringLiteral("Ctrl+G"), theme::Glyph::Clock, [this] { askForTime(m_context, m_workspace.window()); }, live});

@@ -117,6 +117,8 @@ void Workspace::buildPalette(QMainWindow* window) {
     connect(m_commands.get(), &CommandProvider::changed, m_palette, &widgets::CommandPalette::refresh);
     m_palette->addProvider(m_payments.get());
     m_palette->addProvider(m_commands.get());
+    m_nearMatches = std::make_unique<NearMatchProvider>(m_context, *m_payments);
+    m_palette->addProvider(m_nearMatches.get());
     connect(m_band, &widgets::EnvironmentBand::searchRequested, m_palette, &widgets::CommandPalette::open);
 }
 

@@ -21,6 +21,7 @@ class ClusterStatus;
 class CommandProvider;
 class FirstRun;
 class LayoutKeeper;
+class NearMatchProvider;
 class PaymentProvider;
 class PlaceStack;
 class TimeBarLink;
@@ -72,6 +73,7 @@ class Workspace : public QObject {
     widgets::CommandPalette* m_palette = nullptr;
     std::unique_ptr<PaymentProvider> m_payments;
     std::unique_ptr<CommandProvider> m_commands;
+    std::unique_ptr<NearMatchProvider> m_nearMatches;
     ActionNotice* m_notice = nullptr;
     ClusterStatus* m_status;
     LayoutKeeper* m_layout;

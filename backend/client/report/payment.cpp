@@ -7,6 +7,7 @@
 #include <tuple>
 
 #include "base/duration_text.h"
+#include "client/api/payment_calls.h"
 #include "client/batch/other_attempts.h"
 #include "client/batch/surroundings.h"
 #include "client/report/databases.h"
@@ -16,13 +17,16 @@
 #include "view/advice/closing.h"
 #include "view/advice/customer.h"
 #include "view/advice/evidence.h"
+#include "view/advice/payment_advice.h"
 #include "view/advice/remedy.h"
+#include "view/advice/story_steps.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/outcomes/forced_outcomes.h"
 #include "view/fold/xa.h"
 #include "view/queries/iso_status.h"
+#include "view/queries/payment_status.h"
 #include "view/queries/same_payer.h"
 #include "view/queries/waited.h"
 
@@ -64,7 +68,7 @@ void add_state(std::vector<Fact>& facts, const Transaction& t, const Reader& rea
 }
 
 // Adds what is safe and why, and the next step that needs no heuristic decision.
-void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t) {
+void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t, const advice::OtherAttempts& others) {
     const auto against = t.damage && !t.damage_open() ? advice::ForcedAgainst{} : advice::forced_against(view, t);
     std::vector<Text> branches;
     for (const base::NodeId node : against.branches) branches.push_back(verbatim(node.name()));
@@ -75,12 +79,14 @@ void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t
                                                       base::join_and(branches))});
     facts.push_back({msg("discrepancy"), against.stake.empty() ? "" : amounts_text(against.stake)});
     const auto advised = advice::advise(view, t);
-    // otherwise the verdict would hide that a repair is still needed
-    if (const Text standing = advice::case_text(view, t); !standing.empty()) {
-        facts.push_back({msg("advice"), standing});
-    } else if (against.branches.empty() || advised.verdict != commit::Verdict::settled) {
+    const Text shared = advice::payment_advice(view, t, others);
+    // The verdict on a finished payment would hide that something remains to be done.
+    if (!shared.empty() && (!advice::case_text(view, t).empty() ||
+                            (advised.verdict == commit::Verdict::settled && (!t.forced_open() || !against.branches.empty())))) {
+        facts.push_back({msg("advice"), shared});
+    } else {
         facts.push_back({msg("advice"), advice::verdict_text(advised, against)});
-        facts.push_back({msg("rationale"), advice::reason_of(advised)});
+        facts.push_back({msg("rationale"), shared.empty() ? advice::reason_of(advised) : shared});
     }
     facts.push_back({msg("needed to resolve"), advice::settled_by(advised)});
     facts.push_back({msg("retried automatically"), view::booking_text(view, t)});
@@ -88,10 +94,17 @@ void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t
     facts.push_back({msg("safe next step"), advice::next_command(view, t, advised)});
 }
 
+client::OrderList all_actions(const KnownPayment& known) {
+    client::OrderList all = known.orders;
+    all.orders.insert(all.orders.end(), known.attempts.request_notes.begin(), known.attempts.request_notes.end());
+    std::ranges::stable_sort(all.orders, std::greater(), &view::GivenOrder::hlc);
+    return all;
+}
+
 // Adds what to tell the customer now, and what they were last told.
 void add_customer(std::vector<Fact>& facts, const Transaction& t, const KnownPayment& known, const Reader& reader) {
     add_sentences(facts, msg("customer message"), advice::customer_words(known.view, t, known.attempts));
-    const auto informed = advice::last_informed(known.orders.orders);
+    const auto informed = advice::last_informed(all_actions(known).orders);
     if (!informed) return;
     add_sentences(facts, msg("customer informed"), informed->sentences);
     facts.push_back({msg("informed by"), informed->by + ", " + time_beside(informed->hlc, t.begun_hlc, reader.zone)});
@@ -104,6 +117,19 @@ std::string others_text(const View& view, const Transaction& t) {
     return joined(others, ", ");
 }
 
+void add_content(std::vector<Fact>& facts, const events::Payment& payment, const Reader& reader) {
+    facts.push_back({msg("debtor"), party_text(payment.debtor, reader)});
+    facts.push_back({msg("creditor"), party_text(payment.creditor, reader)});
+    facts.push_back({msg("due"), time_text(payment.due_at_ns, reader.zone)});
+    facts.push_back({msg("execution date"), payment.execution_date});
+    for (const events::ReferenceKind& kind : events::reference_kinds) facts.push_back({base::term(kind.title), payment.refs.*kind.text});
+    facts.push_back({msg("reason code"), payment.reason_code});
+    facts.push_back({msg("created by"), payment.by});
+    facts.push_back({msg("remark"), payment.remark});
+    for (const auto& entry : payment.metadata) facts.push_back({msg("metadata"), entry.text()});
+    facts.push_back({msg("trace context"), payment.traceparent});
+}
+
 std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, const Reader& reader) {
     const View& view = known.view;
     std::vector<Fact> facts;
@@ -111,25 +137,12 @@ std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, cons
     facts.push_back({msg("abort reason"), view::why_aborted(t)});
     facts.push_back({t.open() ? msg("cause") : msg("detail"), view::why(t, known.broken)});
     facts.push_back({msg("on hold"), t.held_minor() > 0 ? amounts_text(t.held()) : ""});
-    add_advice(facts, view, t);
+    add_advice(facts, view, t, known.attempts);
     add_customer(facts, t, known, reader);
     facts.push_back({msg("debtor's other open payments"), others_text(view, t)});
     facts.push_back({msg("claimed by"), t.claimed_by});
     facts.push_back({msg("reminder"), t.to_tell() ? msg("inform the customer") : verbatim(time_text(t.look_again_ns, reader.zone))});
-    if (t.payment) {
-        const events::Payment& payment = *t.payment;
-        facts.push_back({msg("debtor"), party_text(payment.debtor, reader)});
-        facts.push_back({msg("creditor"), party_text(payment.creditor, reader)});
-        facts.push_back({msg("due"), time_text(payment.due_at_ns, reader.zone)});
-        facts.push_back({msg("execution date"), payment.execution_date});
-        for (const events::ReferenceKind& kind : events::reference_kinds)
-            facts.push_back({base::term(kind.title), payment.refs.*kind.text});
-        facts.push_back({msg("reason code"), payment.reason_code});
-        facts.push_back({msg("created by"), payment.by});
-        facts.push_back({msg("remark"), payment.remark});
-        for (const auto& entry : payment.metadata) facts.push_back({msg("metadata"), entry.text()});
-        facts.push_back({msg("trace context"), payment.traceparent});
-    }
+    if (t.payment) add_content(facts, *t.payment, reader);
     facts.push_back({msg("status in pain.002"), view::iso_text(t)});
     facts.push_back({verbatim("XID"), t.xid.text()});
     return facts;
@@ -246,12 +259,43 @@ Report of_payment(const KnownPayment& known, const Transaction& t, const Reader&
     report.summary = known.missing;
     report.facts = facts_of(known, t, reader);
     report.tables = {steps_table(steps_of(known, t, reader), known.view, begun, reader), evidence_table(known.view, t, reader),
-                     money_table(known.view, t, reader), orders_table(known.orders, begun, reader)};
+                     money_table(known.view, t, reader), orders_table(all_actions(known), begun, reader)};
     add_reader(report, known.view, reader);
     return report;
 }
 
+Report of_request(const view::PaymentStory& story, const View& view, const Reader& reader) {
+    const Transaction& row = *story.payment;
+    KnownPayment known;
+    known.view = view;
+    known.attempts = advice::others_in(story);
+    known.orders.orders = story.actions;
+    Report report;
+    report.title = msg("Payment");
+    report.subject = events::best_reference(*row.payment) + ", " + base::text(row.payment->amount, true);
+    if (!story.complete_until.exact()) report.summary.push_back(view::incomplete_text(story.complete_until, reader.zone));
+    report.facts.push_back({msg("state"), view::label(view::status_of(row, story.now_hlc))});
+    report.facts.push_back({msg("submitted"), time_text(view::submitted_hlc(row), reader.zone)});
+    report.facts.push_back({msg("advice"), advice::payment_advice(view, row, known.attempts)});
+    add_customer(report.facts, row, known, reader);
+    add_content(report.facts, *row.payment, reader);
+    Table steps{msg("What happened"), {{msg("Time")}, {msg("Step")}, {msg("Details")}}, {}};
+    for (const advice::StoryStep& step : advice::steps_of(story))
+        steps.rows.push_back({verbatim(time_beside(step.hlc, row.begun_hlc, reader.zone)), step.what, step.detail});
+    report.tables = {std::move(steps)};
+    add_reader(report, view, reader);
+    return report;
+}
+
 base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, const Reader& reader) {
+    if (view::is_request(xid)) {
+        const auto story = client::story_of(client, {.xid = xid});
+        if (!story) return story.error();
+        if (!story->payment->stored) return of_payment(client, story->payment->xid, reader);
+        const auto cluster = client.info();
+        if (!cluster) return cluster.error();
+        return of_request(*story, batch::known_of(client, {}, *cluster), reader);
+    }
     client::Coverages coverage;
     client::ClusterInfo info;
     auto events = batch::read_timeline(client, xid, info, coverage);

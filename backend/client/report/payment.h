@@ -23,6 +23,7 @@ struct KnownPayment {
     advice::OtherAttempts attempts = {};
 };
 Report of_payment(const KnownPayment& known, const view::Transaction& payment, const Reader& reader);  // pure; any thread
+Report of_request(const view::PaymentStory& story, const view::View& view, const Reader& reader);      // if a request leads the payment
 base::Result<Report> of_payment(client::OperatorClient& client, const base::Xid& xid,
                                 const Reader& reader);  // queries the cluster; not for a GUI's thread
 

@@ -18,11 +18,13 @@
 #include "service/history/forgotten_branches.h"
 #include "service/history/past.h"
 #include "service/history/payment_history.h"
+#include "service/history/request_notes.h"
 #include "service/host/barrier.h"
 #include "service/host/operator_notes.h"
 #include "storage/disk/directory_files.h"
 #include "view/advice/closing.h"
 #include "view/fold/xa.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::operators {
 
@@ -42,6 +44,7 @@ class ActionPipeline::Job {
         if (auto allowed = authorise(m_users, m_caller, requirement_of(m_action, m_request.pays_file)); !allowed) return allowed.error();
         if (auto valid = validate(); !valid) return valid.error();
         if (!concerns_payment()) return write_remark();
+        if (view::is_request(m_xid)) return annotate_request();
         if (auto loaded = serialise(); !loaded) return loaded.error();
         if (m_request.whole != Whole::no) return resolve_whole();
         if (auto earlier = replay()) return std::move(*earlier);
@@ -170,12 +173,18 @@ class ActionPipeline::Job {
         if (!concerns_payment()) return base::Ok{};
         if (!m_request.xid) return m_request.xid.error();
         m_xid = *m_request.xid;
+        if (view::is_request(m_xid)) return base::Ok{};
         if (m_xid.cluster != m_host.facts().shape.tag()) return of_another_cluster(m_xid, m_host.facts().shape);
         if (m_request.branch.empty() || events::is_remark(m_action)) return base::Ok{};
         const auto branch = node_named(m_request.branch, "branch");
         if (!branch) return branch.error();
         m_branch = *branch;
         return base::Ok{};
+    }
+
+    void set_facts() {
+        m_note.facts = {
+            .kind = events::note_kind(m_action), .comment = base::verbatim(as_typed(m_request.by.reason)), .informed = m_request.informed};
     }
 
     // If the payment's lock times out, an action proceeds without it, because the nodes check each step themselves. No node checks an
@@ -191,8 +200,7 @@ class ActionPipeline::Job {
             m_action = meant;
             m_note.action = base::term(events::word(meant));
         }
-        m_note.facts = {
-            .kind = events::note_kind(m_action), .comment = base::verbatim(as_typed(m_request.by.reason)), .informed = m_request.informed};
+        set_facts();
         if (!answers_request()) return base::Ok{};
         if (!m_lock->acquired())
             return base::unavailable(msg("another action on this payment is in progress; check its state, then try again"));
@@ -248,6 +256,15 @@ class ActionPipeline::Job {
     }
 
     static ActionReply written_reply(NodeId node) { return {msg("done: logged at %1", node.name()), {node}}; }
+
+    Result<ActionReply> annotate_request() {
+        if (m_action != Action::note || m_note.look_again_ns != 0)
+            return base::failed_precondition(msg("this payment has no transaction; it accepts a note, but no claim, reminder or outcome"));
+        set_facts();
+        const auto node = write_note_on_request(m_host, m_xid, m_note);
+        if (!node) return node.error();
+        return written_reply(*node);
+    }
 
     Result<ActionReply> write_remark() {
         auto note = m_payment ? prepare_remark(m_host, m_serializer, *m_payment, m_action, m_note) : m_note;

@@ -14,6 +14,7 @@
 #include "view/audit/order_result.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/outcomes/damage.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::operators {
 namespace {
@@ -67,6 +68,7 @@ class AuditReader {
         const view::TransactionPtr found = payment();
         action.result = view::result_of(action, found, [&] { return events_of(action.xid); });
         if (found) describe(*found, action);
+        if (view::is_request(action.xid)) action.xid = {};  // Clients take it for the XID of a transaction.
         return action;
     }
     const std::optional<base::Error>& error() const { return m_error; }
@@ -101,7 +103,7 @@ class AuditReader {
             action.payment = events::best_reference(*payment.payment);
             action.amount = payment.payment->amount;
         }
-        const Text state = base::term(view::word(payment.state));
+        const Text state = payment.stored ? view::label(view::status_of(payment, 0)) : base::term(view::word(payment.state));
         action.outcome = !payment.damage              ? state
                          : view::compensated(payment) ? msg("%1, damage compensated", state)
                                                       : msg("%1, with damage", state);

@@ -6,12 +6,12 @@
 #include <set>
 #include <utility>
 
+#include "service/history/past.h"
 #include "service/history/range_source.h"
-#include "view/advice/closing.h"
+#include "service/history/request_notes.h"
 #include "view/advice/customer.h"
-#include "view/advice/evidence.h"
-#include "view/advice/story_steps.h"
-#include "view/advice/whole_outcome.h"
+#include "view/advice/payment_advice.h"
+#include "view/advice/related_payments.h"
 #include "view/filter/lookups.h"
 #include "view/filter/order_filter.h"
 #include "view/filter/search.h"
@@ -51,6 +51,7 @@ class StoryReader {
                 if (auto done = (this->*part)(); !done) return done.error();
         for (const view::Transaction& attempt : m_story.rows)
             if (attempt.order && !attempt.stored) add_actions(attempt.xid);
+        if (auto done = add_request_notes(); !done) return done.error();
         std::ranges::stable_sort(m_story.actions, {}, &view::GivenOrder::hlc);
         add_advice();
         return std::move(m_story);
@@ -107,13 +108,16 @@ class StoryReader {
 
     Result<> add_similar() {
         const view::Transaction& own = *m_story.payment;
+        if (advice::is_refund(*own.payment)) return add_other_refunds();
         const std::string& reference = view::shared_reference(*own.payment);
         view::Filter alike = view::with_account(own.payment->debtor.account);
-        if (!reference.empty()) alike = alike.with(view::with_reference(reference));
         const auto amount = own.payment->amount;
         if (const auto exact = view::Filter::parse("amount:" + base::decimal_text(amount.minor, amount.currency.minor_digits(), false)))
             alike = alike.with(*exact);
         const std::string unfinished = "state:scheduled,held,in-progress,stuck,forced,damaged,dismissed";
+        const std::string paid = "state:paid,partly-refunded,authorised,captured";
+        if (auto done = add_replacement(alike, '(' + unfinished + " or " + paid + ')'); !done) return done;
+        if (!reference.empty()) alike = alike.with(view::with_reference(reference));
         const auto scan = [&](const std::string& states, bool finished) {
             const auto add = [&](const view::TransactionPtr& other) {
                 const bool likely = !finished || view::may_be_same(own, *other);
@@ -123,10 +127,48 @@ class StoryReader {
             return scan_payments(m_reading, alike.with(view::Filter::parse(states, view::Scope::payments).value()), add);
         };
         // The list is limited, so those that forbid a repetition come first.
-        const std::string paid = "state:paid,partly-refunded,authorised,captured";
         if (auto done = scan(unfinished, false); !done) return done;
         if (auto done = scan(paid, true); !done) return done;
         return scan("-" + unfinished + " -" + paid, true);
+    }
+
+    // After a failure, a customer may have paid under another reference. One such payment is enough to advise against a further one.
+    Result<> add_replacement(const view::Filter& alike, const std::string& states) {
+        const view::Transaction& own = *m_story.payment;
+        if (own.open() || view::is_waiting(view::status_of(own, 0)) || view::booked_outcome(own) == events::Outcome::commit)
+            return base::Ok{};
+        const std::int64_t until = std::max(own.begun_hlc, own.ended_hlc) + view::same_within_ns;
+        const auto later = view::Filter::parse(states + " at:" + view::utc_text(view::submitted_hlc(own)) + ".." + view::utc_text(until),
+                                               view::Scope::payments);
+        if (!later) return later.error();
+        return scan_payments(m_reading, alike.with(*later), [&](const view::TransactionPtr& other) {
+            if (view::may_replace(own, *other) && !view::is_similar(own, *other)) m_story.similar.push_back(*other);
+            return m_story.similar.empty();
+        });
+    }
+
+    // The other refunds of the same payment, whatever their amounts.
+    Result<> add_other_refunds() {
+        const view::Transaction& own = *m_story.payment;
+        const auto rows = m_reading.related(own.payment->follows);
+        if (!rows) return rows.error();
+        for (const view::TransactionPtr& row : *rows)
+            if (row->payment->follows == own.payment->follows && row->xid != own.xid && !view::is_superseded(*row))
+                m_story.similar.push_back(*row);
+        std::ranges::sort(m_story.similar, std::greater(), &view::Transaction::begun_hlc);
+        if (m_story.similar.size() > story_follow_ups_max) m_story.similar.resize(story_follow_ups_max);
+        return base::Ok{};
+    }
+
+    Result<> add_request_notes() {
+        for (const view::Transaction& row : m_story.rows) {
+            if (!row.stored) continue;
+            const auto notes = notes_on_request(m_reading, row.xid);
+            if (!notes) return notes.error();
+            for (const events::Event& note : *notes)
+                if (auto action = view::given_order(note)) m_story.actions.push_back(std::move(*action));
+        }
+        return base::Ok{};
     }
 
     // The hub may have the records of a node that is down, whose log cannot be read.
@@ -146,13 +188,7 @@ class StoryReader {
         const view::Transaction& own = *m_story.payment;
         const view::View& view = m_reading.view();
         m_story.customer = advice::customer_words(view, own, advice::others_in(m_story));
-        if (own.stored)
-            m_story.advice = advice::advice_on_request(own);
-        else if (const Text standing = advice::case_text(view, own); !standing.empty())
-            m_story.advice = standing;
-        else if (own.open() || own.forced_open())
-            m_story.advice = advice::reason_of(advice::advise(view, own), true);
-        if (const Text intent = advice::intent_text(view, own); !intent.empty()) m_story.advice = msg("%1. %2", m_story.advice, intent);
+        m_story.advice = advice::payment_advice(view, own, advice::others_in(m_story));
     }
 
     Host& m_host;

@@ -20,6 +20,7 @@ ActionTopic action_topic(const events::Record& record) {
     if (record.order->facts.action_kind == events::ActionKind::pay_file) return ActionTopic::file_import;
     if (record.order->facts.reconciliation) return ActionTopic::reconciliation;
     if (record.order->facts.kind == events::NoteKind::label && record.xid.empty()) return ActionTopic::review_label;
+    if (record.order->facts.kind == events::NoteKind::remark && record.xid.empty()) return ActionTopic::request_note;
     return events::alert_of(*record.order) ? ActionTopic::alert : ActionTopic::any;
 }
 

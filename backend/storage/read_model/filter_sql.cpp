@@ -13,6 +13,7 @@
 #include "storage/read_model/grams.h"
 #include "storage/read_model/schema.h"
 #include "view/filter/filter_node.h"
+#include "view/filter/near_names.h"
 #include "view/fold/view.h"
 #include "view/queries/payment_status.h"
 
@@ -222,6 +223,8 @@ class FilterCompiler {
                 return texts(node);
             case FilterField::words:
                 return words(node.values.front());
+            case FilterField::near:
+                return short_list ? each_value(node, &FilterCompiler::near) : SqlCondition{};
             case FilterField::xid:
                 return short_list ? each_value(node, &FilterCompiler::xid) : SqlCondition{};
             case FilterField::cause:
@@ -356,6 +359,18 @@ class FilterCompiler {
                 queries.insert(m_grams.text(value.needle.text()));
             else  // A stored name may lack its bank. For a name without a key, the empty query admits every payment.
                 queries.insert(m_grams.account(value.name.bank.empty() ? value.account : view::account_key(value.name.number)));
+        return indexed(queries);
+    }
+
+    SqlCondition near(const FilterValue& value) {
+        const view::NearName heard(value.text);
+        std::set<std::string> queries;
+        auto rows = prepare_sql(m_connection, "SELECT word FROM name");
+        const Result<> read = !rows ? rows.error() : for_each_row(m_connection, *rows, [&] {
+            if (heard.matches_word(rows->bytes(0))) queries.insert(m_grams.text(rows->bytes(0)));
+            return Result<bool>(true);
+        });
+        if (!read) fail(read.error());
         return indexed(queries);
     }
 

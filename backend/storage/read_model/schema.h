@@ -21,7 +21,7 @@
 namespace indoubt::read_model {
 
 // Increment the first number when a table, an encoding or the fold of a payment changes. A file of another version is rebuilt.
-inline constexpr int file_version = 10 * 1000 + base::spelling_version;
+inline constexpr int file_version = 11 * 1000 + base::spelling_version;
 extern const char* const payment_schema;
 
 // The flag of the rows that a list does not show.

@@ -22,6 +22,7 @@
 #include "storage/read_model/schema.h"
 #include "storage/read_model/totals.h"
 #include "storage/tables/page_checksums.h"
+#include "view/filter/near_names.h"
 
 namespace indoubt::read_model {
 
@@ -38,7 +39,8 @@ constexpr const char* writer_settings =
 // The members are destroyed in reverse order, so the statements are finalised before the connection closes.
 struct WriterFile {
     Connection connection;
-    Statement find, find_route, put_route, put_payment, put_body, put_grams, remove_grams, put_grouped, put_position, put_progress;
+    Statement find, find_route, put_route, put_payment, put_body, put_grams, remove_grams, put_grouped, put_name, put_position,
+        put_progress;
     Bodies bodies;
 };
 
@@ -92,6 +94,7 @@ struct Writer::Parts {
                                {&file->put_grams, "INSERT INTO grams(rowid, text) VALUES(?, ?)"},
                                {&file->remove_grams, "INSERT INTO grams(grams, rowid, text) VALUES('delete', ?, ?)"},
                                {&file->put_grouped, "INSERT OR IGNORE INTO grouped VALUES(?)"},
+                               {&file->put_name, "INSERT OR IGNORE INTO name VALUES(?)"},
                                {&file->put_position, "INSERT INTO position(node, lsn, hlc) VALUES(?, ?, ?)"},
                                {&file->put_progress, "UPDATE progress SET watermark = ?, follower = ?"}});
         if (!prepared) return file_error(file->connection);
@@ -246,6 +249,17 @@ struct Writer::Parts {
         return base::Ok{};
     }
 
+    Result<> add_names(const std::map<std::int64_t, GramChange>& changes) const {
+        std::set<std::string> words;
+        for (const auto& [id, change] : changes)
+            if (const events::PaymentPtr& payment = change.after->payment)
+                for (const events::Party* party : {&payment->debtor, &payment->creditor})
+                    for (std::string& word : view::name_words(party->name)) words.insert(std::move(word));
+        for (const std::string& word : words)
+            if (auto added = run(file->put_name, word); !added) return added;
+        return base::Ok{};
+    }
+
     Result<> write(const Batch& batch) const {
         if (auto begun = execute("BEGIN IMMEDIATE; DELETE FROM position"); !begun) return begun;
         std::map<std::int64_t, GramChange> changes;
@@ -264,6 +278,7 @@ struct Writer::Parts {
                 !stored)
                 return stored;
         if (auto stored = run(file->put_progress, batch.progress.watermark_hlc, batch.progress.follower_state); !stored) return stored;
+        if (auto added = add_names(changes); !added) return added;
         if (auto indexed = index(changes); !indexed) return indexed;
         return execute("COMMIT");
     }

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "view/advice/closing.h"
 #include "view/advice/evidence.h"
+#include "view/advice/related_payments.h"
 #include "view/fold/accounts/external.h"
 #include "view/fold/causes/reachability.h"
 #include "view/fold/outcomes/booked_result.h"
@@ -110,15 +111,20 @@ Text reason_not_to_repeat(const view::View& view, const view::Transaction& t, co
         const view::Transaction& other = *row;
         if (other.xid == t.xid || !other.payment) continue;
         const bool same_key = !failed.idempotency_key.empty() && other.payment->idempotency_key == failed.idempotency_key;
-        if (!same_key && !view::is_similar(t, other)) continue;
+        if (!same_key && !view::may_replace(t, other)) continue;
         const PaymentStatus status = view::status_of(other, 0);
-        if (status == PaymentStatus::held)
+        if (view::is_waiting(status) && !same_key && !view::is_similar(t, other))
+            waiting = !waiting.empty()
+                          ? waiting
+                          : msg("Another payment of the same amount to the same payee is waiting: please check it before you pay again.");
+        else if (status == PaymentStatus::held)
             waiting = msg("The same payment was submitted again and is being checked: please do not pay again until we confirm.");
         else if (status == PaymentStatus::scheduled && same_key)
             waiting = msg("It is still scheduled and will be retried: please do not pay again.");
         else if (status == PaymentStatus::scheduled)
             waiting = msg("The same payment is scheduled for %1: please do not pay again.", other.stored->due);
-        const bool sent_again = same_key || (other.begun_hlc > t.begun_hlc && !view::shared_reference(failed).empty());
+        const bool sent_again =
+            same_key || (other.begun_hlc > t.begun_hlc && !view::shared_reference(failed).empty() && view::is_similar(t, other));
         const bool stands = status == PaymentStatus::paid || status == PaymentStatus::partly_refunded ||
                             status == PaymentStatus::authorised || status == PaymentStatus::captured || status == PaymentStatus::damaged ||
                             status == PaymentStatus::dismissed;
@@ -180,7 +186,7 @@ Sentences committed(const view::View& view, const view::Transaction& t, const Ot
     if (later.expired && later.taken == 0) return {msg("The authorisation has expired, and the amount is no longer reserved.")};
     if (type == "card-release") return {msg("The reserved amount of %1 has been released.", money(whole))};  // the rest may be captured
     if (later.released && later.taken == 0) return {msg("The merchant has cancelled the authorisation. You were not charged.")};
-    if (type == "refund" || type == "return") {
+    if (is_refund(*t.payment)) {
         if (later.back <= 0) return {msg("An amount of %1 was returned.", money(whole))};
         return {msg("An amount of %1 was returned.", money(whole)), msg("Of that, %1 was paid again.", money(later.back))};
     }
@@ -207,8 +213,15 @@ bool declines(events::Refusal refusal) {
     return std::ranges::find(lasting, refusal) != lasting.end();
 }
 
+// The customer does not submit follow-ups, and so is never invited to repeat one.
+Text follow_up_not_carried_out(const events::Payment& payment) {
+    if (is_refund(payment)) return msg("A refund of %1 was not carried out.", base::text(payment.amount));
+    return msg("This step of your payment was not carried out. Please do not pay again.");
+}
+
 // `released`: the payer's bank had the amount on hold. The reason for a refusal is withheld, because it may concern the payee's account.
 Sentences not_carried_out(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts, bool released) {
+    if (t.payment && !t.payment->follows.empty()) return {follow_up_not_carried_out(*t.payment)};
     const bool declined = declines(t.refusal) || std::ranges::any_of(t.branches, declines, &view::Branch::refusal);
     Text why = reason_not_to_repeat(view, t, attempts, declined);
     if (why.empty() && declined) why = msg("It was declined: please contact us before you try again.");
@@ -270,6 +283,7 @@ Sentences of_request(const view::View& view, const view::Transaction& t, const O
         return {view::attempts_of(t) > 0
                     ? msg("Your payment has not been carried out yet, and will be retried. Please do not pay again.")
                     : msg("Your payment is scheduled for %1. No amount is reserved. Please do not pay again.", request.due)};
+    if (!t.payment->follows.empty()) return {follow_up_not_carried_out(*t.payment)};
     const Text what = status == view::PaymentStatus::cancelled ? msg("Your payment was cancelled, and nothing was debited.")
                       : request.outage ? msg("We could not accept your payment because of a technical problem. Nothing was debited.")
                                        : msg("Your payment was not carried out.");
@@ -285,10 +299,15 @@ OtherAttempts others_in(const view::PaymentStory& story) {
     OtherAttempts others{{}, !story.complete_until.exact() && !story.has_every_payment};
     for (const auto* rows : {&story.rows, &story.follow_ups, &story.similar})
         for (const view::Transaction& row : *rows) others.rows.push_back(std::make_shared<const view::Transaction>(row));
+    for (const view::GivenOrder& action : story.actions)
+        if (view::is_request(action.xid)) others.request_notes.push_back(action);
     return others;
 }
 
-Sentences customer_words(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+static Sentences words_on_state(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+    if (t.payment && is_refund(*t.payment) && t.heuristic == events::Heuristic::none &&
+        (t.open() || view::is_waiting(view::status_of(t, 0))))
+        return {msg("A refund of %1 is pending.", base::text(t.payment->amount))};
     if (t.stored) return of_request(view, t, attempts);
     if (const events::Outcome kept = view::kept_outcome(t); kept != events::Outcome::none)
         return kept == events::Outcome::commit ? committed(view, t, attempts) : not_carried_out(view, t, attempts, false);
@@ -321,6 +340,13 @@ Sentences customer_words(const view::View& view, const view::Transaction& t, con
     if (outcome != events::Outcome::abort) return {correcting, msg("The payment itself is valid: please do not pay again.")};
     if (is_still_scheduled(view, t)) return {correcting, msg("It is still scheduled and will be retried: please do not pay again.")};
     return {correcting, msg("The payment itself was not carried out: please do not pay again until we confirm the correction.")};
+}
+
+Sentences customer_words(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+    Sentences words = words_on_state(view, t, attempts);
+    for (Finding& finding : related_findings(t, attempts))
+        if (!finding.customer.empty()) words.push_back(std::move(finding.customer));
+    return words;
 }
 
 // With four-eyes approval, the customer was informed at the time of the request, not of the approval.

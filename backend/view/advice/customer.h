@@ -16,8 +16,9 @@ namespace indoubt::advice {
 
 // What the story of a payment adds to a view, which has no requests and only recent transactions.
 struct OtherAttempts {
-    std::vector<view::TransactionPtr> rows = {};  // its requests, attempts and follow-ups, and similar payments
-    bool unknown = false;                         // there may be more
+    std::vector<view::TransactionPtr> rows = {};       // its requests, attempts and follow-ups, and similar payments
+    bool unknown = false;                              // there may be more
+    std::vector<view::GivenOrder> request_notes = {};  // those that belong to no attempt
 };
 OtherAttempts others_in(const view::PaymentStory& story);
 

@@ -7,6 +7,7 @@
 
 #include "base/money.h"
 #include "events/references.h"
+#include "payments/types/type.h"
 #include "view/fold/accounts/account_choice.h"
 #include "view/fold/causes/why.h"
 #include "view/queries/payment_status.h"
@@ -104,6 +105,20 @@ CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
     for (const std::string* text :
          {&ordered.idempotency_key, &ordered.remark.english(), &payment.protocol.name, &payment.claimed_by, &ordered.by})
         cells.push_back(*text);
+    return cells;
+}
+
+CsvCells whole_payment_heads() {
+    CsvCells heads = payment_heads();
+    heads.insert(heads.end(), {"payment_state", "attempts", "execution_date", "type"});
+    return heads;
+}
+
+CsvCells whole_payment_cells(const Transaction& row, std::int64_t now_hlc, const CsvLook& look) {
+    CsvCells cells = payment_cells(row, look);
+    cells.insert(cells.end(), {std::string(word(status_of(row, now_hlc))), std::to_string(attempts_of(row)),
+                               row.payment ? row.payment->execution_date : std::string()});
+    cells.emplace_back(row.payment ? types::type_of(*row.payment) : std::string_view());
     return cells;
 }
 

@@ -28,6 +28,9 @@ std::string iso_time(std::int64_t utc_ns, Zone zone);
 
 CsvCells payment_heads();
 CsvCells payment_cells(const Transaction& payment, const CsvLook& look);
+// For a list of payments in every state. The columns of the leading row are followed by those of the whole payment.
+CsvCells whole_payment_heads();
+CsvCells whole_payment_cells(const Transaction& row, std::int64_t now_hlc, const CsvLook& look);
 CsvCells account_heads();
 CsvCells account_cells(const AccountRow& account, const CsvLook& look);
 CsvCells event_heads();

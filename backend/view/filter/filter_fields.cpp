@@ -183,8 +183,9 @@ OwnFields fields_of(Scope scope) {
                                {"in-review", meanings[1]}, {"refused", meanings[2]}, {"withdrawn", meanings[3]}});
         return all;
     }();
-    static const FilterFieldInfo state{FilterField::status, "state", FilterType::choice, "state:", translatable("state of the payment"), choices};
-    return scope == Scope::payments ? OwnFields(&state, 1) : OwnFields();
+    static const FilterFieldInfo fields[] = {{FilterField::status, "state", FilterType::choice, "state:", translatable("state of the payment"), choices},
+                                             {FilterField::near, "near", FilterType::text, "near:", translatable("a word of a name, perhaps misspelt")}};
+    return scope == Scope::payments ? OwnFields(fields) : OwnFields();
 }
 
 }  // namespace indoubt::view

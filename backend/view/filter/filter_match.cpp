@@ -7,6 +7,7 @@
 #include "events/display_text.h"
 #include "events/likeness.h"
 #include "events/references.h"
+#include "view/filter/near_names.h"
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/outcomes/booked_result.h"
 #include "view/fold/outcomes/damage.h"
@@ -244,6 +245,11 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
         case FilterField::file: return payment && any_text(term, payment->refs.file);
         case FilterField::account: return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return account_matches(value, tx, context.view); });
         case FilterField::party: return payment && any_text(term, payment->debtor.name, payment->creditor.name);
+        case FilterField::near:
+            return payment && std::ranges::any_of(term.values, [&](const FilterValue& value) {
+                       const NearName heard(value.text);
+                       return heard.matches_name(payment->debtor.name) || heard.matches_name(payment->creditor.name);
+                   });
         case FilterField::bic: return payment && any_text(term, payment->debtor.bic, payment->creditor.bic);
         case FilterField::reason:
             if (names_displayed_refusal(term, tx.refusal)) return true;

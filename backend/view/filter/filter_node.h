@@ -28,6 +28,7 @@ enum class FilterField : std::uint8_t {
     payer_node, payee_node, refusal, rule, verdict, score, label, meta,
     status,       // state: in a filter on payments
     words,        // "free text"
+    near,         // only in a filter on payments, so that bulk actions and rules cannot use it
 };
 
 // What a value may be.

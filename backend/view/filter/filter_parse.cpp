@@ -219,6 +219,7 @@ std::string text_of(const FilterNode& node, int binding) {
     std::string text;
     if (node.field == FilterField::words) return written(node.values.front().text, false);
     if (node.field == FilterField::branch_vote) text = node.branch.name() + ".vote";
+    else if (node.info) text = node.info->name;
     bool apart = false;  // 100 or 200, not 100,200
     for (const auto& field : filter_fields()) {
         if (field.field != node.field) continue;

@@ -131,6 +131,8 @@ std::optional<GivenOrder> given_order(const events::Event& event) {
     order.facts = note.facts;
     order.facts.inferred = false;  // a row is sent with its facts, because it lacks some of the strings that they were inferred from
     if (note.facts.kind == events::NoteKind::label && event.xid.empty()) order.payment = note.evidence.english();
+    if (note.facts.kind == events::NoteKind::remark && event.xid.empty())
+        if (const auto request = Xid::parse(note.evidence.english())) order.xid = *request;
     if (note.facts.reconciliation) order.account = note.facts.reconciliation->account;
     order.facts.reconciliation = nullptr;  // it can be large, and ListDifferences has it
     switch (record->kind) {

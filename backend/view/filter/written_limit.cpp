@@ -64,6 +64,7 @@ Holds holds(const FilterNode& term) {
         case FilterField::file:
         case FilterField::account:
         case FilterField::party:
+        case FilterField::near:
         case FilterField::bic:
         case FilterField::xid:
         case FilterField::protocol:

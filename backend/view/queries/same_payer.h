@@ -17,6 +17,8 @@ const std::string& shared_reference(const events::Payment& payment);
 bool is_similar(const Transaction& tx, const Transaction& other);
 // Whether a similar payment that has finished is likely to serve the same purpose. Without a reference, it must be close in time.
 bool may_be_same(const Transaction& tx, const Transaction& similar);
+// Whether `other` may have been made instead of `failed`: it is similar, or repeats it soon afterwards under another reference.
+bool may_replace(const Transaction& failed, const Transaction& other);
 inline constexpr std::int64_t same_within_ns = 24LL * 3600 * 1'000'000'000;
 
 }  // namespace indoubt::view

@@ -123,6 +123,16 @@ class Benchmark:
         expect("held payments", self.query("first page: a state without payments", "state:held", ONLY_ROWS, "200 ms")[0], 0)
         self.query("first page: failed payments", "state:failed", ONLY_ROWS, "200 ms")
         self.of_payments = False
+        surname, amount = self.history["name"].split()[-1], float(self.history["amount"].replace(",", "").split()[0])
+        misheard = surname[:3] + "x" + surname[4:]
+        day = self.cluster.do(f"payment show {self.history['reference']}")["submitted_at"][:10]
+        whole_call = f"{misheard} {round(amount)} {day}"
+        for search in misheard, whole_call, "987654321":
+            runs = [timed(lambda: self.cluster.do(f"payment list --filter '{search}'")) for _ in range(RUNS)]
+            expect(f"the exact matches of {search}", runs[0][1]["matched"], 0)
+            assert search != whole_call or self.history["reference"] in [row["refs"]["reference"] for row in runs[0][1]["near"]], search
+            show("near search, with its total", f"{statistics.median(seconds for seconds, _ in runs) * 1000:.0f} ms (target 1 s); "
+                                                f"{len(runs[0][1]['near'])} listed by {search}")
         runs = [timed(lambda: self.cluster.do(f"payment show {self.history['reference']}")) for _ in range(RUNS)]
         expect("the story", runs[0][1]["refs"]["reference"], self.history["reference"])
         show("payment show", f"{statistics.median(seconds for seconds, _ in runs) * 1000:.0f} ms; {self.daemon_peak()}")

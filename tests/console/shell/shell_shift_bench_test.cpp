@@ -16,8 +16,8 @@
 #include "cli/lab/closed_loop.h"
 #include "cli/process.h"
 #include "client/load/generator.h"
+#include "feed/actions/payments_file.h"
 #include "feed/queries/payments_begun.h"
-#include "places/watch/payments_file.h"
 #include "shell/main_window.h"
 #include "shell/startup/cluster_host.h"
 #include "shell/startup/gui_stats.h"
@@ -51,7 +51,7 @@ class ShellShiftBenchTest : public QObject {
         QSignalSpy said(context.navigator, &console::feed::Navigator::noticeRequested);
         QElapsedTimer clock;
         clock.start();
-        console::feed::saveCsv(context, m_window.get(), m_daemon.file("all.csv"), console::watch::paymentsTable(context, {}));
+        console::feed::saveCsv(context, m_window.get(), m_daemon.file("all.csv"), console::feed::paymentsTable(context, {}));
         QVERIFY(said.wait(1'800'000));
         const double window = peakMb(QCoreApplication::applicationPid()), daemon = peakMb(m_daemon.process_id());
         qInfo("%s after %lld ms; peak memory: console %.0f MB (%.0f MB before the export), daemon %.0f MB",

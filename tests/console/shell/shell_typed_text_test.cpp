@@ -341,6 +341,7 @@ class ShellTypedTextTest : public QObject {
                 return true;
             };
         };
+        console.context().navigator->openFiltered(QStringLiteral("watch"), {});  // Only a list that is shown can be exported.
         save("payments", command("watch", "payments.export"), {payer, payee, reference});
         save("events", command("log", "log.export"), {reference});
         save("accounts", behind("money.waits", "accounts.export"), {holder});

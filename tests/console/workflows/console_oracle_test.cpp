@@ -17,8 +17,8 @@
 #include <vector>
 
 #include "feed/actions/csv_file.h"
+#include "feed/actions/payments_file.h"
 #include "places/desk/queue_model.h"
-#include "places/watch/payments_file.h"
 #include "places/watch/payments_model.h"
 #include "shell/palette.h"
 #include "shell/startup/parts.h"
@@ -188,7 +188,7 @@ class ConsoleOracleTest : public QObject {
         QWidget window;
         QFile file(m_directory.filePath("payments.csv"));
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
-        console::feed::saveCsv(m_parts->context, &window, file.fileName(), console::watch::paymentsTable(m_parts->context, question.text));
+        console::feed::saveCsv(m_parts->context, &window, file.fileName(), console::feed::paymentsTable(m_parts->context, question.text));
         QVERIFY(said.wait(patienceMs));
         QVERIFY2(!said.front().at(1).toBool() && file.open(QIODevice::ReadOnly), qPrintable(said.front().front().toString()));
         // The reason of an abort is quoted, and may contain commas.

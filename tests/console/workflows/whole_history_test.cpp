@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "feed/actions/csv_file.h"
-#include "places/watch/payments_file.h"
+#include "feed/actions/payments_file.h"
 #include "places/watch/payments_model.h"
 #include "places/watch/payments_pane.h"
 #include "shell/startup/parts.h"
@@ -92,7 +92,7 @@ class WholeHistoryTest : public QObject {
         const QTemporaryDir directory;
         QFile file(directory.filePath(QStringLiteral("payments.csv")));
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
-        console::feed::saveCsv(m_parts->context, &window, file.fileName(), console::watch::paymentsTable(m_parts->context, {}));
+        console::feed::saveCsv(m_parts->context, &window, file.fileName(), console::feed::paymentsTable(m_parts->context, {}));
         QVERIFY(said.wait(60'000) && file.open(QIODevice::ReadOnly));
         QStringList rows = QString::fromUtf8(file.readAll()).trimmed().split(QStringLiteral("\r\n")), exported;
         const auto column = rows.takeFirst().split(u',').indexOf(QStringLiteral("reference"));

@@ -28,6 +28,11 @@ void sayReport(report::Report& report) {
 
 std::optional<report::Report> reportNow(const Context& context, const base::Xid& xid) {
     const Feed& feed = *context.feed;
+    if (const auto& story = context.selection->story(); story && story->payment->xid == xid && story->payment->stored) {
+        report::Report made = report::of_request(*story, feed.view(), readerOf(context));
+        sayReport(made);
+        return made;
+    }
     const auto payment = feed.view().find(xid);
     if (!payment) return std::nullopt;
     report::KnownPayment known;

@@ -11,6 +11,7 @@
 
 #include "client/api/operator_client.h"
 #include "feed/text/wording.h"
+#include "view/filter/near_search.h"
 
 namespace indoubt::console::feed {
 
@@ -45,9 +46,10 @@ PaymentPages::~PaymentPages() {
     m_counting.stop.request_stop();
 }
 
-void PaymentPages::ask(const QString& filter, view::PaymentOrder order) {
+void PaymentPages::ask(const QString& filter, view::PaymentOrder order, const QString& search) {
     static const QRegularExpression relativeTime(QStringLiteral("\\b(age|due|since|look)"), QRegularExpression::CaseInsensitiveOption);
     m_filter = filter;
+    m_nearFilter = feed::exact(view::near_filter(search.toStdString(), m_context.feed->nowHlc(), clockOf(m_context.session->zone())));
     m_order = order;
     m_ages = filter.contains(relativeTime);
     m_asked = true;
@@ -67,7 +69,7 @@ void PaymentPages::restart() {
     m_waiting.reset();
     m_total.reset();
     m_totalShown.reset();
-    m_answered = m_counted = m_more = m_fromService = m_unsupported = false;
+    m_answered = m_counted = m_more = m_fromService = m_unsupported = m_near = false;
     m_pending = 0;
     m_last -= std::exchange(m_first, 0);
     m_deepest = m_last;
@@ -144,7 +146,7 @@ QString PaymentPages::notice() const {
 
 // Rows that came from the service stay when it is unreachable. For a new query, the view is the only source left.
 PaymentSource PaymentPages::source() const {
-    return {m_context, m_filter, m_order, m_unsupported || (m_context.feed->outOfTouch() && !m_fromService), m_scope};
+    return {m_context, listedFilter(), m_order, m_unsupported || (m_context.feed->outOfTouch() && !m_fromService), m_scope};
 }
 
 void PaymentPages::onFeed(bool restarted) {
@@ -227,8 +229,13 @@ void PaymentPages::read(int row, bool refreshing) {
             m_fromService = !asked.local();
             Range range = *answer;
             range.start = start;
+            if (start == 0 && std::exchange(m_near, range.near) != range.near) {
+                m_counting.cancel();
+                m_total.reset();
+                m_answered = m_counted = false;
+            }
             succeed(m_reading, asked, range.bound);
-            take(std::move(range), refreshing);
+            take(std::move(range), refreshing && m_answered);
         } else if (answer.error().code == base::ErrorCode::unimplemented && !m_answered && !asked.local()) {
             m_unsupported = true;
             m_reading.poller.restart();
@@ -239,7 +246,14 @@ void PaymentPages::read(int row, bool refreshing) {
         next();
         emit changed();
     };
-    const auto work = [=](client::OperatorClient* client) { return readRange(asked, client, from, wanted, stop); };
+    const auto work = [=, filter = m_filter.toStdString(), wider = m_nearFilter.toStdString()](client::OperatorClient* client) {
+        auto range = readRange(start == 0 ? asked.withFilter(filter) : asked, client, from, wanted, stop);
+        if (start > 0 || wider.empty() || !range || !range->rows.empty()) return range;
+        auto others = readRange(asked.withFilter(wider), client, from, wanted, stop);
+        if (!others && others.error().code == base::ErrorCode::invalid_argument) return range;  // The service is older.
+        if (others) others->near = !others->rows.empty();
+        return others;
+    };
     asked.run(*m_context.executor, this, work, m_reading.poller.call(done));
 }
 

@@ -25,7 +25,8 @@ class PaymentPages : public QObject {
     ~PaymentPages() override;
 
     // Starts a query, and cancels the calls of the previous one. Its rows stay until the first page has arrived (see answered()).
-    void ask(const QString& filter, view::PaymentOrder order = {});
+    // While the filter has no match, the near matches of `search` are listed (view/filter/near_search.h).
+    void ask(const QString& filter, view::PaymentOrder order = {}, const QString& search = {});
     void clear();                     // no query and no rows
     void show(int first, int last);   // the visible rows; further pages are read when `last` nears size()
     void setCounting(bool counting);  // false: the total is not requested
@@ -42,6 +43,8 @@ class PaymentPages : public QObject {
     view::TransactionPtr find(const base::Xid& xid) const { return at(rowOf(xid)); }
 
     view::Scope scope() const { return m_scope; }
+    bool near() const { return m_near; }
+    const QString& listedFilter() const { return m_near ? m_nearFilter : m_filter; }
     bool asked() const { return m_asked; }
     bool answered() const { return m_answered; }                                      // the rows belong to the current query
     bool hasMore() const { return m_more; }                                           // further rows follow the last one
@@ -69,6 +72,7 @@ class PaymentPages : public QObject {
         int start = 0;  // replaces the rows from here on
         std::vector<Row> rows;
         view::CompleteUntil bound;
+        bool near = false;
     };
     struct Lane {
         explicit Lane(std::function<void()> next) : poller(100, std::move(next)) {}
@@ -99,7 +103,7 @@ class PaymentPages : public QObject {
 
     Context m_context;
     const view::Scope m_scope;
-    QString m_filter;
+    QString m_filter, m_nearFilter;
     view::PaymentOrder m_order;
     std::vector<Row> m_rows;
     std::unordered_map<base::Xid, int, base::IdHash> m_places;
@@ -112,7 +116,7 @@ class PaymentPages : public QObject {
     int m_lateRefreshes = 0;             // still to come, one a second
     bool m_asked = false, m_answered = false, m_counted = false, m_more = false, m_held = false, m_active = true, m_counts = true;
     bool m_ages = false;  // the answer can change with time alone
-    bool m_fromService = false, m_unsupported = false;
+    bool m_fromService = false, m_unsupported = false, m_near = false;
 };
 
 }  // namespace indoubt::console::feed

@@ -65,7 +65,9 @@ void StoryReader::look(const FeedDelta& delta) {
                (other && other->payment && (other->payment->amount == own->payment->amount || !other->payment->follows.empty()));
     };
     const bool scheduled = std::exchange(m_scheduledVersion, view.scheduled_version()) != view.scheduled_version();
-    if (delta.reset || scheduled || std::ranges::any_of(delta.changed, related)) m_poller.request();
+    // A note on a request changes no payment of the view.
+    if (delta.reset || scheduled || view::is_request(m_context.selection->xid()) || std::ranges::any_of(delta.changed, related))
+        m_poller.request();
 }
 
 void StoryReader::ask() {

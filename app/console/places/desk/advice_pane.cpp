@@ -315,9 +315,10 @@ void AdvicePane::refresh() {
     const auto advice = transaction->stored ? commit::Advice() : advice::advise(view, *transaction);
     const auto others = feed::othersOf(*m_context.selection, m_xid);
     auto words = transaction->stored ? wordsOfRequest(view, *transaction, others) : wordsOf(view, *transaction, advice, m_context.session->faultsAllowed(), others);
-    // "Committed" says too little of an authorisation, or of a payment that was refunded.
-    if (const auto& story = m_context.selection->story(); story && story->payment->xid == m_xid)
-        if (const auto status = view::status_of(*story->payment, 0); status >= view::PaymentStatus::authorised && status != view::PaymentStatus::paid && status != view::PaymentStatus::dismissed)
+    // A finished payment has the same word here as in the list, unless the title says what became of a forced outcome.
+    if (const auto& story = m_context.selection->story(); story && story->payment->xid == m_xid && !transaction->open())
+        if (const auto status = view::status_of(*story->payment, 0); status >= view::PaymentStatus::failed && status != view::PaymentStatus::dismissed &&
+                                                                     (!transaction->damage || (status != view::PaymentStatus::paid && status != view::PaymentStatus::failed)))
             words.title = capitalized(view::label(status));
     if (!m_showsBanks) foldBankActions(words.actions, tr("Show actions for single banks"));
     for (auto& action : words.actions)
@@ -339,8 +340,7 @@ void AdvicePane::refresh() {
     mark(m_settles, words.settles.isEmpty() ? Markup() : Markup::of(tr("<span style='color:%1'>Needed to resolve:</span> %2"), muted, words.settles));
     m_customer->setProperty("plain", words.customer);
     mark(m_customer, Markup::of(QStringLiteral("<span style='font-size:15px'>%1</span>"), tr("\"%1\"").arg(words.customer)));
-    m_informed->setVisible(!transaction->stored);
-    if (!transaction->stored) m_informed->show(*transaction);
+    m_informed->show(*transaction);
     m_paymentActions->refresh();
     mark(m_beside, alsoOpen(view, *transaction, theme::tokensOf(this).text));
     put(m_off, transaction->stored ? untouchable : off);

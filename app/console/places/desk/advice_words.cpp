@@ -14,7 +14,7 @@
 #include "feed/text/localized.h"
 #include "feed/queries/vote_time.h"
 #include "view/advice/closing.h"
-#include "view/advice/story_steps.h"
+#include "view/advice/payment_advice.h"
 #include "view/advice/whole_outcome.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/accounts/external.h"
@@ -197,7 +197,8 @@ QString damageOnRecord(AdviceWords& words, const view::View& view, const view::T
     for (const auto node : view::correctable(view.shape(), t)) text += u' ' + feed::localized(view::correction_text(node));
     for (const auto& branch : t.branches)
         if (view::damage_open(t, branch)) words.actions << AdviceAction{Act::Compensate, tr("Compensate at %1...").arg(qs(branch.node.name())), branch.node};
-    return text + u' ' + tr("It cannot be undone. Compensate it to post the correcting entries.") + u' ' +
+    const Text standing = advice::case_text(view, t);
+    return text + u' ' + (standing.empty() ? tr("It cannot be undone. Compensate it to post the correcting entries.") : sentenceOf(standing)) + u' ' +
            tr("If the money has already been spent, first raise the account's overdraft limit or deposit funds.");
 }
 
@@ -269,7 +270,7 @@ void fillFence(AdviceWords& words, const view::View& view, const view::Transacti
     words.rule = tr("COMMIT requires a YES vote from every branch. Once one branch has voted NO, the payment can only abort.");
 }
 
-void fillSettled(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
+void fillSettled(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool needsNoAction) {
     words.rule = tr("Every branch agrees with the decision. Logged records never change, so they can be compared even if read at "
                     "different times.");
     words.glyph = theme::Glyph::Check;
@@ -297,6 +298,7 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
         } else if (view::ended_externally(t)) {
             words.reason = tr("The heuristic outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then close the case.") : QString());
         } else if (forced) words.reason = tr("The forced outcome matches the decision: no damage. %1").arg(t.forced_open() ? tr("Review it, then close the case.") : QString());
+        else if (commits && !needsNoAction) words.reason = tr("Every branch has committed.");
         else words.reason = commits ? tr("Every branch has committed. This payment needs no action.") : tr("Nothing was posted, and no funds are on hold for this payment.");
         if (!commits && !t.reason.empty()) words.reason.add(tr("Abort reason: %1.").arg(feed::localized(view::why_aborted(t))));
     }
@@ -404,6 +406,7 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
     // The verdict and its reason are those of the command line and the reports. The functions below add to them, or replace them.
     words.title = capitalized(advice::verdict_text(advice, advice::forced_against(view, t)));
     words.reason = sentenceOf(advice::reason_of(advice));
+    const Text related = advice::related_advice(t, others);
     switch (advice.verdict) {
         case Verdict::undetermined:
             fillOpen(words, view, t, advice, faultsAllowed);
@@ -412,11 +415,12 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
         case Verdict::safe_to_commit:
         case Verdict::safe_to_roll_back: fillSafe(words, view, t, advice, faultsAllowed); break;
         case Verdict::safe_once_fenced: fillFence(words, view, t, advice, faultsAllowed); break;
-        case Verdict::settled: fillSettled(words, view, t, advice); break;
+        case Verdict::settled: fillSettled(words, view, t, advice, related.empty()); break;
     }
     offerClosing(words, view, t);
     addExternal(words, view, t, advice);
     if (const Text intent = advice::intent_text(view, t); !intent.empty()) words.reason.add(feed::localized(intent));
+    if (!related.empty()) words.reason.add(Markup::of(others.unknown ? QStringLiteral("%1") : QStringLiteral("<b>%1</b>"), feed::localized(related)));
     if (t.label == events::FraudLabel::fraud) words.reason.add(tr("It is marked as fraud."));
     return words;
 }
@@ -425,7 +429,7 @@ AdviceWords wordsOfRequest(const view::View& view, const view::Transaction& requ
     AdviceWords words;
     words.glyph = feed::statusGlyph(request);
     words.title = capitalized(view::label(view::status_of(request, 0)));
-    words.reason = feed::localized(advice::advice_on_request(request));
+    words.reason = feed::localized(advice::payment_advice(view, request, others));
     words.customer = feed::customerWords(view, request, others);
     return words;
 }

@@ -16,6 +16,7 @@
 #include <memory>
 #include <utility>
 
+#include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
 #include "feed/queries/story_reader.h"
 #include "feed/text/days.h"
@@ -191,6 +192,8 @@ QWidget* CasePane::makeHead() {
     second->addStretch();
     lines->addLayout(second);
     m_accounts = new widgets::ElidedLabel({}, TextRole::Small, Ink::Muted, head);
+    m_accounts->setObjectName(QStringLiteral("caseAccounts"));
+    for (QWidget* names : {m_parties, m_accounts}) feed::offerCustomersOnClick(names, m_context, [this] { return feed::selectedRow(m_context); });
     auto* third = new QHBoxLayout;
     third->setSpacing(8);
     third->addWidget(m_accounts, 1);
@@ -235,8 +238,8 @@ void CasePane::refresh() {
     if (!transaction) return;
     m_story->refresh();
     placeStory(!transaction->open());
-    for (QWidget* part : std::initializer_list<QWidget*>{m_timeline, m_evidencePane, m_claim, m_note, findChild<QPushButton*>(QStringLiteral("report")), findChild<QPushButton*>(QStringLiteral("copyTicket"))})
-        part->setVisible(!transaction->stored);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_timeline, m_evidencePane, m_claim}) part->setVisible(!transaction->stored);
+    feed::allow(m_note, whyNotAct(), tr("Add a permanent note to this payment's history"));
     if (transaction->stored) return showRequest(*transaction);
     if (m_timeline->xid() != m_xid) m_timeline->showPayment(m_xid);
     const std::int64_t now = m_context.feed->nowHlc();
@@ -372,6 +375,9 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
         m_state->setState(feed::stateOf(unforced), QString());
     } else {
         m_state->setState(feed::stateOf(t), timeline::stateSpan(t, now));
+        // A finished payment has the same word here as in the list.
+        if (const auto& story = m_context.selection->story(); story && story->payment->xid == t.xid && !story->payment->open() && !t.open() && !forced)
+            m_state->setText(feed::statusWord(*story->payment, now));
     }
     m_heuristic->setVisible(forced);
     m_heuristic->setText((view::ended_externally(t) ? tr("outside Indoubt: %1") : tr("forced: %1")).arg(forcedOutcomes(t)));
@@ -416,8 +422,6 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     m_claim->setAccessibleName(free ? tr("Claim this payment") : mine ? tr("Release this payment") : tr("Take over this payment"));
     m_again->setEnabled(answers);
     m_again->setToolTip(answers ? tr("Read the current state of this payment again") : whyNot);
-    m_note->setEnabled(can);
-    m_note->setToolTip(can ? tr("Add a permanent note to this payment's history") : whyNot);
     fitReference();
 }
 
@@ -646,8 +650,7 @@ void CasePane::addCommands() {
                                    note,
                                    [this] {
                                        if (const QString several = whyNotOne(m_context); !several.isEmpty()) return several;
-                                       return m_context.feed->newest().find(m_context.selection->xid()) ? feed::insideSentence(whyNotAct())
-                                                                                                        : tr("no payment is selected");
+                                       return feed::selectedRow(m_context) ? feed::insideSentence(whyNotAct()) : tr("no payment is selected");
                                    }});
 }
 

@@ -56,6 +56,8 @@ void CausesBox::setRoom(int height) {
     if (m_card) refresh();
 }
 
+bool CausesBox::isQuiet() const { return m_causes.empty() && !m_card && m_context.feed->notKnownThen().isEmpty(); }
+
 int CausesBox::wantedRoom() const {
     const int rows = std::min(static_cast<int>(m_causes.size()) - 1, cause_rows_most);
     return std::max(usual, least + (rows - 1) * cause_row_height);

@@ -23,7 +23,8 @@ class CausesBox : public widgets::Surface {
     void setChosen(const QString& cause);  // by key: that cause gets the card, and its payments are listed below; empty: none
     void setRoom(int height);              // at least `least`, where the card omits its figures
     int wantedRoom() const;                // for the card and all rows; at least `usual`
-    static constexpr int least = 156, usual = 180;
+    bool isQuiet() const;                  // nothing is known to be stuck, and `quiet` is high enough to say so
+    static constexpr int quiet = 68, least = 156, usual = 180;
     const std::vector<view::Cause>& causes() const { return m_causes; }  // as of the last refresh
 
   signals:

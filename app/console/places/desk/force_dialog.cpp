@@ -11,6 +11,7 @@
 #include "base/reason_code.h"
 #include "base/written_amount.h"
 #include "events/notes.h"
+#include "feed/queries/story_reader.h"
 #include "places/desk/due_field.h"
 #include "places/desk/request_box.h"
 #include "places/desk/verdict_delegate.h"
@@ -23,6 +24,7 @@
 #include "view/queries/approval_threshold.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
+#include "view/queries/payment_status.h"
 
 namespace indoubt::console::desk {
 
@@ -31,7 +33,7 @@ using widgets::Markup;
 
 CaseDialog::CaseDialog(const feed::Context& context, const base::Xid& xid, const char* name, const QString& title, QWidget* parent)
     : DialogFrame(context.session->environment(), context.session->cluster(), title, parent), m_context(context), m_xid(xid),
-      m_payment(context.feed->view().find(xid)), m_reference(referenceOf(m_payment, xid)), m_name(QLatin1String(name)) {
+      m_payment(xid == context.selection->xid() ? feed::selectedRow(context) : context.feed->view().find(xid)), m_reference(referenceOf(m_payment, xid)), m_name(QLatin1String(name)) {
     setObjectName(m_name + QStringLiteral("Dialog"));
     setAttribute(Qt::WA_DeleteOnClose);
 }
@@ -94,13 +96,13 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
     informed->setObjectName(QStringLiteral("noteInformed"));
     body()->addWidget(informed);
     auto* ticket = addField(tr("Ticket"), false);
-    auto* due = new DueField(context, this);
+    auto* due = view::is_request(xid) ? nullptr : new DueField(context, this);  // A reminder belongs to an attempt.
     setButtons(tr("Cancel"), tr("Add note"), false);
     connect(this, &DialogFrame::acted, this, [this, words, informed, ticket, due] {
-        const auto lookAgain = due->read();
+        const auto lookAgain = due ? due->read() : 0;
         if (!lookAgain) return;
         const QString text = words->text().trimmed();
-        emit written(text, informed->isChecked(), ticket->text().trimmed(), due->typed(), *lookAgain);
+        emit written(text, informed->isChecked(), ticket->text().trimmed(), due ? due->typed() : QString(), *lookAgain);
         hide();  // it goes when the note is recorded
     });
 }

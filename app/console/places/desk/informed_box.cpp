@@ -6,6 +6,7 @@
 
 #include "client/api/operator_client.h"
 #include "feed/actions/may_order.h"
+#include "feed/queries/story_reader.h"
 #include "feed/text/customer_words.h"
 #include "feed/text/wording.h"
 #include "places/desk/together.h"
@@ -33,7 +34,7 @@ InformedBox::InformedBox(const feed::Context& context, QWidget* parent)
     connect(m_button, &QPushButton::clicked, this, &InformedBox::writeDown);
     const auto informed = [this] {
         m_context.navigator->openPayment(QStringLiteral("desk"), m_context.selection->xid());
-        if (const auto payment = m_context.feed->view().find(m_context.selection->xid())) show(*payment);
+        if (const auto payment = feed::selectedRow(m_context)) show(*payment);
         writeDown();
     };
     m_context.commands->add(this, {QStringLiteral("payment.informed"),
@@ -44,9 +45,8 @@ InformedBox::InformedBox(const feed::Context& context, QWidget* parent)
                                    informed,
                                    [this] {
                                        if (const QString several = whyNotOne(m_context); !several.isEmpty()) return several;
-                                       return m_context.feed->newest().find(m_context.selection->xid())
-                                                  ? feed::whyNotNow(m_context, &view::Person::resolve)
-                                                  : tr("no payment is selected");
+                                       return feed::selectedRow(m_context) ? feed::whyNotNow(m_context, &view::Person::resolve)
+                                                                           : tr("no payment is selected");
                                    }});
 }
 
@@ -58,10 +58,11 @@ void InformedBox::say(const QString& words) {
 
 void InformedBox::show(const view::Transaction& payment) {
     m_xid = payment.xid;
-    m_words = advice::customer_words(m_context.feed->view(), payment, feed::othersOf(*m_context.selection, m_xid));
+    const advice::OtherAttempts others = feed::othersOf(*m_context.selection, m_xid);
+    m_words = advice::customer_words(m_context.feed->view(), payment, others);
     feed::allow(m_button, feed::whyNoOrder(m_context, &view::Person::resolve), tr("Log this message with your name and the current time"));
     if (m_writing == m_xid) return;
-    std::vector<view::GivenOrder> orders;
+    std::vector<view::GivenOrder> orders = others.request_notes;
     for (const auto& event : m_context.feed->eventsOf(m_xid))
         if (auto order = view::given_order(event)) orders.push_back(std::move(*order));
     const auto informed = advice::last_informed(orders);
@@ -88,7 +89,7 @@ void InformedBox::writeDown() {
         [this, xid = m_xid](const base::Result<client::OrderReply>& reply) {
             if (m_writing == xid) m_writing = {};  // another write may have started since
             if (reply.ok()) m_written = xid;
-            if (const auto payment = m_context.feed->view().find(m_xid)) show(*payment);
+            if (const auto payment = feed::selectedRow(m_context)) show(*payment);
             m_context.navigator->say(
                 reply.ok() ? tr("Recorded: customer informed.") : tr("Not recorded. %1").arg(feed::errorText(reply.error())), !reply.ok());
         });

@@ -33,9 +33,10 @@ PaymentActions::PaymentActions(const feed::Context& context, QWidget* parent) : 
     for (std::size_t i = 0; i < action_count; ++i) {
         const auto action = static_cast<Action>(i);
         const auto& [id, label] = names.at(i);
-        QPushButton* button = m_buttons.at(i) = widgets::secondaryButton(label, this);
+        const bool marks = action == MarkFraud || action == MarkGood;  // These apply to nearly every payment, and are seldom wanted.
+        QPushButton* button = m_buttons.at(i) = marks ? widgets::linkButton(label, this) : widgets::secondaryButton(label, this);
         button->setObjectName(QLatin1String(id));
-        lines->addWidget(button);
+        lines->addWidget(button, 0, marks ? Qt::AlignLeft : Qt::Alignment());
         connect(button, &QPushButton::clicked, this, [this, action] { confirm(action); });
         const auto why = [this, action] {
             if (m_context.selection->xid().empty()) return tr("no payment is selected");

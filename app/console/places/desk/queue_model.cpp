@@ -7,11 +7,13 @@
 #include <unordered_set>
 #include <utility>
 
+#include "feed/actions/payments_file.h"
 #include "feed/queries/story_reader.h"
 #include "feed/text/days.h"
 #include "places/desk/request_box.h"
 #include "feed/filter/cause_filter.h"
 #include "feed/text/wording.h"
+#include "view/filter/near_search.h"
 #include "view/fold/outcomes/damage.h"
 #include "view/fold/causes/why.h"
 #include "ui/widgets/amount.h"
@@ -33,18 +35,14 @@ int totalOf(const feed::PaymentPages& query) {
 
 bool isCounted(const feed::PaymentPages& query) { return query.answered() && !query.counting(); }
 
-}  // namespace
+widgets::Amount listedAmount(const view::Transaction& t) { return feed::amountOf(t.payment ? t.payment->amount : base::Amount()); }
 
-// What is found may be over long since, and nothing of it on hold: it is known by its amount.
-widgets::Amount QueueModel::amountOf(const view::Transaction& t) const {
-    if (listed() && t.payment) return feed::amountOf(t.payment->amount);
-    return feed::amountOf({t.held_minor(), t.payment ? t.payment->amount.currency : base::Currency{}});
-}
+}  // namespace
 
 QVariant QueueModel::headerData(int section, Qt::Orientation orientation, int role) const {
     const QVariant head = ColumnsModel::headerData(section, orientation, role);
     if (!head.isValid() || role != Qt::DisplayRole) return head;
-    return (listed() && section == OnHold ? tr("amount") : head.toString()) + widgets::sortArrow(m_sort, section);
+    return head.toString() + widgets::sortArrow(m_sort, section);
 }
 
 QueueModel::QueueModel(const feed::Context& context, QObject* parent)
@@ -79,7 +77,7 @@ view::PaymentOrder QueueModel::orderOf(const feed::PaymentPages* query) const {
     using view::SortField;
     if (!m_sort && query == m_review) return {SortField::begun, false};
     if (!m_sort) return query == m_found ? view::PaymentOrder{} : view::PaymentOrder{SortField::due, false};
-    const std::array fields{SortField::due, SortField::state, SortField::best_reference, query ? SortField::amount : SortField::held};
+    const std::array fields{SortField::due, SortField::state, SortField::best_reference, SortField::amount};
     return {fields.at(static_cast<std::size_t>(m_sort->column)), m_sort->down};
 }
 
@@ -87,7 +85,7 @@ void QueueModel::ask(feed::PaymentPages* query) {
     if (const QString filter = filterOf(query); filter.isEmpty())
         query->clear();
     else
-        query->ask(filter, orderOf(query));
+        query->ask(filter, orderOf(query), query == m_found ? m_text : QString());
 }
 
 feed::PaymentPages* QueueModel::listed() const {
@@ -150,6 +148,7 @@ bool QueueModel::incomplete(Whose whose) const {
 
 void QueueModel::selectAll(const Selected& then) {
     stopSelecting();
+    if (near()) return then({}, tr("Near matches cannot be selected together. Open the right payment, or correct the search."));
     if (!listed()) {
         std::vector<base::Xid> all;
         for (const auto& xid : m_rows)  // a row that is kept or held may no longer belong here
@@ -162,6 +161,20 @@ void QueueModel::selectAll(const Selected& then) {
                       stopSelecting();
                       then(std::move(payments), problem);
                   });
+}
+
+bool QueueModel::near() const { return m_found->near() || view::has_near_term(m_text.toStdString()); }
+
+feed::CsvTable QueueModel::asTable() const {
+    if (const auto* query = listed()) return feed::paymentsTable(m_context, query->listedFilter(), orderOf(query), {}, query->scope());
+    std::vector<view::TransactionPtr> payments;
+    const std::int64_t now = m_context.feed->nowHlc();
+    for (const auto& xid : m_rows)
+        if (auto t = find(xid); t && stands(*t, now)) payments.push_back(std::move(t));
+    return {view::whole_payment_heads(), [payments, now, look = feed::csvLook(m_context), missing = m_context.feed->notKnownThen()](auto*, const auto&, const auto& add) {
+                for (const auto& payment : payments) add(view::whole_payment_cells(*payment, now, look));
+                return base::Result<QString>(missing);
+            }};
 }
 
 void QueueModel::stopSelecting() { std::exchange(m_selecting, std::stop_source(std::nostopstate)).request_stop(); }
@@ -180,7 +193,6 @@ void QueueModel::keep(const base::Xid& xid) {
 }
 
 void QueueModel::begin() {
-    emit headerDataChanged(Qt::Horizontal, OnHold, OnHold);
     stopSelecting();
     const bool held = std::exchange(m_held, false);
     const base::Xid kept = std::exchange(m_kept, {});
@@ -349,7 +361,7 @@ QueueModel::Columns QueueModel::describe() const {
     return {{{"due", tr("due"), 45, Qt::AlignLeft, Tone::Muted}, due},
             {{"state", tr("state"), 80}, [this](const view::Transaction& t) { return m_text.isEmpty() ? feed::stateWord(t) : feed::statusWord(t, m_context.feed->nowHlc()); }},
             {{"reference", tr("reference"), -1, Qt::AlignLeft, Tone::Reference}, [](const view::Transaction& t) { return feed::referenceText(t); }},
-            {{"held", tr("on hold"), 98, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : amountOf(t).minor == 0 ? QStringLiteral("–") : widgets::amountText(amountOf(t)); }}};
+            {{"held", tr("amount"), 98, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : listedAmount(t).minor == 0 ? QStringLiteral("–") : widgets::amountText(listedAmount(t)); }}};
 }
 
 QVariant QueueModel::data(const QModelIndex& index, int role) const {
@@ -357,7 +369,6 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
     if (role == widgets::CopyRole) {  // a row that has not been read has only its XID
         QStringList cells;
         if (t && !m_text.isEmpty()) cells << m_columns[State].text(*t) << index.data(DateRole).toString() << feed::partiesText(*t);
-        if (t && t->payment && !listed()) cells << widgets::amountText(feed::amountOf(t->payment->amount));
         return view::is_request(xidAt(index.row())) ? cells : cells << feed::qs(xidAt(index.row()).text());
     }
     if (!t) return {};
@@ -366,18 +377,15 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
     if (m_text.isEmpty() && !stands(*t, now)) {
         if (role == widgets::ToneRole) return int(Tone::Muted);
         if (role == Qt::ToolTipRole) return tr("No longer in this queue. The row is removed when you select another payment");
-        if (column == OnHold && t->held_minor() == 0) {
-            if (role == Qt::DisplayRole) return QStringLiteral("–");
-            if (role == widgets::AmountRole) return {};
-        }
     }
     switch (role) {
         case Qt::DisplayRole: return m_columns[column].text(*t);
         case Qt::TextAlignmentRole: return widgets::alignment(m_columns[column]);
         case widgets::ToneRole: return int(column == Due && (t->to_tell() || (due && due - now < 3'600'000'000'000)) ? Tone::Reference : m_columns[column].tone);
         case widgets::StateRole: return column == State && !t->stored ? QVariant(int(feed::stateOf(*t))) : QVariant();
-        case widgets::AmountRole: return column == OnHold && amountOf(*t).minor != 0 && !(t->payment && t->payment->amount.currency.empty()) ? QVariant::fromValue(amountOf(*t)) : QVariant();
+        case widgets::AmountRole: return column == OnHold && listedAmount(*t).minor != 0 && !(t->payment && t->payment->amount.currency.empty()) ? QVariant::fromValue(listedAmount(*t)) : QVariant();
         case DateRole: return m_text.isEmpty() ? QString() : feed::datedText(t->begun_hlc, now, m_context.session->zone(), feed::Precision::Minutes);
+        case AgeRole: return m_text.isEmpty() ? feed::ageText((now - t->begun_hlc) / 1'000'000'000 * 1'000'000'000) : QString();
         case GlyphRole: return int(feed::statusGlyph(*t));
         case PartiesRole:  // A queue has room only for the payer.
             if (!m_text.isEmpty() || !t->payment) return feed::partiesText(*t);

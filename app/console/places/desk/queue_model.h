@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One queue of the Desk, or the result of a search, as a table: due, state, reference with customer, on hold. Queues of open and forced payments come
+// One queue of the Desk, or the result of a search, as a table: due, state, reference with customer, amount. Queues of open and forced payments come
 // from the view, most urgent first. The search, the reviews, the reminders and "Mine" are queries of the service.
 // While `setHeld(true)`, rows change in place and new ones wait. The selected payment keeps its row until another one is selected. GUI thread.
 #pragma once
@@ -8,6 +8,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "feed/actions/csv_file.h"
 #include "feed/queries/payment_pages.h"
 #include "places/desk/select_all.h"
 #include "ui/widgets/column_sort.h"
@@ -24,7 +25,7 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     Q_OBJECT
   public:
     enum Column { Due, State, Reference, OnHold };
-    enum Role { DateRole = Qt::UserRole, PartiesRole, GlyphRole };  // in any column; QString, except for the theme::Glyph
+    enum Role { DateRole = Qt::UserRole, PartiesRole, GlyphRole, AgeRole };  // in any column; QString, except for the theme::Glyph
 
     QueueModel(const feed::Context& context, QObject* parent);
     ~QueueModel() override { stopSelecting(); }
@@ -55,6 +56,9 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     int pending() const { return m_pending; }
     void refresh();                        // once a second and after events
 
+    bool near() const;                     // the rows are near matches, which only the user may select
+    feed::CsvTable asTable() const;        // every payment of the list
+    view::TransactionPtr find(const base::Xid& xid) const;
     base::Xid xidAt(int row) const;
     int rowOf(const base::Xid& xid) const;
     int count(Queue queue) const;          // as of the last refresh
@@ -81,8 +85,6 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
     std::vector<base::Xid> collect();
     void begin();                          // another list, from its beginning
     void append(const std::vector<base::Xid>& below);
-    view::TransactionPtr find(const base::Xid& xid) const;
-    widgets::Amount amountOf(const view::Transaction& t) const;
     Columns describe() const;
     feed::Context m_context;
     Queue m_queue = Queue::Stuck;

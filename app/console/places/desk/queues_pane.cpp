@@ -16,7 +16,9 @@
 #include <unordered_set>
 #include <utility>
 
+#include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
+#include "feed/actions/payments_file.h"
 #include "feed/filter/cause_filter.h"
 #include "places/desk/causes_box.h"
 #include "places/desk/result_delegates.h"
@@ -77,6 +79,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_filter->setResults([this] { return m_table; });
     connect(m_filter, &widgets::FilterField::filterChanged, this, &QueuesPane::applyFilter);
     m_head = new widgets::PaneHead(tr("Stuck"), this);
+    m_head->addRight(feed::exportPaymentsButton(context, this, [this] { return m_model->asTable(); }));
     outer->addWidget(m_head);
     m_lists = new QWidget(this);
     auto* lists = theme::tight<QVBoxLayout>(m_lists);
@@ -122,15 +125,12 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_table = new widgets::DataTable("queueTable", tr("Payments in the queue"), m_model, this);
     m_table->setStretchMinimum(85);  // "INV-2041"
     m_table->setItemDelegateForColumn(QueueModel::State, new widgets::StateDelegate(m_table));
-    auto* amounts = new widgets::AmountDelegate(m_table);
+    auto* amounts = new ResultAmountDelegate(m_table);
     amounts->setAligned(true);
     m_table->setItemDelegateForColumn(QueueModel::OnHold, amounts);
-    m_amounts = amounts;
     m_table->setItemDelegateForColumn(QueueModel::Reference, new ResultReferenceDelegate(m_table));
     m_table->verticalHeader()->setDefaultSectionSize(result_row_height);
-    auto* resultAmounts = new ResultAmountDelegate(m_table);
-    resultAmounts->setAligned(true);
-    m_resultAmounts = resultAmounts;
+    feed::offerCustomersInMenu(m_table, context, [this](int row) { return m_model->find(m_model->xidAt(row)); });
     giveWay();
     m_empty = widgets::wrappedLabel("deskQueueEmpty", theme::TextRole::Body, widgets::Ink::Muted, m_table->viewport());
     auto* inside = new QVBoxLayout(m_table->viewport());
@@ -182,7 +182,8 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
         showWhose();
         showFound();
         m_table->setWaiting(m_model->pending());
-        m_all->setEnabled(m_model->rowCount() > 1);
+        m_all->setEnabled(m_model->rowCount() > 1 && !m_model->near());
+        if (looksFor()) showCauses();
         showEmpty();
         chooseFound();
         openOnly();
@@ -288,12 +289,20 @@ void QueuesPane::arrange() {
     namespace grid = theme::grid;
     const int queue = grid::row + 1, below = 1 + grid::filterRow;
     const int available = height() - (grid::filterRow + 1 + grid::paneHead) - below - grid::tableHead - listed_rows * grid::row;
-    const int shared = std::clamp(available, CausesBox::least + queues_least * queue, CausesBox::usual + queues_most * queue);
+    // In a low window, the list also gets what three causes and three queues do not need.
+    const int needed = std::max(m_causes->wantedRoom(), CausesBox::least + queue) + 3 * queue;
+    const int shared = std::clamp(std::clamp(needed, available - 2 * result_row_height, available), CausesBox::least + queues_least * queue, CausesBox::usual + queues_most * queue);
     const auto visible = [](const QWidget* row) { return !row->isHidden(); };
     const auto seldomRows = static_cast<int>(std::ranges::count_if(seldom, [&](Queue one) { return visible(m_rows[int(one)]); }));
     const auto listRows = static_cast<int>(std::ranges::count_if(m_listRows, visible));
     showQueues(std::max(1, (shared - CausesBox::least) / queue - seldomRows - listRows - 1));
     const int queues = (listRows + static_cast<int>(std::ranges::count_if(m_rows, visible)) + (visible(m_otherQueues) ? 1 : 0)) * queue;
+    // Without a cause, the list gets the room. It keeps its place while the user points at it, unless a cause needs that room.
+    const bool pointedAt = widgets::isHandOn(this) && m_causes->minimumHeight() > CausesBox::quiet;
+    if (m_causes->isQuiet() && !pointedAt) {
+        m_causes->setFixedHeight(CausesBox::quiet);
+        return m_lists->setFixedHeight(CausesBox::quiet + queues + below);
+    }
     m_causes->setRoom(std::min(m_causes->wantedRoom(), shared - queues));
     m_lists->setFixedHeight(std::max(shared, CausesBox::least + queues) + below);
 }
@@ -378,8 +387,8 @@ void QueuesPane::refresh() {
 void QueuesPane::showCauses() {
     m_causes->refresh();
     const bool looksFor = this->looksFor();
-    const QString remark = looksFor ? tr("in any state") : tr("by cause");
-    m_head->setTitle(looksFor ? tr("Results") : tr("Stuck"));
+    const QString remark = !looksFor ? tr("by cause") : m_model->query() && m_model->query()->near() ? tr("no exact result") : tr("in any state");
+    m_head->setTitle(!looksFor ? tr("Stuck") : m_model->near() ? tr("Near matches") : tr("Results"));
     m_head->setRemark(m_context.feed->actable() ? remark : tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)));
     const auto& causes = m_causes->causes();
     m_head->setRight(looksFor || causes.empty() ? QString() : feed::countedText(causes, m_context.feed->view().counters(m_context.feed->nowHlc()).stuck));
@@ -388,6 +397,7 @@ void QueuesPane::showCauses() {
 void QueuesPane::chooseFound() {
     if (m_together.isEmpty() || !m_model->settled()) return;
     m_together.clear();
+    if (m_model->near()) return;
     if (m_model->rowCount() > 1) chooseAll();
     else chooseFirst();
 }
@@ -401,7 +411,7 @@ void QueuesPane::openOnly() {
     }
     if (!m_model->settled()) return;
     m_opensOnly = false;
-    const bool only = m_model->matching() == 1 && m_model->query()->exact();
+    const bool only = m_model->matching() == 1 && m_model->query()->exact() && !m_model->near();
     if (only && m_many.empty()) m_context.selection->selectPayment(m_model->query()->xidAt(0));
 }
 
@@ -457,7 +467,8 @@ void QueuesPane::showFound() {
     const bool exact = !query || (query->total() && query->exact());
     m_filter->setCountText(feed::countText(matching) + (exact ? QString() : QStringLiteral("+")));
     QStringList words;
-    if (m_model->selecting()) words << tr("Selecting all matches...");
+    if (m_model->near()) words << tr("Check the name and the amount with the customer.");
+    else if (m_model->selecting()) words << tr("Selecting all matches...");
     else if (matching > listed) words << tr("Showing %1 of %2. \"All\" selects every match.").arg(feed::countText(listed), feed::countText(matching));
     if (query && !query->notice().isEmpty()) words << query->notice();
     m_foundWords->setText(words.join(u' '));
@@ -542,7 +553,6 @@ void QueuesPane::giveWay() {
 void QueuesPane::showAsResults(bool on) {
     if (std::exchange(m_showsResults, on) == on) return;
     for (const int column : {QueueModel::Due, QueueModel::State}) m_table->setColumnHidden(column, on);
-    m_table->setItemDelegateForColumn(QueueModel::OnHold, on ? m_resultAmounts : m_amounts);
     m_table->fitAnew();
 }
 

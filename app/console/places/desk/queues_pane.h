@@ -110,8 +110,7 @@ class QueuesPane : public QWidget {
     std::unique_ptr<widgets::FilterLanguage> m_language;
     widgets::FilterField* m_filter;
     widgets::SegmentedControl* m_whose;
-    widgets::DataTable* m_table;
-    QAbstractItemDelegate *m_amounts, *m_resultAmounts;
+    widgets::DataTable* m_table = nullptr;
     QPushButton* m_all;
     std::vector<base::Xid> m_many;
     QString m_togetherOf;

@@ -46,6 +46,11 @@ void ResultAmountDelegate::paintCell(QPainter& painter, const QRect& cell, const
                                      const theme::Tokens& tokens) const {
     constexpr int glyph_size = 14, gap = 4;
     AmountDelegate::paintCell(painter, upperLine(cell), option, index, tokens);
+    if (const QString age = index.data(QueueModel::AgeRole).toString(); !age.isEmpty()) {  // A queue has a column for the state.
+        painter.setFont(theme::font(theme::TextRole::Small));
+        painter.setPen(tokens.muted);
+        return theme::drawTabular(painter, lowerLine(cell), Qt::AlignRight | Qt::AlignVCenter, age);
+    }
     const QModelIndex state = index.siblingAtColumn(QueueModel::State);
     const QVariant value = state.data(QueueModel::GlyphRole);
     if (!value.isValid()) return;

@@ -6,6 +6,7 @@
 
 #include "client/api/find_events.h"
 #include "client/api/operator_client.h"
+#include "feed/actions/customer_links.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/log/fact_view.h"
@@ -163,6 +164,7 @@ void LogActions::cellMenu(const QModelIndex& index, QPoint at) {
             m_context.selection->selectPayment(xid);
             m_table->setMode(LogMode::OnePayment);
         });
+        feed::addCustomerActions(menu, m_context, m_context.feed->view().find(e.xid));
     }
     menu.addAction(tr("Move the time bar to this event"), this,
                    [this, ref = e.ref(), hlc = e.hlc] { m_context.feed->scrubToEvent(ref, hlc); });

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "client/api/operator_client.h"
+#include "events/clearing_leg.h"
 #include "feed/session/poller.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -97,7 +98,8 @@ AccountScan scanAccounts(const view::View& view, const QString& words, bool mask
     const view::AccountWords wanted(words.trimmed().toStdString(), true);
     view.visit_accounts({}, {}, [&](const view::AccountRow& row) {
         scan.sums.posted[row.currency] += row.posted_minor;
-        scan.sums.held[row.currency] += row.held_minor;
+        // A hold on a clearing account is the customer's money once more.
+        if (row.held_minor == 0 || row.account != events::clearing_account(row.node, row.currency)) scan.sums.held[row.currency] += row.held_minor;
         scan.sums.off[row.currency] += base::WideSum{row.posted_minor} - row.opening_minor;
         ++scan.sums.accounts;
         const bool own = row.kind > events::AccountKind::loan, listed = whose == Whose::All || own == (whose == Whose::Banks);

@@ -13,7 +13,9 @@
 
 #include "base/wide_sum.h"
 #include "client/api/operator_client.h"
+#include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
+#include "feed/queries/story_reader.h"
 #include "feed/text/discrepancy.h"
 #include "feed/filter/row_language.h"
 #include "feed/text/reasons.h"
@@ -23,6 +25,7 @@
 #include "places/money/account_changes.h"
 #include "places/money/accounts_model.h"
 #include "places/money/bookings.h"
+#include "places/money/customer_page.h"
 #include "places/money/list_model.h"
 #include "places/money/risk_page.h"
 #include "places/money/scheduled_page.h"
@@ -84,7 +87,7 @@ MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent) : Place(co
 
 void MoneyPlace::makePages(QWidget* accounts) {
     auto* head = new widgets::PaneHead(tr("Money"), this);
-    m_pages = new widgets::SegmentedControl({tr("Accounts"), tr("Scheduled"), tr("Positions"), tr("Risk")}, head);
+    m_pages = new widgets::SegmentedControl({tr("Accounts"), tr("Scheduled"), tr("Positions"), tr("Risk"), tr("Customer")}, head);
     m_pages->setObjectName(QStringLiteral("moneyPages"));
     m_pages->setAccessibleName(tr("Money tabs"));
     head->addLeft(m_pages);
@@ -96,6 +99,8 @@ void MoneyPlace::makePages(QWidget* accounts) {
     m_stack->addWidget(m_positions);
     m_risk = new RiskPage(context(), this);
     m_stack->addWidget(m_risk);
+    m_customer = new CustomerPage(context(), this);
+    m_stack->addWidget(m_customer);
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(head);
     outer->addWidget(m_stack, 1);
@@ -115,6 +120,22 @@ void MoneyPlace::makePages(QWidget* accounts) {
     context().commands->add(this, {QStringLiteral("money.positions"), tr("Interbank positions and settlement"), tr("Money, Positions"), {}, theme::Glyph::Clock, opener(Positions), {}});
     context().commands->add(this, {QStringLiteral("money.risk"), tr("Risk rules and backtests"), tr("Money, Risk"), {}, theme::Glyph::Lab, opener(Risk), {}});
     context().commands->add(this, {QStringLiteral("money.waits"), tr("Lock waits"), tr("Money, Accounts"), {}, theme::Glyph::Lock, opener(Accounts), {}});
+    const auto showCustomer = [this, open = opener(Customer)] {
+        open();
+        m_customer->refresh();  // The page may have been open with another account.
+    };
+    context().commands->add(this, {QStringLiteral("money.customer"), tr("Customer overview"), tr("for the selected account"), {}, theme::Glyph::Person, showCustomer, {}});
+    for (const feed::Side side : {feed::Side::Payer, feed::Side::Payee}) {
+        const bool payer = side == feed::Side::Payer;
+        const auto account = [this, side] {
+            const view::TransactionPtr row = feed::selectedRow(context());
+            const events::Leg* leg = row && row->payment ? feed::legOf(*row->payment, side) : nullptr;
+            return leg ? view::identity_of(*leg) : view::AccountId();
+        };
+        context().commands->add(this, {QLatin1String(payer ? "money.payer" : "money.payee"), payer ? tr("Show the payer") : tr("Show the payee"), tr("Customer overview"), {}, theme::Glyph::Person,
+                                       [this, account] { feed::openCustomer(context(), account().node, account().name); },
+                                       [account] { return account().name.empty() ? tr("no payment with such an account is selected") : QString(); }});
+    }
 }
 
 void MoneyPlace::openPage(Page page) { m_pages->setCurrentIndex(page); }
@@ -151,6 +172,9 @@ QWidget* MoneyPlace::makeAccounts() {
     m_accountsTable->setItemDelegateForColumn(AccountsModel::Available, new widgets::AmountDelegate(m_accountsTable));
     connect(m_accountsTable, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
         if (const auto* key = m_accounts->keyAt(index.row())) selection().selectAccount(key->node, feed::exact(key->account));
+    });
+    connect(m_accountsTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (const auto* key = m_accounts->keyAt(index.row())) feed::openCustomer(context(), key->node, key->account);
     });
     connect(m_accountsTable->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int column) {
         m_accountsTable->letGo();
@@ -260,6 +284,7 @@ QWidget* MoneyPlace::makeHistory() {
     m_noHistory = new widgets::EmptyState(m_historyTable->viewport());
     m_noHistory->followParent(8, 100);
     goOnBelow();
+    feed::offerCustomersInMenu(m_historyTable, context(), [this](int row) { return m_bookings->payment(m_historyModel->line(row)->xid); });
     connect(m_historyTable, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
         if (const auto* line = m_historyModel->line(index.row()); line && !line->xid.empty()) selection().selectPayment(line->xid);
     });
@@ -309,6 +334,7 @@ void MoneyPlace::refresh() {
     if (m_pages->currentIndex() == Scheduled) return;
     if (m_pages->currentIndex() == Positions) return m_positions->refresh();
     if (m_pages->currentIndex() == Risk) return m_risk->refresh();
+    if (m_pages->currentIndex() == Customer) return m_customer->refresh();
     m_accounts->refresh();
     if (!m_dirty && feed().isPast()) return;
     m_dirty = false;
@@ -431,7 +457,7 @@ void MoneyPlace::showSums() {
 
 bool MoneyPlace::focusFilter() {
     if (m_pages->currentIndex() == Positions) return m_positions->focusFilter();
-    if (m_pages->currentIndex() == Risk) return false;
+    if (m_pages->currentIndex() == Risk || m_pages->currentIndex() == Customer) return false;
     if (m_pages->currentIndex() == Scheduled) {
         m_scheduled->focusFilter();
         return true;
@@ -450,6 +476,7 @@ QList<QWidget*> MoneyPlace::regions() const {
     if (m_pages->currentIndex() == Scheduled) return QList<QWidget*>{m_pages} + m_scheduled->regions();
     if (m_pages->currentIndex() == Positions) return QList<QWidget*>{m_pages} + m_positions->regions();
     if (m_pages->currentIndex() == Risk) return QList<QWidget*>{m_pages} + m_risk->regions();
+    if (m_pages->currentIndex() == Customer) return QList<QWidget*>{m_pages} + m_customer->regions();
     return {m_pages, m_accountsTable, m_sumsTable, m_locks, m_locks->currentIndex() == Waits ? m_waits->table() : m_holdsTable, m_historyTable};
 }
 

@@ -16,6 +16,7 @@ class AccountBar;
 class AccountChanges;
 class AccountsModel;
 class Bookings;
+class CustomerPage;
 class ListModel;
 class RiskPage;
 class ScheduledPage;
@@ -33,7 +34,7 @@ class MoneyPlace : public feed::Place {
     void setFilter(const QString& filter) override;
     QList<QWidget*> regions() const override;
 
-    enum Page { Accounts, Scheduled, Positions, Risk };
+    enum Page { Accounts, Scheduled, Positions, Risk, Customer };
     enum Locks { Holds, Waits };  // beside the accounts
     void openPage(Page page);
 
@@ -60,6 +61,7 @@ class MoneyPlace : public feed::Place {
     widgets::SegmentedControl *m_pages = nullptr, *m_locks = nullptr;
     QStackedWidget* m_stack = nullptr;
     ScheduledPage* m_scheduled = nullptr;
+    CustomerPage* m_customer = nullptr;
     RiskPage* m_risk = nullptr;
     PositionsPage* m_positions = nullptr;
     WaitsPane* m_waits = nullptr;

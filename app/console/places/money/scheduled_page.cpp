@@ -5,6 +5,7 @@
 #include <QVBoxLayout>
 
 #include "feed/actions/cancel_scheduled.h"
+#include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/days.h"
 #include "feed/text/wording.h"
@@ -39,13 +40,16 @@ ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
     outer->addWidget(m_head);
     outer->addWidget(list, 1);
     connect(m_rows, &ScheduledRows::listed, this, &ScheduledPage::showList);
-    context.commands->add(this, {QStringLiteral("parked.withdraw"),
-                                 tr("Cancel the selected payment before its execution date"),
-                                 {},
-                                 {},
-                                 theme::Glyph::Close,
-                                 [this] { withdraw(); },
-                                 [this] { return feed::insideSentence(whyNotWithdraw()); }});
+    context.commands->add(
+        this, {QStringLiteral("parked.withdraw"),
+               tr("Cancel the selected payment before its execution date"),
+               {},
+               {},
+               theme::Glyph::Close,
+               [this] { withdraw(); },
+               [this] { return isVisible() ? feed::insideSentence(whyNotWithdraw()) : tr("open the scheduled payments first"); }});
+    feed::offerCustomersInMenu(m_table, context,
+                               [this](int row) { return m_rows->rowAt(row) ? view::request_row(*m_rows->rowAt(row)) : nullptr; });
     showActions();
 }
 

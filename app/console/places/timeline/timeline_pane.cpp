@@ -7,6 +7,7 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
+#include "feed/actions/customer_links.h"
 #include "feed/filter/filter_language.h"
 #include "feed/text/customer_words.h"
 #include "feed/invariants/invariants_badge.h"
@@ -108,6 +109,7 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     connect(m_followUps, &FollowUps::buttonsChanged, this, [this, right] { m_head->addRight(right); });  // its width is another one
     connect(report, &QPushButton::clicked, this, [this] { this->context().navigator->report(m_panel->xid()); });
     m_panel = new TimelinePanel(context, PanelStyle::Large, this);
+    feed::offerCustomersOnClick(m_head, context, [this] { return m_panel->payment()->transaction(); });
     m_pin = widgets::iconButton(theme::Glyph::Pin, tr("Pin this payment"), this);
     m_pin->setCheckable(true);
     connect(m_pin, &QPushButton::toggled, this, &TimelinePane::setPinned);

@@ -14,6 +14,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "feed/actions/customer_links.h"
 #include "feed/filter/cause_filter.h"
 #include "feed/filter/filter_hint.h"
 #include "feed/filter/filter_language.h"
@@ -28,7 +29,7 @@
 #include "view/fold/causes/obstacles.h"
 #include "places/watch/cluster_pane.h"
 #include "places/watch/payments_columns.h"
-#include "places/watch/payments_file.h"
+#include "feed/actions/payments_file.h"
 #include "ui/widgets/chip.h"
 #include "ui/widgets/delegates.h"
 #include "ui/widgets/labels.h"
@@ -92,8 +93,6 @@ PaymentsPane::PaymentsPane(const feed::Context& context, QWidget* parent) : QWid
     m_hint = new feed::FilterHint(context, feed::Counted::WholePayments, this);
     connect(m_hint, &feed::FilterHint::changed, this, &PaymentsPane::showEmpty);
     connectTable();
-    context.commands->add(this, {QStringLiteral("payments.export"), tr("Export payments"), tr("all matching payments, as CSV"),
-                                 {}, theme::Glyph::Copy, [this] { exportAll(); }, {}});
     loadPinned();
     arrange();
     applyFilter({});
@@ -109,12 +108,7 @@ void PaymentsPane::makeHead() {
     m_pay->setObjectName(QStringLiteral("watch.pay"));
     m_head->addRight(m_pay);
     connect(m_pay, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("payment.new")); });
-    auto* save = widgets::quietButton(tr("Export"), this);
-    save->setObjectName(QStringLiteral("payments.export"));
-    save->setAccessibleName(tr("Export payments"));
-    save->setToolTip(tr("Export all matching payments as CSV"));
-    m_head->addRight(save);
-    connect(save, &QPushButton::clicked, this, &PaymentsPane::exportAll);
+    m_head->addRight(feed::exportPaymentsButton(m_context, this, [this] { return asTable(); }));
     m_columns = widgets::quietButton({}, this);
     m_columns->setObjectName(QStringLiteral("columnsShown"));
     m_columns->setToolTip(tr("Choose columns. Drag a header to reorder them."));
@@ -418,6 +412,7 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
         menu.addAction(widgets::buttonText(tr("Show or hide the timeline here")) + QStringLiteral("\tSpace"), this, &PaymentsPane::timelineToggled);
         for (const auto& [place, label] : {std::pair{"timeline", tr("Open in the Timeline")}, {"desk", tr("Open on the Desk")}, {"log", tr("Open in the Log")}})
             menu.addAction(label, this, [this, xid, place = QString::fromLatin1(place)] { m_context.navigator->openPayment(place, xid); });
+        feed::addCustomerActions(menu, m_context, m_model->transactionAt(index.row()));
         menu.addSeparator();
         const QString term = cellFilter(index);
         if (!term.isEmpty()) {
@@ -448,21 +443,17 @@ void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
     menu.exec(pos);
 }
 
-feed::CsvTable PaymentsPane::asTable() const { return paymentsTable(m_context, m_filter, m_model->sortOrder(), m_model->groupedPayments()); }
+feed::CsvTable PaymentsPane::asTable() const { return feed::paymentsTable(m_context, m_filter, m_model->sortOrder(), m_model->groupedPayments()); }
 
-void PaymentsPane::exportAll() {
-    if (m_context.feed->outOfTouch() && !m_context.feed->isPast() && m_context.executor->hasClient())
-        return m_context.navigator->say(tr("Cannot export: the cluster is not responding."), true);
-    feed::askToSaveCsv(m_context, this, tr("Export payments"), tr("payments", "a file's name"), [this] { return asTable(); });
-}
+void PaymentsPane::exportAll() { feed::askToExportPayments(m_context, this, [this] { return asTable(); }); }
 
 void PaymentsPane::copyListed() {
     const view::CsvLook look = feed::csvLook(m_context);
-    std::string text = view::csv_row(view::payment_heads()) + '\n';
+    std::string text = view::csv_row(view::whole_payment_heads()) + '\n';
     int copied = 0;
     for (int row = 0; row < m_model->rowCount(); ++row)
         if (const auto payment = m_model->transactionAt(row)) {
-            text += view::csv_row(view::payment_cells(*payment, look)) + '\n';
+            text += view::csv_row(view::whole_payment_cells(*payment, m_context.feed->nowHlc(), look)) + '\n';
             ++copied;
         }
     widgets::copyText(QString::fromStdString(text));

@@ -16,9 +16,10 @@ MenuBar::MenuBar(const feed::Context& context, QWidget* parent) : QMenuBar(paren
     addCommandMenu("view", tr("&View"),
                    {"open.watch", "open.desk", "open.timeline", "open.log", "open.money", "open.lab", "-", "time.pause", "time.live",
                     "time.go", "-", "view.larger", "view.smaller", "view.usual", "view.full", "window.tearoff"});
-    addCommandMenu("payments", tr("&Payments"),
-                   {"payment.new", "payment.file", "money.parked", "desk.review", "-", "payment.claim", "payment.note", "payment.retry",
-                    "payment.rollback", "payment.commit", "payment.force", "-", "cause.retry", "cause.deliver"});
+    addCommandMenu(
+        "payments", tr("&Payments"),
+        {"payment.new", "payment.file", "money.parked", "desk.review", "-", "money.payer", "money.payee", "payment.claim", "payment.note",
+         "payment.retry", "payment.rollback", "payment.commit", "payment.force", "-", "cause.retry", "cause.deliver"});
     addCommandMenu("books", tr("&Books"),
                    {"money.open", "statement.export", "statement.reconcile", "money.loans", "money.positions", "money.risk", "-",
                     "report.day", "report.shift", "report.payment", "report.incident"});

@@ -177,10 +177,13 @@ class DeskRoomTest : public QObject {
         hear(all, made);
         Desk desk(all);
         QCoreApplication::processEvents();
-        const int top = desk.top();
+        const int quiet = desk.top();
+        int top = 0;
         QStringList moved;
         const auto look = [&](const char* when) {
             hear(all, made);
+            if (all.feed->causes().empty()) return;  // The list then has the room of the causes.
+            if (top == 0) top = desk.top();
             if (desk.top() != top) moved << QStringLiteral("%1: %2 px").arg(QLatin1String(when)).arg(desk.top() - top);
         };
         made.fault("T", "crash before force COMMIT at T");
@@ -202,6 +205,7 @@ class DeskRoomTest : public QObject {
         made.pay("INV-2044");
         made.passMs(3000);
         look("three");
+        QVERIFY(quiet < top);
         QVERIFY2(moved.isEmpty(), qPrintable(moved.join(u'\n')));
     }
 

@@ -6,7 +6,7 @@
 #include <QSignalSpy>
 
 #include "console/support/delivered_history.h"
-#include "places/watch/payments_file.h"
+#include "feed/actions/payments_file.h"
 #include "places/watch/payments_pane.h"
 #include "shell/startup/parts.h"
 #include "support/test_main.h"
@@ -20,7 +20,7 @@ class WatchSaveTest : public QObject {
     Q_OBJECT
     QString save(const QString& filter) {
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
-        console::feed::saveCsv(m_parts->context, &m_window, m_path, console::watch::paymentsTable(m_parts->context, filter));
+        console::feed::saveCsv(m_parts->context, &m_window, m_path, console::feed::paymentsTable(m_parts->context, filter));
         return said.wait(tests::wait_limit_ms) ? said.front().front().toString() : QStringLiteral("nothing was said");
     }
     QStringList lines() const {
@@ -58,7 +58,7 @@ class WatchSaveTest : public QObject {
 
     void the_payments_of_a_grouped_list_keep_its_order() {
         const auto& view = m_parts->feed.view();
-        const auto table = console::watch::paymentsTable(m_parts->context, QStringLiteral("ref:NEW"), {}, {view.at(4).xid, view.at(9).xid});
+        const auto table = console::feed::paymentsTable(m_parts->context, QStringLiteral("ref:NEW"), {}, {view.at(4).xid, view.at(9).xid});
         QStringList rows;
         QVERIFY(
             table.rows(m_cluster.get(), {}, [&](const view::CsvCells& row) { rows << QString::fromStdString(view::csv_row(row)); }).ok());
@@ -114,7 +114,7 @@ class WatchSaveTest : public QObject {
     void a_cancelled_export_leaves_no_partial_file() {
         m_cluster->slow = true;
         QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
-        console::feed::saveCsv(m_parts->context, &m_window, m_path, console::watch::paymentsTable(m_parts->context, {}));
+        console::feed::saveCsv(m_parts->context, &m_window, m_path, console::feed::paymentsTable(m_parts->context, {}));
         QTRY_COMPARE(m_cluster->asked, 1);
         auto* window = m_window.findChild<QProgressDialog*>(QStringLiteral("savingCsv"));
         QVERIFY(window);

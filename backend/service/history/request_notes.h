@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Notes on a payment that has no transaction, such as a scheduled, held or rejected one. Such a note is logged without an XID, and its
+// evidence is the id of the request's row. On a worker.
+#pragma once
+#include <vector>
+
+#include "service/history/payment_history.h"
+#include "service/host/host.h"
+
+namespace indoubt::operators {
+
+// The records, newest first. `reading` must come from PaymentHistory::Needs::actions.
+Result<std::vector<events::Event>> notes_on_request(HistoryReading& reading, const Xid& request);
+
+// Returns the node that has logged the note. A repetition with the same idempotency key logs nothing.
+Result<NodeId> write_note_on_request(Host& host, const Xid& request, events::OperatorNote note);
+
+}  // namespace indoubt::operators
