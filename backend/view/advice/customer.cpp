@@ -5,6 +5,7 @@
 #include <array>
 #include <map>
 #include <memory>
+#include <set>
 
 #include "base/text.h"
 #include "view/advice/closing.h"
@@ -88,14 +89,19 @@ Text being_settled(const view::View& view, const view::Transaction& t) {
     }
 }
 
-// The transactions of the view from `first` on, and the other rows that it lacks, oldest first.
+// The transactions of the view from `first` on, and the other rows that are not among them, oldest first.
 std::vector<const view::Transaction*> rows_beside(const view::View& view, std::size_t first, const OtherAttempts& attempts) {
     std::vector<const view::Transaction*> rows;
-    for (const view::TransactionPtr& row : attempts.rows)
-        if (const std::size_t place = view.index_of(row->xid); place == view::View::npos || !view.at(place).payment)
-            rows.push_back(row.get());
+    std::set<std::size_t> fragments;  // An evicted payment can return to the view with its trace, but without its records.
+    for (const view::TransactionPtr& row : attempts.rows) {
+        const std::size_t place = view.index_of(row->xid);
+        if (place != view::View::npos && place >= first && view.at(place).payment && view.seen_records(row->xid).begin) continue;
+        rows.push_back(row.get());
+        fragments.insert(place);
+    }
     const bool mixed = !rows.empty();
-    for (std::size_t i = first; i < view.size(); ++i) rows.push_back(&view.at(i));
+    for (std::size_t i = first; i < view.size(); ++i)
+        if (!fragments.contains(i)) rows.push_back(&view.at(i));
     if (mixed) std::ranges::stable_sort(rows, {}, &view::Transaction::begun_hlc);
     return rows;
 }
