@@ -420,7 +420,7 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
     offerClosing(words, view, t);
     addExternal(words, view, t, advice);
     if (const Text intent = advice::intent_text(view, t); !intent.empty()) words.reason.add(feed::localized(intent));
-    if (!related.empty()) words.reason.add(Markup::of(others.unknown ? QStringLiteral("%1") : QStringLiteral("<b>%1</b>"), feed::localized(related)));
+    if (!related.empty()) words.reason.add(others.unknown ? Markup(feed::localized(related)) : Markup::of(QStringLiteral("<b>%1</b>"), feed::localized(related)));
     if (t.label == events::FraudLabel::fraud) words.reason.add(tr("It is marked as fraud."));
     return words;
 }
