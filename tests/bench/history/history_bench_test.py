@@ -128,7 +128,7 @@ class Benchmark:
         day = self.cluster.do(f"payment show {self.history['reference']}")["submitted_at"][:10]
         whole_call = f"{misheard} {round(amount)} {day}"
         for search in misheard, whole_call, "987654321":
-            runs = [timed(lambda: self.cluster.do(f"payment list --filter '{search}'")) for _ in range(RUNS)]
+            runs = [timed(lambda: self.cluster.do(f"payment list --limit 1000 --filter '{search}'")) for _ in range(RUNS)]
             expect(f"the exact matches of {search}", runs[0][1]["matched"], 0)
             assert search != whole_call or self.history["reference"] in [row["refs"]["reference"] for row in runs[0][1]["near"]], search
             show("near search, with its total", f"{statistics.median(seconds for seconds, _ in runs) * 1000:.0f} ms (target 1 s); "
