@@ -2,6 +2,7 @@
 """Invented support calls: each gives a misheard name, a rough amount or a day, and must find its payment with one search."""
 import shlex
 import sys
+import time
 import unicodedata
 from pathlib import Path
 
@@ -52,6 +53,19 @@ def advice_invites_no_second_payment(cluster):
     expect("a note by a shared reference", cluster.run("tx note r-f called").json["error"]["code"], "FAILED_PRECONDITION")
 
 
+def an_old_timeline_reopens_no_payment(cluster):
+    cluster.stop()
+    cluster.start("--memory-payments 10")
+    xids = [cluster.do(f"submit --from ACCG --to SHOP --amount {number} --wait applied")["xid"] for number in range(1, 30)]
+    eventually(lambda: cluster.do("tx list --filter is:open")["matched"] == 0)
+    cluster.do("node restart T")  # Only the banks still have their traces.
+    eventually(lambda: cluster.run("status").json["healthy"])
+    cluster.do(f"tx timeline {xids[0]}")
+    cluster.do(f"tx note {xids[1]} called")
+    time.sleep(3)  # A payment is stuck after two seconds.
+    expect("the alerts after a look at evicted payments", cluster.run("status").json["alerts"], [])
+
+
 def main():
     with Cluster(argument_parser(__doc__).parse_args().bin) as cluster:
         cluster.daemon_environment = fake_clock(seconds_until("2055-03-01T12:00+00:00"))  # a Monday
@@ -68,6 +82,7 @@ def main():
         columns = {sum(2 if unicodedata.east_asian_width(c) == "W" else 1 for c in line[:line.index("Shop")]) for line in lines}
         expect("the rows, and the columns at which the payee begins", (len(lines), len(columns)), (len(PAYMENTS), 1))
         advice_invites_no_second_payment(cluster)
+        an_old_timeline_reopens_no_payment(cluster)
 
 
 if __name__ == "__main__":

@@ -38,7 +38,10 @@ void FoldState::fold(const events::Event& event, std::vector<Xid>& changed) {
         payments.drop_fragments(accounts, std::max(watermark_hlc, payments.dropped() != 0 ? payments.omitted_hlc() : 0));
         payments.drop_unlogged(*nodes.find(event.node));
     }
-    if (!event.xid.empty() && !(is_remark(event) && payments.find(event.xid) == TransactionTable::none))
+    // A trace is published when someone asks for it, which can be after its payment was evicted. A part of it would never finish.
+    const bool late_trace = payments.dropped() != 0 && event.hlc <= payments.omitted_hlc() &&
+                            (events::is_trace(event) || event.kind == events::EventKind::gap);
+    if (!event.xid.empty() && !((late_trace || is_remark(event)) && payments.find(event.xid) == TransactionTable::none))
         TraceFold(*this, lifecycle, records, changed).fold_payment(event, payments.find_or_add(event.xid, event.hlc));
     else if (!event.xid.empty() && event.kind == events::EventKind::append)
         payments.omit(event.hlc);
