@@ -92,7 +92,15 @@ client::TransactionList near_matches(const Context& context, client::OperatorCli
                                      std::int64_t now_hlc) {
     const std::string wider = view::near_filter(options.filter, now_hlc, view::local_zone);
     if (wider.empty()) return {};
-    const auto near = client::list_by_pages(client, wider, options.limit, context.actor, view::Scope::payments);
+    // Their total is left out, because counting can take much longer than the search.
+    std::vector<view::TransactionPtr> rows;
+    const auto keep = [&rows](const std::vector<view::TransactionPtr>& page) {
+        rows.insert(rows.end(), page.begin(), page.end());
+        return true;
+    };
+    auto near = client::export_by_pages(
+        client, {.filter = wider, .limit = options.limit, .actor = context.actor, .scope = view::Scope::payments}, keep, {});
+    if (near) near->transactions = std::move(rows);
     if (!near && near.error().code != base::ErrorCode::invalid_argument)
         context.message("The search for near matches failed: " + near.error().message);
     return near ? *near : client::TransactionList();
@@ -119,6 +127,7 @@ void list_whole(Context& context, client::OperatorClient& client, const StoryOpt
     } else if (!near.transactions.empty()) {
         say("No payment matches. These are near matches; check the name and the amount:\n");
         print_payments(near);
+        if (near.transactions.size() == options.limit) say("There may be more. Add a name, an amount or a day, or raise --limit.\n");
     } else {
         say("{}\n", !exact                   ? "No payment was found, but the search is incomplete."
                     : options.filter.empty() ? "No payments yet."

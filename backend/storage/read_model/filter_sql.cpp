@@ -68,15 +68,19 @@ SqlCondition all_of(const std::vector<SqlCondition>& parts) {
     return all;
 }
 
+FewIds united_ids(const FewIds& a, const FewIds& b) {
+    FewIds both;
+    if (a && b) std::ranges::set_union(*a, *b, std::back_inserter(both.emplace()));
+    return both && both->size() <= few_max ? std::move(both) : FewIds();
+}
+
 SqlCondition any_of(const std::vector<SqlCondition>& parts) {
     std::vector<std::string> may, must;
     FewIds few(std::in_place);
     for (const SqlCondition& part : parts) {
         may.push_back(part.may);
         must.push_back(part.must);
-        FewIds both;
-        if (few && part.few) std::ranges::set_union(*few, *part.few, std::back_inserter(both.emplace()));
-        few = both && both->size() <= few_max ? std::move(both) : FewIds();
+        few = united_ids(few, part.few);
     }
     return {sql_any(std::move(may)), sql_any(std::move(must)), std::move(few)};
 }
@@ -420,18 +424,24 @@ class FilterCompiler {
         return possibly(any_of({flagged(flag::open), flagged(flag::slow, meanwhile)}));
     }
 
-    SqlCondition amounts(const FilterNode& node) const {
+    SqlCondition amounts(const FilterNode& node) {
         std::set<base::Currency> currencies;
         for (const Route& route : m_routes)
             if (route.facts->payment) currencies.insert(route.facts->payment->amount.currency);
         std::string cases;
+        FewIds few(std::in_place);
         for (const base::Currency currency : currencies) {
+            const std::string code = std::to_string(currency.packed()), in_currency = sql_and(in_any_block, "currency = " + code);
             std::vector<std::string> ranges;
-            for (const FilterValue& value : node.values) ranges.push_back(sql_amount(value, node.compare, currency));
+            for (const FilterValue& value : node.values) {
+                const std::string& range = ranges.emplace_back(sql_amount(value, node.compare, currency));
+                if (few && range != "0") few = united_ids(few, probe("payment_amount", sql_and(in_currency, range)));
+            }
             if (const std::string sql = sql_any(std::move(ranges)); sql != "0")
-                cases += " WHEN " + std::to_string(currency.packed()) + " THEN " + sql;
+                cases.append(" WHEN ").append(code).append(" THEN ").append(sql);
         }
-        return exactly(cases.empty() ? "0" : "CASE currency" + cases + " ELSE 0 END AND " + sql_not(sql_flags(flag::no_content)));
+        return exactly(cases.empty() ? "0" : "CASE currency" + cases + " ELSE 0 END AND " + sql_not(sql_flags(flag::no_content)),
+                       std::move(few));
     }
 
     SqlCondition took(const FilterNode& node) {

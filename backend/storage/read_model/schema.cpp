@@ -81,6 +81,7 @@ CREATE TABLE payment(id INTEGER PRIMARY KEY, xid BLOB NOT NULL, begun INTEGER NO
 CREATE UNIQUE INDEX payment_xid ON payment(xid);
 CREATE INDEX payment_begun ON payment(begun, flags);
 CREATE INDEX payment_ended ON payment(ended);
+CREATE INDEX payment_amount ON payment(id >> 14, currency, amount);
 CREATE INDEX payment_flags ON payment(flags) WHERE flags != 0;
 CREATE INDEX payment_hidden ON payment(begun, flags) WHERE flags & 48;
 CREATE TABLE body(id INTEGER PRIMARY KEY, data BLOB NOT NULL, sources BLOB NOT NULL);

@@ -21,7 +21,7 @@
 namespace indoubt::read_model {
 
 // Increment the first number when a table, an encoding or the fold of a payment changes. A file of another version is rebuilt.
-inline constexpr int file_version = 11 * 1000 + base::spelling_version;
+inline constexpr int file_version = 12 * 1000 + base::spelling_version;
 extern const char* const payment_schema;
 
 // The flag of the rows that a list does not show.
@@ -29,6 +29,12 @@ std::int64_t hidden_flag(view::Scope scope);
 
 // The condition that skips the excluded payments in a query on `payment`.
 inline constexpr const char* not_excluded = "payment.id NOT IN temp.excluded";
+
+// The index payment_amount is sorted within blocks of consecutive ids, so that a batch of new payments changes only its last pages.
+// A query needs this condition to use it.
+inline constexpr const char* in_any_block =
+    "id >> 14 IN (WITH RECURSIVE block(n) AS (SELECT max(id) >> 14 FROM payment UNION ALL SELECT n - 1 FROM block WHERE n > 0) "
+    "SELECT n FROM block)";
 
 // The bits of payment.flags. An ordinary committed payment has none. Only a query that says "flags != 0" can use their index.
 // Rare flags have high bits, so that "flags >= bit" skips most of that index.
