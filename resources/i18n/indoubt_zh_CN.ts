@@ -507,10 +507,6 @@
         <translation>自 %1 起存在启发式不一致</translation>
     </message>
     <message>
-        <source>Compensate</source>
-        <translation>补偿</translation>
-    </message>
-    <message>
         <source>%1 claimed</source>
         <translation>%1 笔已认领</translation>
     </message>
@@ -650,6 +646,10 @@
     <message>
         <source>Show the customer %1</source>
         <translation>查看客户 %1</translation>
+    </message>
+    <message>
+        <source>No matching account</source>
+        <translation>没有匹配的账户</translation>
     </message>
 </context>
 <context>

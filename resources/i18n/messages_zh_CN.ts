@@ -14384,8 +14384,8 @@
         <translation>其中 %1 已重新支付。</translation>
     </message>
     <message>
-        <source>Your card payment was authorised. You will be charged when the merchant delivers.</source>
-        <translation>您的银行卡预授权已成功，商户发货时才会扣款。</translation>
+        <source>Your card payment was authorised, and the amount is reserved. You will be charged when the merchant delivers.</source>
+        <translation>您的银行卡预授权已成功，款项已冻结，商户发货时才会扣款。</translation>
     </message>
     <message>
         <source>Your payment of %1 was returned in full.</source>
@@ -14786,6 +14786,10 @@
     <message>
         <source>incident began</source>
         <translation>事故开始</translation>
+    </message>
+    <message>
+        <source>%1 (in the course of the incident)</source>
+        <translation>%1（整个事故期间）</translation>
     </message>
     <message>
         <source>similar payment</source>
@@ -17418,6 +17422,10 @@
     <message>
         <source>the data directory %1 may hold XA decisions of an earlier version, but they cannot be taken over: %2. Repair the directory, or move it away if it holds no unfinished transaction</source>
         <translation>数据目录 %1 可能保存着早期版本的 XA 决定，但无法导入：%2。请修复该目录；如果其中没有未完成的事务，也可以将其移走</translation>
+    </message>
+    <message>
+        <source>Your card payment was authorised. You will be charged when the merchant delivers.</source>
+        <translation type="vanished">您的银行卡预授权已成功，商户发货时才会扣款。</translation>
     </message>
     <message>
         <source>http: cannot listen on %1; the address may be in use</source>

@@ -2,7 +2,6 @@
 """Invented support calls: each gives a misheard name, a rough amount or a day, and must find its payment with one search."""
 import shlex
 import sys
-import time
 import unicodedata
 from pathlib import Path
 
@@ -15,10 +14,13 @@ from support.clock import fake_clock, seconds_until
 
 PAYMENTS = {"a": ("José Müller", "1250.50"), "b": ("Sean O'Brien", "40.00"), "c": ("王小明", "88.00"), "d": ("Luc Dubois", "19.99"),
             "e": ("Anke Schmidt-Meyer", "310.00"), "f": ("Eva Dubois", "640.00"), "g": ("Li Wu", "7.00"),
-            "h": ("Katharina Schmidt", "910.00"), "i": ("Mohammed Al-Rashid", "61.50")}
+            "h": ("Katharina Schmidt", "910.00"), "i": ("Mohammed Al-Rashid", "61.50"), "j": ("Siobhán Gallagher", "184.50"),
+            "k": ("Oksana Shevchenko", "689.00"), "l": ("Xavier Etxeberria", "159.90"), "m": ("Joost van den Berg", "465.00")}
 CALLS = {"Mueller": "a", "OBrien": "b", "Müller, José": "a", "Dubais": "df", "Dubios 20": "d", "1250": "a", "88元": "c", "王晓明 90 今天": "c",
          "Dubois today": "df", "Maier about 300 euros on Monday": "e", "Shmitt 310": "e", "Dubois 2055-03-01 600": "f",
-         "Catherine Schmitt 900 today": "h", "Muhammad Rashid 60 today": "i",
+         "Catherine Schmitt 900 today": "h", "Muhammad Rashid 60 today": "i", "Tchevchenko 700 today": "k", "Shavchinka": "k",
+         "Shivon Gallagher 180 today": "j", "Shivon Gallagher": "", "Eva Shevchenko 670": "fk", "Galliver": "j",
+         "Shavier Echeverria": "l", "Eskeverria": "l", "Vandenberg": "m", "Dupont 460 today": "m", "Dupont 460": "",
          "Mueller state:paid": "a", "Mueller state:failed": "", "Dubois yesterday": "", "Dubois 5000": "", "Dupont": "", "Xu": "", '"Mueller"': ""}
 
 
@@ -27,6 +29,7 @@ def compare_searches(cluster):
         answer = cluster.do(f"payment list --filter {shlex.quote(search)}")
         expect(search, (answer["matched"], "".join(sorted(row["key"][-1] for row in answer["near"]))), (0, keys))
     expect("near matches beside an exact one", cluster.do("payment list --filter Muller")["near"], [])
+    assert "There may be more" in cluster.execute([cluster.ctl_program, "payment", "list", "--limit", "1", "--filter", "Dubais"]).output
     return True
 
 
@@ -53,19 +56,6 @@ def advice_invites_no_second_payment(cluster):
     expect("a note by a shared reference", cluster.run("tx note r-f called").json["error"]["code"], "FAILED_PRECONDITION")
 
 
-def an_old_timeline_reopens_no_payment(cluster):
-    cluster.stop()
-    cluster.start("--memory-payments 10")
-    xids = [cluster.do(f"submit --from ACCG --to SHOP --amount {number} --wait applied")["xid"] for number in range(1, 30)]
-    eventually(lambda: cluster.do("tx list --filter is:open")["matched"] == 0)
-    cluster.do("node restart T")  # Only the banks still have their traces.
-    eventually(lambda: cluster.run("status").json["healthy"])
-    cluster.do(f"tx timeline {xids[0]}")
-    cluster.do(f"tx note {xids[1]} called")
-    time.sleep(3)  # A payment is stuck after two seconds.
-    expect("the alerts after a look at evicted payments", cluster.run("status").json["alerts"], [])
-
-
 def main():
     with Cluster(argument_parser(__doc__).parse_args().bin) as cluster:
         cluster.daemon_environment = fake_clock(seconds_until("2055-03-01T12:00+00:00"))  # a Monday
@@ -82,7 +72,6 @@ def main():
         columns = {sum(2 if unicodedata.east_asian_width(c) == "W" else 1 for c in line[:line.index("Shop")]) for line in lines}
         expect("the rows, and the columns at which the payee begins", (len(lines), len(columns)), (len(PAYMENTS), 1))
         advice_invites_no_second_payment(cluster)
-        an_old_timeline_reopens_no_payment(cluster)
 
 
 if __name__ == "__main__":

@@ -48,6 +48,24 @@ const std::vector<Event>& life(std::uint64_t seed) {
 class SimulatedFoldTest : public QObject {
     Q_OBJECT
   private slots:
+    void a_part_of_a_trace_does_not_reopen_an_evicted_payment() {
+        for (const char* protocol : {"2pc-pa", "2pc-pc", "3pc", "paxos-commit"}) {
+            simulation::SeedOptions options;
+            options.protocol = protocol;
+            options.faults = false;
+            options.keep_trace = true;
+            const auto log = simulation::run_seed(1, options).trace;
+            View view;
+            for (const Event& event : log)
+                if (!events::is_trace(event)) view.fold(event);
+            view.set_retained_max(0);
+            QVERIFY2(view.dropped() > 0 && view.size() == 0, protocol);
+            for (const Event& event : log)
+                if (events::is_trace(event) && event.node != event.xid.coordinator) view.fold(event);
+            QVERIFY2(view.open_transactions().empty(), protocol);
+        }
+    }
+
     void every_life_ends_as_the_nodes_ended() {
         std::size_t accounts = 0, closed = 0;
         for (std::uint64_t seed = 1; seed <= seeds(); ++seed) {

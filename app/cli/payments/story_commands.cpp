@@ -62,7 +62,9 @@ std::string status_detail(const view::Transaction& row, view::PaymentStatus stat
     if (row.stored && row.stored->ended_by) return row.stored->ended_by->actor + ": " + events::display_text(row.stored->ended_by->reason);
     if (row.stored) return events::display_text(row.reason);
     if (view::kept_outcome(row) != events::Outcome::none) return view::why(row, {}).english();
-    return !row.reason.empty() ? view::why_aborted(row).english() : payment.follows.empty() ? "" : payment.type;
+    std::string type = payment.follows.empty() ? "" : payment.type;
+    if (row.reason.empty()) return type;
+    return (type.empty() ? "" : type + ": ") + view::why_aborted(row).english();
 }
 
 void print_payments(const client::TransactionList& found) {
@@ -90,20 +92,23 @@ void print_payments(const client::TransactionList& found) {
 // An older daemon rejects the wider filter. The exact answer stands either way.
 client::TransactionList near_matches(const Context& context, client::OperatorClient& client, const StoryOptions& options,
                                      std::int64_t now_hlc) {
-    const std::string wider = view::near_filter(options.filter, now_hlc, view::local_zone);
-    if (wider.empty()) return {};
     // Their total is left out, because counting can take much longer than the search.
     std::vector<view::TransactionPtr> rows;
     const auto keep = [&rows](const std::vector<view::TransactionPtr>& page) {
         rows.insert(rows.end(), page.begin(), page.end());
         return true;
     };
-    auto near = client::export_by_pages(
-        client, {.filter = wider, .limit = options.limit, .actor = context.actor, .scope = view::Scope::payments}, keep, {});
-    if (near) near->transactions = std::move(rows);
-    if (!near && near.error().code != base::ErrorCode::invalid_argument)
-        context.message("The search for near matches failed: " + near.error().message);
-    return near ? *near : client::TransactionList();
+    for (const std::string& wider : view::near_filters(options.filter, now_hlc, view::local_zone)) {
+        auto near = client::export_by_pages(
+            client, {.filter = wider, .limit = options.limit, .actor = context.actor, .scope = view::Scope::payments}, keep, {});
+        if (!near && near.error().code != base::ErrorCode::invalid_argument)
+            context.message("The search for near matches failed: " + near.error().message);
+        if (!near) break;
+        if (rows.empty()) continue;
+        near->transactions = std::move(rows);
+        return *near;
+    }
+    return {};
 }
 
 void list_whole(Context& context, client::OperatorClient& client, const StoryOptions& options) {

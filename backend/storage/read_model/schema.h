@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The payment tables of the read model, and how a payment becomes their rows. Internal to this library.
 //
-//   payment   one narrow row per attempt or request: id, the members of PaymentColumns, and route. Indexes: xid, begun, ended, flags.
+//   payment   one narrow row per attempt or request: id, the PaymentColumns, and route. Indexes: xid, begun, ended, amount, flags.
 //   body      data: the whole payment (bodies.h), and sources (PaymentRow), under the same id.
 //   route     each distinct route_of() once. Its `type` is the payment type, or an empty string.
 //   grams     the full-text index (grams.h), under the same id.

@@ -197,7 +197,8 @@ Sentences committed(const view::View& view, const view::Transaction& t, const Ot
         return {msg("An amount of %1 was returned.", money(whole)), msg("Of that, %1 was paid again.", money(later.back))};
     }
     const bool card = type == "card-authorise";
-    if (card && later.taken == 0) return {msg("Your card payment was authorised. You will be charged when the merchant delivers.")};
+    if (card && later.taken == 0)
+        return {msg("Your card payment was authorised, and the amount is reserved. You will be charged when the merchant delivers.")};
     if (!card && later.back > 0 && later.back >= whole) return {msg("Your payment of %1 was returned in full.", money(whole))};
     Sentences words{card ? msg("The merchant has charged %1 to your card.", money(later.taken)) : msg("Your payment was successful.")};
     if (later.back > 0) words.push_back(msg("Of that, %1 was returned.", money(later.back)));

@@ -14,7 +14,7 @@ class NearName {
   public:
     explicit NearName(std::string_view heard);
     // Punctuation and some spellings of the same sound do not count. One letter may also be wrong, missing, added or swapped with its
-    // neighbour, unless the heard name is very short.
+    // neighbour, unless the heard name is very short. A long name may have up to three such errors.
     bool matches_word(std::string_view word) const;
     bool matches_name(std::string_view name) const;
 

@@ -36,25 +36,54 @@ std::string rough_range(const FilterDecimal& amount) {
     return "amount:" + std::to_string((amount.digits - tenth) / unit) + ".." + std::to_string((amount.digits + tenth + unit - 1) / unit);
 }
 
-std::string widened_word(const std::string& word, events::Day today) {
+struct WidenedWord {
+    enum class Meaning : std::uint8_t { amount, day, reference, name } meaning;
+    std::string term;
+};
+
+WidenedWord widened_word(const std::string& word, events::Day today) {
+    using Meaning = WidenedWord::Meaning;
     constexpr std::size_t amount_bytes_max = 16, account_digits_min = 4;
-    std::string quoted = SearchQuery::as_filter(word);
+    const std::string quoted = SearchQuery::as_filter(word);
     WrittenAmount amount;
     if (Text error; word.size() <= amount_bytes_max && read_written_amount(word, amount, error)) {
         std::string terms = rough_range(amount.decimal);
         if (may_be_thousands(amount.decimal)) terms += " or " + rough_range({amount.decimal.digits, 0});
         if (word.size() >= account_digits_min && std::ranges::all_of(word, is_digit)) terms += " or account:*" + word + " or ref:*" + word;
-        return '(' + terms + ')';
+        return {Meaning::amount, '(' + terms + ')'};
     }
     // The day that a customer gives for a scheduled payment may be that of its order or of its execution.
-    if (const std::string days = days_meant(word, today); !days.empty()) return "(at:" + days + " or state:scheduled)";
-    if (std::ranges::any_of(word, is_digit)) return quoted;  // A reference with one wrong digit is another payment's.
-    return '(' + quoted + " or near:" + quoted + ')';
+    if (const std::string days = days_meant(word, today); !days.empty()) return {Meaning::day, "(at:" + days + " or state:scheduled)"};
+    if (std::ranges::any_of(word, is_digit)) return {Meaning::reference, quoted};  // One wrong digit makes it another payment's.
+    return {Meaning::name, '(' + quoted + " or near:" + quoted + ')'};
+}
+
+std::vector<std::string> widened_filters(std::string others, const std::vector<std::string>& words, events::Day today, bool wider) {
+    std::string every_name, any_name;
+    bool has_amount = false, has_day = false;
+    for (const std::string& word : words) {
+        const auto [meaning, term] = widened_word(word, today);
+        wider = wider || meaning != WidenedWord::Meaning::reference;
+        has_amount = has_amount || meaning == WidenedWord::Meaning::amount;
+        has_day = has_day || meaning == WidenedWord::Meaning::day;
+        if (meaning == WidenedWord::Meaning::name) {
+            every_name += (every_name.empty() ? "" : " ") + term;
+            any_name += (any_name.empty() ? "" : " or ") + term;
+        } else {
+            others += term + ' ';
+        }
+    }
+    if (!wider || words.empty()) return {};
+    std::vector<std::string> filters{others + every_name};
+    if (has_amount && any_name != every_name) filters.push_back(others + '(' + any_name + ')');
+    if (has_amount && has_day && !any_name.empty()) filters.push_back(others);  // A person recognises a name that no rule does.
+    std::erase_if(filters, [](const std::string& filter) { return !Filter::parse(filter, Scope::payments); });
+    return filters;
 }
 
 }  // namespace
 
-std::string near_filter(std::string_view search, std::int64_t now_ns, Zone zone) {
+std::vector<std::string> near_filters(std::string_view search, std::int64_t now_ns, Zone zone) {
     using Kind = FilterToken::Kind;
     const std::string text = plain_filter(search).text;
     std::string filter;
@@ -77,13 +106,7 @@ std::string near_filter(std::string_view search, std::int64_t now_ns, Zone zone)
             return {};
         }
     }
-    bool wider = punctuated;
-    for (const std::string& word : words) {
-        const std::string term = widened_word(word, events::day_of(utc_text(shown_ns(now_ns, zone)).substr(0, 10)).value_or(0));
-        wider = wider || !term.starts_with('"');
-        filter += term + ' ';
-    }
-    return wider && !words.empty() && Filter::parse(filter, Scope::payments) ? std::string(without_blanks(filter)) : std::string();
+    return widened_filters(filter, words, events::day_of(utc_text(shown_ns(now_ns, zone)).substr(0, 10)).value_or(0), punctuated);
 }
 
 bool has_near_term(std::string_view filter) {

@@ -4,14 +4,16 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "view/fold/written_time.h"
 
 namespace indoubt::view {
 
-// Reads each word without a field as a misheard name, a rough amount or a day. Fields and quoted texts stay as they are. The result is
-// empty if there is no such word, or if the search uses `or`, a negation or parentheses.
-std::string near_filter(std::string_view search, std::int64_t now_ns, Zone zone);
+// Reads each word without a field as a misheard name, a rough amount or a day. Fields and quoted texts stay as they are. The filters are
+// to be tried in order: beside an amount, the second needs only one of several names. There are none if there is no such word, or if the
+// search uses `or`, a negation or parentheses.
+std::vector<std::string> near_filters(std::string_view search, std::int64_t now_ns, Zone zone);
 
 // Whether the filter uses the field `near`.
 bool has_near_term(std::string_view filter);

@@ -127,10 +127,11 @@ class Benchmark:
         misheard = surname[:3] + "x" + surname[4:]
         day = self.cluster.do(f"payment show {self.history['reference']}")["submitted_at"][:10]
         whole_call = f"{misheard} {round(amount)} {day}"
-        for search in misheard, whole_call, f"about {round(amount)}", f"{round(amount)} {day}", "987654321":
+        for search in misheard, whole_call, f"Xqxqxq {whole_call}", f"about {round(amount)}", f"{round(amount)} {day}", "987654321":
             limit = 1000 if search == whole_call else PAGE_ROWS
             runs = [timed(lambda: self.cluster.do(f"payment list --limit {limit} --filter '{search}'")) for _ in range(RUNS)]
             expect(f"the exact matches of {search}", runs[0][1]["matched"], 0)
+            expect(f"whether {search} has near matches", bool(runs[0][1]["near"]), search != "987654321")
             assert search != whole_call or self.history["reference"] in [row["refs"]["reference"] for row in runs[0][1]["near"]], search
             show("near search", f"{statistics.median(seconds for seconds, _ in runs) * 1000:.0f} ms (target 1 s); "
                                                 f"{len(runs[0][1]['near'])} listed by {search}")

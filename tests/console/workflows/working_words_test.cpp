@@ -154,7 +154,8 @@ class WorkingWordsTest : public QObject {
         QCOMPARE(toCustomer(transfer), QString("Your payment of 120.00 EUR was returned in full."));
         QVERIFY(reported(transfer).contains("Your payment of 120.00 EUR was returned in full."));
 
-        QCOMPARE(toCustomer(card), QString("Your card payment was authorised. You will be charged when the merchant delivers."));
+        QCOMPARE(toCustomer(card),
+                 QString("Your card payment was authorised, and the amount is reserved. You will be charged when the merchant delivers."));
         const base::Xid part = followed(card, "card-capture-part", 5'000);
         QCOMPARE(toCustomer(card),
                  QString("The merchant has charged 50.00 EUR to your card. Of the authorised 120.00 EUR, 70.00 EUR is still reserved."));

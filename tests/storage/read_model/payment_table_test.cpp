@@ -266,7 +266,7 @@ class PaymentTableTest : public QObject {
         QTest::addColumn<int>("payments");
         QTest::addColumn<int>("filters");
         QTest::newRow("candidates are looked up") << 500 << 2500;
-        QTest::newRow("candidates are scanned") << 14'000 << 80;
+        QTest::newRow("candidates are scanned") << 18'000 << 80;  // two blocks of the index of amounts
     }
     void random_filters_equal_the_list() {
         QFETCH(int, payments);

@@ -2,6 +2,7 @@
 #include "feed/actions/customer_links.h"
 
 #include <QCoreApplication>
+#include <QDialog>
 #include <QMenu>
 #include <QMouseEvent>
 #include <algorithm>
@@ -10,6 +11,7 @@
 #include "feed/text/wording.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/typed_text.h"
+#include "view/fold/accounts/account_identity.h"
 
 namespace indoubt::console::feed {
 namespace {
@@ -18,12 +20,20 @@ struct CustomerLinks {
     Q_DECLARE_TR_FUNCTIONS(CustomerLinks)
 };
 
-void popUpCustomers(QWidget* parent, QPoint at, const Context& context, const view::TransactionPtr& payment) {
+void addCustomerAction(QMenu& menu, const Context& context, const std::string& name, const view::AccountId& account) {
+    const QString text =
+        CustomerLinks::tr("Show the customer %1").arg(name.empty() ? accountText(account.name, *context.session) : qs(name));
+    menu.addAction(widgets::buttonText(text), context.navigator, [context, account] { openCustomer(context, account.node, account.name); });
+}
+
+void popUpCustomers(QWidget* parent, QPoint at, const std::function<void(QMenu&)>& fill) {
     auto* menu = new QMenu(parent);
     menu->setObjectName(QStringLiteral("customersMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    addCustomerActions(*menu, context, payment);
-    if (menu->isEmpty()) return menu->deleteLater();
+    fill(*menu);
+    if (menu->isEmpty()) menu->addAction(widgets::buttonText(CustomerLinks::tr("No matching account")))->setEnabled(false);
+    if (auto* dialog = qobject_cast<QDialog*>(parent->window()))  // It would cover the page.
+        QObject::connect(menu, &QMenu::triggered, dialog, &QDialog::reject);
     menu->popup(at);
 }
 
@@ -64,24 +74,39 @@ void openCustomer(const Context& context, base::NodeId node, const std::string& 
 void addCustomerActions(QMenu& menu, const Context& context, const view::TransactionPtr& payment) {
     if (!payment || !payment->payment) return;
     for (const Side side : {Side::Payer, Side::Payee}) {
-        const events::Leg* leg = legOf(*payment->payment, side);
-        if (!leg) continue;
-        const std::string& name = (side == Side::Payer ? payment->payment->debtor : payment->payment->creditor).name;
-        const QString text =
-            CustomerLinks::tr("Show the customer %1").arg(name.empty() ? accountText(leg->account, *context.session) : qs(name));
-        menu.addAction(widgets::buttonText(text), context.navigator,
-                       [context, node = leg->node, account = leg->name()] { openCustomer(context, node, account); });
+        const events::Party& party = side == Side::Payer ? payment->payment->debtor : payment->payment->creditor;
+        if (const events::Leg* leg = legOf(*payment->payment, side)) addCustomerAction(menu, context, party.name, view::identity_of(*leg));
     }
 }
 
 void offerCustomersOnClick(QWidget* names, const Context& context, const std::function<view::TransactionPtr()>& payment) {
     names->setCursor(Qt::PointingHandCursor);
-    new NameClicks(names, [names, context, payment](QPoint at) { popUpCustomers(names, at, context, payment()); });
+    new NameClicks(names, [names, context, payment](QPoint at) {
+        if (const auto shown = payment(); shown && shown->payment)
+            popUpCustomers(names, at, [&](QMenu& menu) { addCustomerActions(menu, context, shown); });
+    });
 }
 
 void offerCustomersInMenu(widgets::DataTable* table, const Context& context, const std::function<view::TransactionPtr(int row)>& payment) {
     QObject::connect(table, &widgets::DataTable::cellMenuRequested, table, [table, context, payment](const QModelIndex& index, QPoint at) {
-        if (index.isValid()) popUpCustomers(table, at, context, payment(index.row()));
+        if (const auto row = payment(index.row()); row && row->payment)
+            popUpCustomers(table, at, [&](QMenu& menu) { addCustomerActions(menu, context, row); });
+    });
+}
+
+void offerPartiesInMenu(widgets::DataTable* table, const Context& context, const std::function<Parties(int row)>& parties) {
+    QObject::connect(table, &widgets::DataTable::cellMenuRequested, table, [table, context, parties](const QModelIndex& index, QPoint at) {
+        const Parties named = parties(index.row());
+        if (named.empty()) return;
+        popUpCustomers(table, at, [&](QMenu& menu) {
+            for (const events::Party& party : named) {
+                const view::FoundAccount found = view::find_party(context.feed->view(), party);
+                if (found.row)
+                    addCustomerAction(menu, context, party.name, {found.row->node, found.row->account});
+                else if (found.external)
+                    addCustomerAction(menu, context, party.name, {found.external->node, found.name.number});
+            }
+        });
     });
 }
 

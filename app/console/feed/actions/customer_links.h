@@ -2,6 +2,7 @@
 // Leads from the names of a payment to the Customer page of their accounts. GUI thread.
 #pragma once
 #include <functional>
+#include <vector>
 
 #include "feed/stream/place.h"
 #include "ui/widgets/fwd.h"
@@ -19,5 +20,9 @@ void openCustomer(const Context& context, base::NodeId node, const std::string& 
 void addCustomerActions(QMenu& menu, const Context& context, const view::TransactionPtr& payment);
 void offerCustomersOnClick(QWidget* names, const Context& context, const std::function<view::TransactionPtr()>& payment);
 void offerCustomersInMenu(widgets::DataTable* table, const Context& context, const std::function<view::TransactionPtr(int row)>& payment);
+
+// For rows that name parties but have no legs, such as those of a file.
+using Parties = std::vector<events::Party>;
+void offerPartiesInMenu(widgets::DataTable* table, const Context& context, const std::function<Parties(int row)>& parties);
 
 }  // namespace indoubt::console::feed

@@ -49,7 +49,7 @@ PaymentPages::~PaymentPages() {
 void PaymentPages::ask(const QString& filter, view::PaymentOrder order, const QString& search) {
     static const QRegularExpression relativeTime(QStringLiteral("\\b(age|due|since|look)"), QRegularExpression::CaseInsensitiveOption);
     m_filter = filter;
-    m_nearFilter = feed::exact(view::near_filter(search.toStdString(), m_context.feed->nowHlc(), clockOf(m_context.session->zone())));
+    m_nearFilters = view::near_filters(search.toStdString(), m_context.feed->nowHlc(), clockOf(m_context.session->zone()));
     m_order = order;
     m_ages = filter.contains(relativeTime);
     m_asked = true;
@@ -69,7 +69,8 @@ void PaymentPages::restart() {
     m_waiting.reset();
     m_total.reset();
     m_totalShown.reset();
-    m_answered = m_counted = m_more = m_fromService = m_unsupported = m_near = false;
+    m_answered = m_counted = m_more = m_fromService = m_unsupported = false;
+    m_near.clear();
     m_pending = 0;
     m_last -= std::exchange(m_first, 0);
     m_deepest = m_last;
@@ -246,13 +247,16 @@ void PaymentPages::read(int row, bool refreshing) {
         next();
         emit changed();
     };
-    const auto work = [=, filter = m_filter.toStdString(), wider = m_nearFilter.toStdString()](client::OperatorClient* client) {
+    const auto work = [=, filter = m_filter.toStdString(), nearFilters = m_nearFilters](client::OperatorClient* client) {
         auto range = readRange(start == 0 ? asked.withFilter(filter) : asked, client, from, wanted, stop);
-        if (start > 0 || wider.empty() || !range || !range->rows.empty()) return range;
-        auto others = readRange(asked.withFilter(wider), client, from, wanted, stop);
-        if (!others && others.error().code == base::ErrorCode::invalid_argument) return range;  // The service is older.
-        if (others) others->near = !others->rows.empty();
-        return others;
+        for (const std::string& wider : nearFilters) {
+            if (start > 0 || !range || !range->rows.empty()) break;
+            auto others = readRange(asked.withFilter(wider), client, from, wanted, stop);
+            if (!others && others.error().code == base::ErrorCode::invalid_argument) break;  // The service is older.
+            if (others && !others->rows.empty()) others->near = feed::exact(wider);
+            range = std::move(others);
+        }
+        return range;
     };
     asked.run(*m_context.executor, this, work, m_reading.poller.call(done));
 }

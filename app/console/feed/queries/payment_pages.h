@@ -43,8 +43,8 @@ class PaymentPages : public QObject {
     view::TransactionPtr find(const base::Xid& xid) const { return at(rowOf(xid)); }
 
     view::Scope scope() const { return m_scope; }
-    bool near() const { return m_near; }
-    const QString& listedFilter() const { return m_near ? m_nearFilter : m_filter; }
+    bool near() const { return !m_near.isEmpty(); }
+    const QString& listedFilter() const { return near() ? m_near : m_filter; }
     bool asked() const { return m_asked; }
     bool answered() const { return m_answered; }                                      // the rows belong to the current query
     bool hasMore() const { return m_more; }                                           // further rows follow the last one
@@ -72,7 +72,7 @@ class PaymentPages : public QObject {
         int start = 0;  // replaces the rows from here on
         std::vector<Row> rows;
         view::CompleteUntil bound;
-        bool near = false;
+        QString near = {};
     };
     struct Lane {
         explicit Lane(std::function<void()> next) : poller(100, std::move(next)) {}
@@ -103,7 +103,9 @@ class PaymentPages : public QObject {
 
     Context m_context;
     const view::Scope m_scope;
-    QString m_filter, m_nearFilter;
+    QString m_filter;
+    std::vector<std::string> m_nearFilters;
+    QString m_near;  // the one of them that found the rows
     view::PaymentOrder m_order;
     std::vector<Row> m_rows;
     std::unordered_map<base::Xid, int, base::IdHash> m_places;
@@ -116,7 +118,7 @@ class PaymentPages : public QObject {
     int m_lateRefreshes = 0;             // still to come, one a second
     bool m_asked = false, m_answered = false, m_counted = false, m_more = false, m_held = false, m_active = true, m_counts = true;
     bool m_ages = false;  // the answer can change with time alone
-    bool m_fromService = false, m_unsupported = false, m_near = false;
+    bool m_fromService = false, m_unsupported = false;
 };
 
 }  // namespace indoubt::console::feed

@@ -363,7 +363,7 @@ static CauseDraft wordsWith(const view::View& view, const view::Cause& cause, co
             words.title = Causes::tr("Heuristic damage since %1").arg(since);
             words.setRemark({});
             words.detail.clear();
-            words.steps = settle(Causes::tr("Compensate"));
+            words.steps = settle(Causes::tr("Resolve"));
             if (const auto damaged = cause.payments.empty() ? nullptr : view.find(cause.payments.front()); damaged && damaged->forced_open() && !damaged->damage_open()) {
                 words.steps = settle(Causes::tr("Compare"));
             }

@@ -313,7 +313,8 @@ void AdvicePane::refresh() {
     m_copyCustomer->setToolTip(past ? off : QString());
     m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : tr("updated %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
     const auto advice = transaction->stored ? commit::Advice() : advice::advise(view, *transaction);
-    const auto others = feed::othersOf(*m_context.selection, m_xid);
+    auto others = feed::othersOf(*m_context.selection, m_xid);
+    others.unknown = others.unknown || m_context.feed->isPast();  // Related payments are read only for the present.
     auto words = transaction->stored ? wordsOfRequest(view, *transaction, others) : wordsOf(view, *transaction, advice, m_context.session->faultsAllowed(), others);
     // A finished payment has the same word here as in the list, unless the title says what became of a forced outcome.
     if (const auto& story = m_context.selection->story(); story && story->payment->xid == m_xid && !transaction->open())

@@ -37,7 +37,8 @@ StoryPane::StoryPane(const feed::Context& context, QWidget* parent)
     m_head = steps->head();
     m_notice->setContentsMargins(8, 4, 8, 4);
     auto* postings = new widgets::DataTable("reviewPostings", tr("Debtor's recent payments"), m_postings, this);
-    postings->setItemDelegateForColumn(postings->columnOf("amount"), new widgets::AmountDelegate(postings));
+    postings->setItemDelegateForColumn(postings->columnOf("amount"),
+                                       new widgets::AmountDelegate(postings, /*currency=*/true, /*zeroAsDigit=*/false, /*sign=*/true));
     postings->setFixedHeight(theme::grid::tableHead + recent_postings_max * theme::grid::row + 1);
     m_postingsPane = new widgets::Pane(postings->accessibleName(), postings, this);
     auto* lines = theme::tight<QVBoxLayout>(this);

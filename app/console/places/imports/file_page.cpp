@@ -9,6 +9,7 @@
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
+#include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -117,6 +118,10 @@ void FilePage::makeTable() {
     // A group heading must not keep the height of a wrapped row that was in its place.
     connect(m_rows, &QAbstractItemModel::modelReset, this, [this] { m_table->verticalHeader()->setDefaultSectionSize(grid::row); });
     m_table->installEventFilter(this);
+    feed::offerPartiesInMenu(m_table, m_context, [this](int row) {
+        const auto order = m_rows->orderAt(row);
+        return order ? feed::Parties{m_run.file()->orders[*order].debtor, m_run.file()->orders[*order].creditor} : feed::Parties();
+    });
     connect(m_tiles, &StandingTiles::chosen, m_rows, &FileRows::showOnly);
     connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this,
             [this](int column) { m_rows->setSort(widgets::afterClick(m_rows->sort(), column)); });

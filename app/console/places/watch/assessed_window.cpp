@@ -6,6 +6,7 @@
 #include <QVBoxLayout>
 
 #include "client/report/day_sections.h"
+#include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
 #include "feed/actions/reports.h"
 #include "feed/text/localized.h"
@@ -44,6 +45,10 @@ AssessedWindow::AssessedWindow(const feed::Context& context, const QString& titl
     resize(QSize(1160, 520).boundedTo(parent->window()->size()));
     connect(m_table, &widgets::DataTable::rowChosen, this, &AssessedWindow::showSelected);
     connect(m_table, &widgets::DataTable::rowActivated, m_open, &QPushButton::click);
+    feed::offerPartiesInMenu(m_table, context, [this](int row) {
+        const summary::AssessedPayment& payment = m_payments.at(static_cast<std::size_t>(m_rows->given(row)));
+        return feed::Parties{payment.debtor, payment.creditor};
+    });
     showSelected();
     m_table->setFocus();
     const auto call = [day, selection, stop = m_stop.get_token()](client::OperatorClient& client) {

@@ -6,6 +6,7 @@
 #include "client/books/loans.h"
 #include "events/loan.h"
 #include "events/series.h"
+#include "feed/actions/customer_links.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
@@ -39,6 +40,8 @@ LoansDialog::LoansDialog(const feed::Context& context, const client::Connection&
         table->setFixedHeight(theme::grid::tableHead + rows * theme::grid::row + 1);
         form()->addRow(table);
     }
+    feed::offerPartiesInMenu(m_loanTable, context,
+                             [this](int row) { return feed::Parties{m_loans.at(static_cast<std::size_t>(row)).borrower()}; });
     setSafeButton(tr("Close"));
     connect(m_loanTable->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &LoansDialog::readSchedule);
     start(

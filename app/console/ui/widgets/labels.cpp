@@ -102,6 +102,10 @@ void ElidedLabel::paintEvent(QPaintEvent*) {
     const theme::Tokens& t = theme::tokensOf(this);
     p.setPen(isEnabled() ? inkOf(m_ink, t) : t.onDisabled);
     const qreal needed = theme::tabularWidth(p.font(), m_text);
+    if (const bool link = testAttribute(Qt::WA_SetCursor) && cursor().shape() == Qt::PointingHandCursor; link && (m_alignment & Qt::AlignLeft)) {
+        const int below = std::min(height(), (height() + p.fontMetrics().height()) / 2) - 1;
+        p.fillRect(QRectF(0, below, needed, 1), QBrush(t.muted, Qt::Dense4Pattern));
+    }
     if (needed <= width() + 0.5) return theme::drawTabular(p, rect(), static_cast<int>(m_alignment), m_text);
     const QFontMetricsF metrics(p.font());
     // Digits in cells are a little wider than the metrics know, hence the reserve.

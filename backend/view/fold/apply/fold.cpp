@@ -19,6 +19,15 @@ static bool is_remark(const events::Event& event) {
     return ordered && (event.node == event.xid.coordinator || (note && events::only_annotates(note->facts.kind)));
 }
 
+// A trace is published on request, which can be after its payment was evicted. A payment rebuilt from part of its trace would stay open
+// forever. So only a new payment's first steps add it to the view; its log records always do.
+static bool is_late_trace(const events::Event& event, const PaymentTable& payments) {
+    using enum events::EventKind;
+    if (payments.dropped() == 0 || (!events::is_trace(event) && event.kind != gap)) return false;
+    const bool begins = event.kind == submit || (event.message() && event.message()->kind == events::MessageKind::prepare);
+    return !begins || event.hlc <= payments.omitted_hlc();
+}
+
 void FoldState::fold(const events::Event& event, std::vector<Xid>& changed) {
     if (tells_flow(event)) return flow.restore(event);
     ++folded;
@@ -38,10 +47,7 @@ void FoldState::fold(const events::Event& event, std::vector<Xid>& changed) {
         payments.drop_fragments(accounts, std::max(watermark_hlc, payments.dropped() != 0 ? payments.omitted_hlc() : 0));
         payments.drop_unlogged(*nodes.find(event.node));
     }
-    // A trace is published when someone asks for it, which can be after its payment was evicted. A part of it would never finish.
-    const bool late_trace = payments.dropped() != 0 && event.hlc <= payments.omitted_hlc() &&
-                            (events::is_trace(event) || event.kind == events::EventKind::gap);
-    if (!event.xid.empty() && !((late_trace || is_remark(event)) && payments.find(event.xid) == TransactionTable::none))
+    if (!event.xid.empty() && !((is_late_trace(event, payments) || is_remark(event)) && payments.find(event.xid) == TransactionTable::none))
         TraceFold(*this, lifecycle, records, changed).fold_payment(event, payments.find_or_add(event.xid, event.hlc));
     else if (!event.xid.empty() && event.kind == events::EventKind::append)
         payments.omit(event.hlc);

@@ -5,8 +5,10 @@
 #include <memory>
 
 #include "client/api/payment_calls.h"
+#include "console/places/imports/pay_files.h"
 #include "console/support/barriers.h"
 #include "console/support/story_support.h"
+#include "events/loan.h"
 #include "places/desk/queue_model.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -45,6 +47,16 @@ class DeskCallTest : public QObject {
         }
         return lines;
     }
+    void showFirstCustomerOf(const char* name, int row) {
+        auto* list = m_console->find<QTableView>(name);
+        QTRY_VERIFY(list->model()->rowCount() > row);
+        emit list->customContextMenuRequested({1, list->rowViewportPosition(row) + 1});
+        auto* menu = list->findChild<QMenu*>("customersMenu");
+        QVERIFY(menu);
+        menu->actions().constFirst()->trigger();
+        menu->close();
+        QTRY_VERIFY(m_console->text("customerName").startsWith("Mara Lindholm"));
+    }
     QString table(const char* name) { return m_console->rows(name).join('\n'); }
     std::unique_ptr<tests::ConsoleUnderTest> m_console;
 
@@ -62,6 +74,8 @@ class DeskCallTest : public QObject {
         search("Dubois", 2);
         QCOMPARE(exported(), (QStringList{"RENT scheduled", "ONE paid"}));
         search("Mueller", 1);
+        QCOMPARE(exported(), QStringList{"OTHER paid"});
+        search("Hosay Mueller 120", 1);
         QCOMPARE(exported(), QStringList{"OTHER paid"});
         search({}, 0);
         QCOMPARE(exported(), QStringList());
@@ -110,6 +124,39 @@ class DeskCallTest : public QObject {
         QTRY_VERIFY(m_console->type("noteWords", "he calls again tomorrow"));
         QVERIFY(m_console->press("noteConfirm"));
         QTRY_VERIFY(table("storyTable").contains("he calls again tomorrow"));
+    }
+
+    void a_past_view_does_not_claim_that_no_action_is_needed() {
+        search("Dubois 12.00", 1);
+        QTRY_VERIFY(m_console->text("adviceReason").contains("needs no action"));
+        m_console->feed().togglePause();
+        QTRY_VERIFY(m_console->text("adviceReason").contains("have not all been checked"));
+        QVERIFY(!m_console->text("adviceReason").contains("needs no action"));
+    }
+
+    void a_row_of_a_file_leads_to_the_customer() {
+        tests::PaymentFiles files;
+        QVERIFY(tests::dropOn(m_console->window(), {QUrl::fromLocalFile(files.csv("wages.csv", {{"W-1", tests::velo, "10.00"}}))}));
+        QTRY_VERIFY(m_console->find<QWidget>("file.pay"));
+        showFirstCustomerOf("fileTable", 1);
+    }
+
+    void a_loan_leads_to_its_borrower() {
+        events::Payment loan;
+        loan.idempotency_key = events::loan_key("CAR");
+        loan.refs.reference = "CAR";
+        loan.type = events::loan_payout_type;
+        loan.creditor = tests::story_payment("CAR").debtor;
+        loan.amount = {60'000, base::Currency::of("EUR")};
+        loan.execution_date = m_console->client().scheduled("", 1)->today;
+        loan.recurrence = std::make_shared<const events::Recurrence>(
+            events::Recurrence{.every = events::Period::month, .count = 6, .loan = *events::annuity_terms(60'000, 0, 6)});
+        QVERIFY(m_console->client().submit(loan, std::nullopt, client::Wait::applied).ok());
+        QTRY_VERIFY(m_console->feed().view().size() == 3 && m_console->feed().view().open_transactions().empty());
+        QVERIFY(m_console->context().commands->run("money.loans"));
+        showFirstCustomerOf("loans.list", 0);
+        QTRY_VERIFY(!QApplication::activeModalWidget());
+        QTRY_VERIFY(table("customerLoans").startsWith("CAR | 600.00 EUR"));
     }
 
     void a_name_leads_to_the_customer() {

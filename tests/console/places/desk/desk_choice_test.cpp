@@ -190,8 +190,14 @@ class DeskChoiceTest : public QObject {
         const QPoint searchAt = search->mapTo(pane, QPoint());
         made->restart("T");
         made->passMs(3000);
+        pane->setAttribute(Qt::WA_UnderMouse);
+        QCursor::setPos(QCursor::pos() + QPoint(1, 0));
         hear(all, *made);
         QTRY_COMPARE(cards(), 0);
+        QCoreApplication::processEvents();
+        QCOMPARE(top(), before);  // The list does not move under the pointer.
+        pane->setAttribute(Qt::WA_UnderMouse, false);
+        hear(all, *made);
         QTRY_VERIFY(top() < before);  // once the words in its place are laid out
         QCOMPARE(search->mapTo(pane, QPoint()), searchAt);
         // What is found stands right below it.

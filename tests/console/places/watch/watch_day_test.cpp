@@ -2,6 +2,7 @@
 // ctest: timeout=120
 // The page Day of Watch over a live cluster.
 #include <QFile>
+#include <QMenu>
 #include <QTemporaryDir>
 
 #include "client/api/risk_calls.h"
@@ -96,6 +97,11 @@ class WatchDayTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(console.rows("assessedTable").size(), 1, 30000);
         const QString row = console.rows("assessedTable").first();
         QVERIFY2(row.contains("REJECTED") && row.contains("large +60, huge +60"), qPrintable(row));
+        emit console.find<QWidget>("assessedTable")->customContextMenuRequested({1, 1});
+        auto* menu = console.find<QMenu>("customersMenu");
+        QVERIFY(menu);
+        menu->actions().constLast()->trigger();
+        QTRY_VERIFY(console.text("customerName").startsWith("Velo Atelier") && !console.find<QWidget>("assessedWindow"));
     }
 };
 
