@@ -12,7 +12,8 @@ std::vector<const AccountTable::Entry*> AccountTable::Snapshot::by_name() const 
     entries.reserve(m_chunks.size() * chunk_accounts);
     for (const auto& chunk : m_chunks)
         for (const Entry& entry : *chunk) entries.push_back(&entry);
-    std::ranges::sort(entries, {}, &Entry::first);
+    // Accounts are usually opened in numerical order, on which std::sort falls back to heapsort. A merge sort does not.
+    std::ranges::stable_sort(entries, {}, &Entry::first);
     return entries;
 }
 

@@ -250,11 +250,12 @@ struct Writer::Parts {
     }
 
     Result<> add_names(const std::map<std::int64_t, GramChange>& changes) const {
-        std::set<std::string> words;
+        std::set<std::string_view> names;
         for (const auto& [id, change] : changes)
-            if (const events::PaymentPtr& payment = change.after->payment)
-                for (const events::Party* party : {&payment->debtor, &payment->creditor})
-                    for (std::string& word : view::name_words(party->name)) words.insert(std::move(word));
+            if (const events::PaymentPtr& payment = change.after->payment) names.insert({payment->debtor.name, payment->creditor.name});
+        std::set<std::string> words;
+        for (const std::string_view name : names)
+            for (std::string& word : view::name_words(name)) words.insert(std::move(word));
         for (const std::string& word : words)
             if (auto added = run(file->put_name, word); !added) return added;
         return base::Ok{};
