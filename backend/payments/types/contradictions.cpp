@@ -14,7 +14,9 @@ Text parties_against_legs(const events::Payment& payment, const IsAccountOf& is_
     if (std::ranges::none_of(payment.legs, &events::Leg::moves_money)) return {};
     const auto has_leg = [&](const events::Party& party, bool (*direction)(events::LegKind)) {
         const auto fits = [&](const events::Leg& leg) { return direction(leg.kind) && is_account_of(party, leg); };
-        return party.account.empty() || std::ranges::any_of(payment.legs, fits);
+        // Legs with the same spelling are tried first, because any other needs a lookup.
+        const auto fits_as_written = [&](const events::Leg& leg) { return leg.account == party.account && fits(leg); };
+        return party.account.empty() || std::ranges::any_of(payment.legs, fits_as_written) || std::ranges::any_of(payment.legs, fits);
     };
     const bool pays_from_reservation = !payment.follows.empty();
     if (!pays_from_reservation && !has_leg(payment.debtor, events::takes))

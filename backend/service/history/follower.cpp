@@ -11,7 +11,7 @@
 namespace indoubt::operators {
 namespace {
 
-constexpr std::chrono::milliseconds commit_interval{250};
+constexpr std::chrono::milliseconds commit_interval{500};
 constexpr std::chrono::milliseconds awaited_interval{5};  // a query waits for records that are not synced yet
 constexpr std::chrono::milliseconds unwritable_interval{1000};
 constexpr std::chrono::milliseconds hurry_after_query{1000};  // a query that found the file behind is likely to be repeated

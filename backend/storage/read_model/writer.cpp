@@ -34,7 +34,7 @@ namespace {
 // A power failure may lose the last commits, which the follower then repeats. The write-ahead log shrinks again after a long reader.
 constexpr const char* writer_settings =
     "PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL; PRAGMA cache_size=-16384; PRAGMA wal_autocheckpoint=4096;"
-    "PRAGMA journal_size_limit=33554432; PRAGMA trusted_schema=OFF";
+    "PRAGMA journal_size_limit=33554432; PRAGMA trusted_schema=OFF; PRAGMA secure_delete=OFF";
 
 // The members are destroyed in reverse order, so the statements are finalised before the connection closes.
 struct WriterFile {

@@ -16,6 +16,9 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
+// For its memory statistics, SQLite takes one global mutex in every allocation. They can be disabled only before its first use.
+[[maybe_unused]] const int statistics_disabled = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+
 // What writes: SQLite names a full disk only, and of that not every kind.
 bool wrote(int code) {
     switch (code) {
