@@ -103,7 +103,10 @@ indoubt_script(http.hosts service/http/http_test.py ${bin} hosts LABELS nightly 
 indoubt_script(caller_context.daemon service/http/caller_context_test.py ${bin} daemon)
 indoubt_script(caller_context.hosts service/http/caller_context_test.py ${bin} hosts LABELS nightly HOSTS)
 
+indoubt_script(cli.account_list cli/account_list_test.py ${bin} daemon)
+
 # Subscriptions, alerts, permissions and metrics.
+indoubt_script(access.sharing service/access/sharing_test.py ${bin} daemon)
 foreach(suite "subscriptions;service/subscriptions/end_to_end_test.py;alert" "notifications;alerts/notifications/end_to_end_test.py;slow"
               "on_call;alerts/on_call_test.py;restarts" "access.metrics;service/access/metrics_test.py;prometheus"
               "access.permissions;service/access/permissions_test.py")

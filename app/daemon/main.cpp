@@ -18,6 +18,7 @@
 #include "base/shown_text.h"
 #include "base/text.h"
 #include "base/version.h"
+#include "client/api/sharing.h"
 #include "cluster/cluster.h"
 #include "daemon/huge_pages.h"
 #include "daemon/option_file.h"
@@ -73,7 +74,7 @@ int main(int argc, char** argv) {
     std::string data = default_directory(), protocol, trace = "sampled", log_level = "info";
     int participants = 0, faults = 0;
     std::vector<std::string> accept_loss, accounts, banks;
-    std::string option_file;
+    std::string option_file, share;
     bool cooperative = false, json = false, no_story = false, hidden = false;
     CLI::App app{"Run an Indoubt cluster as a daemon: a coordinator and its participants, operated through indoubtctl or the console.", "indoubtd"};
     app.set_version_flag("--version", indoubt::base::version_text());
@@ -93,6 +94,7 @@ int main(int argc, char** argv) {
     app.add_flag("--cooperative", cooperative, "Enable cooperative termination: in-doubt branches query each other");
     app.add_option("--listen", options.listen, "The address for clients: unix, unix:PATH or a loopback HOST:PORT (port 0 picks a free "
                                                "port)")->capture_default_str();
+    app.add_option("--share", share, "Also serve invited colleagues over TLS at this address (default: as stored in the data directory, or off)")->type_name("HOST:PORT")->check(not_empty);
     app.add_option("--metrics", options.metrics, "Serve Prometheus metrics, protected by a user's token, and /healthz on a loopback HOST:PORT (port 0 "
                                                  "picks a free port; default: off)")->type_name("HOST:PORT");
     app.add_option("--metrics-tls", options.metrics_tls, "Serve them over HTTPS, on any address, with the private key and the certificate "
@@ -190,7 +192,7 @@ int main(int argc, char** argv) {
     if (spare->count() > 0) options.faults = faults;
     options.log_line = [logger](cluster::Remark remark, const std::string& line) { logger->log(remark == cluster::Remark::trouble ? spdlog::level::warn : spdlog::level::info, base::shown(line)); };  // one line, whatever names it holds
     if (several->count() > 0) {
-        for (const char* name : {"--participants", "--faults", "--colocated", "--protocol", "--cooperative", "--listen", "--environment", "--databases", "--accounts", "--name", "--prepare-timeout-ms", "--lock-timeout-ms", "--bank", "--time-zone"})
+        for (const char* name : {"--participants", "--faults", "--colocated", "--protocol", "--cooperative", "--listen", "--share", "--environment", "--databases", "--accounts", "--name", "--prepare-timeout-ms", "--lock-timeout-ms", "--bank", "--time-zone"})
             if (app.count(name) > 0) return refuse(base::verbatim(std::string(name) + " cannot be combined with --cluster, because the cluster file describes the cluster"));
         if (place->count() == 0) options.data_directory.clear();
         const auto ran = run_host(host, std::move(options), json, signals);
@@ -203,6 +205,12 @@ int main(int argc, char** argv) {
     auto started = cluster::Cluster::start(std::move(options));
     if (!started) return refuse(started.error().message);
     auto running = std::move(started).value();
+    if (!share.empty()) {
+        const auto owner = client::connect({{running->address(), running->token_file().string()}});
+        const auto shared = owner ? client::set_sharing(**owner, {share, user_name()}) : owner.error();
+        if (!shared) return refuse(shared.error().message);
+        logger->info("shared over TLS at {}", shared->address);
+    }
     base::Result<std::unique_ptr<http::Server>> api = std::unique_ptr<http::Server>();
     if (!host.http.empty()) api = http::Server::start(host.http, host.http_tls, http::connect_handlers(running->address(), {}));
     if (!api) return refuse(api.error().message);

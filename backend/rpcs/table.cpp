@@ -40,6 +40,7 @@ constexpr Policy rpc_table[] = {
     {"ListDifferences", Right::look, any_gateway, safe},
     {"KeepTrace", Right::look, any_gateway, safe},
     {"ListPeople", Right::look, any_gateway, safe},
+    {"GetSharing", Right::look, any_gateway, safe},
     {"GetPositions", Right::look, any_gateway, safe},
 
     {"CompareStore", Right::look, primary, safe},
@@ -78,6 +79,9 @@ constexpr Policy rpc_table[] = {
     {"AckFeed", Right::publish, primary, safe, translatable("read subscription")},
     {"SetSubscription", Right::act, primary, unsafe, translatable("change subscription")},
     {"ChangePeople", Right::administer, primary, unsafe, translatable("change people")},
+    {"SetSharing", Right::owner, primary, unsafe, translatable("share cluster"), "address"},
+    {"InviteUser", Right::administer, primary, unsafe, translatable("invite user"), "name"},
+    {"AcceptInvitation", Right::look, primary, safe, translatable("accept invitation")},  // with its secret instead of a token
     {"LoadTypes", Right::administer, primary, unsafe, translatable("load types")},
     {"LoadRiskRules", Right::administer, primary, unsafe, translatable("load risk rules")},
     {"AcceptRecovery", Right::administer, primary, unsafe, translatable("accept recovery")},

@@ -7,9 +7,9 @@
 
 namespace indoubt::rpcs {
 
-// Bits of a set of permissions. The empty set, `look`, is what every user has.
+// Bits of a set of permissions. The empty set, `look`, is what every user has. No user can be given `owner`.
 struct Right {
-    enum : unsigned { look = 0, act = 1, approve = 2, administer = 4, resolve = 8, submit = 16, accounts = 32, publish = 64 };
+    enum : unsigned { look = 0, act = 1, approve = 2, administer = 4, resolve = 8, submit = 16, accounts = 32, publish = 64, owner = 128 };
 };
 
 // Whether a client may send the request again after an attempt whose outcome is unknown. That is safe for queries, and for changes that

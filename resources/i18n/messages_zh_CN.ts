@@ -152,12 +152,16 @@
         <translation>请求已取消</translation>
     </message>
     <message>
+        <source>an invitation needs no token; leave those fields empty</source>
+        <translation>邀请不需要令牌；请将这些字段留空</translation>
+    </message>
+    <message>
         <source>enter a name for the cluster</source>
         <translation>请输入集群名称</translation>
     </message>
     <message>
-        <source>enter the name and the BIC of bank %1</source>
-        <translation>请输入银行 %1 的名称和 BIC</translation>
+        <source>enter the name of bank %1</source>
+        <translation>请输入银行 %1 的名称</translation>
     </message>
     <message>
         <source>select both accounts</source>
@@ -194,6 +198,18 @@
     <message>
         <source>the user was saved, but not the token: %1; create a new token</source>
         <translation>用户已保存，但令牌未保存：%1；请创建新令牌</translation>
+    </message>
+    <message>
+        <source>indoubtd is not installed, or is still being built</source>
+        <translation>indoubtd 未安装，或仍在构建</translation>
+    </message>
+    <message>
+        <source>the daemon is not running</source>
+        <translation>守护进程未运行</translation>
+    </message>
+    <message>
+        <source>cannot use %1: %2</source>
+        <translation>无法使用 %1：%2</translation>
     </message>
     <message>
         <source>the data directory %1 no longer exists</source>
@@ -1344,8 +1360,8 @@
         <translation>无法读取 %1 的令牌：%2</translation>
     </message>
     <message>
-        <source>%1 is not a loopback address, so the token was not sent; add --cluster FILE to connect with TLS</source>
-        <translation>%1 不是回环地址，因此未发送令牌；请添加 --cluster FILE 以通过 TLS 连接</translation>
+        <source>%1 is not a loopback address, so the token was not sent; to connect with TLS, use an invitation or add --cluster FILE</source>
+        <translation>%1 不是回环地址，因此未发送令牌；如需通过 TLS 连接，请使用邀请或添加 --cluster FILE</translation>
     </message>
     <message>
         <source>the process listening at %1 belongs to another user, so the token was not sent; check that your cluster is still running there</source>
@@ -1510,6 +1526,22 @@
     <message>
         <source>cannot open a stream to %1</source>
         <translation>无法打开到 %1 的数据流</translation>
+    </message>
+    <message>
+        <source>%1 is not an invitation, or it was changed; use the file as it was written</source>
+        <translation>%1 不是邀请文件，或已被修改；请使用原始文件</translation>
+    </message>
+    <message>
+        <source>an invitation needs a shared cluster; its owner can run `indoubtctl cluster share HOST:PORT`</source>
+        <translation>邀请需要先共享集群；所有者可以运行 `indoubtctl cluster share HOST:PORT`</translation>
+    </message>
+    <message>
+        <source>you cannot invite yourself; ask the cluster owner or another administrator</source>
+        <translation>不能邀请自己；请联系集群所有者或其他管理员</translation>
+    </message>
+    <message>
+        <source>the user was saved, but not the invitation: %1; replace their token to get one</source>
+        <translation>用户已保存，但邀请未保存：%1；更换其令牌即可获得邀请</translation>
     </message>
     <message>
         <source>statements require a connection to one running cluster</source>
@@ -1792,6 +1824,74 @@
         <translation>日期：该账户直到 %1 才开立</translation>
     </message>
     <message>
+        <source>the first row must name the columns account, holder, bank, currency and optionally balance, each once</source>
+        <translation>第一行须为列名 account、holder、bank、currency，以及可选的 balance，且各出现一次</translation>
+    </message>
+    <message>
+        <source>the value "%1" in column %2 would be ignored; only account, holder, bank, currency and balance are read</source>
+        <translation>第 %2 列的值“%1”会被忽略；只能读取 account、holder、bank、currency 和 balance</translation>
+    </message>
+    <message>
+        <source>"%1" is not the letter, name or BIC of exactly one bank of this cluster</source>
+        <translation>“%1”不能唯一对应此集群中某家银行的字母、名称或 BIC</translation>
+    </message>
+    <message>
+        <source>the accounts of %1 are external; open the account in that service or database</source>
+        <translation>%1 的账户是外部账户；请在相应的服务或数据库中开户</translation>
+    </message>
+    <message>
+        <source>%1: must be 1 to %2 bytes</source>
+        <translation>%1：须为 1 到 %2 字节</translation>
+    </message>
+    <message>
+        <source>the opening balance must not be negative</source>
+        <translation>期初余额不能为负数</translation>
+    </message>
+    <message>
+        <source>a file can list at most %1 accounts; split it</source>
+        <translation>一个文件最多列出 %1 个账户；请拆分文件</translation>
+    </message>
+    <message>
+        <source>the file lists no accounts</source>
+        <translation>文件中没有账户</translation>
+    </message>
+    <message>
+        <source>%1 would be mistaken for an internal account of a bank</source>
+        <translation>%1 会被误认为银行的内部账户</translation>
+    </message>
+    <message>
+        <source>account %1 is listed twice</source>
+        <translation>账户 %1 列出了两次</translation>
+    </message>
+    <message>
+        <source>node %1 is not up, so the existing accounts cannot be checked</source>
+        <translation>节点 %1 未运行，无法核对现有账户</translation>
+    </message>
+    <message>
+        <source>account %1 already exists with another bank, holder or currency</source>
+        <translation>账户 %1 已存在，但银行、户名或币种不同</translation>
+    </message>
+    <message>
+        <source>the sum of the opening balances is too large</source>
+        <translation>期初余额的总和过大</translation>
+    </message>
+    <message>
+        <source>bank %1: %2. Accounts opened at other banks: %3. A second attempt opens only the missing ones</source>
+        <translation>银行 %1：%2。已在其他银行开立的账户：%3。再次尝试只会开立缺少的账户</translation>
+    </message>
+    <message>
+        <source>No account is new.</source>
+        <translation>没有新账户。</translation>
+    </message>
+    <message>
+        <source>New accounts: %1. Their opening balances total %2.</source>
+        <translation>新账户：%1 个。期初余额合计 %2。</translation>
+    </message>
+    <message>
+        <source>%1 Existing accounts, which keep their balances: %2.</source>
+        <translation>%1已有账户（余额不变）：%2 个。</translation>
+    </message>
+    <message>
         <source>it is a full card number, which is never stored; give the account number or an alias such as card:4471</source>
         <translation>这是完整卡号，不会被保存；请提供账号或别名，例如 card:4471</translation>
     </message>
@@ -2062,6 +2162,18 @@
     <message>
         <source>the directory %1 is not empty and will not be overwritten; specify a new or empty directory</source>
         <translation>目录 %1 不是空目录，不会被覆盖；请指定新目录或空目录</translation>
+    </message>
+    <message>
+        <source>a password needs a postgresql://, mysql:// or mariadb:// address</source>
+        <translation>密码需要 postgresql://、mysql:// 或 mariadb:// 地址</translation>
+    </message>
+    <message>
+        <source>the address already names a password file</source>
+        <translation>地址中已指定密码文件</translation>
+    </message>
+    <message>
+        <source>the password contains a line break</source>
+        <translation>密码中含有换行符</translation>
     </message>
     <message>
         <source>%1 is a backup, which cannot be changed</source>
@@ -9996,6 +10108,18 @@
         <translation>修改用户</translation>
     </message>
     <message>
+        <source>share cluster</source>
+        <translation>共享集群</translation>
+    </message>
+    <message>
+        <source>invite user</source>
+        <translation>邀请用户</translation>
+    </message>
+    <message>
+        <source>accept invitation</source>
+        <translation>接受邀请</translation>
+    </message>
+    <message>
         <source>load types</source>
         <translation>加载支付类型</translation>
     </message>
@@ -10010,6 +10134,10 @@
     <message>
         <source>download backup</source>
         <translation>下载备份</translation>
+    </message>
+    <message>
+        <source>permission denied: only the cluster owner can do this</source>
+        <translation>权限不足：只有集群所有者可以执行此操作</translation>
     </message>
     <message>
         <source>%1 or %2</source>
@@ -10686,6 +10814,22 @@
     <message>
         <source>stopped because %1; %2</source>
         <translation>已停止，因为%1；%2</translation>
+    </message>
+    <message>
+        <source>this invitation was already used; ask for a new one, which also revokes the token that it gave</source>
+        <translation>此邀请已被使用；请索取新的邀请，用此邀请换得的令牌将同时失效</translation>
+    </message>
+    <message>
+        <source>this invitation expired on %1; ask for a new one</source>
+        <translation>此邀请已于 %1 过期；请索取新的邀请</translation>
+    </message>
+    <message>
+        <source>this invitation is not valid; its user may have been removed, or given a new token or invitation</source>
+        <translation>此邀请无效；该用户可能已被移除，或已获得新的令牌或邀请</translation>
+    </message>
+    <message>
+        <source>token: must be a new random number of 64 lower-case hexadecimal digits</source>
+        <translation>token：须为新的随机数，由 64 位小写十六进制数字组成</translation>
     </message>
     <message>
         <source>faults cannot be injected in the environment '%1'; use a sandbox or drill environment</source>
@@ -11580,6 +11724,10 @@
         <translation>rejected_key：不能与 XID 同时使用</translation>
     </message>
     <message>
+        <source>the gateways already use TLS; give each user cluster.json, ca.pem and a token</source>
+        <translation>网关已使用 TLS；请为每位用户提供 cluster.json、ca.pem 和令牌</translation>
+    </message>
+    <message>
         <source>permission denied: changing the SMTP server of a cluster on several hosts requires the administer permission</source>
         <translation>权限不足：更改多主机集群的 SMTP 服务器需要管理权限</translation>
     </message>
@@ -11622,6 +11770,30 @@
     <message>
         <source>action: must be agent, fund, cap, close window, settle, credit, guarantee or repay</source>
         <translation>action：应为 agent、fund、cap、close window、settle、credit、guarantee 或 repay</translation>
+    </message>
+    <message>
+        <source>%1 does not contain an address; share the cluster again</source>
+        <translation>%1 中没有地址；请重新共享集群</translation>
+    </message>
+    <message>
+        <source>a daemon for databases cannot be shared</source>
+        <translation>用于数据库的守护进程不能共享</translation>
+    </message>
+    <message>
+        <source>colleagues cannot connect to %1; give this machine's name or one of its IP addresses</source>
+        <translation>同事无法连接到 %1；请提供本机的主机名或某个 IP 地址</translation>
+    </message>
+    <message>
+        <source>stop sharing</source>
+        <translation>停止共享</translation>
+    </message>
+    <message>
+        <source>sharing has stopped, but resumes at the next start unless you delete %1</source>
+        <translation>共享已停止，但如果不删除 %1，下次启动时会恢复</translation>
+    </message>
+    <message>
+        <source>sharing has stopped, but the audit log could not record it: %1</source>
+        <translation>共享已停止，但未能写入审计日志：%1</translation>
     </message>
     <message>
         <source>node %1 is still comparing its store; try again later</source>
@@ -12518,10 +12690,6 @@
     <message>
         <source>the payment history file is damaged (%1)</source>
         <translation>支付历史文件已损坏（%1）</translation>
-    </message>
-    <message>
-        <source>cannot use %1: %2</source>
-        <translation>无法使用 %1：%2</translation>
     </message>
     <message>
         <source>it belongs to another version or cluster</source>

@@ -343,6 +343,7 @@ void add_account_commands(CLI::App& app, Context& context) {
     add_account_locks(*account, context);
     add_account_statement(*account, context);
     add_open_account(*account, context);
+    add_account_import(*account, context);
     add_account_changes(*account, context);
 
     for (auto* command : {all, show, past})

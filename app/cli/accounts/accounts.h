@@ -6,6 +6,7 @@
 namespace indoubt::cli {
 
 void add_open_account(CLI::App& account, Context& context);
+void add_account_import(CLI::App& account, Context& context);
 void add_account_changes(CLI::App& account, Context& context);
 
 // Adds --overdraft, --min-balance, --max-balance and --daily-limit. An overdraft is stored in `minimum` as a negative amount.

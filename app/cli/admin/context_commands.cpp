@@ -5,6 +5,7 @@
 #include "cli/common/render.h"
 #include "client/api/contexts.h"
 #include "client/api/running.h"
+#include "client/api/sharing.h"
 #include "net/hosts/cluster_file.h"
 #include "net/security/token.h"
 
@@ -12,7 +13,7 @@ namespace indoubt::cli {
 namespace {
 
 struct ContextOptions {
-    std::string name, data;
+    std::string name, data, invitation;
     bool none = false;
 };
 
@@ -33,6 +34,7 @@ void list_contexts(Context& context) {
                     {"environment", nullable(one.environment)},
                     {"address", nullable(one.connection.target)},
                     {"cluster_file", nullable(one.connection.cluster_file)},
+                    {"ca_file", nullable(one.connection.ca_file)},
                     {"token_file", nullable(one.connection.token_file)},
                     {"data_directory", nullable(one.data_directory)}};
         };
@@ -45,8 +47,18 @@ void list_contexts(Context& context) {
     table.print();
 }
 
+base::Result<> save_invitation(const Context& context, const ContextOptions& options) {
+    if (!context.cluster_file.empty() || !context.token_file.empty() || context.connect.size() > 1)
+        return base::invalid_argument(
+            "--invitation can be combined only with one --connect address, which replaces the address in the file");
+    const auto accepted =
+        client::accept_invitation(options.invitation, options.name, context.connect.empty() ? "" : context.connect.front());
+    return accepted ? base::Result<>(base::Ok{}) : accepted.error();
+}
+
 // The cluster need not be running, so only its files are checked.
 base::Result<> save_context(const Context& context, const ContextOptions& options) {
+    if (!options.invitation.empty()) return save_invitation(context, options);
     const bool remote = !context.connect.empty() || !context.cluster_file.empty();
     if (remote == !options.data.empty()) return base::invalid_argument("give either --connect or --cluster, or --data");
     if (context.connect.size() > 1 && context.cluster_file.empty())
@@ -81,7 +93,11 @@ void add_context_commands(CLI::App& app, Context& context) {
     auto* add = group->add_subcommand("add", "save the connection that --connect, --cluster and --token-file describe");
     add->add_option("name", options->name, "a name for the connection")->required()->type_name("NAME");
     add->add_option("--data", options->data, "instead, the data directory of a cluster on this machine")->type_name("DIR");
+    add->add_option("--invitation", options->invitation, "instead, an invitation to a shared cluster, which is exchanged for your token")
+        ->type_name("FILE")
+        ->excludes("--data");
     add->callback([&context, options] {
+        context.accepts_invitation = !options->invitation.empty();
         report_context(context, save_context(context, *options), options->name, "Saved the context " + options->name + ".");
     });
 

@@ -7,6 +7,7 @@
 #include "cli/admin/alerts_command.h"
 #include "cli/admin/summary_json.h"
 #include "cli/common/render.h"
+#include "client/api/sharing.h"
 #include "client/report/incident.h"
 #include "view/summary/incident_text.h"
 
@@ -64,6 +65,8 @@ void show_status(Context& context, client::OperatorClient& client) {
     const auto info = client.info();
     if (!context.take(info)) return;
     if (!context.json) say("{} ({}), {}\n\n", info->shape.name, info->shape.environment, info->shape.protocol.name);
+    if (const auto sharing = client::get_sharing(client); sharing && !sharing->problem.empty())
+        context.message("Warning: colleagues cannot connect: " + sharing->problem.english());
     const auto alerts = report_alerts(context, client, *info);
     if (!alerts) return;
     const auto open = open_incident(client);

@@ -7,6 +7,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/common/report_file.h"
+#include "client/api/sharing.h"
 
 namespace indoubt::cli {
 
@@ -15,7 +16,7 @@ namespace {
 using PeopleChange = view::UserChange::Change;
 
 struct PersonOptions {
-    std::string name, token_file, reason, above;
+    std::string name, token_file, invitation, reason, above;
     std::vector<std::string> may;
     bool off = false;
 };
@@ -92,24 +93,30 @@ base::Result<> check_granted(client::OperatorClient& client, const view::Person&
 }
 
 void change_person(Context& context, client::OperatorClient& client, const PersonOptions& options, PeopleChange what) {
-    const bool makes_token = what == PeopleChange::add || what == PeopleChange::token;
-    if (makes_token && options.token_file.empty()) return context.fail(base::invalid_argument("--token-file: a file name is required"));
-    auto file = ReportFile::open(makes_token ? options.token_file : "", "--token-file", OutputFormat::token);
+    const bool makes_token = what == PeopleChange::add || what == PeopleChange::token, invites = !options.invitation.empty();
+    if (makes_token && !invites && options.token_file.empty())
+        return context.fail(base::invalid_argument("--token-file: a file name is required, unless you give --invitation"));
+    auto file =
+        ReportFile::open(invites ? options.invitation : options.token_file, invites ? "--invitation" : "--token-file", OutputFormat::token);
     if (!context.take(file)) return;
     auto person = person_of(options);
     if (!context.take(person)) return;
     view::UserChange order{what, *person, {}, context.actor, options.reason, Context::new_key()};
-    const auto token = client.change_users(order);
+    const auto token = invites ? client::invite(client, order) : client.change_users(order);
     if (!token) return context.fail(token.error());
     if (auto written = file->write(*token + "\n"); !written)
         return context.fail({written.error().code,
                              written.error().message + ". The token was not saved; create another with `indoubtctl user rotate-token`"});
     if (!context.take(check_granted(client, *person))) return;
     if (context.json)
-        return context.print({{"person", person_json(*person)}, {"token_file", makes_token ? Json(options.token_file) : Json()}});
+        return context.print(
+            {{"person", person_json(*person)}, {"token_file", nullable(options.token_file)}, {"invitation", nullable(options.invitation)}});
     if (what == PeopleChange::set) return say("Permissions of {}: {}.\n", options.name, permissions_of(*person));
     if (what == PeopleChange::remove) return say("Removed {} and revoked their token.\n", options.name);
     if (what == PeopleChange::add) say("Added {} with permissions: {}. ", options.name, permissions_of(*person));
+    if (invites)
+        return say("The invitation is in {}; give this file only to {}. It works once, within seven days.\n", options.invitation,
+                   options.name);
     if (what == PeopleChange::token) say("The previous token is revoked. ");
     say("The token is in {}; give this file only to {}. Usage: indoubtctl --token-file FILE ...\n", options.token_file, options.name);
 }
@@ -162,10 +169,13 @@ void add_person_commands(CLI::App& app, Context& context) {
                 ->delimiter(',')
                 ->type_name("LIST")
                 ->required(what == PeopleChange::set);  // omitting it would revoke every permission
-        if (what == PeopleChange::add || what == PeopleChange::token)
+        if (what == PeopleChange::add || what == PeopleChange::token) {
             one->add_option("--token-file", options->token_file, "a new file to write the token to; the token cannot be retrieved later")
-                ->required()
                 ->type_name("FILE");
+            one->add_option("--invitation", options->invitation, "instead, a new file for an invitation to the shared cluster")
+                ->type_name("FILE")
+                ->excludes("--token-file");
+        }
         one->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
         one->callback([&context, options, what] { context.connected(change_person, *options, what); });
     };

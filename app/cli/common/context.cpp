@@ -112,7 +112,9 @@ void Context::fail(const base::Error& error) {
     const bool node_down = error.code == ErrorCode::unavailable && m_client && m_client->info();
     exit_code = state || node_down ? exit_failed : exit_bad_input;
     message("indoubtctl: " + events::display_text(error.message));
-    if (const char* what_to_do = node_down ? nullptr : hint(error.code, !cluster_file.empty())) message(what_to_do);
+    const auto chosen = targets();
+    const bool invited = (chosen && !chosen->empty() && !chosen->front().ca_file.empty()) || accepts_invitation;  // The hints are for owners.
+    if (const char* what_to_do = node_down || invited ? nullptr : hint(error.code, !cluster_file.empty())) message(what_to_do);
     if (json) print({{"error", error_json(error)}});
 }
 

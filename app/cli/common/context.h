@@ -31,7 +31,7 @@ class Context {
     // Set by the global options.
     std::vector<std::string> connect;
     std::string cluster_file, token_file, actor, saved_name;
-    bool json = false;
+    bool json = false, accepts_invitation = false;
     std::vector<std::string> words;  // the whole command line, to be repeated in advice
 
     int exit_code = exit_ok;

@@ -168,11 +168,12 @@ std::string path_argument(const std::string& path) {
 }
 
 void add_cluster_commands(CLI::App& app, Context& context) {
-    auto* group = add_group(app, "cluster", "Set up, change, check or try a cluster on several hosts");
+    auto* group = add_group(app, "cluster", "Change or share a cluster, or set up, check or try one on several hosts");
     add_cluster_init(*group, context);
     add_cluster_apply(*group, context);
     add_cluster_check(*group, context);
     add_cluster_renew(*group, context);
+    add_cluster_share(*group, context);
     add_cluster_demo(*group, context);
 }
 

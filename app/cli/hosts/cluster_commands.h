@@ -8,6 +8,7 @@ namespace indoubt::cli {
 void add_cluster_commands(CLI::App& app, Context& context);
 void add_cluster_apply(CLI::App& group, Context& context);
 void add_cluster_check(CLI::App& group, Context& context);
+void add_cluster_share(CLI::App& group, Context& context);
 void add_cluster_demo(CLI::App& group, Context& context);
 
 // A path for a command that the user will copy. It is quoted only if a shell requires that.

@@ -11,9 +11,9 @@
 #include <thread>
 
 #include "base/child_process.h"
-#include "cli/common/daemon_process.h"
 #include "cli/common/render.h"
 #include "cli/hosts/cluster_commands.h"
+#include "client/maintenance/daemon_process.h"
 #include "net/hosts/file_names.h"
 #include "net/hosts/setup.h"
 #include "net/security/host_port.h"
@@ -92,7 +92,7 @@ class Demo {
         for (const auto& host : m_cluster.hosts) {
             const fs::path folder = m_cluster.directory / host.name;
             define("etcd on " + host.name, {*etcd, "--config-file", folder / hosts::file_names::etcd_config}, folder / "etcd.log");
-            define(host.name, {daemon_path(), "--cluster", folder / hosts::file_names::cluster}, folder / "indoubtd.log");
+            define(host.name, {maintenance::daemon_path(), "--cluster", folder / hosts::file_names::cluster}, folder / "indoubtd.log");
         }
         for (auto& [name, server] : m_servers)
             if (auto started = start(server); !started) return started;
@@ -157,7 +157,7 @@ class Demo {
                  std::this_thread::sleep_for(poll_interval)) {
                 for (auto& [name, server] : m_servers)
                     if (!server.process.running())
-                        return base::failed_precondition(name + " did not start: " + last_output_line(server.log));
+                        return base::failed_precondition(name + " did not start: " + maintenance::last_output_line(server.log));
                 if (Clock::now() > deadline) return base::failed_precondition("the demo cluster did not become ready: " + problem);
             }
         return base::Ok{};

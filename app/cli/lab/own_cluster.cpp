@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/common/daemon_process.h"
+#include "client/maintenance/daemon_process.h"
 #include "cli/lab/own_cluster.h"
 
 #include <chrono>
@@ -32,7 +32,7 @@ base::Result<std::unique_ptr<OwnCluster>> OwnCluster::start(const std::string& p
 }
 
 base::Result<> OwnCluster::launch(const std::vector<std::string>& arguments) {
-    const std::string daemon = daemon_path(), data = (m_directory / "data").string(), socket = "unix:" + (m_directory / "s").string();
+    const std::string daemon = maintenance::daemon_path(), data = (m_directory / "data").string(), socket = "unix:" + (m_directory / "s").string();
     // Hidden: it is not the user's cluster.
     std::vector<std::string> words{daemon, "--data", data, "--listen", socket, "--hidden"};
     words.insert(words.end(), arguments.begin(), arguments.end());
@@ -44,7 +44,7 @@ base::Result<> OwnCluster::wait_until_up() {
     const auto limit = std::chrono::steady_clock::now() + std::chrono::seconds(kStartSecondsMost);
     std::string last;
     while (std::chrono::steady_clock::now() < limit) {
-        if (!m_daemon.running()) return base::invalid_argument("indoubtd did not start: " + last_output_line(m_directory / "log"));
+        if (!m_daemon.running()) return base::invalid_argument("indoubtd did not start: " + maintenance::last_output_line(m_directory / "log"));
         if (fs::exists(socket) && fs::exists(token)) {
             auto connected = client::connect({{"unix:" + socket.string(), token.string()}});
             if (!connected) return connected.error();
@@ -57,7 +57,7 @@ base::Result<> OwnCluster::wait_until_up() {
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(50));
     }
-    return base::unavailable("timed out waiting for indoubtd: " + (last.empty() ? last_output_line(m_directory / "log") : last));
+    return base::unavailable("timed out waiting for indoubtd: " + (last.empty() ? maintenance::last_output_line(m_directory / "log") : last));
 }
 
 OwnCluster::~OwnCluster() {

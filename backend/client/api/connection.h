@@ -21,6 +21,7 @@ struct Connection {
     // For a cluster on several hosts. The client uses TLS with this file's CA. Without a target it uses the file's gateways, and without a
     // token file it uses owner.token beside this file.
     std::string cluster_file = {};
+    std::string ca_file = {};  // For a shared cluster. The client uses TLS, and trusts only this certificate.
 };
 // Connects lazily; errors come with the calls. Empty list: the one running local cluster (found through its
 // registry file); an error if there are several. One connection without a target: the same, with a token of one's own.

@@ -22,14 +22,13 @@ using Json = nlohmann::ordered_json;
 constexpr int contexts_version = 1;
 constexpr std::size_t contexts_max = 200, context_name_bytes_max = 200, contexts_bytes_max = 4 << 20;
 
-std::filesystem::path token_folder() { return contexts_file().parent_path() / "tokens"; }
-
 std::string encode_contexts(const Contexts& contexts) {
     Json list = Json::array();
     for (const SavedContext& one : contexts.saved)
         list.push_back({{"name", one.name},
                         {"address", one.connection.target},
                         {"cluster_file", one.connection.cluster_file},
+                        {"ca_file", one.connection.ca_file},
                         {"token_file", one.connection.token_file},
                         {"data_directory", one.data_directory},
                         {"environment", one.environment}});
@@ -96,6 +95,8 @@ std::filesystem::path contexts_file() {
     return base / "indoubt" / "contexts.json";
 }
 
+std::filesystem::path token_folder() { return contexts_file().parent_path() / "tokens"; }
+
 Result<Contexts> read_contexts() {
     const std::filesystem::path file = contexts_file();
     if (std::error_code error; !std::filesystem::exists(file, error)) return Contexts{};
@@ -107,10 +108,11 @@ Result<Contexts> read_contexts() {
             return base::failed_precondition(msg("%1 was written by a newer version of Indoubt", file.string()));
         Contexts contexts{{}, document.value("current", "")};
         for (const Json& one : document.at("contexts"))
-            contexts.saved.push_back({one.at("name").get<std::string>(),
-                                      {one.value("address", ""), one.value("token_file", ""), one.value("cluster_file", "")},
-                                      one.value("data_directory", ""),
-                                      one.value("environment", "")});
+            contexts.saved.push_back(
+                {one.at("name").get<std::string>(),
+                 {one.value("address", ""), one.value("token_file", ""), one.value("cluster_file", ""), one.value("ca_file", "")},
+                 one.value("data_directory", ""),
+                 one.value("environment", "")});
         return contexts;
     } catch (const Json::exception&) {
         return base::data_loss(msg("the saved connections in %1 cannot be read; correct or delete the file", file.string()));
@@ -164,8 +166,10 @@ void drop_unused_token(const std::string& file) {
     const auto contexts = read_contexts();
     const auto uses_it = [&](const SavedContext& one) { return one.connection.token_file == file; };
     std::error_code ignored;
-    if (contexts && std::filesystem::path(file).parent_path() == token_folder() && std::ranges::none_of(contexts->saved, uses_it))
+    if (contexts && std::filesystem::path(file).parent_path() == token_folder() && std::ranges::none_of(contexts->saved, uses_it)) {
         std::filesystem::remove(file, ignored);
+        std::filesystem::remove(std::filesystem::path(file).replace_extension(".pem"), ignored);
+    }
 }
 
 Result<> use_context(const std::string& name) {

@@ -27,6 +27,7 @@ struct Contexts {
 };
 
 std::filesystem::path contexts_file();  // $XDG_CONFIG_HOME/indoubt/contexts.json
+std::filesystem::path token_folder();
 Result<Contexts> read_contexts();
 
 Result<> add_context(SavedContext context);
@@ -39,7 +40,7 @@ Result<> use_context(const std::string& name);  // empty: none
 
 // Writes a token to a new private file beside the contexts, and returns its path.
 Result<std::string> save_token(const std::string& token);
-// Deletes such a file, unless a context names it.
+// Deletes such a file and the certificate of the same name, unless a context names it.
 void drop_unused_token(const std::string& file);
 
 // Fails for a data directory on which no cluster runs.

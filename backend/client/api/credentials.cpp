@@ -63,10 +63,12 @@ Result<std::string> Credentials::token() {
 }
 
 Result<std::string> Credentials::sign(grpc::ClientContext& context) {
-    if (!has_gateways() && !is_on_this_machine(name()))
+    const bool uses_tls = has_gateways() || !m_connection.ca_file.empty();
+    if (!uses_tls && !is_on_this_machine(name()))
         return base::invalid_argument(
-            msg("%1 is not a loopback address, so the token was not sent; add --cluster FILE to connect with TLS", name()));
-    if (!has_gateways() && security::stranger_listens(name()))
+            msg("%1 is not a loopback address, so the token was not sent; to connect with TLS, use an invitation or add --cluster FILE",
+                name()));
+    if (!uses_tls && security::stranger_listens(name()))
         return base::Error{base::ErrorCode::permission_denied, msg("the process listening at %1 belongs to another user, so the token "
                                                                    "was not sent; check that your cluster is still running there",
                                                                    name())};

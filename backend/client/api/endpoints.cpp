@@ -9,6 +9,7 @@
 #include "net/hosts/cluster_file.h"
 #include "net/security/address.h"
 #include "net/transport/channel.h"
+#include "rpcs/sharing.h"
 
 namespace indoubt::client {
 namespace {
@@ -42,6 +43,7 @@ Endpoints::Endpoints(const std::vector<Connection>& connections) : m_gateways(!c
     for (Connection connection : connections) {
         connection.target = security::address_given(connection.target);
         m_name += (m_name.empty() ? "" : ", ") + (connection.target.empty() ? connection.cluster_file : connection.target);
+        if (!connection.ca_file.empty()) m_tls = security::TlsTarget{{connection.ca_file}, rpcs::shared_server_name};
         if (m_gateways)
             m_valid = add_gateways(connection);
         else
@@ -75,7 +77,7 @@ void Endpoints::add(const std::string& address, std::shared_ptr<Credentials> cre
 Result<Endpoint*> Endpoints::choose(std::size_t skip, const std::function<bool()>& cancelled) {
     if (!m_valid) return m_valid.error();
     if (!fail_over()) return &m_all.front();
-    if (!m_gateways) return choose_daemon(skip > 0, cancelled);
+    if (!m_tls) return choose_daemon(skip > 0, cancelled);
     // A missing token is reported without waiting for a connection.
     grpc::ClientContext unused;
     if (const auto token = m_all.front().credentials->sign(unused); !token) return token.error();
@@ -152,7 +154,7 @@ Result<std::size_t> Endpoints::diagnose(const std::function<bool()>& cancelled) 
             if (advance_connection(*m_all[i].channel) == GRPC_CHANNEL_READY) return i;
         add_clause(causes, problem.empty() ? msg("%1 accepts TLS but does not respond to gRPC", m_all[i].address) : problem);
     }
-    return base::unavailable(msg("cannot connect to a gateway: %1", causes));
+    return base::unavailable(m_gateways ? msg("cannot connect to a gateway: %1", causes) : causes);
 }
 
 }  // namespace indoubt::client

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The addresses at which a client reaches its cluster: one daemon, a failover list of daemons, or several gateways over TLS. Thread-safe.
-// Internal to client.
+// The addresses at which a client reaches its cluster: one daemon, a failover list of daemons, or over TLS a shared cluster or gateways.
+// Thread-safe. Internal to client.
 //
 // A client stays with one gateway while that connection works, so that its events and its queries come from the same mirrors. Clients
 // spread their load by starting at a random gateway. Keepalive closes the connection to a frozen one.
@@ -37,7 +37,7 @@ class Endpoints {
 
     const std::string& name() const { return m_name; }
     bool are_gateways() const { return m_gateways; }
-    bool fail_over() const { return m_gateways || m_all.size() > 1; }
+    bool fail_over() const { return m_gateways || m_tls || m_all.size() > 1; }
     // Returns the current gateway, or the next one that accepts a connection. It can block for several seconds, and its error names the
     // cause for each gateway. A retry passes `skip` to start further along the list. A single daemon is returned at once, and of a list the
     // first that answers.

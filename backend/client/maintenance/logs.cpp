@@ -18,7 +18,8 @@ bool has_hosts(const Targets& cluster) { return !cluster.empty() && !cluster.fro
 base::Result<backup::Source> cut_running(const Targets& cluster) {
     const auto cut = client::cut_logs(cluster);
     if (!cut) return cut.error();
-    if (std::error_code code; !std::filesystem::exists(cut->data_directory, code))
+    const bool invited = !cluster.empty() && !cluster.front().ca_file.empty();  // The same path may hold another cluster here.
+    if (std::error_code code; invited || !std::filesystem::exists(cut->data_directory, code))
         return base::failed_precondition(
             msg("the cluster's data directory %1 is not on this machine; run this command on the cluster's machine", cut->data_directory));
     backup::Source source{cut->data_directory, {}, cut->hlc, cut->shape.identity, cut->shape.name};

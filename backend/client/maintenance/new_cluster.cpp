@@ -5,9 +5,12 @@
 #include <future>
 
 #include "accounts/factory/factory.h"
+#include "client/api/contexts.h"
 #include "net/security/files.h"
+#include "net/security/token.h"
 #include "storage/backup/backup.h"
 #include "storage/disk/directory_files.h"
+#include "xa/databases/address.h"
 
 namespace indoubt::maintenance {
 namespace {
@@ -29,23 +32,78 @@ base::Result<> test_address(base::NodeId node, const std::string& address, const
     return result.failed && !result.mismatch ? base::unavailable(result.text) : base::Result<>(base::Ok{});
 }
 
+std::string with_backslashes(const std::string& password, char special) {
+    std::string escaped;
+    for (const char letter : password) escaped += letter == special || letter == '\\' ? std::string{'\\', letter} : std::string{letter};
+    return escaped;
+}
+
+// Writes passwords in the databases' own file formats, and deletes the files again unless they are kept.
+class PasswordFiles {
+  public:
+    PasswordFiles() = default;
+    PasswordFiles(const PasswordFiles&) = delete;
+    PasswordFiles& operator=(const PasswordFiles&) = delete;
+    ~PasswordFiles() {
+        for (std::error_code ignored; const auto& file : m_files) std::filesystem::remove(file, ignored);
+    }
+    void keep() { m_files.clear(); }
+
+    // Adds the file to the address.
+    base::Result<> add(std::string& address, const std::string& password) {
+        const bool postgres = address.starts_with("postgres");
+        if (!postgres && !address.starts_with("mysql://") && !address.starts_with("mariadb://"))
+            return base::invalid_argument(msg("a password needs a postgresql://, mysql:// or mariadb:// address"));
+        const std::string parameter = postgres ? "passfile=" : "defaults-file=";
+        if (address.find(parameter) != std::string::npos) return base::invalid_argument(msg("the address already names a password file"));
+        if (password.find_first_of("\r\n") != std::string::npos) return base::invalid_argument(msg("the password contains a line break"));
+        const auto name = security::make_identity();
+        if (!name) return name.error();
+        const auto folder = client::contexts_file().parent_path() / "passwords";
+        if (auto made = security::make_private_directory(folder); !made) return made;
+        const auto& file = m_files.emplace_back(folder / std::to_string(*name));
+        address += (address.find('?') == std::string::npos ? "?" : "&") + parameter + databases::escaped(file);
+        return security::write_private_file(file, postgres ? "*:*:*:*:" + with_backslashes(password, ':') + "\n"
+                                                           : "[client]\npassword=\"" + with_backslashes(password, '"') + "\"\n");
+    }
+
+  private:
+    std::vector<std::filesystem::path> m_files;
+};
+
+// Returns the configuration with the password files in its addresses.
+base::Result<hosts::Configuration> connected(hosts::Configuration configuration, const Passwords& passwords, PasswordFiles& files,
+                                             const std::stop_token& stop) {
+    const auto of_bank = [](base::NodeId node, const base::Error& error) {
+        return base::Error{error.code, msg("accounts of %1: %2", node.name(), error.message)};
+    };
+    for (const auto& [node, password] : passwords)
+        if (const auto added = files.add(configuration.accounts[node], password); !added) return of_bank(node, added.error());
+    if (auto usable = factory::check_cluster(configuration.accounts, configuration.participants, configuration.protocol); !usable)
+        return usable.error();
+    for (const auto& [node, address] : configuration.accounts)
+        if (const auto works = test_address(node, address, stop); !works) return of_bank(node, works.error());
+    return configuration;
+}
+
 }  // namespace
 
-base::Result<> test_accounts(const hosts::Configuration& configuration, const std::stop_token& stop) {
-    if (auto usable = factory::check_cluster(configuration.accounts, configuration.participants, configuration.protocol); !usable)
-        return usable;
-    for (const auto& [node, address] : configuration.accounts)
-        if (const auto works = test_address(node, address, stop); !works)
-            return base::Error{works.error().code, msg("accounts of %1: %2", node.name(), works.error().message)};
-    return base::Ok{};
+base::Result<> test_accounts(const hosts::Configuration& configuration, const std::stop_token& stop, const Passwords& passwords) {
+    PasswordFiles files;
+    const auto tested = connected(configuration, passwords, files, stop);
+    return tested ? base::Result<>(base::Ok{}) : tested.error();
 }
 
 base::Result<> create_cluster(const hosts::Configuration& configuration, const std::filesystem::path& directory,
-                              const std::stop_token& stop) {
+                              const std::stop_token& stop, const Passwords& passwords) {
     if (auto valid = configuration.validate(); !valid) return valid;
-    if (auto works = test_accounts(configuration, stop); !works) return works;
+    PasswordFiles files;
+    const auto tested = connected(configuration, passwords, files, stop);
+    if (!tested) return tested.error();
     if (auto made = backup::make_empty(directory); !made) return made;
-    return store_change(configuration, directory);
+    auto stored = store_change(*tested, directory);
+    if (stored) files.keep();
+    return stored;
 }
 
 base::Result<hosts::Plan<hosts::Configuration>> plan_change(const std::filesystem::path& directory, const hosts::Change& change) {

@@ -57,6 +57,7 @@ base::Result<> ServiceHost::serve() {
     m_server = std::move(server).value();
     m_facts.address = transport::bound_address(m_facts.address, port);
     if (const Text why = m_server->rules_unreadable(); !why.empty()) m_log(Remark::trouble, why.english());
+    if (const Text why = m_server->resume_sharing(); !why.empty()) m_log(Remark::trouble, "cannot share the cluster: " + why.english());
     if (!m_options.metrics.empty()) {
         auto metrics = m_server->serve_metrics(m_options.metrics, m_options.metrics_tls);
         if (!metrics) return metrics.error();

@@ -14,6 +14,10 @@ Requirement requirement_of(events::OrderKind action, bool pays_file) {
 
 base::Result<> authorise(const Users& users, const Caller& caller, const Requirement& required) {
     const unsigned right = required.rights;
+    if (right == Right::owner) {
+        if (caller.owner) return base::Ok{};
+        return base::Error{base::ErrorCode::permission_denied, msg("permission denied: only the cluster owner can do this")};
+    }
     if (has(caller.person, right) && (!required.loan || has(caller.person, Right::accounts))) return base::Ok{};
     const std::string& name = caller.person.name;
     const unsigned missing = has(caller.person, right) ? unsigned{Right::accounts} : right;

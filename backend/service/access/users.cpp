@@ -68,7 +68,7 @@ std::optional<Caller> Users::with_token(std::string_view token) const {
 }
 
 Text Users::why_gone(const Caller& caller) const {
-    if (caller.owner) return {};
+    if (caller.token_hash.empty()) return {};
     const std::shared_lock lock(m_mutex);
     const auto same_token = [&](const Known& known) { return known.token_hash == caller.token_hash; };
     if (std::ranges::any_of(m_state.people, same_token)) return {};
@@ -120,7 +120,7 @@ base::Result<Users::State> Users::changed(State state, const view::UserChange& o
     }
     if (known == state.people.end()) return base::not_found(msg("user %1 does not exist; `indoubtctl user list` shows all users", name));
     if (order.change == Change::remove) state.people.erase(known);
-    if (order.change == Change::token) known->token_hash = security::hash_of_token(token);
+    if (order.change == Change::token) *known = {known->person, security::hash_of_token(token)};  // This ends an invitation too.
     if (order.change == Change::set) {
         std::string stored_name = std::move(known->person.name);
         known->person = order.person;
@@ -150,6 +150,26 @@ base::Result<std::string> Users::change(const view::UserChange& order) {
         if (auto saved = m_save(*next); !saved) return saved.error();
     m_state = std::move(*next);
     return token;
+}
+
+std::optional<Users::Known> Users::with_invitation(std::string_view secret) const {
+    const std::string hash = security::hash_of_token(secret);
+    const std::shared_lock lock(m_mutex);
+    for (const Known& known : m_state.people)
+        if (security::same_token(hash, known.invitation.secret_hash)) return known;
+    return std::nullopt;
+}
+
+base::Result<> Users::update(const std::string& name, const std::function<base::Result<>(Known&)>& edit) {
+    const std::unique_lock lock(m_mutex);
+    State next = m_state;
+    const auto known = std::ranges::find_if(next.people, [&](const Known& one) { return same_person(one.person.name, name); });
+    if (known == next.people.end()) return base::not_found(msg("user %1 does not exist; `indoubtctl user list` shows all users", name));
+    if (auto edited = edit(*known); !edited) return edited;
+    if (m_save)
+        if (auto saved = m_save(next); !saved) return saved;
+    m_state = std::move(next);
+    return base::Ok{};
 }
 
 std::optional<events::Amount> Users::second_above(const view::Transaction& payment) const {

@@ -30,14 +30,20 @@ Text permissions_text(const view::Person& person);  // "act, approve"
 struct Caller {
     view::Person person;
     bool owner = false;
-    std::string token_hash = {};  // empty: the owner's
+    std::string token_hash = {};  // empty for the owner, and for a caller who presents an invitation
 };
 
 class Users {
   public:
+    struct Invitation {
+        std::string secret_hash;  // empty: there is none
+        std::int64_t expires_ns = 0;
+        bool used = false;
+    };
     struct Known {
         view::Person person;
         std::string token_hash;
+        Invitation invitation = {};
     };
     struct State {
         std::vector<Known> people;  // by name
@@ -59,6 +65,10 @@ class Users {
     base::Result<> check(const view::UserChange& order) const;
     // Returns the new token, if one is issued. On an error nothing has changed.
     base::Result<std::string> change(const view::UserChange& order);
+
+    std::optional<Known> with_invitation(std::string_view secret) const;  // also if it is used or has expired
+    // Saves a change to one user's credentials, unless `edit` refuses it. No other change can come between the two.
+    base::Result<> update(const std::string& name, const std::function<base::Result<>(Known&)>& edit);
 
     // The amount above which this payment needs four-eyes approval; empty if it needs none.
     std::optional<events::Amount> second_above(const view::Transaction& payment) const;

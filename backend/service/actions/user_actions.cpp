@@ -32,13 +32,18 @@ Text action_of(const view::UserChange& order) {
 
 }  // namespace
 
+Result<> log_access_change(Host& host, const Requester& by, const Text& action) {
+    auto note = signed_note_of(by, cut_to(action, base::limits::text_bytes_max));
+    if (!note) return note.error();
+    if (auto possible = host.check_settings(); !possible) return possible;
+    if (auto written = write_down(host, {}, nullptr, std::move(*note)); !written) return written.error();
+    return base::Ok{};
+}
+
 Result<std::string> change_users(Host& host, Users& users, const Requester& by, const view::UserChange& change) {
     if (by.actor.empty()) return actor_missing();
     if (auto valid = users.check(change); !valid) return valid.error();
-    auto note = note_of(by, cut_to(action_of(change), base::limits::text_bytes_max));
-    if (!note) return note.error();
-    if (auto possible = host.check_settings(); !possible) return possible.error();
-    if (auto written = write_down(host, {}, nullptr, std::move(*note)); !written) return written.error();
+    if (auto logged = log_access_change(host, by, action_of(change)); !logged) return logged.error();
     return users.change(change);
 }
 

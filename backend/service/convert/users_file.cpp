@@ -52,7 +52,10 @@ base::Result<Users::State> read_users_file(const std::filesystem::path& director
     if (file.version() == 0) return damaged(path, msg("the version is missing"));
     if (const Text fault = fault_of(file); !fault.empty()) return damaged(path, fault);
     Users::State state;
-    for (const auto& known : file.people()) state.people.push_back({from_message(known.person()), known.token_hash()});
+    for (const auto& known : file.people())
+        state.people.push_back({from_message(known.person()),
+                                known.token_hash(),
+                                {known.invitation_hash(), known.invitation_expires_ns(), known.invitation_used()}});
     for (const auto& amount : file.second_above())
         state.second_above.push_back({amount.minor(), *base::Currency::parse_any(amount.currency())});
     return state;
@@ -64,6 +67,9 @@ base::Result<> write_users_file(Host& host, const Users::State& state) {
     for (const auto& known : state.people) {
         auto* out = file.add_people();
         out->set_token_hash(known.token_hash);
+        out->set_invitation_hash(known.invitation.secret_hash);
+        out->set_invitation_expires_ns(known.invitation.expires_ns);
+        out->set_invitation_used(known.invitation.used);
         to_message(known.person, *out->mutable_person());
     }
     for (const events::Amount& amount : state.second_above) to_message(amount, *file.add_second_above());

@@ -4,6 +4,8 @@
 #include <grpc/grpc.h>
 
 #include "base/text.h"
+#include "indoubt/v1/people.pb.h"
+#include "service/actions/invitations.h"
 #include "service/convert/attempts.h"
 #include "service/convert/convert.h"
 #include "net/security/token.h"
@@ -31,12 +33,18 @@ Admission Gate::admit(const grpc::ServerContextBase& context) const {
     if (const auto valid = m_settings ? m_settings->check(storage::users_file) : base::Ok{}; !valid)
         return turn_away(msg("only the owner token is valid now, because %1", valid.error().message));
     if (auto person = m_users.with_token(token)) return {grpc::Status::OK, std::move(*person)};
-    if (m_hashed) return turn_away(msg("the token is not valid for this cluster; it may have been revoked or rotated"));
+    if (m_hashed || metadata.contains(forwarded_header)) return turn_away(msg("the token is not valid for this cluster; it may have been revoked or rotated"));
     return turn_away(msg("the token is not valid for this cluster. The owner token changes at each start, so read the token file again. "
                          "A user's token may have been revoked or rotated"));
 }
 
 Admission Gate::admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const {
+    if (request.GetDescriptor() == v1::AcceptInvitationRequest::descriptor()) {
+        if (const auto valid = m_settings ? m_settings->check(storage::users_file) : base::Ok{}; !valid) return {to_status(valid.error()), {}};
+        const auto invited = m_users.with_invitation(static_cast<const v1::AcceptInvitationRequest&>(request).secret());
+        if (!invited) return {to_status(unknown_invitation()), {}};
+        return {grpc::Status::OK, {{invited->person.name}}};
+    }
     Admission admission = admit(context);
     if (!admission.status.ok()) return admission;
     if (const auto allowed = authorise(m_users, admission.caller, requirement_of(request)); !allowed) {

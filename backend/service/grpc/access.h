@@ -18,6 +18,8 @@
 
 namespace indoubt::operators {
 
+inline constexpr const char* forwarded_header = "indoubt-forwarded";  // marks a relayed call
+
 struct Admission {
     grpc::Status status;  // OK, or UNAUTHENTICATED or PERMISSION_DENIED with what to do
     Caller caller;

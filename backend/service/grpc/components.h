@@ -12,6 +12,7 @@
 #include "service/feed/subscription_store.h"
 #include "service/grpc/access.h"
 #include "service/grpc/service.h"
+#include "service/grpc/shared_endpoint.h"
 #include "service/history/last_fold.h"
 #include "service/history/payment_history.h"
 #include "service/host/worker.h"
@@ -32,6 +33,7 @@ struct Components {
     Refusals refusals{host};
     const Gate gate;
     LastingCalls lasting{users};
+    SharedEndpoint sharing{host};
     ActionPipeline actions{host, users};
     std::optional<PaymentHistory::Running> following;
     LastFold last_fold;  // used only by jobs of `past`

@@ -19,8 +19,6 @@
 namespace indoubt::operators {
 namespace {
 
-constexpr const char* forwarded_header = "indoubt-forwarded";
-
 // The service adds details to its own errors. These codes without details mean that the connection or the primary's server has ended.
 bool is_broken_forward(const grpc::Status& status) {
     const grpc::StatusCode code = status.error_code();
@@ -147,6 +145,11 @@ class RejectedPayments final : public grpc::ServerGenericBidiReactor {
 
 }  // namespace
 
+grpc::ServerGenericBidiReactor* relay_call(const grpc::GenericCallbackServerContext& context, const std::shared_ptr<grpc::Channel>& channel,
+                                           std::string address) {
+    return new ForwardedCall(context, channel, std::move(address));
+}
+
 void Forwarder::follow(const GatewayRole& role) {
     const std::lock_guard lock(m_mutex);
     m_no_primary_cause = role.no_primary_cause.empty() ? msg("none has been elected yet") : role.no_primary_cause;
@@ -168,7 +171,7 @@ grpc::ServerGenericBidiReactor* Forwarder::forward(grpc::GenericCallbackServerCo
     if (context->client_metadata().contains(forwarded_header))
         cause = msg("a failover is in progress");
     else if (channel)
-        return new ForwardedCall(*context, channel, std::move(address));
+        return relay_call(*context, channel, std::move(address));
     if (const Admission admitted = m_gate.admit(*context); !admitted.status.ok()) return new Rejected(admitted.status);
     const grpc::Status status = transport::to_status(
         base::unavailable(msg("the request was rejected because there is no primary gateway: %1", cause), base::ReasonCode::no_primary));

@@ -15,6 +15,10 @@
 
 namespace indoubt::operators {
 
+// Relays one call to the server at `address`.
+grpc::ServerGenericBidiReactor* relay_call(const grpc::GenericCallbackServerContext& context, const std::shared_ptr<grpc::Channel>& channel,
+                                           std::string address);
+
 class Forwarder {
   public:
     Forwarder(const Gate& gate, Host& host) : m_gate(gate), m_host(host) {}

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The worker and the handler of each unary RPC.
+#include "service/actions/invitations.h"
+#include "service/convert/attempts.h"
 #include "service/grpc/acts.h"
 #include "service/grpc/enqueue.h"
 #include "service/grpc/handlers.h"
@@ -12,6 +14,7 @@
 #include "service/grpc/store_calls.h"
 #include "service/grpc/subscription_calls.h"
 #include "service/grpc/unary_calls.h"
+#include "wire/by_fields.h"
 
 namespace indoubt::operators {
 namespace {
@@ -47,6 +50,34 @@ void add_cluster_routes(UnaryCalls& calls, Components& c) {
         // The caller's next request may go to another gateway.
         if (c.gateway && changed.ok()) c.host.clock().sleep_for(c.gateway->settings_delay);
         return changed;
+    });
+}
+
+void add_sharing_routes(UnaryCalls& calls, Components& c) {
+    calls.add<v1::GetSharingRequest, v1::Sharing>(c.queries, [&c](const auto&, auto& reply, const Call&) {
+        wire::to_generated(c.sharing.state(), reply);
+        return grpc::Status::OK;
+    });
+    calls.add_change<v1::SetSharingRequest, v1::Sharing>(c.orders, [&c](const auto& request, auto& reply, const Call&) -> Result<> {
+        if (c.gateway)
+            return base::failed_precondition(msg("the gateways already use TLS; give each user cluster.json, ca.pem and a token"));
+        auto changed = c.sharing.change(requester_of(request), request.address());
+        wire::to_generated(c.sharing.state(), reply);
+        return changed;
+    });
+    calls.add_change<v1::InviteUserRequest, v1::InviteUserReply>(c.orders, [&c](const auto& request, auto& reply, const Call&) -> Result<> {
+        const auto invitation = invite_user(c.host, c.users, requester_of(request), request.name());
+        if (!invitation) return invitation.error();
+        wire::to_generated(*invitation, reply);
+        return base::Ok{};
+    });
+    // This worker runs one job at a time, so of two callers with the same invitation only one is audited as having accepted it.
+    calls.add<v1::AcceptInvitationRequest, v1::AcceptInvitationReply>(c.accounts, [&c](const auto& request, auto& reply, const Call& call) {
+        auto accepted = accept_invitation(c.host, c.users, request.secret(), request.token());
+        if (!accepted) c.refusals.write(attempt_of(request), call.caller.person.name, false, accepted.error().message);
+        c.lasting.end_of_who_is_gone();
+        reply.set_name(call.caller.person.name);
+        return accepted;
     });
 }
 
@@ -204,6 +235,7 @@ void add_subscription_routes(UnaryCalls& calls, Components& c) {
 
 void add_routes(UnaryCalls& calls, Components& components) {
     add_cluster_routes(calls, components);
+    add_sharing_routes(calls, components);
     add_payment_routes(calls, components);
     add_history_routes(calls, components);
     add_account_routes(calls, components);

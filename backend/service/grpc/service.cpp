@@ -72,6 +72,7 @@ class OperatorService final : public TypedMethods, public grpc::CallbackGenericS
         m_metrics = std::move(server).value();
         return listen.substr(0, listen.rfind(':')) + m_metrics->url().substr(m_metrics->url().rfind(':'));
     }
+    SharedEndpoint& sharing() { return m_components.sharing; }
     void reload_subscriptions() { m_components.subscriptions.reload(); }
     Text rules_unreadable() { return m_components.alerts ? m_components.alerts->unreadable() : Text(); }
 
@@ -182,12 +183,18 @@ Text OperatorServer::rules_unreadable() { return m_parts->service.rules_unreadab
 Result<> OperatorServer::load_users() { return m_parts->service.load(); }
 void OperatorServer::reload_subscriptions() { m_parts->service.reload_subscriptions(); }
 
+Text OperatorServer::resume_sharing() {
+    m_parts->service.sharing().resume();
+    return m_parts->service.sharing().state().problem;
+}
+
 void OperatorServer::follow(const GatewayRole& role) {
     if (Forwarder* forwarder = m_parts->service.forwarder()) forwarder->follow(role);
 }
 
 void OperatorServer::stop(int deadline_ms) {
     if (!m_parts || !m_parts->server) return;
+    m_parts->service.sharing().stop();
     m_parts->server->Shutdown(std::chrono::system_clock::now() + std::chrono::milliseconds(deadline_ms));
     m_parts->service.stop();
     m_parts->server.reset();

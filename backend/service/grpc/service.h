@@ -33,6 +33,8 @@ class OperatorServer {
     Result<std::string> serve_metrics(const std::string& listen, const std::string& identity_file = {});
     // Why no alert rule is watched: their file is damaged. Empty: they are.
     Text rules_unreadable();
+    // Serves the cluster over TLS if its owner has chosen that. The host must know its own address by now. Returns the problem, if any.
+    Text resume_sharing();
 
     void follow(const GatewayRole& role);  // tells a standby where the primary is
     Result<> load_users();                 // reads the users file again, and ends the streams of revoked tokens

@@ -14,12 +14,12 @@ from support.cases import run_parts
 from support.checks import PATIENCE_S, equal, eventually, matches
 from support.connect import post
 
-# Each key lists alternatives with "|", and permissions that are needed together with ",". The owner may make every call.
+# Each key lists alternatives with "|", and permissions that are needed together with ",". The owner may make every call that needs no invitation.
 METHODS = {
     "look": """GetInfo Watch GetClock ListTypes GetRiskRules TryRiskRules GetFollowUps ListParked ListTransactions ExportTransactions
         ResolveReference GetPayment GetTransaction GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults
         ListRules TryRule ListAccounts GetAccountHistory GetStatement ListDifferences KeepTrace ListPeople GetPositions CompareStore ReadFeed ListSubscriptions
-        GetRecovery""",
+        GetRecovery GetSharing""",
     "act|resolve": "Order ResolvePayment ClosePayment AcknowledgeAlert",
     "act|submit": "Submit Pay Enqueue WithdrawParked",
     "act|accounts": "OpenAccounts SetAccount",
@@ -27,7 +27,9 @@ METHODS = {
     "act": """MarkPayment ControlNode AddFault ClearFaults SetRule RemoveRule TestWay AddSilence RemoveSilence RecordReconciliation
         ResolveDifferences RepairStore Settle SetSubscription""",
     "approve": "DecideReview",
-    "administer": "LoadTypes LoadRiskRules DownloadBackup ChangePeople AcceptRecovery",
+    "administer": "LoadTypes LoadRiskRules DownloadBackup ChangePeople AcceptRecovery InviteUser",
+    "owner": "SetSharing",
+    "invitation": "AcceptInvitation",
 }
 PAYMENT_ACTIONS = {
     "look": "UNMASK",
@@ -92,6 +94,8 @@ def walk(owner, tokens, verdict=verdict, methods=SERVICE.methods_by_name):
         for user, token in tokens.items():
             allowed = any(set(option.split(",")) <= {"look", *user.split(",")} for option in needs.split("|"))
             callers.append((user, Client(owner.channel, token), "admitted" if allowed else "PERMISSION_DENIED"))
+        if needs == "invitation":
+            callers = [(user, client, "UNAUTHENTICATED") for user, client, _ in callers]
         wrong += [f"{method} {fields} by {user}: {actual}, expected {expected}"
                   for user, client, expected in callers if (actual := verdict(client, method, fields)) != expected]
     assert not wrong, "\n".join(wrong)

@@ -96,7 +96,7 @@ class StandbyTest : public QObject {
                                "GetInfo Watch GetClock ListParked ListTransactions ExportTransactions ResolveReference GetTransaction "
                                "GetPayment GetStatement ListDifferences "
                                "GetTimeline ReadRecords CutLogs ReadMoment GetHistorySpan GetSummary ListCauses ListOrders ListFaults "
-                               "TryRiskRules TryRule ListAccounts GetAccountHistory KeepTrace ListPeople GetPositions")
+                               "TryRiskRules TryRule ListAccounts GetAccountHistory KeepTrace ListPeople GetPositions GetSharing")
                                .split(' ');
         const auto forwarded =
             QString(
@@ -106,7 +106,7 @@ class StandbyTest : public QObject {
                 "GetRiskRules LoadRiskRules MarkPayment GetRecovery AcceptRecovery "
                 "RecordReconciliation ResolveDifferences AddSilence RemoveSilence AcknowledgeAlert "
                 "Order ResolvePayment ClosePayment ControlNode AddFault ClearFaults ListRules SetRule RemoveRule TestWay ChangePeople "
-                "Settle")
+                "Settle SetSharing InviteUser AcceptInvitation")
                 .split(' ');
         GatewayPair pair;
         pair.second.follow({}, "etcd has no majority");

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/common/daemon_process.h"
+#include "client/maintenance/daemon_process.h"
 
 #include <unistd.h>
 
 #include <fstream>
 
-namespace indoubt::cli {
+namespace indoubt::maintenance {
 
 std::string last_output_line(const std::filesystem::path& output) {
     std::ifstream log(output);
@@ -22,4 +22,4 @@ std::string daemon_path() {
     return ::access(beside.c_str(), X_OK) == 0 ? beside : "indoubtd";
 }
 
-}  // namespace indoubt::cli
+}  // namespace indoubt::maintenance

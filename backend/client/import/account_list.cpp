@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/import/account_list.h"
+
+#include <algorithm>
+#include <set>
+
+#include "base/bounded_read.h"
+#include "base/plain_text.h"
+#include "base/spelling.h"
+#include "base/written_amount.h"
+#include "payments/files/charset.h"
+#include "payments/files/csv_rows.h"
+#include "payments/files/text.h"
+
+namespace indoubt::workload {
+namespace {
+
+constexpr std::size_t account_list_bytes_max = 4 << 20;
+
+using AccountCells = std::map<std::string, std::string>;  // by column
+
+base::Result<> check_account_header(const std::vector<std::string>& columns) {
+    const auto once = [&](const char* name) { return std::ranges::count(columns, name) == 1; };
+    if (once("account") && once("holder") && once("bank") && once("currency") && std::ranges::count(columns, "balance") <= 1)
+        return base::Ok{};
+    return base::invalid_argument(
+        msg("the first row must name the columns account, holder, bank, currency and optionally balance, each once"));
+}
+
+base::Result<AccountCells> account_cells(const std::vector<std::string>& columns, const CsvRow& row) {
+    AccountCells cells{{"account", ""}, {"holder", ""}, {"bank", ""}, {"currency", ""}, {"balance", ""}};
+    for (std::size_t i = 0; i < row.fields.size(); ++i) {
+        const std::string value = base::plain_text(row.fields[i]);
+        const auto cell = i < columns.size() ? cells.find(columns[i]) : cells.end();
+        if (cell != cells.end())
+            cell->second = value;
+        else if (!value.empty())
+            return base::invalid_argument(
+                msg("the value \"%1\" in column %2 would be ignored; only account, holder, bank, currency and balance are read",
+                    fitted(value, 40), i + 1));
+    }
+    return cells;
+}
+
+base::Result<base::NodeId> listed_bank(const std::string& written, const events::ClusterShape& shape) {
+    std::vector<base::NodeId> found;
+    const std::string wanted = base::spelled(written);
+    for (const auto& member : shape.members) {
+        const bool named = wanted == base::spelled(member.node.name()) || wanted == base::spelled(member.title) ||
+                           bank_code(written) == bank_code(member.bic);
+        if (named && !written.empty() && shape.participates(member.node)) found.push_back(member.node);
+    }
+    if (found.size() != 1)
+        return base::invalid_argument(
+            msg("\"%1\" is not the letter, name or BIC of exactly one bank of this cluster", fitted(written, 40)));
+    if (shape.has_external_accounts(found.front()))
+        return base::invalid_argument(
+            msg("the accounts of %1 are external; open the account in that service or database", found.front().name()));
+    return found.front();
+}
+
+base::Result<ListedAccount> listed_account(AccountCells cells, const events::ClusterShape& shape) {
+    for (const char* column : {"account", "holder"})
+        if (cells[column].empty() || cells[column].size() > base::limits::text_bytes_max)
+            return base::invalid_argument(msg("%1: must be 1 to %2 bytes", column, base::limits::text_bytes_max));
+    const auto node = listed_bank(cells["bank"], shape);
+    if (!node) return node.error();
+    for (char& letter : cells["currency"]) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
+    const auto currency = base::Currency::parse(cells["currency"]);
+    if (!currency) return currency.error();
+    const auto balance = base::typed_amount(cells["balance"].empty() ? "0" : cells["balance"], *currency);
+    if (!balance) return balance.error();
+    if (balance->minor < 0) return base::invalid_argument(msg("the opening balance must not be negative"));
+    const base::AccountName name = base::read_account(cells["account"]);
+    return ListedAccount{*node, {base::account_number(name.number), cells["holder"], *currency, balance->minor, -1, name.bank}};
+}
+
+}  // namespace
+
+base::Result<std::vector<ListedAccount>> read_account_list(const std::string& path, const events::ClusterShape& shape) {
+    const auto bytes = base::read_file(path, account_list_bytes_max);
+    if (!bytes) return bytes.error();
+    const auto text = decode_guessed(*bytes);
+    if (!text) return text.error();
+    const std::size_t separator = text->utf8.find_first_of(",;\t|");
+    std::vector<std::string> columns;
+    std::vector<ListedAccount> accounts;
+    for (CsvRows rows(text->utf8, separator == std::string::npos ? ',' : text->utf8[separator]); !rows.done();) {
+        const auto row = rows.next();
+        if (!row) return row.error();
+        if (is_empty(*row) || (columns.empty() && row->fields.front() == "sep=")) continue;
+        if (columns.empty()) {
+            for (const std::string& field : row->fields) columns.push_back(base::spelled(base::plain_text(field)));
+            if (const auto valid = check_account_header(columns); !valid) return error_at(row->line, valid.error().message);
+            continue;
+        }
+        if (accounts.size() == listed_accounts_max)
+            return base::invalid_argument(msg("a file can list at most %1 accounts; split it", listed_accounts_max));
+        const auto cells = account_cells(columns, *row);
+        const auto account = cells ? listed_account(*cells, shape) : cells.error();
+        if (!account) return error_at(row->line, account.error().message);
+        accounts.push_back(*account);
+    }
+    if (accounts.empty()) return base::invalid_argument(msg("the file lists no accounts"));
+    return accounts;
+}
+
+base::Result<AccountPlan> plan_accounts(client::OperatorClient& client, const std::vector<ListedAccount>& accounts) {
+    std::vector<std::string> numbers;
+    std::set<std::string> names;
+    for (const auto& [node, line] : accounts) {
+        const Text fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : Text();
+        if (!fault.empty()) return base::invalid_argument(msg("cannot open account %1: %2", line.account, fault));
+        if (line.account.find('/') == 1 && line.account.front() >= 'A' && line.account.front() < 'A' + base::limits::participants_max)
+            return base::invalid_argument(msg("%1 would be mistaken for an internal account of a bank", line.account));
+        if (!names.insert(line.name()).second) return base::invalid_argument(msg("account %1 is listed twice", line.name()));
+        numbers.push_back(line.account);
+    }
+    const auto known = client.accounts_of(numbers);
+    if (!known) return known.error();
+    for (const auto& covered : known->coverage)
+        if (!covered.reached)
+            return base::unavailable(msg("node %1 is not up, so the existing accounts cannot be checked", covered.node.name()));
+    std::map<std::string, const view::AccountRow*> existing;
+    for (const view::AccountRow& row : known->accounts) existing[row.account] = &row;
+    AccountPlan plan;
+    for (const auto& [node, line] : accounts) {
+        if (const auto found = existing.find(line.name()); found != existing.end()) {
+            const view::AccountRow& row = *found->second;
+            if (row.node != node || row.holder != line.holder || row.currency != line.currency)
+                return base::Error{base::ErrorCode::already_exists,
+                                   msg("account %1 already exists with another bank, holder or currency", line.name())};
+            ++plan.existing;
+            continue;
+        }
+        std::int64_t& total = plan.totals[line.currency];
+        if (__builtin_add_overflow(total, line.posted_minor, &total))
+            return base::invalid_argument(msg("the sum of the opening balances is too large"));
+        plan.to_open.push_back({node, line});
+    }
+    return plan;
+}
+
+base::Result<AccountPlan> plan_account_file(client::OperatorClient& client, const std::string& path) {
+    const auto info = client.info();
+    if (!info) return info.error();
+    const auto accounts = read_account_list(path, info->shape);
+    return accounts ? plan_accounts(client, *accounts) : accounts.error();
+}
+
+base::Result<std::size_t> open_planned(client::OperatorClient& client, const AccountPlan& plan, const std::string& actor) {
+    std::map<base::NodeId, std::vector<events::AccountLine>> banks;
+    for (const auto& [node, line] : plan.to_open) banks[node].push_back(line);
+    std::size_t opened = 0;
+    for (const auto& [node, lines] : banks) {
+        const auto count = client.open_accounts(node, lines, actor);
+        if (!count)
+            return base::Error{count.error().code,
+                               msg("bank %1: %2. Accounts opened at other banks: %3. A second attempt opens only the missing ones",
+                                   node.name(), count.error().message, opened)};
+        opened += *count;
+    }
+    return opened;
+}
+
+Text plan_text(const AccountPlan& plan) {
+    std::vector<Text> totals;
+    totals.reserve(plan.totals.size());
+    for (const auto& [currency, minor] : plan.totals) totals.push_back(base::verbatim(base::text(base::Amount{minor, currency}, true)));
+    const Text fresh = totals.empty() ? msg("No account is new.")
+                                      : msg("New accounts: %1. Their opening balances total %2.", plan.to_open.size(), base::join(totals));
+    return plan.existing == 0 ? fresh : msg("%1 Existing accounts, which keep their balances: %2.", fresh, plan.existing);
+}
+
+}  // namespace indoubt::workload
