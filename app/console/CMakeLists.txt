@@ -17,7 +17,7 @@ indoubt_console_library(shell LAYERS startup frame dialogs clusters books help n
 indoubt_translations(console_shell)
 # The manual is one generated file, so that editing a page compiles nothing else.
 set(resources ${PROJECT_SOURCE_DIR}/resources)
-file(GLOB_RECURSE manual CONFIGURE_DEPENDS ${resources}/docs/* ${resources}/screenshots/*)
+file(GLOB_RECURSE manual CONFIGURE_DEPENDS ${resources}/docs/* ${resources}/screenshots/* ${resources}/i18n/glossary_*.md)
 foreach(file ${manual})
   file(RELATIVE_PATH alias ${resources} ${file})
   string(APPEND manual_files "<file alias=\"${alias}\">${file}</file>")

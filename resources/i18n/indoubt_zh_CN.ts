@@ -2192,10 +2192,6 @@
         <translation>支付已提交</translation>
     </message>
     <message>
-        <source>All three banks logged their YES vote before the coordinator, T, decided to commit.</source>
-        <translation>三家银行都先将 YES 投票写入日志，协调者 T 才决定提交。</translation>
-    </message>
-    <message>
         <source>Crash the coordinator</source>
         <translation>让协调者崩溃</translation>
     </message>
@@ -2278,6 +2274,10 @@
     <message>
         <source>Restart T</source>
         <translation>重启 T</translation>
+    </message>
+    <message>
+        <source>The coordinator, T, sent PREPARE to ask each bank for its vote. All three banks logged YES, so T sent COMMIT. Each bank then posted its part and answered with ACK.</source>
+        <translation>协调者 T 发送 PREPARE，请每家银行投票。三家银行都把 YES 写入了日志，于是 T 发送 COMMIT。随后每家银行将自己的部分入账，并回复 ACK。</translation>
     </message>
 </context>
 <context>
@@ -11295,14 +11295,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 笔支付</translation>
     </message>
     <message>
-        <source>Stop the cluster?</source>
-        <translation>停止集群？</translation>
-    </message>
-    <message>
-        <source>Keep the cluster running</source>
-        <translation>保持集群运行</translation>
-    </message>
-    <message>
         <source>Stop the cluster</source>
         <translation>停止集群</translation>
     </message>
@@ -11315,12 +11307,24 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1 笔支付将保持存疑</translation>
     </message>
     <message>
-        <source>This stops the cluster and disconnects its other clients. It makes no scheduled payments until it starts again.</source>
-        <translation>此操作将停止集群，并断开其他客户端。在再次启动之前，集群不会执行计划支付。</translation>
-    </message>
-    <message>
         <source>%1 until then. Holds and locks stay in place.</source>
         <translation>在此之前，%1。冻结和锁保持不变。</translation>
+    </message>
+    <message>
+        <source>Keep the cluster running?</source>
+        <translation>让集群继续运行吗？</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>The cluster runs in this window. If you stop it, its other clients are disconnected, and it makes no scheduled payments until it starts again.</source>
+        <translation>集群在此窗口中运行。如果将其停止，其他客户端会断开连接，且在再次启动前不会执行预约支付。</translation>
+    </message>
+    <message>
+        <source>Keep it running in the background</source>
+        <translation>在后台继续运行</translation>
     </message>
 </context>
 <context>
@@ -11548,6 +11552,129 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Connecting to %1</source>
         <translation>正在连接 %1</translation>
     </message>
+    <message>
+        <source>Moving the cluster to the background</source>
+        <translation>正在将集群转到后台</translation>
+    </message>
+    <message>
+        <source>It restarts from its logs, which takes a moment.</source>
+        <translation>集群将根据日志重启，请稍候。</translation>
+    </message>
+    <message>
+        <source>The cluster could not move to the background, and still runs in this window. %1</source>
+        <translation>集群未能转到后台，仍在此窗口中运行。%1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::ClusterSettingsDialog</name>
+    <message>
+        <source>Cluster settings</source>
+        <translation>集群设置</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Data directory</source>
+        <translation>数据目录</translation>
+    </message>
+    <message>
+        <source>Local address</source>
+        <translation>本机地址</translation>
+    </message>
+    <message>
+        <source>Gateway</source>
+        <translation>网关</translation>
+    </message>
+    <message>
+        <source>The gateways already use TLS. Give each user cluster.json, ca.pem and a token.</source>
+        <translation>网关已使用 TLS。请为每位用户提供 cluster.json、ca.pem 和令牌。</translation>
+    </message>
+    <message>
+        <source>Shared address</source>
+        <translation>共享地址</translation>
+    </message>
+    <message>
+        <source>this machine&apos;s name or IP address, and a port</source>
+        <translation>本机的主机名或 IP 地址，以及端口</translation>
+    </message>
+    <message>
+        <source>Invite a colleague...</source>
+        <translation>邀请同事...</translation>
+    </message>
+    <message>
+        <source>Runs</source>
+        <translation>运行位置</translation>
+    </message>
+    <message>
+        <source>In this window</source>
+        <translation>此窗口</translation>
+    </message>
+    <message>
+        <source>In the background</source>
+        <translation>后台</translation>
+    </message>
+    <message>
+        <source>Move to the background</source>
+        <translation>转到后台</translation>
+    </message>
+    <message>
+        <source>Stop the cluster...</source>
+        <translation>停止集群...</translation>
+    </message>
+    <message>
+        <source>Start the cluster when I log in</source>
+        <translation>登录时启动集群</translation>
+    </message>
+    <message>
+        <source>This stops the cluster and disconnects its other clients. It makes no scheduled payments until it starts again.</source>
+        <translation>此操作将停止集群，并断开其他客户端。在再次启动之前，集群不会执行计划支付。</translation>
+    </message>
+    <message>
+        <source>Stop the cluster</source>
+        <translation>停止集群</translation>
+    </message>
+    <message>
+        <source>Stopping the cluster</source>
+        <translation>正在停止集群</translation>
+    </message>
+    <message>
+        <source>Colleagues cannot connect: %1.</source>
+        <translation>同事无法连接：%1。</translation>
+    </message>
+    <message>
+        <source>Sharing is on. Users can connect to this address over TLS.</source>
+        <translation>共享已开启。用户可以通过 TLS 连接到此地址。</translation>
+    </message>
+    <message>
+        <source>Stop sharing</source>
+        <translation>停止共享</translation>
+    </message>
+    <message>
+        <source>Share over TLS</source>
+        <translation>通过 TLS 共享</translation>
+    </message>
+    <message>
+        <source>Only the cluster owner can start or stop sharing.</source>
+        <translation>只有集群所有者可以开启或停止共享。</translation>
+    </message>
+    <message>
+        <source>Enter the address at which colleagues reach this machine.</source>
+        <translation>请输入同事访问本机所用的地址。</translation>
+    </message>
+    <message>
+        <source>Saving...</source>
+        <translation>正在保存...</translation>
+    </message>
+    <message>
+        <source>Sharing is off. Turn it on to invite colleagues on other machines. A host name is served on all network interfaces.</source>
+        <translation>共享已关闭。开启后可以邀请使用其他计算机的同事。使用主机名时，会在所有网络接口上提供服务。</translation>
+    </message>
+    <message>
+        <source>This disconnects all colleagues. They can connect again if you share the same address later.</source>
+        <translation>这会断开所有同事的连接。如果之后在同一地址重新共享，他们可以再次连接。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::ClusterStatus</name>
@@ -11558,10 +11685,6 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>not connected to %1</source>
         <translation>未连接到 %1</translation>
-    </message>
-    <message>
-        <source>presumed abort</source>
-        <translation>推定中止</translation>
     </message>
     <message>
         <source>1 node</source>
@@ -11689,6 +11812,14 @@ All views will show that point in time. The history starts at %1.</source>
         <source>dates in %1</source>
         <translation>日期按 %1</translation>
     </message>
+    <message>
+        <source>shared at %1</source>
+        <translation>已共享：%1</translation>
+    </message>
+    <message>
+        <source>Colleagues cannot connect:</source>
+        <translation>同事无法连接：</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::ClusterSwitcher</name>
@@ -11749,16 +11880,20 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>添加银行...</translation>
     </message>
     <message>
-        <source>this console did not start the cluster; use indoubtctl cluster apply</source>
-        <translation>该集群不是由此控制台启动的；请使用 indoubtctl cluster apply</translation>
-    </message>
-    <message>
         <source>a cluster has at most %1 banks</source>
         <translation>一个集群最多有 %1 家银行</translation>
     </message>
     <message>
         <source>Review the recovery...</source>
         <translation>复核恢复情况...</translation>
+    </message>
+    <message>
+        <source>Cluster settings...</source>
+        <translation>集群设置...</translation>
+    </message>
+    <message>
+        <source>the cluster does not run in this window; use indoubtctl cluster apply</source>
+        <translation>集群不在此窗口中运行；请使用 indoubtctl cluster apply</translation>
     </message>
 </context>
 <context>
@@ -11792,20 +11927,8 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>集群的名称</translation>
     </message>
     <message>
-        <source>cluster.json, unix:PATH or 127.0.0.1:PORT</source>
-        <translation>cluster.json、unix:PATH 或 127.0.0.1:PORT</translation>
-    </message>
-    <message>
-        <source>not needed for your own cluster on this machine</source>
-        <translation>连接本机上你自己的集群时无需填写</translation>
-    </message>
-    <message>
         <source>Connect</source>
         <translation>连接</translation>
-    </message>
-    <message>
-        <source>Enter the cluster&apos;s file or address.</source>
-        <translation>请输入集群的文件或地址。</translation>
     </message>
     <message>
         <source>Enter either a token file or a token.</source>
@@ -11814,6 +11937,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Connecting...</source>
         <translation>正在连接……</translation>
+    </message>
+    <message>
+        <source>an invitation, a data directory, cluster.json or an address</source>
+        <translation>邀请文件、数据目录、cluster.json 或地址</translation>
+    </message>
+    <message>
+        <source>not needed for an invitation or your own cluster</source>
+        <translation>使用邀请或连接自己的集群时无需填写</translation>
+    </message>
+    <message>
+        <source>Enter an invitation, or the cluster&apos;s directory, file or address.</source>
+        <translation>请输入邀请文件，或集群的目录、文件或地址。</translation>
     </message>
 </context>
 <context>
@@ -11991,10 +12126,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>打开文件</translation>
     </message>
     <message>
-        <source>Payment files, statements, lessons and clusters (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv *.053 *.textproto *.json backup)</source>
-        <translation>支付文件、对账单、课程和集群 (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv *.053 *.textproto *.json backup)</translation>
-    </message>
-    <message>
         <source>All files (*)</source>
         <translation>所有文件 (*)</translation>
     </message>
@@ -12009,6 +12140,61 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Lessons</source>
         <translation>课程</translation>
+    </message>
+    <message>
+        <source>Payment files, statements, lessons and clusters (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv *.053 *.textproto *.json *.invitation backup)</source>
+        <translation>支付文件、对账单、课程和集群 (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv *.053 *.textproto *.json *.invitation backup)</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::FirstAccountsDialog</name>
+    <message>
+        <source>Open two accounts</source>
+        <translation>开立两个账户</translation>
+    </message>
+    <message>
+        <source>First account</source>
+        <translation>第一个账户</translation>
+    </message>
+    <message>
+        <source>Second account</source>
+        <translation>第二个账户</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>币种</translation>
+    </message>
+    <message>
+        <source>Open the accounts</source>
+        <translation>开立账户</translation>
+    </message>
+    <message>
+        <source>name of the holder</source>
+        <translation>户名</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>户名</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>账号</translation>
+    </message>
+    <message>
+        <source>An account number or an IBAN</source>
+        <translation>账号或 IBAN</translation>
+    </message>
+    <message>
+        <source>Bank</source>
+        <translation>开户行</translation>
+    </message>
+    <message>
+        <source>Each account needs a holder, a number and a bank.</source>
+        <translation>每个账户都需要户名、账号和银行。</translation>
+    </message>
+    <message>
+        <source>Opening...</source>
+        <translation>正在开户...</translation>
     </message>
 </context>
 <context>
@@ -12063,6 +12249,48 @@ All views will show that point in time. The history starts at %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::FirstSteps</name>
+    <message>
+        <source>Open accounts...</source>
+        <translation>开立账户...</translation>
+    </message>
+    <message>
+        <source>Import accounts...</source>
+        <translation>导入账户...</translation>
+    </message>
+    <message>
+        <source>from a CSV file</source>
+        <translation>来自 CSV 文件</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Step 1 of 3: open accounts.&lt;/b&gt; A payment needs a payer and a payee.</source>
+        <translation>&lt;b&gt;第 1 步（共 3 步）：开立账户。&lt;/b&gt;支付需要付款方和收款方。</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Step 2 of 3: fund an account.&lt;/b&gt; A deposit books money that the bank has received.</source>
+        <translation>&lt;b&gt;第 2 步（共 3 步）：存入资金。&lt;/b&gt;存款会将银行收到的资金入账。</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Step 3 of 3: make the first payment.&lt;/b&gt; Watch then shows the vote of each bank.</source>
+        <translation>&lt;b&gt;第 3 步（共 3 步）：发起第一笔支付。&lt;/b&gt;随后可在监控中看到每家银行的投票。</translation>
+    </message>
+    <message>
+        <source>Make a deposit...</source>
+        <translation>存款...</translation>
+    </message>
+    <message>
+        <source>Make a payment...</source>
+        <translation>发起支付...</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::GlossaryTips</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::HandedTo</name>
     <message>
         <source>%1 released %2 and mentioned you: %3</source>
@@ -12094,6 +12322,45 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>%1 (since %2)</source>
         <translation>%1（自 %2 起）</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::ImportAccountsDialog</name>
+    <message>
+        <source>Import accounts</source>
+        <translation>导入账户</translation>
+    </message>
+    <message>
+        <source>CSV file</source>
+        <translation>CSV 文件</translation>
+    </message>
+    <message>
+        <source>The first row names the columns account, holder, bank, currency and optionally balance.</source>
+        <translation>第一行须为列名 account、holder、bank、currency，以及可选的 balance。</translation>
+    </message>
+    <message>
+        <source>Check the file</source>
+        <translation>检查文件</translation>
+    </message>
+    <message>
+        <source>Open the accounts</source>
+        <translation>开立账户</translation>
+    </message>
+    <message>
+        <source>Choose a file.</source>
+        <translation>请选择文件。</translation>
+    </message>
+    <message>
+        <source>Checking...</source>
+        <translation>正在检查...</translation>
+    </message>
+    <message>
+        <source>Opening...</source>
+        <translation>正在开户...</translation>
+    </message>
+    <message>
+        <source>Accounts opened: %1.</source>
+        <translation>已开立账户：%1。</translation>
     </message>
 </context>
 <context>
@@ -12448,6 +12715,10 @@ All views will show that point in time. The history starts at %1.</source>
         <source>The sandbox runs %1.</source>
         <translation>沙箱正在使用 %1。</translation>
     </message>
+    <message>
+        <source>Wait until the import or the bulk action has finished.</source>
+        <translation>请等待导入或批量操作结束。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::ManualWindow</name>
@@ -12621,6 +12892,42 @@ All views will show that point in time. The history starts at %1.</source>
         <source>Creating the cluster...</source>
         <translation>正在创建集群...</translation>
     </message>
+    <message>
+        <source>For trying things out. You can inject faults and act as any user.</source>
+        <translation>用于试用。可以注入故障，并以任意用户的身份操作。</translation>
+    </message>
+    <message>
+        <source>For testing applications. Faults cannot be injected, as in production.</source>
+        <translation>用于测试应用程序。与生产环境一样，不能注入故障。</translation>
+    </message>
+    <message>
+        <source>For real money. There are no injected faults and no demo accounts.</source>
+        <translation>用于真实资金。不能注入故障，也没有演示账户。</translation>
+    </message>
+    <message>
+        <source>%1 This choice cannot be changed later.</source>
+        <translation>%1此选择以后不能更改。</translation>
+    </message>
+    <message>
+        <source>BIC (optional)</source>
+        <translation>BIC（可选）</translation>
+    </message>
+    <message>
+        <source>Database password of bank %1</source>
+        <translation>银行 %1 的数据库密码</translation>
+    </message>
+    <message>
+        <source>password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>The password is stored in a file that only you can read</source>
+        <translation>密码保存在只有你能读取的文件中</translation>
+    </message>
+    <message>
+        <source>For training. It looks like production, but you can inject faults.</source>
+        <translation>用于培训。界面与生产环境相似，但可以注入故障。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::NewPaymentDialog</name>
@@ -12785,10 +13092,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>%1：没有与“%2”匹配的账户。请从列表中选择。</translation>
     </message>
     <message>
-        <source>No accounts yet. To open some, run &quot;Generate traffic&quot; from Ctrl+K.</source>
-        <translation>还没有账户。在 Ctrl+K 中执行“生成流量”即可开立一批账户。</translation>
-    </message>
-    <message>
         <source>Enter an amount.</source>
         <translation>请输入金额。</translation>
     </message>
@@ -12843,6 +13146,18 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Create the standing order</source>
         <translation>创建定期支付</translation>
+    </message>
+    <message>
+        <source>Fund an account</source>
+        <translation>存入资金</translation>
+    </message>
+    <message>
+        <source>Make the first payment</source>
+        <translation>发起第一笔支付</translation>
+    </message>
+    <message>
+        <source>No accounts yet. Open or import some from the Books menu.</source>
+        <translation>还没有账户。请在“账务”菜单中开立或导入。</translation>
     </message>
 </context>
 <context>
@@ -13625,10 +13940,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>请检查集群是否正在运行、地址是否正确，然后重试。</translation>
     </message>
     <message>
-        <source>Use the token that the cluster wrote at its last start. Specify its file with --token-file, or retry once the file exists.</source>
-        <translation>请使用集群最近一次启动时写入的令牌。用 --token-file 指定令牌文件，或在文件生成后重试。</translation>
-    </message>
-    <message>
         <source>Only the owner of the token file can read it. Start the console as that user.</source>
         <translation>令牌文件仅其所有者可读。请以该用户身份启动控制台。</translation>
     </message>
@@ -13739,6 +14050,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Each cluster has its own banks, accounts and payments.</source>
         <translation>每个集群都有自己的银行、账户和支付。</translation>
+    </message>
+    <message>
+        <source>Ask the cluster owner for a new invitation or token. If you are the owner, specify the current token file with --token-file.</source>
+        <translation>请向集群所有者索取新的邀请或令牌。如果你是所有者，请用 --token-file 指定当前的令牌文件。</translation>
     </message>
 </context>
 <context>
@@ -13926,36 +14241,40 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>后续步骤</translation>
     </message>
     <message>
-        <source>Monitor live traffic</source>
-        <translation>监控实时流量</translation>
-    </message>
-    <message>
         <source>Generate 2,000 payments</source>
         <translation>生成 2,000 笔支付</translation>
-    </message>
-    <message>
-        <source>Resolve a stuck payment</source>
-        <translation>处置滞留的支付</translation>
     </message>
     <message>
         <source>Practise recovery after a coordinator crash</source>
         <translation>练习协调者崩溃后的恢复</translation>
     </message>
     <message>
-        <source>Inspect your databases</source>
-        <translation>检查您的数据库</translation>
-    </message>
-    <message>
-        <source>Stuck transactions in PostgreSQL and MariaDB</source>
-        <translation>PostgreSQL 和 MariaDB 中滞留的事务</translation>
-    </message>
-    <message>
-        <source>Take a lesson</source>
-        <translation>学习课程</translation>
-    </message>
-    <message>
         <source>Step through commit protocols in the Lab</source>
         <translation>在实验室中单步学习提交协议</translation>
+    </message>
+    <message>
+        <source>Point at a term, such as &quot;commit&quot;, to see what it means.</source>
+        <translation>将指针停在“提交”等术语上，即可查看其含义。</translation>
+    </message>
+    <message>
+        <source>Operators: monitor live traffic</source>
+        <translation>操作员：监控实时流量</translation>
+    </message>
+    <message>
+        <source>Support: resolve a stuck payment</source>
+        <translation>客服：处置滞留的支付</translation>
+    </message>
+    <message>
+        <source>Trainers: open the lessons</source>
+        <translation>培训师：打开课程</translation>
+    </message>
+    <message>
+        <source>Create your own cluster</source>
+        <translation>创建自己的集群</translation>
+    </message>
+    <message>
+        <source>Your banks, accounts and colleagues</source>
+        <translation>你的银行、账户和同事</translation>
     </message>
 </context>
 <context>
@@ -13994,24 +14313,12 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>演示账户的余额</translation>
     </message>
     <message>
-        <source>forced writes: time and duration</source>
-        <translation>强制写盘：时间和耗时</translation>
-    </message>
-    <message>
-        <source>duration</source>
-        <translation>耗时</translation>
-    </message>
-    <message>
         <source>Not started at this point in time</source>
         <translation>在该时间点尚未开始</translation>
     </message>
     <message>
         <source>%1 on hold</source>
         <translation>冻结 %1</translation>
-    </message>
-    <message>
-        <source>Sum of legs</source>
-        <translation>分录合计</translation>
     </message>
     <message>
         <source>balanced</source>
@@ -14034,42 +14341,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>发出首个 COMMIT</translation>
     </message>
     <message>
-        <source>On disk</source>
-        <translation>已落盘</translation>
-    </message>
-    <message>
-        <source>records</source>
-        <translation>记录</translation>
-    </message>
-    <message>
-        <source>forced at</source>
-        <translation>写盘时间</translation>
-    </message>
-    <message>
-        <source>Records on disk</source>
-        <translation>已落盘的记录</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>Events, or records on disk</source>
-        <translation>事件，或已落盘的记录</translation>
-    </message>
-    <message>
-        <source>in causal order</source>
-        <translation>按因果顺序</translation>
-    </message>
-    <message>
-        <source>1 event</source>
-        <translation>1 个事件</translation>
-    </message>
-    <message>
-        <source>%1 events</source>
-        <translation>%1 个事件</translation>
-    </message>
-    <message>
         <source>on hold</source>
         <translation>冻结</translation>
     </message>
@@ -14084,6 +14355,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>Tour</source>
         <translation>导览</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <translation>合计</translation>
     </message>
 </context>
 <context>
@@ -14305,14 +14580,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>将以此名称显示在审计日志中</translation>
     </message>
     <message>
-        <source>Token file</source>
-        <translation>令牌文件</translation>
-    </message>
-    <message>
-        <source>a new file; give it only to this user</source>
-        <translation>新文件；只交给该用户</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <translation>理由</translation>
     </message>
@@ -14369,10 +14636,6 @@ All views will show that point in time. The history starts at %1.</source>
         <translation>请输入用户名。</translation>
     </message>
     <message>
-        <source>Enter a file for the token, which cannot be retrieved later.</source>
-        <translation>请输入用于保存令牌的文件；令牌之后无法找回。</translation>
-    </message>
-    <message>
         <source>Saving...</source>
         <translation>正在保存……</translation>
     </message>
@@ -14383,6 +14646,30 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>publish: read subscriptions to the event feed</source>
         <translation>发布：读取事件流的订阅</translation>
+    </message>
+    <message>
+        <source>Give the user</source>
+        <translation>交给用户</translation>
+    </message>
+    <message>
+        <source>A token</source>
+        <translation>令牌</translation>
+    </message>
+    <message>
+        <source>An invitation needs a shared cluster. Its owner can share it in Cluster settings</source>
+        <translation>邀请需要先共享集群。所有者可在“集群设置”中共享</translation>
+    </message>
+    <message>
+        <source>New file</source>
+        <translation>新文件</translation>
+    </message>
+    <message>
+        <source>An invitation, which works once, within seven days</source>
+        <translation>邀请（七天内有效，仅可使用一次）</translation>
+    </message>
+    <message>
+        <source>The invitation is in %2. Give it only to %1.</source>
+        <translation>邀请已保存到 %2。请只交给 %1。</translation>
     </message>
 </context>
 <context>
@@ -14827,6 +15114,10 @@ All views will show that point in time. The history starts at %1.</source>
     <message>
         <source>open the list in Watch or on the Desk first</source>
         <translation>请先在监控或处置台中打开列表</translation>
+    </message>
+    <message>
+        <source>this cluster lacks the demo accounts of the tour</source>
+        <translation>此集群没有导览所需的演示账户</translation>
     </message>
 </context>
 <context>

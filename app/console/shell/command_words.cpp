@@ -62,6 +62,7 @@ constexpr CalledSo calledSo[] = {
     {"time.replay", "play again 重放 播放"},
     {"help.keys", "help keys shortcuts hotkeys keyboard 帮助 快捷键 键盘"},
     {"story.begin", "tutorial first payment introduction help getting started 教程 入门 帮助"},
+    {"cluster.settings", "share invite colleague tls background login autostart 共享 邀请 后台 登录"},
     {"app.quit", "exit close 关闭"},
     {"window.tearoff", "detach undock new window 分离 新窗口"},
     {"node.restart.", "start again recover bring back 启动 重新启动 拉起"},

@@ -7,6 +7,7 @@
 #include <QStandardPaths>
 #include <map>
 
+#include "client/api/sharing.h"
 #include "feed/text/wording.h"
 #include "places/lab/lessons_page.h"
 #include "places/watch/watch_place.h"
@@ -46,9 +47,9 @@ void FileOpener::chooseFile() {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFiles);
     widgets::widenColumns(*dialog);
-    dialog->setNameFilters(
-        {tr("Payment files, statements, lessons and clusters (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv *.053 *.textproto *.json backup)"),
-         tr("All files (*)")});
+    dialog->setNameFilters({tr("Payment files, statements, lessons and clusters (*.xml *.xlsx *.xlsm *.csv *.txt *.tsv *.053 *.textproto "
+                               "*.json *.invitation backup)"),
+                            tr("All files (*)")});
     const QString folder = QSettings().value(key).toString();
     dialog->setDirectory(!folder.isEmpty() && QDir(folder).exists() ? folder
                                                                     : QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation));
@@ -76,7 +77,7 @@ FileOpener::Kind FileOpener::kindOf(const QString& path) {
     constexpr qint64 beginningBytes = 64 << 10;
     const QByteArray beginning = file.read(beginningBytes).replace('\0', QByteArrayView());  // which makes UTF-16 readable
     if (beginning.startsWith("indoubt-backup ")) return Kind::Backup;
-    if (beginning.contains("\"owner_token_hash\"")) return Kind::ClusterFile;
+    if (beginning.contains("\"owner_token_hash\"") || client::is_invitation(path.toStdString())) return Kind::ClusterFile;
     return beginning.contains("<BkToCstmrStmt") || beginning.contains(":BkToCstmrStmt") ? Kind::Statement : Kind::Payments;
 }
 

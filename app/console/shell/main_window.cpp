@@ -24,6 +24,7 @@
 #include "shell/startup/appearance.h"
 #include "shell/startup/gui_stats.h"
 #include "shell/tour/drill.h"
+#include "shell/tour/first_steps.h"
 #include "shell/tour/traffic.h"
 #include "shell/view_snapshot.h"
 #include "shell/window_commands.h"
@@ -87,9 +88,14 @@ void MainWindow::build(const NewPaymentDialog::Accounts& lastPaid) {
         // The switch waits until the dialog or menu has returned, because it deletes them.
         m_closeGuard->leave([this, options] { QTimer::singleShot(0, this, [this, options] { switchTo(options); }); });
     });
+    connect(clusters, &ClusterSwitcher::backgroundWanted, this, [this] {
+        if (m_parts->file.busy() || m_parts->executor.ordersToGo() > 0) return m_parts->navigator.say(tr("Wait until the import or the bulk action has finished."), true);
+        m_cluster->handOver([this] { switchTo(Options(m_cluster->options())); });
+    });
     auto* files = new FileOpener(*m_parts, *m_cluster, *clusters, workspace);
     m_paymentEntry = new PaymentEntry(context(), workspace.notice(), places(), lastPaid, &workspace);
     connect(m_paymentEntry, &PaymentEntry::fileWanted, files, &FileOpener::chooseFile);
+    connect(workspace.firstSteps(), &FirstSteps::paymentWanted, this, [this](bool deposit) { m_paymentEntry->open(host()->info().shape.protocol)->shorten(deposit); });
     auto* commands = new WindowCommands(context(), *m_cluster, workspace);
     commands->addCommands(m_paymentEntry, files, m_language);
     commands->addShortcuts();
@@ -129,8 +135,11 @@ void MainWindow::replaceCluster(const std::function<void()>& replace) {
     places()->bringAllBack();
     m_tornOffRestored = false;
     m_parts->selection.clear();
+    m_parts->selection.selectAccount({}, {});
+    m_parts->selection.setStory(nullptr, false);
     replace();
     removeWorkspace(true);
+    m_parts->feed.forget();
     build({});
     if (!isFullScreen()) m_workspace->restoreLayout();  // which would leave full screen
     m_cluster->showProgress();

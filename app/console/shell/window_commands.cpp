@@ -21,6 +21,7 @@
 #include "shell/startup/appearance.h"
 #include "shell/startup/zoom.h"
 #include "shell/tour/first_run.h"
+#include "shell/tour/story.h"
 #include "shell/xa/databases_window.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/command_palette.h"
@@ -74,7 +75,10 @@ void WindowCommands::addCommands(PaymentEntry* payments, FileOpener* files, Lang
                             if (m_workspace.firstRun()->unfinished() && m_workspace.places()->current() != QLatin1String("story")) m_workspace.places()->setCurrent(QStringLiteral("story"));
                             else m_workspace.firstRun()->begin();
                         },
-                        [this, needs] { return m_context.session->environment() == theme::Environment::Sandbox ? needs(&view::Person::act) : tr("available only in the sandbox"); }});
+                        [this, needs] {
+                            if (m_context.session->environment() != theme::Environment::Sandbox) return tr("available only in the sandbox");
+                            return m_cluster.live() && m_context.feed->notKnown().isEmpty() && !storyAccounts(m_context.feed->newest()) ? tr("this cluster lacks the demo accounts of the tour") : needs(&view::Person::act);
+                        }});
     for (const auto& [choice, label] : {std::pair{theme::ThemeChoice::System, tr("Theme: system")}, {theme::ThemeChoice::Light, tr("Theme: light")}, {theme::ThemeChoice::Dark, tr("Theme: dark")}})
         commands.add(this, {QStringLiteral("theme.") + nameOf(choice), label, {}, {}, theme::Glyph::None, [choice = choice] { chooseTheme(choice); }, {}});
     commands.add(this, {QStringLiteral("view.larger"), tr("Zoom in"), {}, QStringLiteral("Ctrl++"), theme::Glyph::None, [this] { zoom(1); }, {}});

@@ -25,6 +25,7 @@
 #include "shell/places.h"
 #include "shell/startup/start_page.h"
 #include "shell/tour/first_run.h"
+#include "shell/tour/first_steps.h"
 #include "shell/tour/story_card.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/command_palette.h"
@@ -93,6 +94,8 @@ QWidget* Workspace::buildBody(imports::FileRun& file) {
     }
     m_firstRun = new FirstRun(m_context, m_places, m_body);
     middle->addWidget(m_firstRun->reminder());
+    m_firstSteps = new FirstSteps(m_context, m_body);
+    middle->addWidget(m_firstSteps);
     middle->addWidget(room, 1);
     auto* notificationRoom = new QWidget(m_body);
     middle->addWidget(notificationRoom);

@@ -20,6 +20,7 @@ namespace indoubt::console::shell {
 class ClusterStatus;
 class CommandProvider;
 class FirstRun;
+class FirstSteps;
 class LayoutKeeper;
 class NearMatchProvider;
 class PaymentProvider;
@@ -39,6 +40,7 @@ class Workspace : public QObject {
     PlaceStack* places() const { return m_places; }
     watch::WatchPlace* watchPlace() const;
     FirstRun* firstRun() const { return m_firstRun; }
+    FirstSteps* firstSteps() const { return m_firstSteps; }
     TimeBarLink* timeLink() const { return m_timeLink; }
     QStringList placeIds() const;  // as the rail shows them
 
@@ -68,6 +70,7 @@ class Workspace : public QObject {
     widgets::Rail* m_rail = nullptr;
     PlaceStack* m_places = nullptr;
     FirstRun* m_firstRun = nullptr;
+    FirstSteps* m_firstSteps = nullptr;
     widgets::TimeBar* m_timeBar;
     TimeBarLink* m_timeLink;
     widgets::CommandPalette* m_palette = nullptr;

@@ -291,12 +291,7 @@ class ShellRoomTest : public QObject {
                 (void)QTest::qWaitFor(fits, tests::wait_limit_ms);
                 wrong << found;
             };
-            look("storyEvents", 20);
-            auto* lists = console.find<console::widgets::SegmentedControl>(QStringLiteral("storyLists"));
-            QVERIFY(lists);
-            lists->setCurrentIndex(1);
-            look("storyDisk", 4);
-            QTRY_VERIFY(console.rows(QStringLiteral("storyDisk")).join(u' ').contains(QStringLiteral("PREPARED")));
+            look("storyMoney", 4);
             console.window().speak(Language::English);
         }
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));

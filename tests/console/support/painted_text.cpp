@@ -6,90 +6,34 @@
 #include <QFontInfo>
 #include <QLabel>
 #include <QLineEdit>
-#include <QPaintDevice>
-#include <QPaintEngine>
 #include <QPainter>
 #include <QScrollBar>
 #include <QSplitter>
 #include <QWidget>
 
 #include "ui/widgets/labels.h"
+#include "ui/widgets/text_recorder.h"
 
 namespace indoubt::tests {
 
 namespace {
 
-// Draws nothing, but records each text with its position.
-class Listener : public QPaintEngine {
-  public:
-    explicit Listener(QList<PaintedText>& heard) : QPaintEngine(QPaintEngine::AllFeatures), m_heard(heard) {}
-    bool begin(QPaintDevice*) override { return true; }
-    bool end() override { return true; }
-    Type type() const override { return User; }
-    void updateState(const QPaintEngineState&) override {}
-    void drawPixmap(const QRectF&, const QPixmap&, const QRectF&) override {}
-    void drawImage(const QRectF&, const QImage&, const QRectF&, Qt::ImageConversionFlags) override {}
-    void drawPath(const QPainterPath&) override {}
-    void drawPolygon(const QPointF*, int, PolygonDrawMode) override {}
-    void drawTextItem(const QPointF& at, const QTextItem& item) override {
-        const QTransform to = painter()->deviceTransform();
-        PaintedText text;
-        text.text = item.text().isEmpty() ? QStringLiteral("(a number)") : item.text();  // digits come as glyphs, without their text
-        text.ink =
-            // the height of a lowercase letter
-            to.mapRect(QRectF(at.x(), at.y() - item.ascent() * 0.75, item.width(), item.ascent() * 0.75));
-        QRegion clip = systemClip();
-        if (painter()->hasClipping()) {
-            const QRegion own = to.map(painter()->clipRegion());
-            clip = clip.isEmpty() ? own : clip.intersected(own);
-        }
-        text.seen = clip.boundingRect();
-        text.pixelSize = QFontInfo(item.font()).pixelSize();
-        m_heard << text;
+PaintedText described(const QPaintEngine& engine, const QPointF& at, const QTextItem& item) {
+    const QTransform to = engine.painter()->deviceTransform();
+    PaintedText text;
+    text.text = item.text().isEmpty() ? QStringLiteral("(a number)") : item.text();  // digits come as glyphs, without their text
+    text.ink =
+        // the height of a lowercase letter
+        to.mapRect(QRectF(at.x(), at.y() - item.ascent() * 0.75, item.width(), item.ascent() * 0.75));
+    QRegion clip = engine.systemClip();
+    if (engine.painter()->hasClipping()) {
+        const QRegion own = to.map(engine.painter()->clipRegion());
+        clip = clip.isEmpty() ? own : clip.intersected(own);
     }
-
-  private:
-    QList<PaintedText>& m_heard;
-};
-
-class Ear : public QPaintDevice {
-  public:
-    Ear(QSize size, QList<PaintedText>& heard) : m_size(size), m_engine(heard) {}
-    QPaintEngine* paintEngine() const override { return &m_engine; }
-
-  protected:
-    int metric(PaintDeviceMetric metric) const override {
-        switch (metric) {
-            case PdmWidth:
-                return m_size.width();
-            case PdmHeight:
-                return m_size.height();
-            case PdmWidthMM:
-                return m_size.width() * 254 / 960;
-            case PdmHeightMM:
-                return m_size.height() * 254 / 960;
-            case PdmDpiX:
-            case PdmDpiY:
-            case PdmPhysicalDpiX:
-            case PdmPhysicalDpiY:
-                return 96;
-            case PdmNumColors:
-                return INT_MAX;
-            case PdmDepth:
-                return 32;
-            case PdmDevicePixelRatio:
-                return 1;
-            case PdmDevicePixelRatioScaled:
-                return static_cast<int>(devicePixelRatioFScale());
-            default:
-                return 0;
-        }
-    }
-
-  private:
-    QSize m_size;
-    mutable Listener m_engine;
-};
+    text.seen = clip.boundingRect();
+    text.pixelSize = QFontInfo(item.font()).pixelSize();
+    return text;
+}
 
 // A list or page that scrolls in this direction shows partial rows at its edges.
 bool scrollsAlong(const QWidget* widget, Qt::Orientation way) {
@@ -146,10 +90,9 @@ const QWidget* painterAt(const QWidget& window, QPoint point) {
 
 QList<PaintedText> paintedTexts(QWidget& window) {
     QList<PaintedText> texts;
-    Ear ear(window.size(), texts);
-    QPainter painter(&ear);
-    window.render(&painter);
-    painter.end();
+    console::widgets::recordText(
+        window.size(), [&](QPainter& painter) { window.render(&painter); },
+        [&](const QPaintEngine& engine, const QPointF& at, const QTextItem& item) { texts << described(engine, at, item); });
     for (PaintedText& text : texts) {
         const QWidget* at = painterAt(window, text.seen.center());
         text.by = at ? at : &window;

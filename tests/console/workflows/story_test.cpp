@@ -9,8 +9,10 @@
 #include "console/support/menu_click.h"
 #include "console/support/story_support.h"
 #include "places/desk/advice_words.h"
+#include "places/timeline/timeline_panel.h"
 #include "shell/tour/first_run.h"
 #include "shell/tour/story.h"
+#include "shell/tour/story_page.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/theme/metrics.h"
@@ -31,15 +33,16 @@ class StoryTest : public QObject {
             return console.row(QStringLiteral("evidenceTable"), QLatin1String(one.first) + QStringLiteral(" |")).split(QStringLiteral(" | ")).value(2) == QLatin1String(one.second);
         });
     }
-    // The first run's own tables: what each participant has forced to disk, Mara's line, and the sum.
-    static QString tables(tests::ConsoleUnderTest& console) { return (console.rows(QStringLiteral("storyMoney")) + console.rows(QStringLiteral("storyDisk"))).join(u'\n'); }
+    // What the tour shows: the durable records in its timeline, Mara's line, and the sum.
+    static QString tables(tests::ConsoleUnderTest& console) { return console.rows(QStringLiteral("storyMoney")).join(u'\n'); }
     static bool onDisk(tests::ConsoleUnderTest& console, const char* record) {
-        for (const char* node : {"A |", "B |", "C |"})
-            if (const QString row = console.row(QStringLiteral("storyDisk"), QLatin1String(node)); !row.startsWith(QLatin1String(node)) || !row.contains(QLatin1String(record))) return false;
-        return true;
+        const auto model = console.window().firstRun()->page()->panel()->payment()->model();
+        return std::ranges::count_if(model->events, [&](const events::Event& event) {
+            return event.kind == events::EventKind::durable && event.node != event.xid.coordinator && event.record() && std::string(events::word(*event.record())) == record;
+        }) == 3;
     }
     static bool books(tests::ConsoleUnderTest& console, const char* mara, const char* sum) {
-        return console.row(QStringLiteral("storyMoney"), QStringLiteral("Mara Lindholm |")).endsWith(QString::fromUtf8(mara)) && console.row(QStringLiteral("storyMoney"), QStringLiteral("Sum of legs |")).endsWith(QLatin1String(sum));
+        return console.row(QStringLiteral("storyMoney"), QStringLiteral("Mara Lindholm |")).endsWith(QString::fromUtf8(mara)) && console.row(QStringLiteral("storyMoney"), QStringLiteral("Total |")).endsWith(QLatin1String(sum));
     }
     // Money, in front: three locks of that payment with the amounts of its legs, Mara's 120.00 on hold, and the sums agree.
     static bool holds(tests::ConsoleUnderTest& console, const QString& reference, const QString& posted = QStringLiteral("2,480.00"), const QString& available = QStringLiteral("2,360.00")) {
@@ -155,20 +158,6 @@ class StoryTest : public QObject {
         QVERIFY(console.feed().newest().locks().empty());
         QTRY_VERIFY2(onDisk(console, "COMMIT") && books(console, "2,360.00 EUR | −120.00 EUR | 2,240.00 EUR", "balanced"), qPrintable(tables(console)));
         console.shoot(QStringLiteral("story-5-settled"));
-        // In the smaller window too, no time runs into its neighbour: T's COMMIT came seconds before the others'.
-        const QSize size = console.window().size();
-        console.window().resize(1280, 720);
-        auto* disk = console.find<QTableView>(QStringLiteral("storyDisk"));
-        QVERIFY(disk);
-        QTest::qWait(50);
-        for (int row = 0; row < disk->model()->rowCount(); ++row)
-            for (int column = 1; column < 4; ++column) {
-                const QString text = disk->model()->index(row, column).data().toString();
-                const double needs = console::theme::tabularWidth(console::theme::font(console::theme::TextRole::Body), text);
-                QVERIFY2(needs <= disk->columnWidth(column) - 2 * console::theme::grid::cellPad + 0.5, qPrintable(QStringLiteral("%1 needs %2 of %3").arg(text).arg(needs).arg(disk->columnWidth(column))));
-            }
-        console.shoot(QStringLiteral("story-5-settled-1280"));
-        console.window().resize(size);
 
         // Told to its end, it waits for nobody.
         const auto other = console.client().submit(tests::story_payment("INV-7003"), std::nullopt, client::Wait::applied);

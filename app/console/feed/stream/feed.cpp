@@ -46,11 +46,9 @@ void Feed::attach(std::shared_ptr<client::OperatorClient> client) {
     inside->untilSpan = 0;
     m_attached = m_reading = true;
     m_wholeHlc = m_wallNs();  // until the cluster says more
-    m_span = {};
     m_behind = m_rejectedPayments = false;
-    m_oldMarks.clear();
-    m_hosts.clear();
-    m_hostedNodes.clear();
+    // The new cluster is shown only when its state has been read. Until then, the previous one must not appear under the new name.
+    if (m_source > 0) forget();
     inside->pollsHosts = true;
     noteActivity();
     inside->ask.start();
@@ -59,14 +57,19 @@ void Feed::attach(std::shared_ptr<client::OperatorClient> client) {
         inside->engine.restart(source);
         inside->subscription = client->watch(inside->engine, client::recent_state);
     });
-    // The new cluster is shown only when its state has been read. Until then, the previous one must not appear under the new name.
-    if (m_source > 1) {
-        Publication empty;
-        empty.any = empty.restarted = empty.reading = true;
-        empty.generation = m_generation;
-        show(std::move(empty));
-    }
     askSpan();
+}
+
+void Feed::forget() {
+    ++m_source;
+    m_span = {};
+    m_oldMarks.clear();
+    m_hosts.clear();
+    m_hostedNodes.clear();
+    Publication empty;
+    empty.any = empty.restarted = empty.reading = true;
+    empty.generation = m_generation;
+    show(std::move(empty));
 }
 
 void Feed::detach() {

@@ -73,6 +73,7 @@ class Feed : public QObject {
 
     // Subscribes. What was shown before goes. The client must not be used by others for subscriptions of this sink.
     void attach(std::shared_ptr<client::OperatorClient> client);
+    void forget();  // drops what the previous cluster has reported
     void detach();
     // Without a cluster: tests, simulation, a recording. May be called from any thread.
     void inject(std::vector<events::Event> batch);
@@ -234,7 +235,7 @@ class Feed : public QObject {
     bool m_standsInTurn = true;
     quint64 m_shown = 0, m_total = 0, m_target = 0, m_seekNumber = 0;
     quint64 m_firstCut = 0, m_foldedAway = 0, m_generation = 0;
-    quint64 m_source = 0;                                       // counts the calls of attach()
+    quint64 m_source = 0;                                       // changes with attach() and forget()
     std::int64_t m_firstHlc = 0;                                // of the earliest state in the live window
     std::int64_t m_wholeHlc = 0;                                // from here on the stream told every event, and not only the state
     Stretch m_stretch;

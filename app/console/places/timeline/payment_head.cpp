@@ -254,6 +254,7 @@ void PaymentHead::paintEvent(QPaintEvent*) {
     const double until = m_invariants && m_invariants->isVisible() ? m_invariants->x() - 12 : m_cost->isVisible() ? m_cost->x() - 12 : rightEnd();
     const QString dot = QStringLiteral("  ·  ");
     const QFont small = theme::font(TextRole::Small);
+    if (m_text.xid.isEmpty()) return put(small, t.muted, m_text.legs, 36, 20, until);
     if (!m_text.legs.isEmpty()) put(small, t.muted, m_text.legs + dot, 36, 20, until);
     put(small, t.muted, tr("XID "), 36, 20, until);
     put(theme::font(TextRole::Mono), t.text, m_text.xid, 36, 20, until);

@@ -53,7 +53,8 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
     out.state = laneState(model, lane, node);
     out.muted = out.state.sign == Glyph::Crash;
     if (lane.role == view::LaneRole::coordinator) {
-        out.role = protocolWords(model.protocol, false);
+        // Beside "committed", the name of the default protocol would read like a second outcome.
+        if (model.protocol.name != "2pc-pa") out.role = protocolWords(model.protocol, false);
         if (lane.outcome == events::Outcome::commit) {
             out.sign = Glyph::Committed;
             out.word = Words::tr("COMMIT");

@@ -333,10 +333,15 @@ void TimelineCanvas::drawStatic(const theme::Tokens& tokens, qreal ratio) {
     m_static.setDevicePixelRatio(ratio);
     m_static.fill(tokens.surface);
     QPainter painter(&m_static);
+    paintVisible(painter, tokens);
+    m_staticValid = true;
+}
+
+void TimelineCanvas::paintVisible(QPainter& painter, const theme::Tokens& tokens) {
+    if (m_scene->events.empty()) return;
     const DiagramFrame frame = frameNow();
     paintPlot(painter, frame, tokens, m_story);
     if (!m_scene->lanes.empty()) paintLaneHeads(painter, frame, tokens, m_axisKind == AxisKind::Clock);
-    m_staticValid = true;
 }
 
 void TimelineCanvas::paintEvent(QPaintEvent*) {

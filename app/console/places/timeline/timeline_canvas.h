@@ -47,6 +47,7 @@ class TimelineCanvas : public QWidget {
 
     // The whole payment at `size`, as exports and copies have it.
     void paintWhole(QPainter& painter, const QSize& size, const theme::Tokens& tokens) const;
+    void paintVisible(QPainter& painter, const theme::Tokens& tokens);  // what is on the screen, without selection and marks
     QSize exportSize() const;
 
     QSize sizeHint() const override;

@@ -502,6 +502,8 @@ void PaymentsPane::showEmpty() {
         m_empty->setText(tr("No matches yet."), notice, theme::Glyph::Undetermined);
     else if (m_context.feed->isPast() && m_filter.isEmpty())
         m_empty->setText(tr("No payments had started."));
+    else if (m_filter.isEmpty() && m_context.feed->newest().account_count() == 0)
+        m_empty->setText(tr("No payments yet."));
     else if (m_filter.isEmpty())
         m_empty->setText(tr("No payments yet."), m_context.session->faultsAllowed()
                                                     ? tr("Ctrl+N creates a payment and Ctrl+O imports a file. For test load, run "

@@ -8,6 +8,7 @@
 #include "net/hosts/configuration.h"
 #include "shell/clusters/add_bank_dialog.h"
 #include "shell/clusters/backup_dialogs.h"
+#include "shell/clusters/cluster_settings_dialog.h"
 #include "shell/clusters/connect_dialog.h"
 #include "shell/clusters/new_cluster_dialog.h"
 #include "shell/dialogs/recovery_dialog.h"
@@ -15,7 +16,7 @@
 
 namespace indoubt::console::shell {
 
-ClusterSwitcher::ClusterSwitcher(const feed::Context& context, const ClusterConnection& cluster, QWidget* window)
+ClusterSwitcher::ClusterSwitcher(const feed::Context& context, ClusterConnection& cluster, QWidget* window)
     : QObject(window), m_context(context), m_cluster(cluster), m_window(window) {
     const auto add = [this](const char* id, const QString& text, const std::function<void()>& run,
                             const std::function<QString()>& blocked) {
@@ -28,6 +29,13 @@ ClusterSwitcher::ClusterSwitcher(const feed::Context& context, const ClusterConn
         connect(dialog, &NewClusterDialog::created, this, &ClusterSwitcher::choose);
         dialog->open();
     };
+    const auto showSettings = [this] {
+        auto* dialog = new ClusterSettingsDialog(m_context, m_cluster, m_window);
+        connect(dialog, &ClusterSettingsDialog::backgroundWanted, this, &ClusterSwitcher::backgroundWanted);
+        connect(dialog, &ClusterSettingsDialog::daemonStopped, this, [this] { emit chosen(optionsToChoose(m_cluster.options())); });
+        dialog->open();
+    };
+    add("cluster.settings", tr("Cluster settings..."), showSettings, live);
     add("cluster.new", tr("New cluster..."), create, idle);
     add(
         "cluster.connect", tr("Connect to a cluster..."), [this] { connectTo({}); }, idle);
@@ -64,7 +72,7 @@ base::NodeId ClusterSwitcher::nextBank() const {
 
 QString ClusterSwitcher::whyNoBank() const {
     if (!m_cluster.live()) return tr("not connected");
-    if (!m_cluster.bundled()) return tr("this console did not start the cluster; use indoubtctl cluster apply");
+    if (!m_cluster.bundled()) return tr("the cluster does not run in this window; use indoubtctl cluster apply");
     if (nextBank().empty()) return tr("a cluster has at most %1 banks").arg(base::limits::participants_max);
     return feed::insideSentence(m_context.session->whyNot(&view::Person::administer));
 }

@@ -8,7 +8,7 @@ namespace indoubt::console::shell {
 class ClusterSwitcher : public QObject {
     Q_OBJECT
   public:
-    ClusterSwitcher(const feed::Context& context, const ClusterConnection& cluster, QWidget* window);
+    ClusterSwitcher(const feed::Context& context, ClusterConnection& cluster, QWidget* window);
 
     void connectTo(const QString& target);
     void restore(const QString& backup);
@@ -17,6 +17,7 @@ class ClusterSwitcher : public QObject {
 
   signals:
     void chosen(const indoubt::console::shell::Options& options);
+    void backgroundWanted();
 
   private:
     QString whyNot() const;
@@ -28,7 +29,7 @@ class ClusterSwitcher : public QObject {
     bool isOpen(const client::SavedContext& cluster) const;
 
     feed::Context m_context;
-    const ClusterConnection& m_cluster;
+    ClusterConnection& m_cluster;
     QWidget* m_window;
     QObject* m_recent = nullptr;  // owns those commands
 };

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/clusters/connect_dialog.h"
-#include "base/reason_code.h"
 
 #include <QLineEdit>
 #include <filesystem>
+
+#include "base/reason_code.h"
+#include "client/api/sharing.h"
+#include "shell/startup/known_clusters.h"
 
 namespace indoubt::console::shell {
 
@@ -53,19 +56,33 @@ ConnectDialog::ConnectDialog(const feed::Context& context, const QString& target
       m_token(addLine("token", tr("Or token"), tr("it is stored in a file that only you can read"))),
       m_name(addLine("name", tr("Save as"), tr("the cluster's name"))) {
     m_target->setText(target);
-    m_target->setPlaceholderText(tr("cluster.json, unix:PATH or 127.0.0.1:PORT"));
-    m_tokenFile->setPlaceholderText(tr("not needed for your own cluster on this machine"));
+    m_target->setPlaceholderText(tr("an invitation, a data directory, cluster.json or an address"));
+    m_tokenFile->setPlaceholderText(tr("not needed for an invitation or your own cluster"));
     m_token->setEchoMode(QLineEdit::Password);
     setActButton(tr("Connect"), false);
     connect(this, &DialogFrame::acted, this, &ConnectDialog::tryConnection);
 }
 
 void ConnectDialog::tryConnection() {
-    if (typed(m_target).empty()) return showResult(tr("Enter the cluster's file or address."), true);
+    if (typed(m_target).empty()) return showResult(tr("Enter an invitation, or the cluster's directory, file or address."), true);
     if (!typed(m_tokenFile).empty() && !typed(m_token).empty()) return showResult(tr("Enter either a token file or a token."), true);
     const auto work = [name = typed(m_name), target = typedPath(m_target), file = typedPath(m_tokenFile),
-                       token = typed(m_token)](feed::Job& job) {
-        return reachCluster(job, {name, connectionTo(target, file)}, token);
+                       token = typed(m_token)](feed::Job& job) -> base::Result<client::SavedContext> {
+        const bool hasToken = !file.empty() || !token.empty();
+        if (client::is_invitation(target))
+            return hasToken ? base::invalid_argument(msg("an invitation needs no token; leave those fields empty"))
+                            : client::accept_invitation(target, name);
+        if (std::error_code error;
+            !std::filesystem::is_directory(target, error) || std::filesystem::exists(target + "/cluster.json", error))
+            return reachCluster(job, {name, connectionTo(target, file)}, token);
+        if (const auto found = checkHoldsCluster(QString::fromStdString(target)); !found) return found.error();
+        const client::SavedContext directory{name, {}, target};
+        if (!hasToken) {
+            const auto named = name.empty() ? base::Ok{} : client::remember_context(directory, true);
+            return named ? base::Result<client::SavedContext>(directory) : named.error();
+        }
+        const auto running = client::connection_of(directory);  // Starting it here would make this user its owner.
+        return running ? reachCluster(job, {name, {running->target, file}}, token) : running.error();
     };
     start(tr("Connecting..."), work, [this](const client::SavedContext& saved) {
         accept();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks for the address or the file of a running cluster, and saves the connection once the cluster has accepted the token.
+// Asks for an invitation, or the address, file or directory of a cluster, and saves the connection once the cluster has accepted the token.
 #pragma once
 #include "client/api/contexts.h"
 #include "feed/actions/job_dialog.h"

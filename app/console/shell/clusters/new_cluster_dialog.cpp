@@ -12,7 +12,6 @@
 #include <QTimeZone>
 
 #include "base/time_zone.h"
-#include "client/maintenance/new_cluster.h"
 #include "engine/commit/machine.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -50,6 +49,17 @@ void NewClusterDialog::addSettings() {
     m_environment = addRow("environment", tr("Environment"), new QComboBox);
     for (const char* name : {"sandbox", "drill", "test", "production"})
         m_environment->addItem(widgets::EnvironmentBand::environmentWord(environmentOf(name)), QLatin1String(name));
+    auto* meaning = widgets::wrappedLabel("newCluster.meaning", theme::TextRole::Small, widgets::Ink::Muted, this);
+    form()->addRow(QString(), meaning);
+    const auto explain = [this, meaning] {
+        const QStringList meanings{tr("For trying things out. You can inject faults and act as any user."),
+                                   tr("For training. It looks like production, but you can inject faults."),
+                                   tr("For testing applications. Faults cannot be injected, as in production."),
+                                   tr("For real money. There are no injected faults and no demo accounts.")};
+        meaning->setText(tr("%1 This choice cannot be changed later.").arg(meanings.value(m_environment->currentIndex())));
+    };
+    connect(m_environment, &QComboBox::currentIndexChanged, this, explain);
+    explain();
     m_zone = addRow("zone", tr("Time zone"), new QComboBox);
     m_zone->setEditable(true);
     m_zone->setInsertPolicy(QComboBox::NoInsert);
@@ -101,11 +111,15 @@ void NewClusterDialog::addBanks() {
             return edit;
         };
         m_banks.push_back({new widgets::TextLabel(id, theme::TextRole::Strong), field(1, "name", tr("Name of bank %1"), tr("name")),
-                           field(2, "bic", tr("BIC of bank %1"), QStringLiteral("BIC")),
-                           field(3, "accounts", tr("Accounts of bank %1"), tr("built-in ledger"))});
+                           field(2, "bic", tr("BIC of bank %1"), tr("BIC (optional)")),
+                           field(3, "accounts", tr("Accounts of bank %1"), tr("built-in ledger")),
+                           field(4, "password", tr("Database password of bank %1"), tr("password"))});
+        m_banks.back().password->setEchoMode(QLineEdit::Password);
+        m_banks.back().password->setToolTip(tr("The password is stored in a file that only you can read"));
+        connect(m_banks.back().accounts, &QLineEdit::textChanged, this, &NewClusterDialog::showBanks);
         grid->addWidget(m_banks.back().node, row, 0);
     }
-    for (const auto& [column, stretch] : {std::pair{1, 3}, {2, 2}, {3, 5}}) grid->setColumnStretch(column, stretch);
+    for (const auto& [column, stretch] : {std::pair{1, 3}, {2, 2}, {3, 5}, {4, 2}}) grid->setColumnStretch(column, stretch);
     grid->setRowStretch(grid->rowCount(), 1);
     room->setWidget(m_bankList);
     m_bankList->setAutoFillBackground(false);
@@ -123,8 +137,9 @@ void NewClusterDialog::addBanks() {
 
 void NewClusterDialog::showBanks() {
     for (int i = 0; const BankRow& row : m_banks) {
-        for (QWidget* cell : std::initializer_list<QWidget*>{row.node, row.name, row.bic, row.accounts})
+        for (QWidget* cell : std::initializer_list<QWidget*>{row.node, row.name, row.bic, row.accounts, row.password})
             cell->setVisible(i < m_count->value());
+        row.password->setEnabled(!typed(row.accounts).empty());
         ++i;
     }
 }
@@ -141,14 +156,24 @@ base::Result<hosts::Configuration> NewClusterDialog::configuration() const {
     if (wanted.name.empty()) return base::invalid_argument(msg("enter a name for the cluster"));
     for (std::size_t i = 0; const base::NodeId node : wanted.participant_ids()) {
         const BankRow& row = m_banks[i++];
-        const hosts::Bank bank = hosts::typed_bank(typed(row.bic), typed(row.name));
+        hosts::Bank bank = hosts::typed_bank(typed(row.bic), typed(row.name));
+        // ISO 3166 leaves the country code ZZ to its users, so no real bank has this BIC.
+        if (!bank.name.empty() && bank.bic.empty()) bank.bic = "BNK" + node.name() + "ZZZ1XXX";
         if (bank != hosts::Bank{})
             wanted.banks[node] = bank;
         else if (!wanted.demo_accounts)
-            return base::invalid_argument(msg("enter the name and the BIC of bank %1", node.name()));
+            return base::invalid_argument(msg("enter the name of bank %1", node.name()));
         if (!typed(row.accounts).empty()) wanted.accounts[node] = typed(row.accounts);
     }
     return wanted;
+}
+
+maintenance::Passwords NewClusterDialog::passwords() const {
+    maintenance::Passwords found;
+    for (std::size_t i = 0; const base::NodeId node : hosts::Configuration{.participants = m_count->value()}.participant_ids())
+        if (const BankRow& row = m_banks[i++]; !typed(row.accounts).empty() && !row.password->text().isEmpty())
+            found[node] = row.password->text().toStdString();
+    return found;
 }
 
 void NewClusterDialog::test() {
@@ -157,7 +182,8 @@ void NewClusterDialog::test() {
         if (const std::string address = typed(m_banks[i++].accounts); !address.empty()) wanted.accounts[node] = address;
     if (wanted.accounts.empty()) return showResult(tr("All banks use the built-in ledger, so there is nothing to test."));
     start(
-        tr("Connecting..."), [wanted](feed::Job& job) { return maintenance::test_accounts(wanted, job.stop.get_token()); },
+        tr("Connecting..."),
+        [wanted, secrets = passwords()](feed::Job& job) { return maintenance::test_accounts(wanted, job.stop.get_token(), secrets); },
         [this](base::Ok) { showResult(tr("All connections work. Nothing was changed.")); });
 }
 
@@ -167,8 +193,8 @@ void NewClusterDialog::createCluster() {
     const std::string directory = typed(m_directory).empty() ? m_directory->placeholderText().toStdString() : typedPath(m_directory);
     start(
         tr("Creating the cluster..."),
-        [wanted = *wanted, directory](feed::Job& job) -> base::Result<client::SavedContext> {
-            if (auto made = maintenance::create_cluster(wanted, directory, job.stop.get_token()); !made) return made.error();
+        [wanted = *wanted, directory, secrets = passwords()](feed::Job& job) -> base::Result<client::SavedContext> {
+            if (auto made = maintenance::create_cluster(wanted, directory, job.stop.get_token(), secrets); !made) return made.error();
             const client::SavedContext saved{wanted.name, {}, directory, wanted.environment};
             (void)client::remember_context(saved);  // Opening the cluster tries again, and reports a failure.
             return saved;

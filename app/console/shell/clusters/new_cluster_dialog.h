@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "client/api/contexts.h"
+#include "client/maintenance/new_cluster.h"
 #include "feed/actions/job_dialog.h"
-#include "net/hosts/configuration.h"
 
 class QCheckBox;
 class QComboBox;
@@ -25,12 +25,13 @@ class NewClusterDialog : public feed::JobDialog {
   private:
     struct BankRow {
         widgets::TextLabel* node;
-        QLineEdit *name, *bic, *accounts;
+        QLineEdit *name, *bic, *accounts, *password;
     };
     void addSettings();
     void addBanks();
     void showBanks();
     base::Result<hosts::Configuration> configuration() const;
+    maintenance::Passwords passwords() const;
     void test();
     void createCluster();
 

@@ -9,7 +9,7 @@
 
 namespace indoubt::console::shell {
 
-CloseGuard::CloseGuard(Parts& parts, const ClusterConnection& cluster, QWidget* window)
+CloseGuard::CloseGuard(Parts& parts, ClusterConnection& cluster, QWidget* window)
     : QObject(window), m_parts(parts), m_cluster(cluster), m_window(window) {}
 
 bool CloseGuard::mayClose() {
@@ -48,7 +48,8 @@ std::uint64_t CloseGuard::leftInDoubt() const {
 }
 
 bool CloseGuard::stopsRealWork() const {
-    return m_cluster.live() && m_cluster.bundled() && m_parts.session.environment() == theme::Environment::Production;
+    const bool othersDependOnIt = !m_parts.session.isPractice() || !m_cluster.sharing().address.empty();
+    return m_cluster.live() && m_cluster.bundled() && othersDependOnIt;
 }
 
 // Returns null if that dialog is open already.
@@ -113,12 +114,23 @@ void CloseGuard::askAboutBulkAction() {
 }
 
 void CloseGuard::askAboutCluster(std::uint64_t payments) {
-    auto* dialog = newDialog("closeDialog", tr("Stop the cluster?"), tr("Keep the cluster running"), tr("Stop the cluster"));
+    auto* dialog = newDialog("closeDialog", tr("Keep the cluster running?"), tr("Cancel"), tr("Stop the cluster"));
     if (!dialog) return;
-    dialog->addWords(tr("This stops the cluster and disconnects its other clients. It makes no scheduled payments until it starts again."));
+    dialog->addWords(
+        tr("The cluster runs in this window. If you stop it, its other clients are disconnected, and it makes no scheduled payments until "
+           "it starts again."));
     if (payments > 0)
         dialog->addWords(tr("%1 until then. Holds and locks stay in place.")
                              .arg(feed::counted(payments, tr("1 payment stays in doubt"), tr("%1 payments stay in doubt"))));
+    dialog->setActButton(tr("Stop the cluster"));
+    dialog->setMinimumWidth(640);
+    auto* keep = widgets::primaryButton(tr("Keep it running in the background"), dialog);
+    keep->setObjectName(QStringLiteral("close.keep"));
+    dialog->addButton(keep);
+    connect(keep, &QPushButton::clicked, this, [this, dialog] {
+        dialog->accept();
+        m_cluster.handOver(m_then);
+    });
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog] {
         dialog->accept();
         m_then();

@@ -13,7 +13,7 @@ namespace indoubt::console::shell {
 class CloseGuard : public QObject {
     Q_OBJECT
   public:
-    CloseGuard(Parts& parts, const ClusterConnection& cluster, QWidget* window);
+    CloseGuard(Parts& parts, ClusterConnection& cluster, QWidget* window);
     bool mayClose();  // if not, a dialog is open that closes the window when the user confirms
     void closeWithoutAsking();
     void leave(std::function<void()> then);  // calls it at once, or when the user has confirmed
@@ -29,7 +29,7 @@ class CloseGuard : public QObject {
     void askAboutCluster(std::uint64_t payments);
 
     Parts& m_parts;
-    const ClusterConnection& m_cluster;
+    ClusterConnection& m_cluster;
     QWidget* m_window;
     std::function<void()> m_then;
     bool m_confirmed = false;

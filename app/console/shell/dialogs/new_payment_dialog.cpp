@@ -153,7 +153,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     auto* cancel = widgets::secondaryButton(tr("Cancel"), this);
 
     auto* outer = theme::padded<QVBoxLayout>(this, {20, 16, 20, 16}, 12);
-    outer->addWidget(new widgets::TextLabel(tr("New payment"), theme::TextRole::Title, widgets::Ink::Text, this));
+    outer->addWidget(m_title = new widgets::TextLabel(tr("New payment"), theme::TextRole::Title, widgets::Ink::Text, this));
     auto* form = m_form = new QFormLayout;
     form->setHorizontalSpacing(16);
     form->setVerticalSpacing(8);
@@ -410,8 +410,30 @@ void NewPaymentDialog::askTypes() {
             m_types.push_back(type);
             m_type->addItem(feed::localized(types::title(type.name)), qs(type.name));
             m_type->setItemData(m_type->count() - 1, qs(type.line), Qt::ToolTipRole);
+            if (m_depositOnly && type.name == "deposit") m_type->setCurrentIndex(m_type->count() - 1);
         }
     });
+}
+
+void NewPaymentDialog::shorten(bool deposit) {
+    m_depositOnly = deposit;
+    m_fee->clear();
+    for (QWidget* field : std::initializer_list<QWidget*>{m_type, m_fee, m_feeTo, m_day, m_repeat, m_protocol}) m_form->setRowVisible(field, false);
+    findChild<QWidget*>(QStringLiteral("newPayment.file"))->hide();
+    m_title->setText(deposit ? tr("Fund an account") : tr("Make the first payment"));
+    m_reference->setText(QLatin1String(deposit ? "FIRST-DEPOSIT" : "FIRST-PAYMENT"));
+    // Among more than two accounts, the user must choose. Without a payer, a deposit cannot be sent as a transfer before its type is loaded.
+    const bool obvious = m_accounts.size() == 2;
+    const int richer = obvious && m_accounts[1].available_minor() > m_accounts[0].available_minor() ? 1 : 0;
+    m_from->setCurrentIndex(obvious && !deposit ? richer : -1);
+    m_to->setCurrentIndex(!obvious ? -1 : deposit ? 0 : 1 - richer);
+    m_form->setRowVisible(m_from, !deposit);
+    if (obvious) m_amount->setFocus();
+    review();
+    layout()->activate();
+    const QPoint centre = geometry().center();
+    resize(width(), sizeHint().height());
+    move(pos() + centre - geometry().center());
 }
 
 const client::PaymentType* NewPaymentDialog::type() const {
@@ -512,7 +534,7 @@ void NewPaymentDialog::review() {
     base::Result<events::Payment> payment = base::invalid_argument({});
     events::Payment withLegs;
     if (problem.isEmpty()) {
-        if (m_accounts.empty()) problem = tr("No accounts yet. To open some, run \"Generate traffic\" from Ctrl+K.");
+        if (m_accounts.empty()) problem = tr("No accounts yet. Open or import some from the Books menu.");
         else if (m_amount->text().trimmed().isEmpty()) problem = tr("Enter an amount.");
         else {
             payment = other ? paymentOf(draft, *other, m_context.feed->newest(), m_key) : paymentOf(draft, m_context.feed->newest(), m_key);

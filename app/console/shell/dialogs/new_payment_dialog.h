@@ -45,6 +45,8 @@ class NewPaymentDialog : public QDialog {
     // `usual`: how the cluster's payments commit that name no protocol. `last`: preselected, but only in a sandbox or a drill.
     NewPaymentDialog(const feed::Context& context, const events::ProtocolChoice& usual, QWidget* parent, const Accounts& last = {});
     Accounts accounts() const;
+    // For a cluster's first deposit or payment: shows only the accounts, the amount and a proposed reference.
+    void shorten(bool deposit);
 
   signals:
     void submitted(const base::Xid& xid);  // taken, not yet decided
@@ -80,10 +82,10 @@ class NewPaymentDialog : public QDialog {
     QLineEdit* m_currency;                                   // needed if both accounts are external
     DayField* m_day;
     RepeatField* m_repeat;
-    widgets::TextLabel *m_problem, *m_sum;
+    widgets::TextLabel *m_title, *m_problem, *m_sum;
     QPushButton* m_pay;
     std::string m_key;                     // one intent, one key: a second press after a time-out pays once
-    bool m_busy = false;
+    bool m_busy = false, m_depositOnly = false;
 };
 
 }  // namespace indoubt::console::shell

@@ -15,7 +15,7 @@ PaymentEntry::PaymentEntry(const feed::Context& context, ActionNotice* notice, c
                            QObject* parent)
     : QObject(parent), m_context(context), m_notice(notice), m_places(places), m_last(std::move(last)) {}
 
-void PaymentEntry::open(const events::ProtocolChoice& usual) {
+NewPaymentDialog* PaymentEntry::open(const events::ProtocolChoice& usual) {
     auto* dialog = new NewPaymentDialog(m_context, usual, m_notice->window(), m_last);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &NewPaymentDialog::submitted, this, &PaymentEntry::reportOutcome);
@@ -30,6 +30,7 @@ void PaymentEntry::open(const events::ProtocolChoice& usual) {
                         [this] { m_context.navigator->run(QStringLiteral("desk.review")); });
     });
     dialog->open();
+    return dialog;
 }
 
 void PaymentEntry::reportOutcome(const base::Xid& xid) {

@@ -13,7 +13,7 @@ class PaymentEntry : public QObject {
   public:
     PaymentEntry(const feed::Context& context, ActionNotice* notice, const PlaceStack* places, NewPaymentDialog::Accounts last,
                  QObject* parent);
-    void open(const events::ProtocolChoice& usual);
+    NewPaymentDialog* open(const events::ProtocolChoice& usual);
     const NewPaymentDialog::Accounts& lastAccounts() const { return m_last; }
 
   signals:

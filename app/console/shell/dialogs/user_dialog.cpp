@@ -2,11 +2,14 @@
 #include "shell/dialogs/user_dialog.h"
 
 #include <QCheckBox>
+#include <QComboBox>
 #include <QDir>
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QRegularExpression>
 
 #include "base/output_file.h"
+#include "client/api/sharing.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
@@ -16,14 +19,15 @@ namespace indoubt::console::shell {
 namespace {
 
 // The file is checked first, because a token cannot be retrieved later.
-base::Result<view::Users> changeUser(client::OperatorClient& client, const view::UserChange& change, const std::string& tokenFile) {
+base::Result<view::Users> changeUser(client::OperatorClient& client, const view::UserChange& change, const std::string& tokenFile,
+                                     bool invites) {
     std::unique_ptr<base::OutputFile> file;
     if (!tokenFile.empty()) {
         auto opened = base::OutputFile::open(tokenFile, {.secret = true, .interactive = true});
         if (!opened) return base::invalid_argument(msg("cannot write %1: %2", tokenFile, opened.error().message));
         file = std::move(*opened);
     }
-    const auto token = client.change_users(change);
+    const auto token = invites ? client::invite(client, change) : client.change_users(change);
     if (!token) return token.error();
     if (file) {
         file->append(*token + "\n");
@@ -50,10 +54,7 @@ UserDialog::UserDialog(const feed::Context& context, Change change, const view::
         form()->addRow(new widgets::TextLabel(tr("The user's current token stops working at once.")));
     if (change == Change::add) m_name = addLine("name", tr("Name"), tr("as the audit log will show it"));
     if (change == Change::add || change == Change::set) addPermissions();
-    if (change == Change::add || change == Change::token) {
-        m_tokenFile = addPath("tokenFile", tr("Token file"), Path::NewFile);
-        m_tokenFile->setPlaceholderText(tr("a new file; give it only to this user"));
-    }
+    if (change == Change::add || change == Change::token) addFile();
     m_reason = addLine("reason", tr("Reason"), tr("optional"));
     setActButton(change == Change::add     ? tr("Add the user")
                  : change == Change::set   ? tr("Save the permissions")
@@ -83,19 +84,43 @@ void UserDialog::addPermissions() {
     form()->addRow(tr("Permissions"), box);
 }
 
+bool UserDialog::invites() const { return m_kind && m_kind->currentData().toBool(); }
+
+void UserDialog::addFile() {
+    m_kind = addRow("kind", tr("Give the user"), new QComboBox);
+    m_kind->addItem(tr("A token"), false);
+    m_kind->setToolTip(tr("An invitation needs a shared cluster. Its owner can share it in Cluster settings"));
+    m_tokenFile = addPath("tokenFile", tr("New file"), Path::NewFile);
+    const auto propose = [this] {
+        static const QRegularExpression unusual(QStringLiteral("[^\\p{L}\\p{N}]+"));
+        QString stem = (m_name ? m_name->text().trimmed() : feed::exact(m_user.name)).replace(unusual, QStringLiteral("-"));
+        if (stem.isEmpty()) stem = QStringLiteral("user");
+        m_tokenFile->setPlaceholderText(QDir::home().filePath(stem + QLatin1String(invites() ? ".invitation" : ".token")));
+    };
+    propose();
+    if (m_name) connect(m_name, &QLineEdit::textChanged, this, propose);
+    connect(m_kind, &QComboBox::currentIndexChanged, this, propose);
+    context().executor->run(this, {}, &client::get_sharing, [this](const base::Result<rpcs::Sharing>& sharing) {
+        if (!sharing || sharing->address.empty()) return;
+        m_kind->insertItem(0, tr("An invitation, which works once, within seven days"), true);
+        m_kind->setCurrentIndex(0);
+    });
+}
+
 void UserDialog::save() {
     view::UserChange change{m_change,      {m_name ? typed(m_name) : m_user.name}, {}, context().session->actor(), typed(m_reason),
                             feed::newKey()};
     for (const auto& [permission, check] : m_permissions) change.person.*permission = check->isChecked();
-    const std::string file = m_tokenFile ? typedPath(m_tokenFile) : std::string();
+    std::string file = m_tokenFile ? typedPath(m_tokenFile) : std::string();
     if (change.person.name.empty()) return showResult(tr("Enter the user's name."), true);
-    if (m_tokenFile && file.empty()) return showResult(tr("Enter a file for the token, which cannot be retrieved later."), true);
+    if (m_tokenFile && file.empty()) file = m_tokenFile->placeholderText().toStdString();
+    const QString done = invites() ? tr("The invitation is in %2. Give it only to %1.") : tr("The token of %1 is in %2.");
     call(
-        tr("Saving..."), [change, file](client::OperatorClient& client) { return changeUser(client, change, file); },
-        [this, name = feed::qs(change.person.name), file](const view::Users& users) {
+        tr("Saving..."),
+        [change, file, invitation = invites()](client::OperatorClient& client) { return changeUser(client, change, file, invitation); },
+        [this, name = feed::qs(change.person.name), file, done](const view::Users& users) {
             if (users != view::Users{}) context().session->setUsers(users);
-            if (!file.empty())
-                context().navigator->say(tr("The token of %1 is in %2.").arg(name, QDir().absoluteFilePath(feed::exact(file))));
+            if (!file.empty()) context().navigator->say(done.arg(name, QDir().absoluteFilePath(feed::exact(file))));
             accept();
         });
 }

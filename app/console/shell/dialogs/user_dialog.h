@@ -7,6 +7,7 @@
 #include "feed/actions/job_dialog.h"
 
 class QCheckBox;
+class QComboBox;
 
 namespace indoubt::console::shell {
 
@@ -19,11 +20,14 @@ class UserDialog : public feed::JobDialog {
   private:
     static QString titleOf(Change change, const view::Person& user);
     void addPermissions();
+    void addFile();
+    bool invites() const;
     void save();
 
     const Change m_change;
     const view::Person m_user;
     QLineEdit *m_name = nullptr, *m_tokenFile = nullptr, *m_reason = nullptr;
+    QComboBox* m_kind = nullptr;
     std::vector<std::pair<view::Permission, QCheckBox*>> m_permissions;
 };
 

@@ -35,6 +35,7 @@ ClusterStatus::ClusterStatus(const feed::Context& context, const ClusterConnecti
     connect(context.feed, &feed::Feed::counted, this, &ClusterStatus::showHealth);
     connect(context.feed, &feed::Feed::timeChanged, this, &ClusterStatus::showHealth);
     connect(context.feed, &feed::Feed::connectionChanged, this, &ClusterStatus::showHealth);
+    connect(&cluster, &ClusterConnection::sharingChanged, this, &ClusterStatus::showEnvironment);
     connect(context.session, &feed::Session::personChanged, this, &ClusterStatus::showEnvironment);
     connect(context.session, &feed::Session::clusterChanged, this, &ClusterStatus::showEnvironment);
 }
@@ -52,11 +53,13 @@ void ClusterStatus::showEnvironment() {
         return;
     }
     const auto& info = m_cluster.host()->info();
-    const QString protocol = info.shape.protocol.name == "2pc-pa" ? tr("presumed abort") : qs(info.shape.protocol.name);
-    QString detail = feed::counted(info.nodes.size(), tr("1 node"), tr("%1 nodes")) + QStringLiteral(" · ") + protocol;
+    QString detail = feed::counted(info.nodes.size(), tr("1 node"), tr("%1 nodes"));
+    if (info.shape.protocol.name != "2pc-pa") detail += QStringLiteral(" · ") + qs(info.shape.protocol.name);
     if (!m_session.faultsAllowed()) detail += QStringLiteral(" · ") + tr("fault injection off");
     if (base::business_offset(QDateTime::currentSecsSinceEpoch()) != QDateTime::currentDateTime().offsetFromUtc())
         detail += QStringLiteral(" · ") + tr("dates in %1").arg(qs(info.time_zone));
+    if (const rpcs::Sharing& sharing = m_cluster.sharing(); sharing.problem.empty() && !sharing.address.empty())
+        detail += QStringLiteral(" · ") + tr("shared at %1").arg(qs(sharing.address));
     m_band->setCluster(m_session.cluster(), detail);
     m_band->setPerson(m_session.person(), m_session.roleWord());
     showHealth();
@@ -138,7 +141,9 @@ void ClusterStatus::showHealth() {
                                                                  : tr("Showing data as of %1. Actions are disabled.").arg(at),
                                  tr("reconnecting"));
     }
-    m_noContact->setVisible(lost);
+    const bool sharingFails = attached && !lost && !m_cluster.sharing().problem.empty();
+    if (sharingFails) m_noContact->setText(tr("Colleagues cannot connect:"), feed::localized(m_cluster.sharing().problem));
+    m_noContact->setVisible(lost || sharingFails);
     // The badge counts each payment that needs an operator once, in whichever queue it is.
     m_rail->setBadge(QStringLiteral("desk"),
                      static_cast<qint64>(feed::heldUp(m_feed.causes())) + static_cast<qint64>(m_feed.view().held_for_review()));

@@ -21,12 +21,12 @@ MenuBar::MenuBar(const feed::Context& context, QWidget* parent) : QMenuBar(paren
         {"payment.new", "payment.file", "money.parked", "desk.review", "-", "money.payer", "money.payee", "payment.claim", "payment.note",
          "payment.retry", "payment.rollback", "payment.commit", "payment.force", "-", "cause.retry", "cause.deliver"});
     addCommandMenu("books", tr("&Books"),
-                   {"money.open", "statement.export", "statement.reconcile", "money.loans", "money.positions", "money.risk", "-",
-                    "report.day", "report.shift", "report.payment", "report.incident"});
+                   {"money.open", "accounts.import", "statement.export", "statement.reconcile", "money.loans", "money.positions",
+                    "money.risk", "-", "report.day", "report.shift", "report.payment", "report.incident"});
     addCommandMenu("cluster", tr("&Cluster"),
-                   {"people.rights", "watch.alerts", "watch.incidents", "watch.subscriptions", "-", "cluster.bank", "backup.make",
-                    "backup.restore", "log.verify", "recovery.review", "-", "node.", "open.lab.faults", "fault.clear", "traffic.start",
-                    "traffic.stop", "sandbox.protocol"});
+                   {"cluster.settings", "people.rights", "watch.alerts", "watch.incidents", "watch.subscriptions", "-", "cluster.bank",
+                    "backup.make", "backup.restore", "log.verify", "recovery.review", "-", "node.", "open.lab.faults", "fault.clear",
+                    "traffic.start", "traffic.stop", "sandbox.protocol"});
     addCommandMenu("help", tr("&Help"), {"help.manual", "help.keys", "story.begin", "-", "help.about"});
     connect(new QShortcut(Qt::Key_F10, this), &QShortcut::activated, this, [this] { setActiveAction(actions().first()); });
 }

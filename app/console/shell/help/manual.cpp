@@ -18,11 +18,6 @@ struct ManualSection {
     QString text;
 };
 
-QString withoutMarkup(QString line) {
-    static const QRegularExpression link(QStringLiteral("!?\\[([^\\]]*)\\]\\([^)]*\\)")), marks(QStringLiteral("[`*|]|^#+ "));
-    return line.replace(link, QStringLiteral("\\1")).remove(marks).simplified();
-}
-
 void readSections(const QString& path, QList<ManualSection>& sections) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) return;
@@ -58,6 +53,11 @@ const QList<ManualSection>& manualSections() {
 }
 
 }  // namespace
+
+QString withoutMarkup(QString line) {
+    static const QRegularExpression link(QStringLiteral("!?\\[([^\\]]*)\\]\\([^)]*\\)")), marks(QStringLiteral("[`*|]|^#+ "));
+    return line.replace(link, QStringLiteral("\\1")).remove(marks).simplified();
+}
 
 QString manualFolder() {
     [[maybe_unused]] static const bool registered = QResource::registerResource(indoubt_manual);

@@ -2,16 +2,19 @@
 #include "shell/startup/cluster_connection.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <algorithm>
 #include <filesystem>
 #include <utility>
 
 #include "base/time_zone.h"
+#include "client/api/sharing.h"
 #include "engine/commit/machine.h"
 #include "events/event.h"
 #include "feed/queries/vote_time.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "shell/startup/background.h"
 #include "shell/startup/start_page.h"
 #include "view/fold/xa.h"
 
@@ -32,6 +35,8 @@ ClusterConnection::ClusterConnection(Options options, Parts& parts, QObject* par
         m_failure = error;
         showProgress();
     });
+    connect(m_host, &ClusterHost::handedOver, this, &ClusterConnection::endHandOver);
+    connect(&parts.feed, &feed::Feed::secondPassed, this, [this] { m_sharingPoller.poll(); });
     // quit() would ask the window again, which refuses while it is closing.
     connect(m_host, &ClusterHost::stopped, this, [this] { m_closing ? QCoreApplication::exit(0) : offerOrStart(); });
 }
@@ -53,7 +58,12 @@ void ClusterConnection::setStartPage(StartPage* page) {
 
 // Running clusters are offered first, because a second one would hide them from tools that look for the only cluster.
 void ClusterConnection::offerOrStart() {
-    m_failure.reset();
+    const bool afterFailure = std::exchange(m_failure, std::nullopt).has_value();  // The user is then looking for another cluster.
+    const QString background = backgroundDirectory();
+    const QString own = m_options.dataDirectory.isEmpty() ? defaultDataDirectory() : m_options.dataDirectory;
+    const bool meansBackground =
+        !afterFailure && !m_options.choose && bundled() && (!m_options.ownCluster || QDir(own) == QDir(background));
+    if (meansBackground && daemonOn(background) != 0) m_options = shell::optionsFor({{}, {}, background.toStdString()}, m_options);
     if (m_options.choose || (bundled() && !m_options.ownCluster)) m_choices = knownClusters();
     m_options.choose || (m_choices && (!m_choices->list.empty() || !m_choices->problem.empty())) ? showProgress() : start();
 }
@@ -107,6 +117,8 @@ void ClusterConnection::showProgress() {
         m_page->showFailure(*m_failure, target, m_host->dataDirectory(), m_host->heldBy().has_value());
     else if (choosing())
         m_page->showChoices(*m_choices, std::ranges::any_of(m_choices->list, usesOurData));
+    else if (m_afterHandOver)
+        m_page->showStarting(tr("Moving the cluster to the background"), tr("It restarts from its logs, which takes a moment."));
     else if (m_closing && bundled())
         m_page->showStarting(tr("Stopping the cluster"), tr("The nodes are shutting down. All acknowledged data is on disk."));
     else if (m_closing)
@@ -140,6 +152,7 @@ void ClusterConnection::attach() {
     m_parts.feed.attach(m_host->client());
     emit clientChanged(m_host->client());
     m_parts.people.read();
+    readSharing();
     m_parts.file.ask();  // another cluster may know other payments of the open file
     m_live = true;
     emit started();
@@ -147,7 +160,41 @@ void ClusterConnection::attach() {
     if (!m_original) remember();
 }
 
+void ClusterConnection::readSharing() {
+    m_sharingPoller.restart();
+    if (!m_parts.executor.hasClient()) return;
+    m_parts.executor.run(this, {}, &client::get_sharing, m_sharingPoller.call([this](const base::Result<rpcs::Sharing>& sharing) {
+        if (!sharing || (sharing->address == m_sharing.address && sharing->problem.english() == m_sharing.problem.english())) return;
+        m_sharing = *sharing;
+        emit sharingChanged();
+    }));
+}
+
+void ClusterConnection::handOver(std::function<void()> then) {
+    if (!m_live || !bundled()) return;
+    if (const auto program = daemonProgram(); !program) return m_parts.navigator.say(feed::errorText(program.error()), true);
+    m_afterHandOver = std::move(then);
+    m_live = false;
+    detach();
+    m_host->handOver(m_options.memoryMb);
+}
+
+void ClusterConnection::endHandOver(const QString& problem) {
+    const auto then = std::exchange(m_afterHandOver, nullptr);
+    if (problem.isEmpty()) {
+        m_options = shell::optionsFor({{}, {}, m_host->dataDirectory().toStdString()}, m_options);
+        return then();
+    }
+    const auto report = [this, problem] {
+        m_parts.navigator.say(tr("The cluster could not move to the background, and still runs in this window. %1").arg(problem), true);
+    };
+    connect(this, &ClusterConnection::started, this, report, Qt::SingleShotConnection);
+    start();
+}
+
 void ClusterConnection::detach() {
+    m_sharingPoller.restart();
+    m_sharing = {};
     m_failure.reset();
     showProgress();
     emit clientChanged(nullptr);
@@ -202,6 +249,10 @@ void ClusterConnection::switchTo(Options options) {
 }
 
 void ClusterConnection::shutDown() {
+    if (m_afterHandOver) {  // If the hand-over fails, the window must stay and say so.
+        m_afterHandOver = [this] { shutDown(); };
+        return;
+    }
     m_closing = true;
     detach();
     if (!m_host->busy()) return m_host->stop();

@@ -2,6 +2,8 @@
 // The life cycle of the window's cluster: choosing one, starting or connecting to it, attaching the feed and the executor, and stopping it.
 // It reports its progress on the start page and outlives a change of language.
 #pragma once
+#include "feed/session/poller.h"
+#include "rpcs/sharing.h"
 #include "shell/startup/cluster_host.h"
 #include "shell/startup/known_clusters.h"
 #include "shell/startup/parts.h"
@@ -22,6 +24,8 @@ class ClusterConnection : public QObject {
     bool choosing() const { return m_choices && !m_closing; }      // the start page lists the clusters
     bool live() const { return m_live; }
     bool closing() const { return m_closing; }
+    const rpcs::Sharing& sharing() const { return m_sharing; }
+    void readSharing();
 
     void offerOrStart();
     // Each protocol of a sandbox has its own data directory, because the number of coordinator nodes is fixed when a directory is created.
@@ -30,6 +34,8 @@ class ClusterConnection : public QObject {
     void restartWith(const std::string& protocol);  // if that sandbox cannot start, the current one starts again
     void switchTo(Options options);                 // not while the host is busy
     void shutDown();                                // exits the application once the cluster has stopped
+    // Moves the bundled cluster to a daemon, and calls `then`. If the daemon cannot start, the cluster runs in this process again.
+    void handOver(std::function<void()> then);
     void showProgress();
     void nameCluster();  // in the session, in the current language
 
@@ -39,6 +45,7 @@ class ClusterConnection : public QObject {
     // The cluster is a daemon for databases, which has its own window. `options` open that one, and this connection never becomes live.
     void databasesReached(const indoubt::console::shell::Options& options);
     void started();
+    void sharingChanged();
     void savedChanged();                                    // the saved connections
     void restartFailed(const indoubt::base::Error& error);  // of restartWith()
 
@@ -51,6 +58,7 @@ class ClusterConnection : public QObject {
     void remember();
     void attach();
     void detach();
+    void endHandOver(const QString& problem);
 
     Options m_options;
     std::optional<Options> m_original, m_fallback;  // before the first restartWith(), and before the one under way
@@ -59,6 +67,9 @@ class ClusterConnection : public QObject {
     StartPage* m_page = nullptr;
     std::optional<base::Error> m_failure;
     std::optional<KnownClusters> m_choices;
+    std::function<void()> m_afterHandOver;
+    rpcs::Sharing m_sharing;
+    feed::Poller m_sharingPoller{feed::Poller::pauseMostMs, [this] { readSharing(); }};
     bool m_live = false, m_closing = false;
 };
 

@@ -2,6 +2,8 @@
 #include "shell/startup/cluster_host.h"
 
 #include "cluster/cluster.h"
+#include "feed/text/wording.h"
+#include "shell/startup/background.h"
 #include "shell/startup/known_clusters.h"
 
 #include <QFileInfo>
@@ -53,7 +55,7 @@ base::Result<std::shared_ptr<ClusterHost::Up>> ClusterHost::bring(const Options&
         up->cluster = std::move(cluster.value());
         connection = {up->cluster->address(), up->cluster->token_file().string()};
     } else {
-        connection = {options.connectTarget.toStdString(), options.tokenFile.toStdString(), options.clusterFile.toStdString()};
+        connection = {options.connectTarget.toStdString(), options.tokenFile.toStdString(), options.clusterFile.toStdString(), options.saved ? options.saved->connection.ca_file : ""};
     }
     auto client = client::connect({connection});
     if (!client.ok()) return client.error();
@@ -88,20 +90,36 @@ void ClusterHost::start(const Options& options, const std::shared_ptr<recovery::
 }
 
 void ClusterHost::stop() {
+    stopThen([this] {
+        m_busy = false;
+        emit stopped();
+    });
+}
+
+void ClusterHost::handOver(int memoryMb) {
+    stopThen([this, memoryMb] {
+        m_pool.start([this, directory = m_dataDirectory, process = launchDaemon(m_dataDirectory, memoryMb)] {
+            const base::Result<> serving = process ? awaitDaemon(directory, *process) : process.error();
+            QMetaObject::invokeMethod(this, [this, serving] {
+                m_busy = false;
+                emit handedOver(serving ? QString() : feed::errorText(serving.error()));
+            }, Qt::QueuedConnection);
+        });
+    });
+}
+
+void ClusterHost::stopThen(const std::function<void()>& then) {
     if (m_busy) return;
     m_busy = true;
     // The pool's job owns both; the client goes first, so that the cluster's streams end from the other side.
     auto client = std::make_shared<std::shared_ptr<client::OperatorClient>>(std::move(m_client));
     auto cluster = std::make_shared<std::unique_ptr<cluster::Cluster>>(std::move(m_cluster));
     m_client.reset();
-    m_pool.start([this, client, cluster] {
+    m_pool.start([this, client, cluster, then] {
         client->reset();
         if (*cluster) (*cluster)->stop();
         cluster->reset();
-        QMetaObject::invokeMethod(this, [this] {
-            m_busy = false;
-            emit stopped();
-        }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, then, Qt::QueuedConnection);
     });
 }
 

@@ -3,6 +3,7 @@
 // GUI thread; signals come on it.
 #pragma once
 #include <QObject>
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -26,6 +27,7 @@ class ClusterHost : public QObject {
     ~ClusterHost() override;
     void start(const Options& options, const std::shared_ptr<recovery::Recovery>& xa = {});  // with `xa`, the service for databases
     void stop();                               // `stopped` follows, also when nothing runs
+    void handOver(int memoryMb);               // stops the bundled cluster, and starts indoubtd on its directory; `handedOver` follows
     bool busy() const { return m_busy; }
     std::shared_ptr<client::OperatorClient> client() const { return m_client; }
     const client::ClusterInfo& info() const { return m_info; }
@@ -38,6 +40,7 @@ class ClusterHost : public QObject {
     void started();
     void failed(const indoubt::base::Error& error);
     void stopped();
+    void handedOver(const QString& problem);   // empty if the daemon serves the cluster
 
   private:
     struct Up {
@@ -47,6 +50,7 @@ class ClusterHost : public QObject {
         client::Connection connection;
     };
     static base::Result<std::shared_ptr<Up>> bring(const Options& options, const QString& dataDirectory, const std::shared_ptr<recovery::Recovery>& xa);
+    void stopThen(const std::function<void()>& then);
     feed::SerialQueue m_pool{"cluster host"};
     std::unique_ptr<cluster::Cluster> m_cluster;
     std::shared_ptr<client::OperatorClient> m_client;

@@ -15,6 +15,7 @@ namespace indoubt::console::shell {
 namespace {
 
 const QString languageKey = QStringLiteral("view/language");
+Language currentLanguage = Language::English;
 
 // Both live as long as the application and hold nothing while English is spoken.
 QTranslator* translator(const QString& name) {
@@ -62,7 +63,10 @@ Language resolved(Language language) {
     return Language::English;
 }
 
+Language spokenLanguage() { return currentLanguage; }
+
 void speak(Language language) {
+    currentLanguage = resolved(language);
     bringTranslations();
     const bool chinese = resolved(language) == Language::Chinese;
     auto* qt = translator(QStringLiteral("translator.qt"));

@@ -18,5 +18,6 @@ Language resolved(Language language);
 // From now on texts are made in that language, those of Qt's own dialogs too where the system has them. What is on the screen stays
 // as it was made: MainWindow::speak builds its parts anew.
 void speak(Language language);
+Language spokenLanguage();  // never System
 
 }  // namespace indoubt::console::shell

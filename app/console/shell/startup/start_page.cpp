@@ -34,9 +34,8 @@ StartFailure connectFailure(const base::Error& error, const QString& target) {
     const bool silent = error.code == Code::unavailable || error.code == Code::deadline_exceeded;
     failure.title = silent ? StartPage::tr("%1 is not responding").arg(target) : StartPage::tr("Not connected to %1").arg(target);
     if (silent) failure.advice = StartPage::tr("Check that the cluster is running and that the address is correct, then retry.");
-    else if (error.code == Code::unauthenticated) failure.advice = StartPage::tr("Use the token that the cluster wrote at its last "
-                                                                                 "start. Specify its file with --token-file, or retry "
-                                                                                 "once the file exists.");
+    else if (error.code == Code::unauthenticated) failure.advice = StartPage::tr("Ask the cluster owner for a new invitation or token. If you are the "
+                                                                                 "owner, specify the current token file with --token-file.");
     else if (error.code == Code::permission_denied) failure.advice = StartPage::tr("Only the owner of the token file can read it. Start "
                                                                                    "the console as that user.");
     else if (error.reason == base::ReasonCode::token_unavailable) failure.advice = StartPage::tr("Specify the cluster's token file with --token-file, or retry once the file exists.");

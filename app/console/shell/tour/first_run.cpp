@@ -339,7 +339,7 @@ void FirstRun::follow() {
 }
 
 void FirstRun::openDoor(const QString& door) {
-    if (door == QLatin1String("databases")) return m_context.navigator->run(QStringLiteral("databases.open"));  // the story stays here
+    if (door == QLatin1String("cluster")) return m_context.navigator->run(QStringLiteral("cluster.new"));  // the story stays here
     end();
     if (door == QLatin1String("traffic")) {
         m_context.navigator->run(QStringLiteral("traffic.morning"));

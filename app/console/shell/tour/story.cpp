@@ -19,10 +19,7 @@ std::optional<StoryAccounts> storyAccounts(const view::View& view) {
     const auto find = [&view](const base::DemoAccount& demo) { return view.account(base::NodeId::of(demo.node), demo.account); };
     const auto mara = find(base::demo_payer), velo = find(base::demo_payee), fees = find(base::demo_fees);
     if (!mara || !velo || !fees) return std::nullopt;
-    StoryAccounts found{*mara, *velo, *fees, {}};
-    for (const base::DemoAccount& demo : {base::demo_yen, base::demo_dinar})
-        if (const auto row = find(demo)) found.others.push_back(*row);
-    return found;
+    return StoryAccounts{*mara, *velo, *fees};
 }
 
 events::Payment storyPayment(const StoryAccounts& accounts, const view::View& view, const QString& reference, const std::string& key) {
@@ -65,7 +62,8 @@ StoryStep storyStep(int number) {
                     Story::tr("Pay")};
         case 2:
             return {Story::tr("The payment is committed"),
-                    Story::tr("All three banks logged their YES vote before the coordinator, T, decided to commit."), Story::tr("Next")};
+                    Story::tr("The coordinator, T, sent PREPARE to ask each bank for its vote. All three banks logged YES, so T sent COMMIT. "
+                              "Each bank then posted its part and answered with ACK."), Story::tr("Next")};
         case 3:
             return {Story::tr("Crash the coordinator"),
                     Story::tr("Mara pays a second invoice. This time, T crashes after it logs COMMIT and before it notifies the banks."),

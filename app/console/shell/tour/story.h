@@ -12,7 +12,6 @@ namespace indoubt::console::shell {
 // The accounts of the story, found in the cluster by their numbers; none: the cluster has fewer than three participants.
 struct StoryAccounts {
     view::AccountRow mara, velo, fees;
-    std::vector<view::AccountRow> others;   // Sakura Import, Al Noor: they only look on
 };
 std::optional<StoryAccounts> storyAccounts(const view::View& view);
 

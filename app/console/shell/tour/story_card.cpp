@@ -9,6 +9,7 @@
 #include <QShowEvent>
 #include <QVBoxLayout>
 
+#include "shell/help/glossary.h"
 #include "shell/tour/story.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/strokes.h"
@@ -115,6 +116,7 @@ QWidget* line(QWidget* left, QWidget* right, QWidget* parent, int gap = 12) {
 StoryCard::StoryCard(QWidget* parent) : QWidget(parent) {
     setObjectName(QStringLiteral("storyCard"));
     setFixedWidth(card_width);
+    new GlossaryTips(this);
     m_layout = theme::padded<QVBoxLayout>(this, {1, 0, 0, 0}, 0);
     rebuild();
 }
@@ -179,6 +181,11 @@ void StoryCard::rebuild() {
     }
     outer->addWidget(currentStep());
     if (m_step > storySteps) outer->addWidget(doors());
+    if (m_step <= 2) {
+        auto* hint = label(tr("Point at a term, such as \"commit\", to see what it means."), theme::TextRole::Small, Ink::Muted, m_content);
+        hint->setContentsMargins(16, 0, 16, 0);
+        outer->addWidget(hint);
+    }
     outer->addStretch();
     auto* foot = new QHBoxLayout;
     foot->setContentsMargins(16, 4, 16, 4);
@@ -317,10 +324,10 @@ QWidget* StoryCard::doors() {
     const struct {
         theme::Glyph glyph;
         QString title, words, id;
-    } doors[] = {{theme::Glyph::Watch, tr("Monitor live traffic"), tr("Generate 2,000 payments"), QStringLiteral("traffic")},
-                 {theme::Glyph::Desk, tr("Resolve a stuck payment"), tr("Practise recovery after a coordinator crash"), QStringLiteral("settle")},
-                 {theme::Glyph::Lab, tr("Take a lesson"), tr("Step through commit protocols in the Lab"), QStringLiteral("lesson")},
-                 {theme::Glyph::InDoubt, tr("Inspect your databases"), tr("Stuck transactions in PostgreSQL and MariaDB"), QStringLiteral("databases")}};
+    } doors[] = {{theme::Glyph::Watch, tr("Operators: monitor live traffic"), tr("Generate 2,000 payments"), QStringLiteral("traffic")},
+                 {theme::Glyph::Desk, tr("Support: resolve a stuck payment"), tr("Practise recovery after a coordinator crash"), QStringLiteral("settle")},
+                 {theme::Glyph::Lab, tr("Trainers: open the lessons"), tr("Step through commit protocols in the Lab"), QStringLiteral("lesson")},
+                 {theme::Glyph::Money, tr("Create your own cluster"), tr("Your banks, accounts and colleagues"), QStringLiteral("cluster")}};
     for (const auto& door : doors) {
         auto* button = new DoorButton(door.glyph, door.title, door.words, box);
         button->setObjectName(QStringLiteral("story.door.") + door.id);

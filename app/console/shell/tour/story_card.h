@@ -26,7 +26,7 @@ class StoryCard : public QWidget {
     void showAgain();
     void answered(int answer);
     void skipped();
-    void doorChosen(const QString& door);          // "traffic", "settle", "lesson", "databases"
+    void doorChosen(const QString& door);          // "traffic", "settle", "lesson", "cluster"
 
   protected:
     void paintEvent(QPaintEvent*) override;

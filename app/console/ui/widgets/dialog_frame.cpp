@@ -61,7 +61,7 @@ DialogFrame::DialogFrame(theme::Environment environment, const QString& cluster,
     m_note->setWordWrap(true);
     m_note->hide();
     outer->addWidget(m_note);
-    auto* buttons = new QHBoxLayout;
+    auto* buttons = m_buttonRow = new QHBoxLayout;
     buttons->setSpacing(8);
     buttons->addWidget(m_act);
     buttons->addWidget(m_key);
@@ -156,6 +156,8 @@ void DialogFrame::setActButton(const QString& label, bool dangerous) {
     m_key->setVisible(dangerous);
     review();
 }
+
+void DialogFrame::addButton(QPushButton* button) { m_buttonRow->insertWidget(0, button); }
 
 void DialogFrame::setBlockedWhy(const QString& why, QWidget* field) {
     m_why = why;

@@ -37,6 +37,7 @@ class DialogFrame : public QDialog {
     void setSafeButton(const QString& label);                                           // "Keep waiting"
     // Dangerous: the act needs a click, or Ctrl+Enter anywhere in the dialog; Enter and Space do nothing, and say so.
     void setActButton(const QString& label, bool dangerous = true);
+    void addButton(QPushButton* button);                                                // a second action, before the first
     void setBlockedWhy(const QString& why, QWidget* field = nullptr);                   // the act stays off, the reason shows; `field`: what is wrong
     void setBusy(bool busy, const QString& words = {});
     QPushButton* actButton() const { return m_act; }
@@ -63,7 +64,7 @@ class DialogFrame : public QDialog {
     theme::Environment m_environment;
     QString m_cluster, m_title, m_why;
     QVBoxLayout* m_body;
-    QHBoxLayout* m_row = nullptr;
+    QHBoxLayout *m_row = nullptr, *m_buttonRow = nullptr;
     QPushButton *m_safe, *m_act;
     class KeyHint* m_key;
     class TextLabel* m_note;

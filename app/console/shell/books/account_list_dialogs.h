@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The dialogs that open several accounts at once.
+#pragma once
+#include <vector>
+
+#include "client/import/account_list.h"
+#include "feed/actions/job_dialog.h"
+
+class QComboBox;
+
+namespace indoubt::console::shell {
+
+// Opens the payer and the payee of a first payment. Only their names have to be typed.
+class FirstAccountsDialog : public feed::JobDialog {
+    Q_OBJECT
+  public:
+    FirstAccountsDialog(const feed::Context& context, QWidget* parent);
+
+  private:
+    struct Row {
+        QLineEdit *holder, *number;
+        QComboBox* bank;
+    };
+    void addAccount(const char* name, const QString& label);
+    void openAccounts();
+
+    std::vector<Row> m_rows;
+    QLineEdit* m_currency = nullptr;
+};
+
+// Checks a CSV file, shows its totals, and opens its accounts after a second confirmation.
+class ImportAccountsDialog : public feed::JobDialog {
+    Q_OBJECT
+  public:
+    ImportAccountsDialog(const feed::Context& context, QWidget* parent);
+
+  private:
+    void setPlan(workload::AccountPlan plan);
+    void proceed();
+
+    QLineEdit* m_file;
+    workload::AccountPlan m_plan;
+};
+
+}  // namespace indoubt::console::shell
