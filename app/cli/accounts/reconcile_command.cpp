@@ -36,7 +36,7 @@ void print_probable_matches(const Reconciled& run, std::size_t shown) {
         const std::string text = reference + (reference.empty() || party.empty() ? "" : ", ") + party;
         return text.empty() ? "-" : text;
     };
-    say("\nThese matches are only probable, because the statement does not confirm who was paid:\n");
+    say("\nThese matches are only probable, because the statement does not confirm who was paid, or for what:\n");
     Table table({{"DAY"}, {"AMOUNT", Align::right}, {"STATEMENT"}, {"LEDGER"}, {"XID"}});
     for (const statements::ProbableMatch& match : std::span(run.probable).first(shown)) {
         const statements::Entry &stated = run.bank.statement.entries[match.statement], &posted = run.ledger.entries[match.ledger.front()];

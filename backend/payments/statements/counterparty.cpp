@@ -2,10 +2,13 @@
 #include "payments/statements/counterparty.h"
 
 #include <algorithm>
+#include <array>
 
 #include "base/account_number.h"
 #include "base/hash.h"
+#include "base/nearest.h"
 #include "base/spelling.h"
+#include "base/text.h"
 #include "base/utf8.h"
 
 namespace indoubt::statements {
@@ -91,13 +94,39 @@ bool PartyName::abbreviates(const PartyName& other) const {
 
 Agreement PartyName::compare(const PartyName& other) const {
     if (empty() || other.empty()) return Agreement::unknown;
-    if (m_key == other.m_key || m_words.letters() == other.m_words.letters()) return Agreement::same;
-    // Many people share one word of a name, and Christian may or may not be the beginning of Christiane.
-    if (abbreviates(other) || other.abbreviates(*this))
-        return std::min(m_parts.size(), other.m_parts.size()) > 1 ? Agreement::same : Agreement::similar;
-    if (m_words.is_cut_from(other.m_words)) return Agreement::similar;
+    if (m_words.letters() == other.m_words.letters()) return Agreement::same;
+    if (m_key == other.m_key) {
+        // Mr and Mrs Berg are two people, and so are 王小明 and 王明小.
+        const auto ours = m_words.parts(), theirs = other.m_words.parts();
+        const bool titles_differ =
+            ours.size() > m_parts.size() && theirs.size() > other.m_parts.size() && !std::ranges::is_permutation(ours, theirs);
+        return titles_differ || has_unspaced_words() ? Agreement::similar : Agreement::same;
+    }
+    // Many people share a part of a name, and Christian may or may not be the beginning of Christiane.
+    if (abbreviates(other) || other.abbreviates(*this) || m_words.is_cut_from(other.m_words)) return Agreement::similar;
     const auto is_latin = [](const PartyName& name) { return static_cast<unsigned char>(name.m_parts[0][0]) < 0x80; };
     return is_latin(*this) == is_latin(other) ? Agreement::different : Agreement::doubtful;
+}
+
+bool PartyName::has_unspaced_words() const {
+    return std::ranges::any_of(m_parts,
+                               [](const std::string& part) { return static_cast<unsigned char>(part[0]) >= 0xe3; });  // from U+3000
+}
+
+NameCheck check_name(std::string_view name, std::string_view holder) {
+    constexpr std::size_t mistyped_letters_min = 7;
+    const PartyName given(name), known(holder);
+    const Agreement agreement = given.compare(known);
+    if (agreement == Agreement::unknown) return NameCheck::unchecked;
+    if (agreement == Agreement::same) return NameCheck::match;
+    const std::string& letters = given.words().letters();
+    const bool mistyped = letters.size() >= mistyped_letters_min && !base::nearest(letters, {known.words().letters()}).empty();
+    return agreement == Agreement::similar || mistyped ? NameCheck::close_match : NameCheck::no_match;
+}
+
+std::string_view word(NameCheck check) {
+    constexpr std::array words{translatable("not checked"), translatable("match"), translatable("close match"), translatable("no match")};
+    return words.at(static_cast<std::size_t>(check));
 }
 
 }  // namespace indoubt::statements

@@ -28,6 +28,7 @@ class PartyName {
     const Words& words() const { return m_words; }
     const std::vector<std::string>& parts() const { return m_parts; }  // without titles and legal forms
     std::uint64_t key() const { return m_key; }                        // the same for any order of the parts
+    bool has_unspaced_words() const;                                   // Its parts are single characters, as in Chinese.
     Agreement compare(const PartyName& other) const;                   // This is the bank's spelling, which may be cut short.
 
     // The keys of all names that could be in a text.
@@ -40,5 +41,10 @@ class PartyName {
     std::vector<std::string> m_parts;
     std::uint64_t m_key = 0;
 };
+
+// Compares the name of a payee with the holder of the account.
+enum class NameCheck : std::uint8_t { unchecked, match, close_match, no_match };
+NameCheck check_name(std::string_view name, std::string_view holder);
+std::string_view word(NameCheck check);  // for base::term()
 
 }  // namespace indoubt::statements

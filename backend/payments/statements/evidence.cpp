@@ -93,9 +93,12 @@ Agreement compare_accounts(const Item& stated, const Item& posted) {
 Agreement compare_names(const Item& stated, const Item& posted) {
     if (posted.name.empty()) return Agreement::unknown;
     const auto is_mentioned = [&](std::uint64_t key) { return std::ranges::find(stated.mentioned, key) != stated.mentioned.end(); };
-    if (stated.name.key() == posted.name.key()) return Agreement::same;
+    if (stated.name.key() == posted.name.key()) return stated.name.compare(posted.name);
+    if (is_mentioned(posted.name.key()) && !stated.name.empty()) return Agreement::similar;
     if (is_mentioned(posted.name.key()))
-        return posted.name.parts().size() > 1 || quotes(stated, posted.name.words()) ? Agreement::same : Agreement::similar;
+        return (posted.name.parts().size() > 1 && !posted.name.has_unspaced_words()) || quotes(stated, posted.name.words())
+                   ? Agreement::same
+                   : Agreement::similar;
     if (stated.known_name) return Agreement::different;
     if (!stated.name.empty() || stated.mentioned.empty()) return stated.name.compare(posted.name);
     // The reference itself may name somebody else, as in "Tuition for Anna Berg".
@@ -159,6 +162,7 @@ Agreement compare_references(const Item& stated, const Item& posted) {
     if (supports(shortened) && any([](const Words& text) { return text.has_number() || text.letters().size() >= distinctive_letters; }))
         return shortened;
     if (altered || any([&](const Words& text) { return text.renumbers(reference); })) return Agreement::different;
+    if (any([&](const Words& text) { return text.abbreviates(reference); })) return Agreement::similar;
     if (found = find_in_narrative(stated, reference); found != Agreement::unknown) return found;
     const bool replaced = stated.generic || goes_back(stated) || std::ranges::all_of(stated.remittance, [&](const Words& text) {
                               return text.letters() == posted.id_words.letters();
@@ -250,12 +254,17 @@ std::optional<Evidence> weigh(const Item& stated, const Item& posted, bool mirro
     if (party == Agreement::different) return std::nullopt;
     const Agreement reference = compare_references(stated, posted);
     if (reference == Agreement::different) return std::nullopt;
-    Evidence evidence{identifier == Agreement::same, supports(reference), supports(party),
-                      party == Agreement::doubtful || party == Agreement::similar};
+    Evidence evidence{identifier == Agreement::same, supports(reference), supports(party), party == Agreement::same};
+    evidence.contradicted =
+        !mirror && party == Agreement::same && !stated.name.empty() && compare_names(stated, posted) == Agreement::different;
+    // A word such as "Rent" also occurs in the texts of other payments.
+    const bool has_code = evidence.reference && posted.remittance.front().has_code();
+    evidence.confirmed = evidence.confirmed || (has_code && party == Agreement::unknown);
+    const bool only_a_word = evidence.reference && !evidence.confirmed && !has_code && stated.reference != posted.reference;
     const Agreement kind = compare_kinds(stated, posted, evidence);
     if (kind == Agreement::different) return std::nullopt;
     evidence.ambiguous = !evidence.identifier &&
-                         (kind == Agreement::doubtful || reference == Agreement::similar ||
+                         (kind == Agreement::doubtful || only_a_word || evidence.contradicted || reference == Agreement::similar ||
                           (party == Agreement::similar && !evidence.reference) || (!mirror && quotes_foreign_account(stated, posted)));
     if (reference == Agreement::same) evidence.closeness = stated.reference == posted.reference ? equal_text : posted.reference.size();
     if (evidence.party && stated.name.key() == posted.name.key()) evidence.closeness += equal_text;

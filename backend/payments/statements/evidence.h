@@ -37,11 +37,12 @@ Item item_of(const Entry& entry);
 // What two entries agree on.
 struct Evidence {
     bool identifier = false, reference = false, party = false;
-    bool doubtful = false;      // both name a counterparty, but it cannot be confirmed
+    bool confirmed = false;     // by the same account, whole name or document number
+    bool contradicted = false;  // it has the same account, but another name
     bool ambiguous = false;     // the entry could as well be another payment
     std::size_t closeness = 0;  // prefers equal texts to similar ones, and longer references to shorter ones
     int strength() const { return (identifier ? 4 : 0) + (reference ? 1 : 0) + (party ? 1 : 0); }
-    bool is_probable() const { return !identifier && (doubtful || ambiguous || strength() == 0); }
+    bool is_probable() const { return contradicted || (!identifier && (!confirmed || ambiguous)); }
 };
 
 // Whether the entry is cash or a bank's charge, and the posting is an ordinary payment.

@@ -2,6 +2,7 @@
 #include "payments/statements/words.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/plain_text.h"
 #include "base/spelling.h"
@@ -13,6 +14,7 @@ namespace {
 constexpr char no_gap = '_', word_gap = ' ';
 constexpr char number_gap = '-';  // inside a number such as 2031-17 or 17-A
 constexpr char joint = '+';       // between words that may belong to one code, such as CN-INV
+constexpr char unspaced = '~';    // between two Chinese or Japanese characters, which may belong to one word
 constexpr std::size_t compared_bytes_max = 2000;
 
 bool is_latin_letter(char c) { return c >= 'a' && c <= 'z'; }
@@ -49,7 +51,7 @@ char gap_at(std::string_view text, std::size_t at) {
     return hyphen ? joint : word_gap;
 }
 
-bool ends_word(char gap) { return gap == word_gap || gap == joint; }
+bool ends_word(char gap) { return gap == word_gap || gap == joint || gap == unspaced; }
 
 }  // namespace
 
@@ -73,14 +75,32 @@ void Words::append(std::string_view text) {
             next = at + 4;
         } else if (!ends_umlaut(text, at)) {
             m_letters += text.substr(at, next - at);
-            m_gaps += is_word_by_itself(character) ? word_gap : gap;
+            m_gaps += is_word_by_itself(character) == (gap == unspaced) ? gap : word_gap;
             m_gaps.resize(m_letters.size(), no_gap);
-            gap = is_word_by_itself(character) ? word_gap : no_gap;
+            gap = is_word_by_itself(character) ? unspaced : no_gap;
         }
     }
 }
 
 bool Words::has_number() const { return std::ranges::any_of(m_letters, is_digit); }
+
+bool Words::has_code() const {
+    constexpr std::size_t long_number = 7, prefix_letters_min = 2;
+    constexpr std::string_view documents =
+        " invoice inv order bill contract no nr ref rechnung re auftrag facture factura fattura factuur 票 单 号 ";
+    std::string_view before;
+    for (const std::string_view part : parts()) {
+        const std::string_view word = std::exchange(before, part);
+        if (!is_digit(part[0])) continue;
+        if (!word.empty() && is_listed(word, documents)) return true;
+        const bool may_be_date =
+            part.size() >= 4 && part.size() <= 8 && (part.starts_with("20") || part.substr(part.size() - 4).starts_with("20"));
+        const bool has_prefix =
+            word.size() >= prefix_letters_min && m_gaps[static_cast<std::size_t>(part.data() - m_letters.data())] != word_gap;
+        if (!may_be_date && (has_prefix || part.size() >= long_number)) return true;
+    }
+    return false;
+}
 
 std::vector<std::string_view> Words::parts() const {
     std::vector<std::string_view> found;
@@ -101,7 +121,8 @@ Agreement Words::compare_gaps(std::size_t at, const Words& phrase) const {
     const char before = m_gaps[at], after = m_gaps[at + wanted.size()];
     if (!ends_word(before) || after == no_gap) return Agreement::unknown;
     if (after == number_gap) return Agreement::different;
-    bool added = false, removed = false, similar = (before == joint || after == joint) && phrase.has_number();
+    bool added = false, removed = false,
+         similar = ((before == joint || after == joint) && phrase.has_number()) || before == unspaced || after == unspaced;
     for (std::size_t i = 1, start = 0; i < wanted.size(); ++i) {
         if (!is_digit(wanted[i - 1]) || !is_digit(wanted[i])) start = i;
         const bool here = m_gaps[at + i] != no_gap, there = phrase.m_gaps[i] != no_gap;
@@ -133,6 +154,12 @@ bool Words::is_cut_from(const Words& whole) const {
     // A shorter number is another number, unless the field is full.
     return !is_digit(kept.back()) || ends_word(whole.m_gaps[kept.size()]) || m_written_bytes % line == 0 ||
            m_written_bytes >= longest_field;
+}
+
+bool Words::abbreviates(const Words& other) const {
+    return has_number() && std::ranges::equal(parts(), other.parts(), [](std::string_view a, std::string_view b) {
+               return a == b || (!is_digit(a[0]) && (a.starts_with(b) || b.starts_with(a)));
+           });
 }
 
 bool Words::renumbers(const Words& reference) const {

@@ -21,6 +21,8 @@ class Words {
     bool empty() const { return m_letters.empty(); }
     const std::string& letters() const { return m_letters; }  // all letters and digits
     bool has_number() const;
+    // Whether it identifies a document: INV-7, "Invoice 1042" and 70270017 do, but "Rent 2027", "Flat 12" and 4471 do not.
+    bool has_code() const;
     // The runs of letters and of digits, as views into letters().
     std::vector<std::string_view> parts() const;
 
@@ -29,6 +31,8 @@ class Words {
     Agreement find(const Words& phrase) const;
     // Whether this is what remains of `whole` in a field that is too short for it.
     bool is_cut_from(const Words& whole) const;
+    // Whether both have the same numbers, and differ only in shortened words: "Inv. 1042" and "Invoice 1042".
+    bool abbreviates(const Words& other) const;
     // Whether a word that precedes a number in `reference` occurs here only before other numbers.
     bool renumbers(const Words& reference) const;
 

@@ -26,16 +26,16 @@ SAME = [({"reference": "INV-1"}, written) for written in (
     {"reference": "inv 1"}, {"reference": "Thanks for INV-1, see you"}, {"reference": "KREF+77SVWZ+INV-1ABWA+Shop"}, {"end_to_end_id": "INV-1"},
     {"text": "Transfer 8837261, order INV-1", "parts": []}, {"remark": "/TRTP/SEPA/REMI/INV-1/EREF/NOTPROVIDED"}, {"text": "转账INV-1货款"},
     {"reference": "Spare parts", "invoice": "INV-1"}, {"reference": "Spare parts", "structured": "RF712348231", "invoice": "INV-1"},
-    VELO | {"name": "VELO ATELIER LUXEM"}, {"name": "Velo Atelier"}, {"name": "Paywell", "ultimate": VELO["name"]}, {"account": "0005400003"},
-    VELO | {"name": "VA Cycles"}, VELO | {"account": "****0003"}, VELO | {"account": "NOTPROVIDED"}, VELO | {"reference": "NOTPROVIDED"},
+    VELO | {"name": "VELO ATELIER LUXEM"}, {"account": "0005400003"},
+    VELO | {"account": "****0003"}, VELO | {"account": "NOTPROVIDED"}, VELO | {"reference": "NOTPROVIDED"},
     VELO | {"reference": "SEPA-Überweisung"}, VELO | {"end_to_end_id": "BANK-771", "text": "Order 99812", "owner": OWNER},
     {"name": "NOTPROVIDED", "reference": "INV-1"}, {"text": f"/IBAN/{VELO['account']}/"}, {"account": "+4940123"},
     VELO | {"returned": "AC04", "role": "Dbtr", "owner": OWNER, "reference": "Account closed"}, VELO | {"returned": "AC04", "owner": OWNER},
-    VELO | {"reversal": "true", "role": "Dbtr"}, {"name": VELO["name"], "code": "RRTN", "owner": (OWNER[0], "")})] + [
-    (ANNA, {"name": name}) for name in ("MUELLER, ANNA", "Frau A. Muller", "Anna Maria Müller", "Anna und Ben Müller")] + [
+    VELO | {"reversal": "true", "role": "Dbtr"})] + [
+    (ANNA, {"name": name}) for name in ("MUELLER, ANNA", "Frau Anna Muller")] + [
     ({"reference": "RF71 2348 231"}, {"reference": "Spare parts", "structured": "RF712348231"}),
     ({"reference": "RF712348231, Spare parts"}, {"reference": "Spare parts", "structured": "RF712348231"}),
-    ({"reference": "+++090/9337/55493+++"}, {"structured": "090933755493"}), ({"reference": "Rückzahlung März"}, {"reference": "RUECKZAHLUNG MAERZ"}),
+    ({"reference": "+++090/9337/55493+++"}, {"structured": "090933755493"}), ({"reference": "Rückzahlung März"}, VELO | {"reference": "RUECKZAHLUNG MAERZ"}),
     ({"reference": LONG}, {"reference": LONG[:35]}), ({"reference": LONG}, {"reference": f"{LONG[:35]}\n{LONG[35:]}"}),
     ({"end_to_end_id": "PAY-4711"}, {"text": "EREF+PAY-4711"}), ({"end_to_end_id": "E1"}, VELO | {"end_to_end_id": "B7", "bank_reference": "B7"}),
     ({"account": "880042"}, {"account": "00880042", "bic": "KSTLNLA0XXX"})]
@@ -60,7 +60,7 @@ DIFFERENT = [({"reference": "INV-1"}, written) for written in (
 INVOICE, REFUND = {"reference": "INV-1"}, f"Refund for {STRANGER['account']}"
 GROUPED = " ".join(STRANGER["account"][at:at + 4] for at in range(0, 22, 4))
 SAME += [(INVOICE, {"text": text}) for text in (
-    "/NAME/Velo Atelier/REMI/INV-1/", "/ORDP//NAME/Hafen Shop/BENM//NAME/Velo Atelier//REMI/INV-1", "/ORDP//NAME/Hafen Shop/REMI/INV-1")] + [
+    "/NAME/Velo Atelier Luxembourg/REMI/INV-1/", "/ORDP//NAME/Hafen Shop/BENM//NAME/Velo Atelier Luxembourg//REMI/INV-1", "/ORDP//NAME/Hafen Shop/REMI/INV-1")] + [
     (INVOICE, {"reference": f"INV-1 from {ACCOUNT}"}), (INVOICE, {"reference": f"IBAN {VELO['account']} INV-1"}),
     ({"reference": REFUND}, {"reference": REFUND}), ({"name": "Nord A/S Cykler"}, {"text": "/NAME/Nord A/S Cykler/EREF/7"})]
 PROBABLE += [(INVOICE, {"reference": f"Quill Trading IBAN {number} INV-1"}) for number in (STRANGER["account"], GROUPED.lower())] + [
@@ -73,7 +73,7 @@ DIFFERENT += [(INVOICE, written) for written in (
 METRO = INVOICE | {"name": "Metro Cash & Carry"}
 WITHDRAWALS = [({"reference": "1042"}, {"text": "Cash withdrawal ATM 1042"}), ({"name": "Anna Berg"}, {"text": "Cash withdrawal card holder Anna Berg"})]
 SAME += [({"end_to_end_id": "W-1"}, {"end_to_end_id": "W-1", "code": "CWDL"}), (METRO, {"text": "Transfer Metro Cash & Carry"}),
-         ({"reference": "ATM fee"}, {"text": "ATM fee", "code": "CHRG"}), (INVOICE, VELO | {"text": "Transfer, no fee"})]
+         (INVOICE, VELO | {"text": "Transfer, no fee"})]
 PROBABLE += [*WITHDRAWALS, (METRO, {"text": "Card METRO CASH 0231"}), ({"reference": "Till float"}, {"reference": "Till float", "code": "CWDL"}),
              ({"reference": "Account maintenance"}, {"text": "Account maintenance", "code": "CHRG"}), (INVOICE, VELO | {"code": "INTR"})]
 DIFFERENT += [(posting, written | {"code": "CWDL"}) for posting, written in (*WITHDRAWALS, (METRO, {"text": "ATM withdrawal"}), (INVOICE, INVOICE))] + [
@@ -89,6 +89,17 @@ PROBABLE += [({"reference": posted}, VELO | {field: stated}) for field in ("refe
     ("INV-11", "INV-1 1 pallet"), ("INV-11", "INV-1 1"), ("INV-1/12", "INV112"), ("INV-1", "CN-INV-1"), ("INV-1", "INV-1/R2"))]
 DIFFERENT += [({"reference": posted}, VELO | {field: stated}) for field in ("reference", "text") for posted, stated in (
     ("INV-112", "INV-1/12"), ("INV-1", "INV-1-A"))] + [({"reference": "INV-1-A"}, INVOICE)]
+
+# Nothing but an identifier, an account or a whole name makes a match certain.
+SAME += [({"name": "张三"}, {"name": "张三"}), ({"reference": "Rent"}, VELO | {"reference": "Rent, thanks"})]
+PROBABLE += [({"reference": posted}, {"reference": stated}) for posted, stated in (
+    ("Rent", "Sixt Rent a Car 4471"), ("4471", "Sixt Rent a Car 4471"), ("Rent 2056", "Rent 2056"))] + [
+    ({"name": posted}, {"name": stated}) for posted, stated in (("张三", "张三丰"), ("王小明", "王明小"), ("Mr Jo Berg", "Mrs Jo Berg"))] + [
+    ({"name": "张三"}, {"text": "转账 张三丰"}), ({"reference": "一月工资"}, VELO | {"reference": "十一月工资"}),
+    ({"reference": "Invoice 1042"}, VELO | {"reference": "Inv. 1042"}), (INVOICE, {"name": "Velo Atelier"}), (INVOICE, VELO | {"name": "VA Cycles"})] + [
+    (INVOICE, {"name": "Paywell", "ultimate": VELO["name"]}), ({"reference": "Rent 2056-03"}, {"reference": "Sixt Rent 2056-03"})] + [
+    (ANNA, {"name": name}) for name in ("Frau A. Muller", "Anna Maria Müller", "Anna und Ben Müller")]
+PROBABLE += [(INVOICE, {"name": VELO["name"], "code": "RRTN", "owner": (OWNER[0], "")}), ({"reference": "ATM fee"}, {"text": "ATM fee", "code": "CHRG"})]
 
 
 def open_payees(daemon):
@@ -160,7 +171,7 @@ def an_entry_that_fits_several_counterparties_is_probable(daemon):
     daemon.post([line(-1, reference="Salary March", uetr=uetr, **ANNA), line(-1, reference="Salary March", **BEN),
                  line(-2, name="Anna Berg"), line(-2, name="Anton Berg"), *[line(-3, reference="Rent", **VELO)] * 2])
     salary, others = line(-1, text="SEPA A. MUELLER Salary March", parts=[]), [line(-2, name="A. Berg"), line(-3, reference="Rent")] * 2
-    for first, probable in (salary, [-2, -2, -1, -1]), (line(-1, uetr=uetr), [-2, -2, -1]):
+    for first, probable in (salary, [-3, -3, -2, -2, -1, -1]), (line(-1, uetr=uetr), [-3, -3, -2, -2, -1]):
         result = daemon.reconcile(document(statement([first, salary, *others])), "--dry-run", code=0)
         equal(sorted(row["statement"]["minor"] for row in result["probable_matches"]), probable)
     # If the bank books them a day later, only the rent is offset.
