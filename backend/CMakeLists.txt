@@ -24,7 +24,7 @@ indoubt_library(payments/types ARROWS events base)
 # What the events say about payments, accounts and nodes.
 indoubt_library(view        RUN_FAST LAYERS fold queries store filter timeline audit export ARROWS types commit events ledger base)
 indoubt_library(view/advice COMPILE_SOON ARROWS view commit events base)
-indoubt_library(view/summary PART_OF view ARROWS view events base)
+indoubt_library(view/summary PART_OF view ARROWS types view events base)
 
 # Business events for other systems, derived from the logs.
 indoubt_library(messaging/outbox RUN_FAST ARROWS events base PRIVATE_LIBRARIES fmt::fmt)
@@ -78,7 +78,7 @@ indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS rpcs outbox type
 indoubt_library(client/batch  PART_OF client ARROWS client advice view events base)
 indoubt_library(client/books  COMPILE_SOON ARROWS client camt statements view)
 indoubt_library(client/maintenance PART_OF books ARROWS client backup factory hosts)
-indoubt_library(client/import PART_OF books ARROWS client files)
+indoubt_library(client/import PART_OF books ARROWS client files statements)
 indoubt_library(client/load   PART_OF books ARROWS client files)
 indoubt_library(client/report PART_OF client ARROWS client batch advice statements summary databases view events base)
 

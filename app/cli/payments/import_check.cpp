@@ -9,6 +9,7 @@
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/payments/import_command.h"
+#include "cli/payments/import_questions.h"
 #include "client/import/account_places.h"
 #include "client/import/preview.h"
 
@@ -52,6 +53,7 @@ Json preview_json(const workload::PaymentFile& file, const workload::Preview& pr
                         {"code", row.code},
                         {"remark", row.remark},
                         {"paid_on", row.paid_on},
+                        {"name_check", word(row.name_check)},
                         {"debtor_account", order.debtor.account},
                         {"creditor_account", order.creditor.account},
                         {"amount_minor", order.amount.minor},
@@ -81,6 +83,11 @@ void print_warnings(const workload::Preview& preview, const ImportWords& words) 
     if (const auto suspected = preview.total(Fate::suspected).payments; suspected > 0)
         say("{} may already have been paid: check the earlier payment shown for each; --allow-duplicates pays them anyway\n",
             count_text(suspected));
+    const auto differs = [](const workload::PreviewRow& row) {
+        return row.name_check >= statements::NameCheck::close_match && row.fate >= Fate::ahead;
+    };
+    warn_of_names(words.allow_other_names ? 0 : preview.other_names,
+                  static_cast<std::size_t>(std::ranges::count_if(preview.rows, differs)));
     if (preview.strangers > 0)
         say("{} rejected because of an unknown account; use --open-accounts 0 to open unknown accounts and pay them\n",
             count_text(preview.strangers));
@@ -94,15 +101,17 @@ void print_rows(const workload::PaymentFile& file, const workload::Preview& prev
                  {"AMOUNT", Align::right},
                  {"END-TO-END ID", Align::left, 35},
                  {"TO", Align::left, 40},
+                 {"NAME CHECK"},
                  {"DETAILS", Align::left, 0}});
     const bool all = ::isatty(STDOUT_FILENO) != 1;
     std::size_t ordinary = 0;
     for (const std::size_t i : preview.exceptions_first()) {
         const workload::PreviewRow& row = preview.rows[i];
         const workload::PaymentOrder& order = file.orders[i];
-        if (!all && row.fate >= Fate::ahead && ++ordinary > ordinary_most) continue;
+        if (!all && row.fate >= Fate::ahead && row.name_check < statements::NameCheck::close_match && ++ordinary > ordinary_most) continue;
         table.row({std::to_string(row.position), std::string(workload::word(row.fate)), money(order.amount.minor, order.amount.currency),
-                   known_as(order), order.creditor.name.empty() ? order.creditor.account : order.creditor.name, why(row)});
+                   known_as(order), order.creditor.name.empty() ? order.creditor.account : order.creditor.name,
+                   std::string(word(row.name_check)), why(row)});
     }
     table.print_section();
     if (ordinary > ordinary_most)
@@ -133,6 +142,7 @@ void check_file(Context& context, const ImportWords& words) {
             {"file", file->name},          {"version", file->version}, {"message_id", file->message_id}, {"payments", file->orders.size()},
             {"doubtful_accounts", doubts}, {"compared", preview.ok()}};
         document["remarks"] = file->remarks;
+        document["ignored"] = ignored_json(file->ignored);
         if (preview)
             document.update(preview_json(*file, *preview));
         else

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // import FILE: a pain.001 or CSV file of payments, a result line each, and a pain.002 status report.
+#include "cli/common/confirm.h"
 #include "cli/payments/import_command.h"
 
 #include <fmt/format.h>
@@ -12,6 +13,8 @@
 #include "cli/common/json.h"
 #include "cli/payments/import_progress.h"
 #include "cli/common/render.h"
+#include "cli/payments/import_questions.h"
+#include "client/import/saved_answers.h"
 #include "payments/files/column_map.h"
 #include "payments/files/csv_names.h"
 #include "client/import/status_report.h"
@@ -124,6 +127,7 @@ Json result_json(const workload::PaymentOrder& order, const workload::OrderResul
     json["suspected"] = result.suspected;
     json["parked_until"] = result.parked_until;
     json["held"] = result.held;
+    json["name_check"] = word(result.name_check);
     json["earlier"] = earlier_json(result.earlier);
     return json;
 }
@@ -166,11 +170,13 @@ base::Result<> write_map(const std::string& path, const Readings& readings) {
     return file->write(workload::map_text(readings));
 }
 
-void refuse(Context& context, const ImportWords& words, const base::Error& error, const workload::FileRefusal& refusal, ReportFile& report) {
+void refuse(Context& context, const ImportWords& words, const base::Error& error, const workload::FileRefusal& refusal, ReportFile& report,
+            const std::vector<workload::IgnoredPart>& uncovered) {
     const bool unreadable = error.code == base::ErrorCode::not_found;
     context.message("indoubtctl: " + words.file + ": " + error.message);
     if (refusal.question) tell_remedies(context, *refusal.question);
     if (refusal.needs_mapping && !refusal.question) print_columns(context, refusal.sample);
+    print_uncovered(context, uncovered);
     context.message("Nothing was paid.");
     context.exit_code = exit_bad_input;
     if (!unreadable)
@@ -186,6 +192,7 @@ void refuse(Context& context, const ImportWords& words, const base::Error& error
                   {"results", Json::array()},
                   {"error", error_json(base::invalid_argument(error.message))}};
     document["error"]["reason_code"] = refusal.code;
+    if (!uncovered.empty()) document["error"]["ignored"] = ignored_json(uncovered);
     if (refusal.needs_mapping) document["error"]["needs_mapping"] = true;
     if (refusal.question) document["error"]["question"] = question_json(*refusal.question);
     context.print(document);
@@ -224,6 +231,11 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
     if (not_begun > 0) say("{} not started, because the import was stopped. Import the file again; nothing is paid twice\n", not_begun);
     if (report.suspected > 0)
         say("{} rejected as suspected duplicates. Check the earlier payment shown for each; --allow-duplicates pays them anyway\n", report.suspected);
+    const auto differs = [](const workload::OrderResult& result) {
+        return result.name_check >= statements::NameCheck::close_match && !result.duplicate && result.outcome != workload::OrderOutcome::rejected;
+    };
+    warn_of_names(static_cast<std::size_t>(std::ranges::count(report.results, workload::other_holder_code, &workload::OrderResult::code)),
+                  static_cast<std::size_t>(std::ranges::count_if(report.results, differs)));
     const auto held = static_cast<std::uint64_t>(std::ranges::count_if(report.results, &workload::OrderResult::held));
     if (held > 0) say("{} held for review; see `indoubtctl review list`\n", held);
     if (report.scheduled > held) say("{} scheduled for a later execution date; see `indoubtctl scheduled list`\n", report.scheduled - held);
@@ -257,7 +269,7 @@ void import(Context& context, const ImportWords& words) {
     };
     how.progress = [&](const workload::PaymentOrder& order, const workload::OrderResult& result) {
         const bool ordinary = result.outcome == workload::OrderOutcome::committed || (result.outcome == workload::OrderOutcome::scheduled && !result.held && result.remark.empty());
-        if (!context.json && !result.not_begun && (all_lines || !ordinary)) {
+        if (!context.json && !result.not_begun && (all_lines || !ordinary || result.name_check >= statements::NameCheck::close_match)) {
             progress.clear();
             print_line(order, result);
         }
@@ -293,7 +305,19 @@ base::Result<Readings> ImportWords::readings() const {
         if (!columns) return base::invalid_argument("--map: " + columns.error().message);
         given->columns = std::move(*columns);
     }
+    Readings answers;
+    answers.answers.ignored = ignore;
+    for (const bool pay : {true, false})
+        for (const std::string& answer : pay ? pay_if : skip_if)
+            if (auto added = workload::add_value_answer(answer, pay, answers); !added)
+                return base::invalid_argument((pay ? "--pay-if: " : "--skip-if: ") + added.error().message);
+    workload::add_answers(*given, answers);
     return given;
+}
+
+void warn_of_names(std::size_t rejected, std::size_t differing) {
+    if (rejected > 0) say("{} rejected for naming the holder of another account. Correct the file; --allow-other-names pays them anyway\n", count_text(rejected));
+    if (differing > 0) say("Warning: in {}, the payee's name differs from the holder of the account\n", counted(differing, "payment"));
 }
 
 workload::ImportOptions ImportWords::options(const Context& context) const {
@@ -302,6 +326,7 @@ workload::ImportOptions ImportWords::options(const Context& context) const {
     if (!open_accounts.empty()) how.open_accounts = open_accounts;
     how.now_ns = now_ns();
     how.allow_duplicates = allow_duplicates;
+    how.allow_other_names = allow_other_names;
     how.in_flight_max = in_flight;
     how.patience_ms = patience_s * 1000;
     return how;
@@ -316,7 +341,16 @@ std::optional<workload::PaymentFile> read_file(Context& context, const ImportWor
     if (!context.take(readings)) return std::nullopt;
     workload::FileRefusal refusal;
     if (!context.use_cluster_time_zone(words.check_only)) return std::nullopt;
-    auto file = workload::read_payment_file(words.file, &refusal, *readings);
+    // An answer needs a second reading, which a pipe does not allow.
+    std::error_code unreadable;
+    const bool asks = !words.strict && can_answer(context) && std::filesystem::is_regular_file(words.file, unreadable);
+    auto file = asks ? read_and_ask(context, words.file, words.ask_again, refusal, *readings) : workload::read_payment_file(words.file, &refusal, *readings);
+    std::vector<workload::IgnoredPart> uncovered;
+    if (const auto understood = file ? workload::check_ignored(*file, words.strict) : base::Ok{}; !understood) {
+        uncovered = workload::uncovered_parts(*file);
+        if (!words.strict) std::erase_if(uncovered, [](const auto& part) { return part.evidence.empty(); });
+        file = understood.error();
+    }
     if (file) {
         for (const std::string& remark : file->remarks) context.message(file->name + ": " + remark);
         if (!words.save_map.empty()) {
@@ -325,7 +359,7 @@ std::optional<workload::PaymentFile> read_file(Context& context, const ImportWor
         }
         return std::move(*file);
     }
-    refuse(context, words, file.error(), refusal, report);
+    refuse(context, words, file.error(), refusal, report, uncovered);
     return std::nullopt;
 }
 
@@ -401,6 +435,13 @@ void add_import(CLI::App& app, Context& context) {
     command->add_option("--sheet", options->sheet, "the sheet of a workbook to import")->type_name("NAME");
     command->add_option("--save-map", options->save_map, "save the column mapping and the format options to this file; add --dry-run to pay nothing")->type_name("OUT");
     command->add_option("--map-file", options->map_file, "use a column mapping that was saved with --save-map or in the console")->type_name("FILE")->excludes(map);
+    auto* strict = command->add_flag("--strict", options->strict, "reject the file if it has a column, title or status value that no mapping covers");
+    command->add_option("--ignore", options->ignore, "a column or title that does not affect the payments")->type_name("TEXT")->allow_extra_args(false);
+    command->add_option("--pay-if", options->pay_if, "pay the rows with this value; every other value of the column needs an answer too")
+        ->type_name("COLUMN=VALUE")->allow_extra_args(false);
+    command->add_option("--skip-if", options->skip_if, "do not pay the rows with this value")->type_name("COLUMN=VALUE")->allow_extra_args(false);
+    command->add_flag("--ask-again", options->ask_again, "at a terminal, replace your saved answers for this layout")->excludes(strict);
+    command->add_flag("--allow-other-names", options->allow_other_names, "also pay rows whose payee is the holder of another account");
     command->add_flag("--allow-duplicates", options->allow_duplicates, "also pay suspected duplicates; exact duplicates are never paid "
                                                                        "again");
     command->add_flag("--dry-run", options->check_only, "show the result for each payment without paying; without a cluster, "

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <functional>
 #include <initializer_list>
+#include <limits>
 #include <map>
 #include <optional>
 #include <set>
@@ -13,6 +14,7 @@
 #include "payments/files/text.h"
 #include "view/fold/accounts/account_identity.h"
 #include "view/fold/accounts/account_line.h"
+#include "view/fold/text_match.h"
 
 namespace indoubt::workload {
 
@@ -124,6 +126,49 @@ base::Result<ByNumber> accounts_there_are(client::OperatorClient& client, const 
             std::erase_if(rows, by_number);
     }
     return known;
+}
+
+// The form in which mail addresses and phone numbers are compared. It is empty for any other name.
+std::string contact_of(std::string_view name) {
+    constexpr std::size_t digits_min = 7, digits_max = 15;
+    if (starts_with_any(name, {"mail:", "mailto:", "phone:", "tel:"})) name.remove_prefix(name.find(':') + 1);
+    std::string text = view::lower(name);
+    if (text.find('.', text.find('@')) != text.npos) return text;
+    if (const std::size_t trunk = text.find("(0)"); text.starts_with('+') && trunk != text.npos) text.erase(trunk, 3);
+    std::erase_if(text, [](char c) { return c == ' ' || c == '-' || c == '(' || c == ')'; });
+    const std::string_view digits = std::string_view(text).substr(text.starts_with('+') ? 1 : 0);
+    return digits.size() >= digits_min && digits.size() <= digits_max && digits.find_first_not_of("0123456789") == digits.npos ? text : "";
+}
+
+using PossibleAliases = std::map<std::string, std::string>;  // by the name in the file
+
+// Adds the accounts whose alias an unknown name spells in another way. A number without its country is only a possible alias.
+base::Result<PossibleAliases> add_contacts(client::OperatorClient& client, const std::vector<Named>& parties, const Mapping& mapping,
+                                           ByNumber& known) {
+    constexpr std::size_t country_digits_max = 3;
+    std::map<std::string, std::set<std::string>> exact, national;
+    for (const Named& one : parties) {
+        const std::string &name = one.party->account, contact = contact_of(name);
+        const bool only_digits = contact.find_first_of("@+") == contact.npos;
+        if (contact.empty() || known.contains(name) || known.contains(digits_of_groups(name)) || (only_digits && !one.party->bic.empty()) ||
+            mapping.is_external(mapping.node_of(*one.party).value_or(base::NodeId())))
+            continue;
+        exact[contact].insert(name);
+        if (only_digits) national[contact.substr(std::min(contact.find_first_not_of('0'), contact.size()))].insert(name);
+    }
+    PossibleAliases possible;
+    if (exact.empty()) return possible;
+    const auto all = client.accounts("", std::numeric_limits<std::size_t>::max());
+    if (!all) return all.error();
+    for (const view::AccountRow& row : all->accounts)
+        for (const std::string_view alias : view::aliases_of(row.aliases)) {
+            const std::string contact = contact_of(alias);
+            for (const std::string& name : exact[contact]) known[name].push_back(row);
+            for (std::size_t country = 0; contact.starts_with('+') && country <= country_digits_max; ++country)
+                for (const std::string& name : national[contact.substr(1 + country)]) possible.emplace(name, alias);
+        }
+    std::erase_if(possible, [&](const auto& one) { return known.contains(one.first); });
+    return possible;
 }
 
 class Places {
@@ -267,11 +312,18 @@ std::string bank_of(const events::Party& party, NumberKind kind) { return is_mea
 
 base::Result<> place_accounts(client::OperatorClient& client, const PaymentFile& file, Mapping& mapping) {
     std::vector<Named> parties = parties_of(file);
-    const auto known = accounts_there_are(client, parties);
+    auto known = accounts_there_are(client, parties);
     if (!known) return known.error();
+    const auto possible = add_contacts(client, parties, mapping, *known);
+    if (!possible) return possible.error();
     std::ranges::stable_partition(parties, [&](const Named& one) { return mapping.has_external_bank(*one.party); });
     Places places(mapping, *known, parties);
-    for (const Named& one : parties) places.settle(one);
+    for (const Named& one : parties)
+        if (const auto alias = possible->find(one.party->account); alias != possible->end() && one.party->bic.empty())
+            mapping.place(*one.party,
+                          {{}, "", msg("it may mean the alias %1; write the phone number with + and its country code", alias->second)});
+        else
+            places.settle(one);
     return base::Ok{};
 }
 

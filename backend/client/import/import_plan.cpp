@@ -8,6 +8,8 @@
 #include "base/reason_code.h"
 #include "base/written_amount.h"
 #include "client/import/account_places.h"
+#include "client/import/payee_names.h"
+#include "client/import/saved_answers.h"
 #include "engine/ledger/wording.h"
 #include "events/iso_status.h"
 #include "events/likeness.h"
@@ -142,6 +144,15 @@ std::optional<OrderResult> rejection_before_its_time(const PaymentOrder& order, 
                             order.execution_time));
 }
 
+OrderResult read_differently(const PaymentOrder& order, client::EarlierPayment earlier) {
+    earlier.suspicion = msg("the same row of the same file, imported with another column mapping");
+    OrderResult result =
+        rejection_of(order, events::iso_reason(events::Refusal::suspected_duplicate), msg("suspected duplicate: %1", earlier.suspicion));
+    result.suspected = true;
+    result.earlier = std::move(earlier);
+    return result;
+}
+
 std::string purpose_of(const Payment& payment) {
     const events::Likeness like = events::likeness_of(payment);
     return like.money + ' ' + (like.reference.empty() ? like.end_to_end_id : like.reference);
@@ -186,7 +197,8 @@ const AccountLine* Plan::opening_of(const events::Leg& leg) const {
     return line == at->second.end() ? nullptr : &line->second;
 }
 
-base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping, const ImportOptions& options) {
+static base::Result<Plan> plan_payments(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping,
+                                        const ImportOptions& options) {
     Plan plan{mapping, {}, {}, {}, {}, {}, {}};
     if (auto placed = place_accounts(client, file, plan.mapping); !placed) return placed.error();
     plan.payments.resize(file.orders.size());
@@ -200,6 +212,31 @@ base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& fi
                 place && place->account)
                 plan.accounts.try_emplace({leg.node, leg.name()}, place->account);
     }
+    return plan;
+}
+
+// The first releases did not record which row a payment came from, so only their reading of the file can find it.
+static base::Result<> find_paid_unmapped(client::OperatorClient& client, const PaymentFile& unmapped, const Mapping& mapping,
+                                         std::int64_t now_ns, Plan& plan) {
+    ImportOptions options;
+    options.now_ns = now_ns;
+    auto earlier = plan_payments(client, unmapped, mapping, options);
+    if (!earlier) return earlier.error();
+    const auto answered = compare_with_paid(*client.submit_session(), unmapped, options, *earlier);
+    if (!answered) return answered.error();
+    for (const std::size_t i : *answered)
+        if (const OrderResult& result = earlier->results[i]; result.earlier)
+            plan.paid_unmapped.emplace(unmapped.orders[i].line, *result.earlier);
+    return base::Ok{};
+}
+
+base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping, const ImportOptions& options) {
+    if (auto understood = check_ignored(file, false); !understood) return understood.error();
+    auto planned = plan_payments(client, file, mapping, options);
+    if (!planned) return planned;
+    Plan& plan = *planned;
+    if (file.unmapped)
+        if (auto found = find_paid_unmapped(client, *file.unmapped, mapping, options.now_ns, plan); !found) return found.error();
     plan.again = said_twice(file.orders, plan);
     tell_of_cancelled_that_wait(client, file, plan);
     if (options.open_accounts) {
@@ -209,7 +246,8 @@ base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& fi
     } else if (options.open_payees) {
         plan.to_open = accounts_of_new_payees(file, plan);
     }
-    return plan;
+    if (auto checked = check_payee_names(client, plan); !checked) return checked.error();
+    return planned;
 }
 
 Openings accounts_of_new_payees(const PaymentFile& file, const Plan& plan) {
@@ -236,15 +274,19 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
         const std::size_t i = places[k];
         const base::Result<client::SubmitReply>& answer = (*answers)[k];
         if (answer && answer->risk != events::RiskForecast{}) plan.risk.emplace(i, answer->risk);
-        if (answer && answer->outcome == events::Outcome::none && answer->parked_until.empty()) {
+        const bool is_new = answer && answer->outcome == events::Outcome::none && answer->parked_until.empty();
+        const auto unmapped = plan.paid_unmapped.find(file.orders[i].line);
+        if (is_new && unmapped == plan.paid_unmapped.end()) {
             if (!answer->text.empty()) plan.tries.emplace(i, answer->text);
             continue;
         }
-        OrderResult result = result_of(*plan.payments[i], file.orders[i].position, answer);
+        OrderResult result =
+            is_new ? read_differently(file.orders[i], unmapped->second) : result_of(*plan.payments[i], file.orders[i].position, answer);
         if (result.suspected && (options.allow_duplicates || options.allowed.contains(result.position))) {
             plan.allowed.emplace(i, std::move(result));
             continue;
         }
+        if (is_new) plan.first_dropped = std::min(plan.first_dropped, i);
         plan.payments[i].reset();
         plan.results[i] = std::move(result);
         answered.push_back(i);
@@ -254,6 +296,8 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
         if (!plan.payments[i]) continue;
         auto refused = plan.payments[i]->execution_date > today ? rejection_before_its_day(plan, file.orders[i], *plan.payments[i])
                                                                 : rejection_before_its_time(file.orders[i], options.now_ns);
+        if (const auto other = plan.misdirected.find(i); other != plan.misdirected.end() && !options.allow_other_names)
+            refused = rejection_of(file.orders[i], other_holder_code, other->second);
         if (!refused) continue;
         plan.first_dropped = std::min(plan.first_dropped, i);
         plan.payments[i].reset();

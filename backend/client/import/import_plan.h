@@ -27,8 +27,11 @@ struct Plan {
     std::map<std::size_t, std::size_t> again;              // maps an order to an identical earlier one in the file
     // The existing accounts that the payments name, by participant and events::Leg::name.
     std::map<std::pair<base::NodeId, std::string>, std::shared_ptr<const view::AccountRow>> accounts = {};
-    std::map<std::size_t, events::RiskForecast> risk = {};  // of the orders that the risk rules may stop
-    std::size_t first_dropped = SIZE_MAX;                   // the first order that `risk` counts, but that is not submitted
+    std::map<std::size_t, events::RiskForecast> risk = {};             // of the orders that the risk rules may stop
+    std::size_t first_dropped = SIZE_MAX;                              // the first order that `risk` counts, but that is not submitted
+    std::vector<statements::NameCheck> names = {};                     // parallel to the file's orders
+    std::map<std::size_t, Text> misdirected = {};                      // the orders that name the holder of another account
+    std::map<std::size_t, client::EarlierPayment> paid_unmapped = {};  // by line: the rows of PaymentFile::unmapped that were paid
 
     const view::AccountRow* account_of(const events::Leg& leg) const;     // null: it does not exist
     const events::AccountLine* opening_of(const events::Leg& leg) const;  // null: the import does not open it

@@ -234,6 +234,7 @@ class Import {
         const auto can_be_opened = [this](const events::Leg& leg) { return !m_plan.mapping.is_external(leg.node) && !m_plan.account_of(leg); };
         if (const auto& payment = m_plan.payments[index]; payment && result.code == events::iso_reason(events::Refusal::unknown_account))
             m_report.strangers += std::ranges::any_of(payment->legs, can_be_opened);
+        result.name_check = m_plan.names[index];
         m_report.results[index] = std::move(result);
         if (m_options.progress) m_options.progress(m_file.orders[index], m_report.results[index]);
     }

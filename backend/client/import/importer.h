@@ -24,6 +24,7 @@
 #include "client/api/replies.h"
 #include "client/import/mapping.h"
 #include "payments/files/payment_file.h"
+#include "payments/statements/counterparty.h"
 
 namespace indoubt::workload {
 
@@ -49,7 +50,9 @@ struct OrderResult {
     std::int64_t decided_ns = 0;  // committed: when, UTC; 0: not known. It is asked for with `booked`
     std::string parked_until = {};  // parked: the day on which it will be paid, YYYY-MM-DD. With `duplicate` it waited before this import
     bool held = false;              // parked: it is paid only if a reviewer releases it
+    statements::NameCheck name_check = {};
 };
+inline constexpr std::string_view other_holder_code = "BE01";
 
 enum class ImportStage : std::uint8_t { accounts, comparing, paying, booking };
 
@@ -60,6 +63,7 @@ struct ImportOptions {
     std::int64_t now_ns = 0;                   // UTC; the day it is here decides which dates are past
     bool allow_duplicates = false;             // pays what is suspected to repeat an earlier payment
     std::set<std::uint32_t> allowed;           // the same, of these rows alone: their positions in the file
+    bool allow_other_names = false;            // pays a row that names the holder of another account
     std::stop_token stop;                      // asked to stop: payments that have begun end, the others are not begun
     std::size_t in_flight_max = 64;
     std::int64_t patience_ms = 30000;  // without any answer for so long, what is left is `unknown`

@@ -5,6 +5,7 @@
 
 #include "base/bounded_read.h"
 #include "base/hash.h"
+#include "payments/files/charset.h"
 #include "payments/files/text.h"
 
 namespace indoubt::workload {
@@ -29,7 +30,12 @@ base::Result<base::NodeId> Mapping::participant(std::string_view name) const {
 }
 
 base::Result<> Mapping::read(std::string_view text) {
-    std::istringstream in{std::string(text)};
+    auto decoded = decode_guessed(text);
+    if (!decoded) return decoded.error();
+    std::string& lines = decoded->utf8;
+    for (std::size_t at = 0; at < lines.size(); ++at)
+        if (lines[at] == '\r' && lines[at + 1] != '\n') lines[at] = '\n';
+    std::istringstream in{lines};
     std::string line;
     for (int number = 1; std::getline(in, line); ++number) {
         const auto rejected = [number](const Text& why) { return base::invalid_argument(msg("mapping, line %1: %2", number, why)); };

@@ -133,7 +133,9 @@ base::Result<Preview> preview_file(client::OperatorClient& client, const Payment
     for (std::size_t i = 0; i < file.orders.size(); ++i) {
         const auto& payment = plan->payments[i];
         preview.rows.push_back(payment ? row_to_pay(*plan, file, i, today, forecasts[i]) : row_of(std::move(plan->results[i])));
-        const PreviewRow& row = preview.rows.back();
+        PreviewRow& row = preview.rows.back();
+        row.name_check = plan->names[i];
+        preview.other_names += row.code == other_holder_code || (payment && plan->misdirected.contains(i));
         const bool lacks_funds = forecasts[i].refusal == events::Refusal::insufficient_funds;
         if (row.fate == Fate::now || row.attempted || lacks_funds) funds.take(*plan, *payment, lacks_funds);
         preview.strangers += names_stranger(*plan, file.orders[i], row);

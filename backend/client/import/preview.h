@@ -41,6 +41,7 @@ struct PreviewRow {
     bool waits = false;                                  // ahead: an earlier import has already scheduled it
     bool attempted = false;                              // unknown: the import submits it, so it may be paid
     bool held = false;                                   // waits: it is held for review
+    statements::NameCheck name_check = {};
 };
 
 // An account for whose lack of funds rows are, or may be, rejected. `available`: before the import.
@@ -67,12 +68,13 @@ struct Preview {
     std::vector<NewPayees> new_payees;  // opened with ImportOptions::open_payees or open_accounts; else payments to them are refused
     std::size_t accounts_to_open = 0;   // with either of these options
     std::size_t strangers = 0;          // without them: payments that are rejected only because an account does not exist
+    std::size_t other_names = 0;        // rows that name the holder of another account
 
     const FateTotal& total(Fate fate) const { return totals[static_cast<std::size_t>(fate)]; }
     std::vector<std::size_t> exceptions_first() const;  // indexes into `rows`, by fate and then in file order
 };
 
-// `options` is as for the import. Only open_accounts, open_payees, now_ns and allow_duplicates are used.
+// `options` is as for the import. Only open_accounts, open_payees, now_ns and the `allow` fields are used.
 base::Result<Preview> preview_file(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping,
                                    const ImportOptions& options);
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
 #include <set>
 
 #include "base/bounded_read.h"
@@ -101,7 +102,46 @@ Result<> read_map_setting(const std::string& key, const std::string& value, Read
     return base::Ok{};
 }
 
+// Reads a line of any section but the first.
+Result<> read_map_entry(const std::string& section, std::string_view line, Readings& readings) {
+    if (section == "[ignore]" || section == "[harmless]") {
+        (section == "[ignore]" ? readings.answers.ignored : readings.answers.harmless).push_back(without_quotes(line));
+        return base::Ok{};
+    }
+    const std::size_t sign = find_unquoted(line, "=");
+    if (sign == line.size()) return base::invalid_argument(msg("expected NAME = VALUE, found \"%1\"", fitted(line, 60)));
+    const std::string_view name = without_margins(line.substr(0, sign)), value = without_margins(line.substr(sign + 1));
+    if (section != "[columns]") {
+        readings.answers.values.push_back({without_quotes(name), without_quotes(value), section == "[pay]"});
+        return base::Ok{};
+    }
+    auto column = mapped_column(name, value);
+    if (!column) return column.error();
+    readings.columns.push_back(std::move(*column));
+    return base::Ok{};
+}
+
+std::string answers_text(const LayoutAnswers& answers) {
+    std::map<std::pair<std::string, std::string>, const LayoutAnswers::Value*> latest;
+    for (const LayoutAnswers::Value& one : answers.values) latest[{comparable_name(one.column), comparable_name(one.text)}] = &one;
+    std::map<std::string, std::set<std::string>> sections;
+    for (const std::string& name : answers.ignored) sections["[ignore]"].insert(with_quotes(name));
+    for (const std::string& name : answers.harmless) sections["[harmless]"].insert(with_quotes(name));
+    for (const auto& [key, one] : latest)
+        sections[one->pay ? "[pay]" : "[skip]"].insert(with_quotes(one->column) + " = " + with_quotes(one->text));
+    std::string text;
+    for (const auto& [section, lines] : sections) {
+        text.append("\n").append(section).append("\n");
+        for (const std::string& line : lines) text.append(line).append("\n");
+    }
+    return text;
+}
+
 }  // namespace
+
+Result<> add_value_answer(std::string_view text, bool pay, Readings& readings) {
+    return read_map_entry(pay ? "[pay]" : "[skip]", text, readings);
+}
 
 CsvColumn column_of_field(std::string_view field) {
     const auto found = std::ranges::find(own_names, field, &OwnName::name);
@@ -141,7 +181,7 @@ std::string map_text(const Readings& readings) {
     text += "\n[columns]\n";
     for (const MappedColumn& column : readings.columns)
         add(column.position != 0 ? std::to_string(column.position) : with_quotes(column.name), column.field);
-    return text;
+    return text + answers_text(readings.answers);
 }
 
 Result<Readings> parse_map(std::string_view bytes) {
@@ -149,7 +189,7 @@ Result<Readings> parse_map(std::string_view bytes) {
     if (!decoded) return decoded.error();
     Readings readings;
     std::set<std::string> keys;
-    bool in_columns = false;
+    std::string section;
     std::string_view rest = decoded->utf8;
     for (std::size_t number = 1; !rest.empty(); ++number) {
         std::string_view line = rest.substr(0, rest.find_first_of("\r\n"));
@@ -157,19 +197,20 @@ Result<Readings> parse_map(std::string_view bytes) {
         line = without_margins(line);
         if (line.empty() || line.starts_with('#')) continue;
         line = without_margins(line.substr(0, find_unquoted(line, "#")));
-        if (comparable_name(line) == "[columns]") {
-            in_columns = true;
+        if (line.starts_with('[') && find_unquoted(line, "=") == line.size()) {
+            section = comparable_name(line);
+            if (section == "[columns]" || section == "[harmless]" || section == "[ignore]" || section == "[pay]" || section == "[skip]")
+                continue;
+            return error_at(
+                number, msg("unknown section %1; the sections are [columns], [harmless], [ignore], [pay] and [skip]", fitted(line, 60)));
+        }
+        if (!section.empty()) {
+            if (auto read = read_map_entry(section, line, readings); !read) return error_at(number, read.error().message);
             continue;
         }
         const std::size_t sign = find_unquoted(line, "=");
         if (sign == line.size()) return error_at(number, msg("expected NAME = VALUE, found \"%1\"", fitted(line, 60)));
         const std::string_view name = without_margins(line.substr(0, sign)), value = without_margins(line.substr(sign + 1));
-        if (in_columns) {
-            auto column = mapped_column(name, value);
-            if (!column) return error_at(number, column.error().message);
-            readings.columns.push_back(std::move(*column));
-            continue;
-        }
         const std::string key = comparable_name(name);
         if (!keys.insert(key).second) return error_at(number, msg("%1 is set twice", key));
         if (auto read = read_map_setting(key, without_quotes(value), readings); !read) return error_at(number, read.error().message);
@@ -187,7 +228,8 @@ Result<Readings> load_map(const std::string& path) {
     return readings;
 }
 
-std::uint32_t map_digest(const Readings& readings) {
+std::uint32_t map_digest(Readings readings) {
+    readings.answers = {};
     if (!readings.maps_columns() && !readings.minor_units && readings.currency.empty()) return 0;
     return static_cast<std::uint32_t>(base::digest128(map_text(readings) + readings.from).low) | 1u;
 }

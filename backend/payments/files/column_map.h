@@ -19,12 +19,15 @@ std::string comparable_name(std::string_view name);
 // "Payee=creditor_name,3=amount". A name in double quotes is never a position, and may contain any character.
 Result<std::vector<MappedColumn>> parse_columns(std::string_view text);
 
+// "Status=Approved"
+Result<> add_value_answer(std::string_view text, bool pay, Readings& readings);
+
 // A saved mapping holds everything in the readings except the debtor account and today's date.
 std::string map_text(const Readings& readings);
 Result<Readings> parse_map(std::string_view bytes);
 Result<Readings> load_map(const std::string& path);
 
 // The value of events::SourceRow::mapping.
-std::uint32_t map_digest(const Readings& readings);
+std::uint32_t map_digest(Readings readings);
 
 }  // namespace indoubt::workload

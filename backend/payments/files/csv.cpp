@@ -15,6 +15,7 @@
 #include "base/utf8.h"
 #include "payments/files/charset.h"
 #include "payments/files/column_map.h"
+#include "payments/files/csv_ignored.h"
 #include "payments/files/csv_kinds.h"
 #include "payments/files/csv_marks.h"
 #include "payments/files/csv_settle.h"
@@ -92,10 +93,11 @@ bool is_same(const AmountReadings& a, const AmountReadings& b) {
 
 class CsvReader {
   public:
-    CsvReader(CsvTable table, PaymentFile& file, FileRefusal& refusal)
-        : m_header(std::move(table.header)), m_table(table.rows), m_file(file), m_refusal(refusal) {}
+    CsvReader(CsvTable table, PaymentFile& file, FileRefusal& refusal, const Readings& readings)
+        : m_header(std::move(table.header)), m_table(table.rows), m_file(file), m_refusal(refusal), m_ignored(m_header, readings) {}
 
-    Result<> read(const Readings& readings, std::uint64_t digest) {
+    Result<> read(const Readings& readings, std::string_view text) {
+        if (auto fits = check_row_limit(text); !fits) return fits;
         m_file.remarks.insert(m_file.remarks.end(), m_header.remarks.begin(), m_header.remarks.end());
         if (m_table.sheet())
             if (auto checked = m_cells.emplace(*m_table.sheet(), m_header, readings).check_header(m_file.remarks); !checked) return checked;
@@ -107,7 +109,7 @@ class CsvReader {
         if (m_file.orders.empty()) return error_at(m_header.line + 1, msg("the file has no payments below its header"));
         if (auto settled = settle_open_cells(m_header, m_rows, readings, m_file, m_refusal); !settled) return settled;
         name_message();
-        events::SourceRow source{digest, static_cast<std::uint32_t>(m_file.orders.size()), reading_digest(readings)};
+        events::SourceRow source{table_digest(text), static_cast<std::uint32_t>(m_file.orders.size()), reading_digest(readings)};
         for (PaymentOrder& order : m_file.orders) {
             order.source_row = source;
             --source.row;
@@ -115,10 +117,52 @@ class CsvReader {
         tell_unused();
         report_units(readings);
         leave_out_totals();
-        return base::Ok{};
+        warn_of_sums();
+        m_ignored.finish(m_file);
+        return check_answered_columns(readings.answers);
     }
 
   private:
+    static base::Error too_many_payments(std::size_t line) {
+        return error_at(line, msg("a file can contain at most %1 payments; split it", limits::import_payments_max));
+    }
+
+    // A payment takes far more memory than its row, so the rows are counted first.
+    Result<> check_row_limit(std::string_view text) const {
+        const auto lines = m_table.sheet() ? std::ssize(m_table.sheet()->rows) : std::ranges::count(text, '\n') + std::ranges::count(text, '\r');
+        int payments = 0;
+        for (CsvRows rows = m_table; lines >= limits::import_payments_max && !rows.done();) {
+            auto row = rows.next();
+            if (!row) break;
+            row->fields.resize(m_header.written.size());
+            if (!cell(*row, amount).empty() && names_account(*row) && !is_header_again(*row) && ++payments > limits::import_payments_max)
+                return too_many_payments(row->line);
+        }
+        return base::Ok{};
+    }
+
+    // Without the column, every row would be paid.
+    Result<> check_answered_columns(const LayoutAnswers& answers) const {
+        for (const LayoutAnswers::Value& answer : answers.values) {
+            const auto is_meant = [&](const IgnoredPart& part) { return !part.is_title && comparable_name(part.name) == comparable_name(answer.column); };
+            if (std::ranges::none_of(m_file.ignored, is_meant))
+                return error_at(m_header.line, msg("the mapping names the column \"%1\", which the file does not have", fitted(answer.column, 60)));
+        }
+        return base::Ok{};
+    }
+
+    void warn_of_sums() {
+        constexpr std::size_t lines_shown = 20;
+        const auto rows = rows_equal_to_sums(m_file.orders);
+        std::string lines;
+        for (std::size_t i = 0; i < rows.size(); ++i) {
+            PaymentOrder& order = m_file.orders[rows[i]];
+            order.remark = msg("its amount is the sum of the rows above it; check that it is not a total");
+            if (i <= lines_shown) lines += (i == 0 ? "" : ", ") + (i < lines_shown ? std::to_string(order.line) : "...");
+        }
+        if (!rows.empty()) m_file.remarks.push_back(msg("these lines are read as payments, although each is the sum of the rows above it: %1", lines));
+    }
+
     // Earlier versions could take other dollars for USD, and then stored the rows of the file under other keys. Today's reading counts as
     // another mapping, so that those rows are suspected duplicates.
     std::uint32_t reading_digest(const Readings& readings) const {
@@ -159,8 +203,7 @@ class CsvReader {
         // Without a header, a shorter row is the only sign that a stray separator has shifted the fields of the first one.
         if (m_header.absent && fields < width && m_table.separator() != '\t') return error_at(row.line, counted(fields));
         if (m_file.orders.size() == static_cast<std::size_t>(limits::import_payments_max))
-            return error_at(row.line,
-                                  msg("a file can contain at most %1 payments; split it", limits::import_payments_max));
+            return too_many_payments(row.line);
         PaymentOrder order;
         OpenCells open;
         if (!read_order(row, order, open)) return *m_error;
@@ -213,6 +256,7 @@ class CsvReader {
         for (const Claim& claim : footer->claims) m_rows.claims.push_back({row.line, m_file.orders.size(), footer->written, claim});
         const bool is_sum = footer->about == FooterWords::total && !footer->claims.empty() && footer->claims[0].surely;
         if (!is_sum && !footer->written.empty()) tell_left_out(row.line, footer->written);
+        if (footer->claims.empty() && !footer->written.empty()) m_ignored.add_title(row);
         m_gap = true;
         return true;
     }
@@ -224,6 +268,7 @@ class CsvReader {
         const auto filled = std::count_if(row.fields.begin(), row.fields.end(), is_filled);
         if (!m_gap || filled > 2) return false;
         tell_left_out(row.line, first);
+        m_ignored.add_title(row);
         return true;
     }
 
@@ -341,7 +386,7 @@ class CsvReader {
         if (open.amount_written.empty()) return fail(row, amount, msg("is empty"), "AM12");
         open.amount = m_cells ? m_cells->amount_of(row) : read_amount(open.amount_written, m_header.chinese);
         if (!open.amount.fault.empty()) return fail(row, amount, open.amount.fault, "AM12");
-        for (const std::size_t at : m_header.rival_amounts)
+        for (const std::size_t at : m_ignored.unanswered().rival_amounts)
             if (const AmountReadings other = read_amount(row.fields[at], m_header.chinese);
                 other.fault.empty() && !is_same(open.amount, other)) {
                 m_refusal.needs_mapping = m_refusal.ambiguous_columns = true;
@@ -368,14 +413,15 @@ class CsvReader {
         order.position = static_cast<std::uint32_t>(m_file.orders.size() + 1);
         order.where = msg("line %1", row.line);
         if (m_cells) order.withheld = m_cells->withheld(row);
-        if (const auto column = marked_in(m_header, row)) {
+        if (const auto column = marked_in(m_ignored.unanswered(), row)) {
             order.withheld = msg("column \"%1\" contains \"%2\"; clear the cell to import this payment", fitted(m_header.written[*column], 60), fitted(tidy(row.fields[*column]), 40));
             m_marking.insert(*column);
-        } else if (const auto type = other_type_in(m_header, row)) {
+        } else if (const auto type = other_type_in(m_ignored.unanswered(), row)) {
             order.withheld = msg("column \"%1\" contains \"%2\", but only credit transfers can be imported; if this is one, change the "
                                  "value to \"transfer\"", fitted(m_header.written[*type], 60), fitted(tidy(row.fields[*type]), 40));
             m_marking.insert(*type);
         }
+        if (Text skipped = m_ignored.add_row(row, open.amount, !order.withheld.empty()); !skipped.empty()) order.withheld = std::move(skipped);
         return true;
     }
 
@@ -448,7 +494,7 @@ class CsvReader {
         if (m_header.time) m_marking.insert(*m_header.time);
         std::string names;
         std::size_t unused = 0;
-        for (const std::size_t i : m_header.unused) {
+        for (const std::size_t i : m_ignored.unanswered().unused) {
             if (m_marking.contains(i)) continue;
             names += (names.empty() ? "\"" : ", \"") + fitted(m_header.written[i], 60) + "\"";
             ++unused;
@@ -463,6 +509,7 @@ class CsvReader {
     std::optional<SheetCells> m_cells;
     PaymentFile& m_file;
     FileRefusal& m_refusal;
+    IgnoredSurvey m_ignored;
     CsvRowsRead m_rows;
     std::optional<base::Error> m_error;
     std::vector<std::size_t> m_rounded;  // lines
@@ -476,7 +523,7 @@ Result<PaymentFile> read_table(TableSource input, PaymentFile file, FileRefusal&
     why.needs_mapping = !table && (why.ambiguous_columns || !has_known_header(input)) &&
                         std::ranges::any_of(why.sample.rows, [](const TableSample::Row& row) { return row.cells.size() > 1; });
     if (!table) return table.error();
-    if (auto read = CsvReader(std::move(*table), file, why).read(readings, table_digest(input.text)); !read) return read.error();
+    if (auto read = CsvReader(std::move(*table), file, why, readings).read(readings, input.text); !read) return read.error();
     return file;
 }
 
@@ -518,7 +565,8 @@ Result<PaymentFile> read_csv(std::string_view bytes, const std::string& name, Fi
         file.remarks.push_back(msg("the file does not declare an encoding; read as %1, based on \"%2\"", text->encoding, text->guessed_by));
     FileRefusal before = why;
     auto read = read_table(content, file, why, readings);
-    if (read || why.question) return read;
+    const auto has = [&](std::string_view sign) { return content.find(sign) != content.npos; };
+    if (read || why.question || !(has("，") || has("；") || has("｜"))) return read;
     const std::string plain = with_plain_separators(content);
     if (plain == content) return read;
     auto again = read_table(std::string_view(plain), std::move(file), before, readings);

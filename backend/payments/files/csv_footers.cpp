@@ -14,14 +14,6 @@ namespace {
 
 constexpr std::string_view only_digits = "0123456789", digits_and_marks = "0123456789.,' ";
 
-// "Summe Dezember 2026" is a sum whatever the month.
-std::string without_months(std::string_view words) {
-    std::string out;
-    for (const std::string_view word : words_of(words))
-        if (read_date("1 " + std::string(word) + " 2000").either().empty()) out.append(out.empty() ? "" : " ").append(word);
-    return out;
-}
-
 FooterWords said_below(const std::string& text) {
     std::string words = text;
     for (char& c : words)
@@ -41,6 +33,13 @@ FooterWords begun_below(const std::string& text) {
     return first == FooterWords::note || is_sum ? first : FooterWords::none;
 }
 
+// Chinese lists repeat their total in numerals that cannot be altered: "壹万伍仟柒佰元伍角".
+bool is_amount_in_capitals(std::string_view text) {
+    constexpr std::string_view numerals = "人民币零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整";
+    while (text.size() >= 3 && numerals.find(text.substr(0, 3)) != numerals.npos) text.remove_prefix(3);
+    return text.empty();
+}
+
 // "Total: 24.00 EUR", "2 payments".
 std::optional<AmountReadings> number_in(const std::string& text, FooterWords words, bool chinese) {
     const std::size_t first = text.find_first_of(only_digits);
@@ -54,14 +53,24 @@ std::optional<AmountReadings> number_in(const std::string& text, FooterWords wor
 
 }  // namespace
 
+std::string without_months(std::string_view words) {
+    std::string out;
+    for (const std::string_view word : words_of(words))
+        if (read_date("1 " + std::string(word) + " 2000").either().empty()) out.append(out.empty() ? "" : " ").append(word);
+    return out;
+}
+
 std::optional<Footer> read_footer(const CsvRow& row, std::size_t amount_at, bool chinese) {
-    const bool has_amount = !collapse(row.fields[amount_at]).empty();
+    const std::string under_amount = base::plain_text(row.fields[amount_at]);
+    const bool has_label = under_amount.find(':') != under_amount.npos && begun_below(under_amount) == FooterWords::note;
+    const bool has_amount = !collapse(row.fields[amount_at]).empty() && !has_label;
     Footer out;
     bool worded = false, others = false, surely = true;
     FooterWords of_next = FooterWords::total;  // "Anzahl;;2"
     for (const std::string& field : row.fields) {
-        const std::string text = base::plain_text(field);
-        if (folded(text).empty()) continue;
+        std::string text = base::plain_text(field);
+        if (folded(text).empty() || (has_amount && worded && is_amount_in_capitals(text))) continue;
+        if (const std::size_t at = text.find("大写"); has_amount && at != text.npos) text.resize(at);
         out.written += (out.written.empty() ? "" : " ") + tidy(field);
         if (AmountReadings number = read_amount(text, chinese); number.fault.empty()) {
             if (of_next != FooterWords::note) out.claims.push_back({of_next, std::move(number)});

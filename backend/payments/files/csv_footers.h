@@ -31,6 +31,9 @@ struct Footer {
 // `amount_at` is the amount column, and `chinese` is as for read_amount(). Returns nothing if the row may be a payment.
 std::optional<Footer> read_footer(const CsvRow& row, std::size_t amount_at, bool chinese);
 
+// Removes the names of months from a folded text.
+std::string without_months(std::string_view words);
+
 // Whether a cell begins like a footer row.
 bool is_footer_text(std::string_view written);
 

@@ -92,6 +92,7 @@ class HeaderRow {
         CsvHeader header;
         header.line = m_line;
         header.written = m_written;
+        for (const auto& choice : m_choices) header.mapped.push_back(choice.first);
         for (std::size_t i = 0; i < m_names.size(); ++i) {
             ColumnName& name = m_names[i];
             header.chinese = header.chinese || is_chinese(m_written[i]);
@@ -334,6 +335,7 @@ base::Error nothing_found(const Search& best) {
 
 Result<> read_titles(const std::vector<CsvRow>& above, CsvHeader& header) {
     const base::Currency of_amounts = std::exchange(header.currency, {});
+    header.titles = above;
     for (const CsvRow& row : above) {
         for (const std::string& field : row.fields)
             if (mentions_direct_debit(field)) return direct_debit_list(row.line, msg("the title %1", quoted_name(tidy(field))));
@@ -431,6 +433,7 @@ Result<CsvTable> find_mapped_table(CsvRows rows, const Readings& readings, bool*
     else if (auto reported = report_skipped(first, readings, *header); !reported)
         return reported.error();
     if (auto read = read_titles({first.begin(), top}, *header); !read) return read.error();
+    if (!absent && (top->source ? top->source->cells : top->fields.size()) == 1) header->titles.push_back(*top);
     return CsvTable{std::move(*header), rows};
 }
 

@@ -40,7 +40,9 @@ struct CsvHeader {
     bool chinese = false;
     bool absent = false;            // the table has no header, and `line` is that of its first payment
     bool cents_may_follow = false;  // the column after the amount is unidentified
-    std::vector<Text> remarks;      // how a mapping treated the first rows
+    std::vector<CsvRow> titles;
+    std::vector<std::size_t> mapped;  // the columns that the user has mapped, also to `ignore`
+    std::vector<Text> remarks;        // how a mapping treated the first rows
 
     bool has(CsvColumn column) const { return !at[column].empty(); }
     // The column's name as written in the file, for error messages.

@@ -136,9 +136,18 @@ bool marks_as_done(const std::string& cell, std::string_view column) {
 
 bool is_done_column(std::string_view name) { return says_only_done(name) || mentions_paid(name); }
 
+bool marks_all_rows(std::string_view title) {
+    const std::string text = folded(title);
+    const auto words = words_of(text);
+    const bool names_rows = words.size() == 1 || (words.size() > 1 && lists_word(" payments invoices bills transfers ", words[1]));
+    return forbids(title) || (names_rows && (begins_with_mark(title) || lists_word(" draft entwurf ", words[0])));
+}
+
 std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row) {
     for (const std::size_t i : header.done)
         if (marks_as_done(row.fields[i], header.written[i])) return i;
+    for (const std::size_t i : header.at[creditor_name])
+        if (forbids(row.fields[i])) return i;
     for (const std::size_t i : header.at[reference])
         if (const std::string word = mark_in(row.fields[i]);
             lists_word(words_cancelled, word) || lists_word(words_paid, word) || forbids(row.fields[i]))

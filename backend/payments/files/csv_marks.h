@@ -11,6 +11,8 @@ namespace indoubt::workload {
 // Whether a column records that a row was paid or cancelled: "Date paid", "Bezahlt am", "Amount paid", but not "To be paid on".
 bool is_done_column(std::string_view name);
 
+bool marks_all_rows(std::string_view title);  // "Paid invoices", "Draft: do not pay"
+
 // The column that marks the row. Returns nothing if the row is to be paid.
 std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row);
 

@@ -225,4 +225,19 @@ std::vector<RowKind> classify_rows(const std::vector<PaymentOrder>& orders, cons
     return kinds;
 }
 
+std::vector<std::size_t> rows_equal_to_sums(const std::vector<PaymentOrder>& orders) {
+    std::vector<std::size_t> found;
+    RowSum all, run;
+    for (std::size_t i = 0; i < orders.size(); ++i) {
+        if (i > 0 && orders[i].creditor.account != orders[i - 1].creditor.account) run = {};
+        if (orders[i].withheld.empty() && (run.equals(orders[i], 2) || all.equals(orders[i], 2))) {
+            found.push_back(i);
+            run = {};
+        } else {
+            for (RowSum* sum : {&all, &run}) sum->add(orders[i]);
+        }
+    }
+    return found;
+}
+
 }  // namespace indoubt::workload

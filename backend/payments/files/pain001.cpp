@@ -335,6 +335,12 @@ class Pain001Reader {
 }  // namespace
 
 Result<PaymentFile> read_pain001(std::string_view bytes, const std::string& name, FileRefusal* refusal) {
+    // Counting the tags takes no memory, unlike parsing them. Each transfer has two.
+    int tags = 0;
+    for (std::size_t at = 0; (at = bytes.find("CdtTrfTxInf>", at)) != bytes.npos; ++at)
+        if (++tags > 2 * limits::import_payments_max)
+            return error_at(static_cast<std::size_t>(std::ranges::count(bytes.substr(0, at), '\n')) + 1,
+                            msg("a file can contain at most %1 payments; split it", limits::import_payments_max));
     FileRefusal unwanted;
     return Pain001Reader(name, refusal ? *refusal : unwanted).read(bytes);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "payments/files/payment_file.h"
 
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 
@@ -65,12 +66,24 @@ Result<PaymentFile> read_payment_file(const std::string& path, FileRefusal* refu
     const bool zip = bytes.starts_with("PK\x03\x04");
     if (const Text what = kind_of_program_file(bytes); !zip && !what.empty())
         return error_at(1, msg("the file is %1; save the payments as an Excel workbook (.xlsx) or as CSV", what));
-    if (is_xml(bytes) && (readings.maps_columns() || readings.minor_units || !readings.currency.empty()))
+    if (is_xml(bytes) && (readings.maps_columns() || readings.minor_units || !readings.currency.empty() || !readings.answers.values.empty()))
         return base::invalid_argument(msg("a column mapping applies only to CSV files and workbooks, but this file is XML"));
     if (is_xml(bytes)) return with_payer(read_pain001(bytes, name, refusal), readings.from);
     Readings here = readings;
     if (here.today.empty()) here.today = date_of_ns(std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count());
-    return zip ? read_xlsx(bytes, name, refusal, here) : read_csv(bytes, name, refusal, here);
+    const auto read = zip ? read_xlsx : read_csv;
+    auto file = read(bytes, name, refusal, here);
+    if (!file || (here.columns.empty() && !here.minor_units)) return file;
+    here.columns.clear();
+    here.header_line.reset();
+    here.minor_units = false;
+    here.answers = {};
+    const auto same_payment = [](const PaymentOrder& a, const PaymentOrder& b) {
+        return a.amount == b.amount && a.creditor.account == b.creditor.account && a.refs == b.refs && a.execution_date == b.execution_date;
+    };
+    if (auto unmapped = read(bytes, name, nullptr, here); unmapped && !std::ranges::equal(unmapped->orders, file->orders, same_payment))
+        file->unmapped = std::make_shared<const PaymentFile>(std::move(*unmapped));
+    return file;
 }
 
 }  // namespace indoubt::workload

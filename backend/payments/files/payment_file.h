@@ -4,6 +4,7 @@
 // Pure functions over bytes; any thread.
 #pragma once
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,6 +13,7 @@
 #include "base/result.h"
 #include "base/text.h"
 #include "events/payment.h"
+#include "payments/files/ignored_parts.h"
 
 namespace indoubt::workload {
 
@@ -78,6 +80,9 @@ struct PaymentFile {
     TableSample sample = {};
     std::string sheet = {};                // of a workbook: the sheet that was read
     std::vector<std::string> sheets = {};  // and the names of all its sheets
+    std::vector<IgnoredPart> ignored = {};
+    std::string layout = {};  // a digest of the column names, and of the titles that name a unit
+    std::shared_ptr<const PaymentFile> unmapped = nullptr;  // the same file without the user's mapping, if it then has other payments
 };
 
 struct MappedColumn {
@@ -100,6 +105,7 @@ struct Readings {
     bool minor_units = false;                     // 1250 means 12.50 EUR
     events::Currency currency = {};               // of all rows
     std::string sheet = {};                       // of a workbook, by name
+    LayoutAnswers answers = {};
 
     bool maps_columns() const { return !columns.empty() || header_line.has_value(); }
 };

@@ -42,7 +42,11 @@ class AccountGroupsTest : public QObject {
     }
 
     void an_account_stored_in_groups_keeps_its_spelling() {
-        FakeCluster cluster;
+        struct WithoutAliases : FakeCluster {
+            base::Result<client::AccountList> accounts(const std::string&, std::size_t, std::int64_t) override {
+                return client::AccountList{};
+            }
+        } cluster;
         QCOMPARE(paid_to(cluster, {"12-3456-7890123-00"}, true).committed, std::uint64_t{1});
         QCOMPARE(names_of(cluster), (std::vector<std::string>{"1001000099990001234", "12-3456-7890123-00"}));
         cluster.accounts_open[{base::NodeId::of("B"), "6222 0000 9999 0001 234"}] = {base::Currency::of("CNY"),

@@ -9,6 +9,7 @@
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
+#include "client/import/saved_answers.h"
 #include "feed/actions/customer_links.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/localized.h"
@@ -17,6 +18,7 @@
 #include "places/imports/file_question.h"
 #include "places/imports/file_rows.h"
 #include "places/imports/file_run.h"
+#include "places/imports/ignored_editor.h"
 #include "places/imports/mapping_editor.h"
 #include "places/imports/new_payees_bar.h"
 #include "places/imports/standing_tiles.h"
@@ -50,8 +52,9 @@ FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) 
     m_message->setObjectName(QStringLiteral("file.message"));
     m_question = new FileQuestion(context, this);
     m_editor = new MappingEditor(context, run, this);
+    m_ignored = new IgnoredEditor(context, this);
     m_body = new QStackedWidget(this);
-    for (QWidget* one : std::initializer_list<QWidget*>{m_table, m_message, m_question, m_editor}) m_body->addWidget(one);
+    for (QWidget* one : std::initializer_list<QWidget*>{m_table, m_message, m_question, m_editor, m_ignored}) m_body->addWidget(one);
     m_detail = widgets::wrappedLabel("file.detail", theme::TextRole::Body, widgets::Ink::Text, this);
     m_detail->setFixedHeight(detail_height);
     m_detail->setContentsMargins(grid::pad, 4, grid::pad, 4);
@@ -80,6 +83,7 @@ FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) 
         else
             m_context.navigator->say(tr("The status report could not be saved: %1").arg(problem), true);
     });
+    connect(m_ignored, &IgnoredEditor::answered, &run, &FileRun::cover);
     connect(m_question, &FileQuestion::answered, &run, &FileRun::answer);
     for (const auto signal : {&feed::Feed::timeChanged, &feed::Feed::secondPassed})
         connect(context.feed, signal, this, &FilePage::showFoot);
@@ -99,6 +103,11 @@ void FilePage::makeHead() {
     m_map = widgets::secondaryButton(tr("Map columns..."), this, true);
     m_map->setObjectName(QStringLiteral("file.map"));
     connect(m_map, &QPushButton::clicked, this, [this] { setMapping(!m_mapping); });
+    m_answers = widgets::secondaryButton(tr("Ask again"), this, true);
+    m_answers->setObjectName(QStringLiteral("file.answers"));
+    m_answers->setToolTip(tr("Discards your answers about the ignored columns and titles."));
+    connect(m_answers, &QPushButton::clicked, &m_run, &FileRun::forgetAnswers);
+    m_head->addRight(m_answers);
     m_head->addRight(m_map);
     m_head->addRight(m_next);
     m_head->addRight(m_other);
@@ -142,6 +151,9 @@ QWidget* FilePage::makeFoot() {
     foot->setFixedHeight(foot_height);
     m_all = new QCheckBox(foot);
     m_all->setObjectName(QStringLiteral("file.all"));
+    m_otherNames = new QCheckBox(tr("Also pay rows that name another holder"), foot);
+    m_otherNames->setObjectName(QStringLiteral("file.otherNames"));
+    connect(m_otherNames, &QCheckBox::clicked, &m_run, &FileRun::allowOtherNames);
     m_note = new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Muted, foot);
     m_note->setObjectName(QStringLiteral("file.note"));
     m_note->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -164,6 +176,7 @@ QWidget* FilePage::makeFoot() {
     row->setContentsMargins(grid::pad, 0, grid::pad, 0);
     row->setSpacing(12);
     row->addWidget(m_all);
+    row->addWidget(m_otherNames);
     row->addWidget(m_note, 1);
     for (QWidget* one : std::initializer_list<QWidget*>{m_progress, m_stop, m_again, m_report, m_pay}) row->addWidget(one);
     connect(m_all, &QCheckBox::clicked, this, [this] { m_run.allowAll(m_all->checkState() != Qt::Unchecked); });
@@ -243,6 +256,7 @@ void FilePage::showHead() {
     m_head->setRight(waiting.isEmpty()
                          ? QString()
                          : feed::counted(static_cast<std::uint64_t>(waiting.size()), tr("1 more file queued"), tr("%1 more files queued")));
+    m_answers->setVisible(m_run.canMap() && m_run.file() && std::ranges::any_of(m_run.file()->ignored, &workload::IgnoredPart::covered));
     m_map->setVisible(m_run.canMap() && !m_run.needsSheet());
     m_map->setText(m_mapping ? tr("Cancel mapping") : tr("Map columns..."));
     m_next->setVisible(!waiting.isEmpty());
@@ -260,6 +274,9 @@ void FilePage::showMessage() {
         case Stage::Reading:
             m_message->setText(tr("Reading %1").arg(name));
             break;
+        case Stage::Uncovered:
+            m_body->setCurrentWidget(m_ignored);
+            return m_ignored->ask(workload::uncovered_parts(*m_run.file()));
         case Stage::Asking:
             m_message->setText(tr("Checking for earlier payments"), tr("This check makes no payments."));
             break;
@@ -304,6 +321,9 @@ void FilePage::showWarning() {
     }
     // These stay visible during and after the import, so that the rows below do not jump.
     if (m_run.file() && (ready || m_run.busy() || m_run.stage() == Stage::Done)) {
+        const auto differs = [](const workload::PreviewRow& row) { return row.name_check >= statements::NameCheck::close_match; };
+        if (const auto rows = static_cast<std::uint64_t>(std::ranges::count_if(m_run.preview()->rows, differs)); rows > 0)
+            lines << tr("Rows whose payee differs from the holder of the account: %1").arg(feed::countText(rows));
         for (const auto& remark : m_run.file()->remarks) {
             QString line = feed::localized(remark);
             if (!line.isEmpty()) line[0] = line[0].toUpper();
@@ -331,6 +351,8 @@ void FilePage::showFoot() {
         m_all->setTristate(ticked > 0 && ticked < suspected);
         m_all->setCheckState(ticked == 0 ? Qt::Unchecked : ticked < suspected ? Qt::PartiallyChecked : Qt::Checked);
     }
+    m_otherNames->setVisible(ready && m_run.preview()->other_names > 0);
+    m_otherNames->setChecked(m_run.allowsOtherNames());
     m_foot->setVisible(!m_mapping && (ready || busy || m_run.canReport()));
     m_stop->setVisible(busy);
     m_progress->setVisible(busy);
@@ -458,7 +480,8 @@ bool FilePage::eventFilter(QObject* watched, QEvent* event) {
 void FilePage::arrange() {
     const bool narrow = width() < 1300, small = width() < 1060, repeats = m_rows->repeats(), dated = m_rows->dated();
     m_table->setColumnHidden(FileRows::Earlier, !repeats);
-    m_table->setColumnHidden(FileRows::Account, small || repeats);
+    m_table->setColumnHidden(FileRows::Account, small || repeats || (narrow && dated));
+    m_table->setColumnHidden(FileRows::Name, (narrow && repeats) || (small && dated));  // The details name a mismatch too.
     m_table->setColumnHidden(FileRows::Where, small && repeats);
     m_table->setColumnHidden(FileRows::Day, !dated || (small && repeats));
     widgets::Widths widths;

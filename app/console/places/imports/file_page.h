@@ -16,6 +16,7 @@ namespace indoubt::console::imports {
 class FileQuestion;
 class FileRows;
 class FileRun;
+class IgnoredEditor;
 class MappingEditor;
 class StandingTiles;
 
@@ -59,13 +60,14 @@ class FilePage : public widgets::Surface {
     widgets::EmptyState* m_message;
     FileQuestion* m_question;
     MappingEditor* m_editor;
+    IgnoredEditor* m_ignored;
     bool m_mapping = false;  // the editor is shown, and nothing can be paid
     widgets::TextLabel *m_warning, *m_detail;
     widgets::ElidedLabel* m_note;
     QWidget* m_foot;
-    QCheckBox* m_all;
+    QCheckBox *m_all, *m_otherNames;
     QProgressBar* m_progress;
-    QPushButton *m_pay, *m_stop, *m_again, *m_report, *m_next, *m_map, *m_other, *m_close;
+    QPushButton *m_pay, *m_stop, *m_again, *m_report, *m_next, *m_map, *m_answers, *m_other, *m_close;
 };
 
 }  // namespace indoubt::console::imports

@@ -162,6 +162,8 @@ FileRows::Columns FileRows::describe() const {
              of([](const Order& one, const Session&) { return feed::localized(msg("line %1", one.line)); })},
             {{"reference", tr("reference"), 140, left, Tone::Reference}, reference},
             {{"parties", tr("debtor → creditor"), -1}, parties},
+            {{"name_check", tr("name check"), 100},
+             [this](std::size_t order) { return feed::localized(base::term(word(m_run.foreseen(order)->name_check))); }},
             {{"creditor_account", tr("creditor account"), 176, left, Tone::MonoMuted}, account},
             {{"amount", tr("amount"), 124, Qt::AlignRight}, amount},
             {{"day", tr("execution date"), 112, left, Tone::Muted}, day},

@@ -15,7 +15,7 @@ namespace indoubt::console::imports {
 class FileRows : public widgets::ColumnsModel<widgets::TextColumn<std::size_t>> {  // the columns take the row's position in the file
     Q_OBJECT
   public:
-    enum Column { State, Where, Reference, Parties, Account, Amount, Day, Why, Earlier };
+    enum Column { State, Where, Reference, Parties, Name, Account, Amount, Day, Why, Earlier };
     FileRows(const feed::Context& context, FileRun& run, QObject* parent);
 
     void showOnly(std::optional<Standing> standing);

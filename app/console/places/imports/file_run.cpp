@@ -10,6 +10,7 @@
 
 #include "base/output_file.h"
 #include "client/api/operator_client.h"
+#include "client/import/saved_answers.h"
 #include "client/import/status_report.h"
 #include "feed/text/wording.h"
 #include "view/queries/iso_status.h"
@@ -27,13 +28,19 @@ std::int64_t nowNs() {
 struct Read {
     base::Result<std::shared_ptr<const workload::PaymentFile>> file;
     workload::FileRefusal refusal;
+    workload::Readings readings;
+    base::Result<> saved = base::Ok{};
 };
 
-Read readFile(const std::string& path, const workload::Readings& readings) {
+// New answers are saved only if the file can be read with them.
+Read readFile(const std::string& path, workload::Readings readings, const std::optional<workload::Readings>& answers) {
     workload::FileRefusal refusal;
-    auto file = workload::read_payment_file(path, &refusal, readings);
-    if (!file) return {file.error(), refusal};
-    return {std::make_shared<const workload::PaymentFile>(std::move(*file)), refusal};
+    if (answers) workload::add_answers(readings, *answers);
+    auto file =
+        answers ? workload::read_payment_file(path, &refusal, readings) : workload::read_with_saved_answers(path, refusal, readings);
+    if (!file) return {file.error(), refusal, readings};
+    const auto saved = answers ? workload::save_answers(file->layout, *answers) : base::Ok{};
+    return {std::make_shared<const workload::PaymentFile>(std::move(*file)), refusal, readings, saved};
 }
 
 bool isOpen(const workload::OrderResult& result) { return result.outcome == workload::OrderOutcome::committed && !result.booked; }
@@ -102,7 +109,7 @@ void FileRun::forget() {
     m_standings.clear();
     m_totals = {};
     m_allowed.clear();
-    m_opensPayees = false;
+    m_opensPayees = m_otherNames = false;
     m_refusal = {};
     m_error = {};
     m_done = m_uncertain = 0;
@@ -118,25 +125,42 @@ void FileRun::open(const QStringList& paths) {
     }
     m_waiting = paths.mid(1) + m_waiting;
     m_path = paths.first();
-    m_readings = {};
+    m_given = m_readings = {};
     read();
     emit opened();
 }
 
 void FileRun::answer(const workload::Readings& readings) {
     if (m_stage != Stage::Refused && !canMap()) return;
-    m_readings = readings;
+    m_given = m_readings = readings;
     read();
 }
 
-void FileRun::read() {
+void FileRun::cover(const workload::Readings& answers) {
+    if (m_stage == Stage::Uncovered) read(answers);
+}
+
+void FileRun::forgetAnswers() {
+    if (!m_file || !canMap()) return;
+    workload::forget_answers(m_file->layout);
+    m_given.answers = {};
+    answer(m_given);
+}
+
+void FileRun::allowOtherNames(bool pay) {
+    if (m_stage == Stage::Ready && std::exchange(m_otherNames, pay) != pay) ask();
+}
+
+void FileRun::read(const std::optional<workload::Readings>& answers) {
     forget();
     setStage(Stage::Reading);
     m_context.executor->background(
         this, tr("read %1").arg(name()),
-        [path = QFile::encodeName(m_path).toStdString(), readings = m_readings] { return readFile(path, readings); },
+        [path = QFile::encodeName(m_path).toStdString(), readings = m_readings, answers] { return readFile(path, readings, answers); },
         [this, round = m_round](const Read& read) {
             if (round != m_round) return;
+            m_readings = read.readings;
+            if (!read.saved) m_context.navigator->say(feed::errorText(read.saved.error()), true);
             if (!read.file.ok()) {
                 m_refusal = read.refusal;
                 m_error = read.file.error();
@@ -149,15 +173,17 @@ void FileRun::read() {
 
 void FileRun::ask() {
     if (!m_file || busy()) return;
+    if (!workload::check_ignored(*m_file, true)) return setStage(Stage::Uncovered);
     ++m_round;
     letGo(std::exchange(m_report, nullptr));
     setStage(Stage::Asking);
     using Answer = base::Result<std::shared_ptr<const workload::Preview>>;
-    auto work = [file = m_file, opensPayees = m_opensPayees](client::OperatorClient& client) -> Answer {
+    auto work = [file = m_file, opensPayees = m_opensPayees, otherNames = m_otherNames](client::OperatorClient& client) -> Answer {
         const auto mapping = workload::mapping_of(client);
         if (!mapping) return mapping.error();
         workload::ImportOptions options;
         options.open_payees = opensPayees;
+        options.allow_other_names = otherNames;
         options.now_ns = nowNs();
         auto preview = workload::preview_file(client, *file, *mapping, options);
         if (!preview) return preview.error();
@@ -270,6 +296,7 @@ void FileRun::pay() {
     options.actor = m_context.session->actor();
     options.now_ns = nowNs();
     options.open_payees = m_opensPayees;
+    options.allow_other_names = m_otherNames;
     options.stop = m_stop.get_token();
     for (const std::size_t i : m_allowed) options.allowed.insert(m_file->orders[i].position);
     options.progress = [hand = m_hand, file = m_file](const workload::PaymentOrder& order, const workload::OrderResult& result) {
@@ -343,7 +370,7 @@ void FileRun::close() {
     if (busy()) return;
     forget();
     m_path.clear();
-    m_readings = {};
+    m_given = m_readings = {};
     if (m_waiting.isEmpty()) return setStage(Stage::None);
     m_path = m_waiting.takeFirst();
     read();

@@ -21,10 +21,11 @@ namespace indoubt::console::imports {
 enum class Stage {
     None,  // no file is open
     Reading,
-    Refused,   // unreadable or ambiguous: error(), refusal()
-    Asking,    // the cluster is previewing the rows
-    NoAnswer,  // the cluster could not be queried: error()
-    Ready,     // preview()
+    Refused,    // unreadable or ambiguous: error(), refusal()
+    Uncovered,  // the file has ignored columns or titles that no answer covers
+    Asking,     // the cluster is previewing the rows
+    NoAnswer,   // the cluster could not be queried: error()
+    Ready,      // preview()
     Paying,
     Done,
 };
@@ -38,8 +39,11 @@ class FileRun : public QObject {
     // Reads the first file and queues the others until it is closed. During an import, all of them are queued.
     void open(const QStringList& paths);
     void answer(const workload::Readings& readings);  // rereads the file with an answer or a new mapping
-    void ask();                                       // previews again; after an import, for the remaining rows
-    void allow(std::size_t order, bool pay);          // pays a suspected duplicate anyway
+    void cover(const workload::Readings& answers);    // rereads it with answers about its ignored parts, and saves them
+    void forgetAnswers();
+    void allowOtherNames(bool pay);           // previews again
+    void ask();                               // previews again; after an import, for the remaining rows
+    void allow(std::size_t order, bool pay);  // pays a suspected duplicate anyway
     void allowAll(bool pay);
     void openPayees(bool open);  // Whether the import opens empty accounts for payees that have none. Previews again.
     void pay();
@@ -60,7 +64,7 @@ class FileRun : public QObject {
     const std::vector<std::string>& sheets() const { return m_file ? m_file->sheets : m_refusal.sheets; }
     bool needsSheet() const { return m_refusal.question && m_refusal.question->about == workload::Question::About::sheet; }
     bool canMap() const {
-        return (m_stage == Stage::Refused || m_stage == Stage::Ready || m_stage == Stage::Done) &&
+        return (m_stage == Stage::Refused || m_stage == Stage::Uncovered || m_stage == Stage::Ready || m_stage == Stage::Done) &&
                (!sample().rows.empty() || !sheets().empty());
     }
     FileContent content() const { return {m_file, m_preview, m_report}; }
@@ -72,6 +76,7 @@ class FileRun : public QObject {
     const std::optional<client::EarlierPayment>& earlier(std::size_t order) const;
     bool allowed(std::size_t order) const { return m_allowed.contains(order); }
     std::size_t allowedCount() const { return m_allowed.size(); }
+    bool allowsOtherNames() const { return m_otherNames; }
     bool opensPayees() const { return m_opensPayees; }
 
     const Totals& totals() const { return m_totals; }
@@ -99,7 +104,7 @@ class FileRun : public QObject {
 
   private:
     struct Hand;
-    void read();
+    void read(const std::optional<workload::Readings>& answers = {});
     void take(std::shared_ptr<const workload::Preview> preview);
     void tally();
     void takeResults();
@@ -110,7 +115,7 @@ class FileRun : public QObject {
     Stage m_stage = Stage::None;
     QString m_path;
     QStringList m_waiting;
-    workload::Readings m_readings;
+    workload::Readings m_given, m_readings;  // the second has the answers about the ignored parts too
     workload::FileRefusal m_refusal;
     base::Error m_error;
     std::shared_ptr<const workload::PaymentFile> m_file;
@@ -125,7 +130,7 @@ class FileRun : public QObject {
     QTimer m_drain;
     std::uint64_t m_toDo = 0, m_done = 0;
     std::uint64_t m_uncertain = 0;  // rows that are submitted although their result cannot be predicted
-    bool m_comparing = false, m_opensPayees = false;
+    bool m_comparing = false, m_opensPayees = false, m_otherNames = false;
     int m_round = 0;  // answers from an earlier round are stale
 };
 

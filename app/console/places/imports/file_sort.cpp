@@ -23,6 +23,8 @@ widgets::SortKey sortKeyOf(const FileContent& content, std::size_t order, int co
             return letters(feed::referenceText(one.refs).toStdString());
         case FileRows::Parties:
             return letters(one.debtor.name + ' ' + one.creditor.name);
+        case FileRows::Name:
+            return {{}, static_cast<std::int64_t>(content.preview->rows[order].name_check), false};
         case FileRows::Account:
             return letters(one.creditor.account);
         case FileRows::Amount:

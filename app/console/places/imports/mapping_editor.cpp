@@ -13,6 +13,7 @@
 #include "feed/text/wording.h"
 #include "payments/files/column_map.h"
 #include "places/imports/file_run.h"
+#include "places/imports/mapping_box.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/export_dialog.h"
 #include "ui/widgets/file_columns.h"
@@ -24,15 +25,6 @@ namespace indoubt::console::imports {
 using feed::qs;
 
 namespace {
-
-// Scrolling through the columns must not change the field under the pointer.
-class MappingBox : public QComboBox {
-  public:
-    using QComboBox::QComboBox;
-
-  protected:
-    void wheelEvent(QWheelEvent* event) override { QWidget::wheelEvent(event); }  // NOLINT(bugprone-parent-virtual-call)
-};
 
 // `automatic` is the field that the column has if the user chooses none.
 QComboBox* makeFieldBox(std::string_view automatic, QWidget* parent) {

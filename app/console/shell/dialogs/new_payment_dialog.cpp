@@ -21,6 +21,7 @@
 #include "feed/text/days.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "payments/statements/counterparty.h"
 #include "places/imports/account_box.h"
 #include "shell/dialogs/day_field.h"
 #include "places/timeline/legs_preview.h"
@@ -121,6 +122,10 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
         name->setAccessibleName(box->accessibleName());
         name->setPlaceholderText(tr("its name in the service or database"));
     }
+    m_payeeName = new QLineEdit(this);
+    m_payeeName->setObjectName(QStringLiteral("newPayment.payeeName"));
+    m_payeeName->setPlaceholderText(tr("optional; it is compared with the account's holder"));
+    m_nameCheck = widgets::wrappedLabel("newPayment.nameCheck", theme::TextRole::Small, widgets::Ink::Text, this);
     m_currency = new QLineEdit(QStringLiteral("EUR"), this);
     m_currency->setObjectName(QStringLiteral("newPayment.currency"));
     m_amount = new QLineEdit(this);
@@ -168,6 +173,8 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     form->addRow(tr("Fee t&o"), m_feeTo);
     form->addRow(tr("Account"), m_externalNames.at(m_feeTo));
     form->addRow(tr("&Reference"), m_reference);
+    form->addRow(tr("Payee's na&me"), m_payeeName);
+    form->addRow(QString(), m_nameCheck);
     form->addRow(tr("E&xpires"), m_expires);
     form->setRowVisible(m_expires, false);
     form->addRow(tr("Executio&n date"), m_day);
@@ -195,7 +202,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     outer->addLayout(buttons);
     // As they stand there, whatever was made first.
     const std::initializer_list<QWidget*> order{m_type, m_from, m_externalNames.at(m_from), m_to, m_externalNames.at(m_to), m_amount, m_currency, m_fee,
-                                                m_feeTo, m_externalNames.at(m_feeTo), m_reference, m_expires, m_day, m_repeat->period(), m_repeat->count(), m_protocol, file, cancel, m_pay};
+                                                m_feeTo, m_externalNames.at(m_feeTo), m_reference, m_payeeName, m_expires, m_day, m_repeat->period(), m_repeat->count(), m_protocol, file, cancel, m_pay};
     for (auto next = order.begin() + 1; next != order.end(); ++next) setTabOrder(*(next - 1), *next);
 
     fillAccounts(last);
@@ -215,7 +222,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
         connect(box, &QComboBox::editTextChanged, this, &NewPaymentDialog::review);
         connect(box->lineEdit(), &QLineEdit::editingFinished, this, &NewPaymentDialog::review);
     }
-    for (auto* edit : {m_amount, m_currency, m_fee, m_reference, m_expires}) connect(edit, &QLineEdit::textChanged, this, &NewPaymentDialog::review);
+    for (auto* edit : {m_amount, m_currency, m_fee, m_reference, m_payeeName, m_expires}) connect(edit, &QLineEdit::textChanged, this, &NewPaymentDialog::review);
     // The armed fault may not act on a later day or under another protocol.
     const auto dropProposedFee = [this] {
         if (m_fee->text() == m_fee->property("proposed").toString()) m_fee->clear();
@@ -418,7 +425,7 @@ void NewPaymentDialog::askTypes() {
 void NewPaymentDialog::shorten(bool deposit) {
     m_depositOnly = deposit;
     m_fee->clear();
-    for (QWidget* field : std::initializer_list<QWidget*>{m_type, m_fee, m_feeTo, m_day, m_repeat, m_protocol}) m_form->setRowVisible(field, false);
+    for (QWidget* field : std::initializer_list<QWidget*>{m_type, m_fee, m_feeTo, m_payeeName, m_day, m_repeat, m_protocol}) m_form->setRowVisible(field, false);
     findChild<QWidget*>(QStringLiteral("newPayment.file"))->hide();
     m_title->setText(deposit ? tr("Fund an account") : tr("Make the first payment"));
     m_reference->setText(QLatin1String(deposit ? "FIRST-DEPOSIT" : "FIRST-PAYMENT"));
@@ -488,6 +495,7 @@ void NewPaymentDialog::showType() {
     const auto* chosen = type();
     m_form->setRowVisible(m_from, !chosen || chosen->asks_payer);
     m_form->setRowVisible(m_to, !chosen || chosen->asks_payee);
+    m_form->setRowVisible(m_payeeName, !m_to->isHidden() && !m_type->isHidden());
     m_form->setRowVisible(m_fee, !chosen);  // the type says what it costs
     m_form->setRowVisible(m_feeTo, !chosen);
     std::size_t legs = transfer_legs;
@@ -504,7 +512,18 @@ void NewPaymentDialog::showType() {
     resize(width(), sizeHint().height());
 }
 
+void NewPaymentDialog::showNameCheck() {
+    const view::AccountRow payee = chosen(m_to);
+    const std::string name = m_payeeName->text().trimmed().toStdString();
+    const QString results[] = {tr("Not checked: the account's holder is unknown."), tr("Match."),
+                               tr("Close match: the account belongs to %1.").arg(qs(payee.holder)),
+                               tr("No match: the account belongs to %1.").arg(qs(payee.holder))};
+    m_nameCheck->setText(results[static_cast<std::size_t>(statements::check_name(name, isExternal(m_to) ? std::string() : payee.holder))]);
+    m_form->setRowVisible(m_nameCheck, !m_payeeName->isHidden() && !name.empty() && !payee.account.empty());
+}
+
 void NewPaymentDialog::review() {
+    showNameCheck();
     QString problem;
     for (auto* box : {m_from, m_to, m_feeTo})
         if (problem.isEmpty() && !box->isHidden() && box->unfinished()) problem = tr("%1: no account matches \"%2\". Select one from "

@@ -68,6 +68,7 @@ class NewPaymentDialog : public QDialog {
     void proposeWallet();
     QString warning(const PaymentDraft& draft) const;  // of accounts that will not take part
     const client::PaymentType* type() const;  // null: a transfer, with the legs that are chosen here
+    void showNameCheck();
     void review();
     void submit();
     feed::Context m_context;
@@ -82,7 +83,8 @@ class NewPaymentDialog : public QDialog {
     QLineEdit* m_currency;                                   // needed if both accounts are external
     DayField* m_day;
     RepeatField* m_repeat;
-    widgets::TextLabel *m_title, *m_problem, *m_sum;
+    widgets::TextLabel *m_title, *m_problem, *m_sum, *m_nameCheck;
+    QLineEdit* m_payeeName;
     QPushButton* m_pay;
     std::string m_key;                     // one intent, one key: a second press after a time-out pays once
     bool m_busy = false, m_depositOnly = false;

@@ -21,6 +21,32 @@ class PayQuestionTest : public QObject {
     }
 
   private slots:
+    void ignored_parts_are_asked_about_once() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        tests::PaymentFiles files;
+        const auto drop = [&](const QStringList& values) {
+            QString text = "Wages in cents\nReference;From account;To account;Name;Amount;Currency;Status;Team\n";
+            for (const QString& value : values)
+                text += QString("%1;%2;%3;Velo;1250;EUR;%1;North\n").arg(value, tests::maras_account, tests::velo);
+            return open(console, files.write(QStringLiteral("marks.csv"), text.toUtf8()));
+        };
+        QVERIFY(drop({"Green", "Red"}));
+        QTRY_VERIFY(console.press("ignored.apply"));
+        QVERIFY(console.find<QLabel>("ignored.problem")->text().contains("Wages in cents") && !console.find<QWidget>("file.pay"));
+        console.find<QAbstractButton>("ignored.value.2.1")->click();
+        QVERIFY(console.choose("ignored.use.1", "Minor units") && console.press("ignored.apply"));
+        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"Not paid 1", "To be paid now 1"}));
+        QVERIFY(drop({"Green"}));
+        QTRY_COMPARE(tests::kindsOf(console), (QStringList{"To be paid now 1"}));
+        QCOMPARE(tests::cellOf(console, "Green", FileRows::Amount), QStringLiteral("12.50 EUR"));
+        QCOMPARE(tests::cellOf(console, "Green", FileRows::Name), QStringLiteral("close match"));
+        QVERIFY(drop({"Green", "Amber"}));
+        QTRY_VERIFY(textOf(console, "ignored.value.1.2").startsWith("Amber"));
+        QVERIFY(!console.find<QWidget>("ignored.use.2") && console.press("file.answers"));
+        QTRY_VERIFY(console.find<QWidget>("ignored.use.3"));
+    }
+
     void a_date_with_two_readings_is_two_buttons() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
